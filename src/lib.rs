@@ -22,85 +22,25 @@
 //! documentation, and change without notice. The order of the modules and the way data flows
 //! through them are described in `docs/design.md`.
 
-pub mod config;
-pub mod diff;
-pub mod effective;
-pub mod finding;
-pub mod fix;
-pub mod landscape;
-pub mod lint;
-pub mod maintain;
-pub mod matching;
-pub mod resolution;
-pub mod resolve;
-pub mod retire;
-pub mod source;
-pub mod uses;
-
-// Values that answers contain: their fields have the names of `docs/gardener` and `docs/output.md`,
-// and a comment only where the name does not say it all.
-#[allow(missing_docs)]
-pub mod impact;
-#[allow(missing_docs)]
-pub mod maintenance;
-#[allow(missing_docs)]
-pub mod model;
-
-// Not promised: a comment stands only where the name does not say it all.
+pub mod analysis;
+pub mod base;
+pub mod check;
 #[doc(hidden)]
-#[allow(missing_docs)]
-pub mod add;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod capability;
-#[doc(hidden)]
-#[allow(missing_docs)]
 pub mod cli;
+mod edit;
+pub mod gardener;
+pub mod ops;
 #[doc(hidden)]
-#[allow(missing_docs)]
-pub mod editor;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod lsp;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod merge;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod migrate;
-#[doc(hidden)]
-#[allow(missing_docs)]
 pub mod output;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod page;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod provider;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod report;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod rules;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod shoot;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod suppress;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod table;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod words;
-#[doc(hidden)]
-#[allow(missing_docs)]
-pub mod yaml;
 
-mod draft;
-mod threads;
+mod compat;
+
+pub use analysis::{impact, landscape, resolution, uses};
+pub use base::{config, finding, model, source};
+pub use check::{fix, lint};
+pub use compat::*;
+pub use gardener::{effective, maintenance, matching};
+pub use ops::{diff, maintain, resolve, retire};
 
 /// The page of a rule, for builds that name a place (`CPCAP_DOCS_URL` at compile time); `cpcap
 /// explain` always has the pages.

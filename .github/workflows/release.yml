@@ -1,5 +1,5 @@
 # A tag builds, checks and publishes a release; started by hand it does the same, but for publishing.
-# tests/it/supply runs the scripts that it calls. Actions have tags, and `zizmor --fix` pins them (.github/zizmor.yml).
+# tests/it/system/supply runs the scripts that it calls. Actions have tags, and `zizmor --fix` pins them (.github/zizmor.yml).
 name: release
 on:
   push:

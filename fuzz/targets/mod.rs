@@ -1,6 +1,6 @@
 //! What is asked of inputs that nobody would write, one function for each part of cpcap. The same
 //! functions serve three engines: that of `fuzz/coverage`, which changes inputs by what they reach,
-//! that of `fuzz/main.rs`, which changes them at random, and `tests/it/corpus.rs`, which asks the
+//! that of `fuzz/main.rs`, which changes them at random, and `tests/it/properties/corpus.rs`, which asks the
 //! inputs in `fuzz/corpus` again.
 //!
 //! An input is a text, or a tape of choices for the generator of objects if it begins with the byte

@@ -1,34 +1,31 @@
 //! The arguments, as clap reads them; their help is the manual.
 
-mod table;
-mod uses;
-
 use std::path::PathBuf;
 
 use clap::builder::styling::{AnsiColor, Styles};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{ArgGroup, Args, Parser, Subcommand, ValueEnum};
 
-use crate::cli::add::args::AddArgs;
+use crate::cli::commands::add::args::AddArgs;
+use crate::cli::commands::diff::args::DiffArgs;
+use crate::cli::commands::maintain::args::MaintainArgs;
+use crate::cli::commands::match_::args::MatchArgs;
+use crate::cli::commands::migrate::args::MigrateArgs;
+use crate::cli::commands::render::args::RenderArgs;
+use crate::cli::commands::report::args::ReportArgs;
+use crate::cli::commands::resolve::args::ResolveArgs;
+use crate::cli::commands::retire::args::RetireArgs;
+use crate::cli::commands::verbs::args::VerbsArgs;
 use crate::cli::destination::{Destination, DestinationParser};
-use crate::cli::diff::args::DiffArgs;
 use crate::cli::flags::{FileArgs, InputArgs, OperationArg, PreviewArgs};
 use crate::cli::io::ColorChoice;
 use crate::cli::lsp::args::LspArgs;
-use crate::cli::maintain::args::MaintainArgs;
-use crate::cli::match_::args::MatchArgs;
-use crate::cli::migrate::args::MigrateArgs;
-use crate::cli::render::args::RenderArgs;
-use crate::cli::report::args::ReportArgs;
-use crate::cli::resolve::args::ResolveArgs;
-use crate::cli::retire::args::RetireArgs;
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::values::{self, When};
-use crate::cli::verbs::args::VerbsArgs;
-use crate::editor;
+use crate::output::schemas;
 
-pub(super) use table::{MatrixFormat, TableArgs};
-pub(super) use uses::{UsesArgs, UsesFormat};
+pub(super) use crate::cli::commands::table::args::{MatrixFormat, TableArgs};
+pub(super) use crate::cli::commands::uses::args::{UsesArgs, UsesFormat};
 
 const STYLES: Styles = Styles::styled()
     .header(AnsiColor::Green.on_default().bold())
@@ -329,7 +326,7 @@ fn schemas() -> PossibleValuesParser {
     let outputs = SchemaOf::value_variants()
         .iter()
         .filter_map(ValueEnum::to_possible_value);
-    let editors = editor::names()
+    let editors = schemas::names()
         .into_iter()
         .map(|(name, about)| PossibleValue::new(name).help(about));
     PossibleValuesParser::new(editors.chain(outputs))

@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use crate::analysis::landscape::Input;
+use crate::base::config::baseline::{Baseline, accept, read};
+use crate::base::finding::Finding;
+use crate::base::source::{FileId, Place, Sources};
+use crate::base::yaml;
 use crate::cli::paths::normal;
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::settings::{Found, relative};
 use crate::cli::{Io, disk, inputs};
-use crate::config::baseline::{Baseline, accept, read};
-use crate::finding::Finding;
-use crate::landscape::Input;
-use crate::report::{self, Look};
-use crate::source::{FileId, Place, Sources};
-use crate::yaml;
+use crate::output::findings::{self, Look};
 
 /// The baseline that flags or the configuration file name, relative to the working directory.
 pub(super) fn path(args: &SettingsArgs, found: Option<&Found>, cwd: &Path) -> Option<PathBuf> {
@@ -63,7 +63,7 @@ pub(super) fn load(
                 width: io.columns(),
                 ..Look::default()
             };
-            drop(report::failure(
+            drop(findings::failure(
                 "error",
                 &message,
                 None,

@@ -8,7 +8,7 @@ use clap::error::ErrorKind;
 use clap::{Arg, Command, Error};
 
 use crate::cli::paths::normal;
-use crate::report::Format;
+use crate::output::findings::Format;
 
 /// A form, and the file that it goes to; without one to standard output.
 #[derive(Clone, Debug, PartialEq, Eq)]

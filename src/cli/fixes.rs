@@ -8,14 +8,14 @@ use std::path::{Path, PathBuf};
 use owo_colors::{OwoColorize, Style};
 use similar::{Algorithm, TextDiff};
 
+use crate::analysis::landscape::Input;
+use crate::base::sanitize::{line as on_one_line, text as escaped};
+use crate::base::source::{FileId, Source, Sources};
+use crate::check::fix::{Fixed, Job, fix};
+use crate::check::lint::{FixCounts, Outcome};
 use crate::cli::Io;
 use crate::cli::disk::{reason, replace};
 use crate::cli::inputs::Failure;
-use crate::fix::{Fixed, Job, fix};
-use crate::landscape::Input;
-use crate::lint::{FixCounts, Outcome};
-use crate::output::clean::{line as on_one_line, text as escaped};
-use crate::source::{FileId, Source, Sources};
 
 const CONTEXT_LINES: usize = 3;
 

@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+use crate::base::config::{Operation, Preview, ProviderRules};
 use crate::cli::values;
-use crate::config::{Operation, Preview, ProviderRules};
 
 /// The name of standard input, unless another is given.
 pub(super) const STDIN: &str = "<stdin>";

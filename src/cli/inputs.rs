@@ -9,16 +9,16 @@ use std::path::{Path, PathBuf};
 use ignore::WalkBuilder;
 use ignore::gitignore::Gitignore;
 
+use crate::analysis::landscape::Input;
+use crate::analysis::messages;
+use crate::base::source::{Source, Sources};
+use crate::base::yaml;
 use crate::cli::Io;
 use crate::cli::disk::{DENIED, reason};
 use crate::cli::flags::InputArgs;
 use crate::cli::patches;
 use crate::cli::paths::{is_matched, normal};
 use crate::cli::values;
-use crate::landscape::Input;
-use crate::source::{Source, Sources};
-use crate::words;
-use crate::yaml;
 
 /// Why something could not be read.
 #[derive(Debug)]
@@ -159,7 +159,7 @@ fn too_much(files: &Files, limit: u64) -> Option<Failure> {
         return None;
     }
     Some(Failure {
-        path: words::count(files.len(), "file"),
+        path: messages::count(files.len(), "file"),
         reason: format!(
             "{} MiB of text need about {} MiB of memory, which the system does not give; name fewer \
              files at once, or raise the limit of the process",

@@ -8,8 +8,9 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use serde::Serialize;
 
-use crate::model::time::Time;
-use crate::output::{Document, Look, clean, json};
+use crate::base::model::time::Time;
+use crate::base::sanitize;
+use crate::output::{Document, Look, json};
 
 /// When to use colours.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
@@ -122,7 +123,7 @@ impl Io<'_> {
     /// Says on standard error what kept cpcap from its work.
     pub fn complain(&mut self, text: &str) {
         // Nobody reads a message once standard error is gone.
-        drop(writeln!(self.stderr, "cpcap: {}", clean::line(text)));
+        drop(writeln!(self.stderr, "cpcap: {}", sanitize::line(text)));
     }
 }
 

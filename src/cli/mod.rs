@@ -6,42 +6,26 @@
     reason = "the one room that touches the outside world"
 )]
 
-mod add;
 mod args;
 mod baseline;
-mod complain;
-mod completions;
-mod config;
+mod commands;
 mod destination;
-mod diff;
 mod disk;
-mod explain;
 mod fixes;
 mod flags;
 mod help;
+mod input_errors;
 mod inputs;
 mod io;
-mod lint;
-mod lsp;
-mod maintain;
-mod match_;
-mod migrate;
+pub(crate) mod lsp;
 mod patches;
 mod paths;
 mod plugin;
 mod progress;
 mod reader;
-mod render;
-mod report;
-mod resolve;
-mod retire;
-mod rules;
 mod settings;
 mod shoots;
-mod table;
-mod uses;
 mod values;
-mod verbs;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
@@ -53,6 +37,10 @@ pub use args::Cli;
 pub use io::{Exit, Io};
 
 use args::Command;
+use commands::{
+    add, completions, config, diff, explain, lint, maintain, match_, migrate, render, report,
+    resolve, retire, rules, table, uses, verbs,
+};
 
 /// Runs the process: real streams, real clock, real environment.
 #[must_use]

@@ -4,8 +4,8 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use crate::landscape::kustomize::{NAMES, listed};
-use crate::yaml;
+use crate::analysis::landscape::kustomize::{NAMES, listed};
+use crate::base::yaml;
 
 /// A list of patches larger than this is none.
 const LARGEST: u64 = 1 << 20;

@@ -6,15 +6,15 @@ use std::path::{Path, PathBuf};
 
 use ignore::gitignore::Gitignore;
 
+use crate::analysis::landscape::Input;
+use crate::base::config::{ProviderRules, Settings};
+use crate::base::model::time::Time;
+use crate::base::source::Sources;
 use crate::cli::flags::{InputArgs, ProviderArgs};
 use crate::cli::inputs::{self, Failure};
 use crate::cli::settings::args::GateArgs;
 use crate::cli::settings::{self, Found};
 use crate::cli::{Exit, Io};
-use crate::config::{ProviderRules, Settings};
-use crate::landscape::Input;
-use crate::model::time::Time;
-use crate::source::Sources;
 
 /// How a command reads its files.
 pub(super) struct Reader<'a> {

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::cli::{Exit, Io, complain};
-use crate::landscape::Item;
-use crate::resolution::prepared::Unanswered;
-use crate::resolution::usable::Usable;
-use crate::shoot::Fault;
-use crate::source::Sources;
+use crate::analysis::landscape::Item;
+use crate::analysis::resolution::prepared::Unanswered;
+use crate::analysis::resolution::usable::Usable;
+use crate::base::source::Sources;
+use crate::cli::{Exit, Io, input_errors};
+use crate::gardener::shoot::Fault;
 
 /// Says of profiles and their parents what strict decoding refuses; of each once.
 pub(super) fn complain_of_shapes(profiles: &[&Usable<'_>], sources: &Sources, io: &mut Io<'_>) {
@@ -17,7 +17,7 @@ pub(super) fn complain_of_shapes(profiles: &[&Usable<'_>], sources: &Sources, io
         .flat_map(|usable| std::iter::once(usable.item).chain(usable.parent))
     {
         if said.insert((item.file, item.document.index, item.object.prefix.clone())) {
-            complain::of_shape(item, sources, io);
+            input_errors::of_shape(item, sources, io);
         }
     }
 }
@@ -43,7 +43,7 @@ pub(super) fn complain_of_unanswered<'u>(
     sources: &Sources,
     io: &mut Io<'_>,
 ) {
-    let sentence = |why| complain::of_unanswered(why, sources);
+    let sentence = |why| input_errors::of_unanswered(why, sources);
     let all: BTreeSet<String> = all.into_iter().map(sentence).collect();
     all.iter().for_each(|why| io.complain(why));
 }

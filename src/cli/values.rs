@@ -1,15 +1,15 @@
 //! Values of flags: each parser says what it expected, with an example and the nearest valid word.
 
-use crate::config::{self, ProviderRules};
-use crate::finding::Severity;
-use crate::model::lifecycle::Classification;
-use crate::model::time::Time;
-use crate::provider;
-use crate::rules;
-use crate::rules::meant::{did_you_mean, selectors};
-use crate::source::LONGEST;
-use crate::table::verbs::Subject;
-use crate::uses::{Key, What};
+use crate::analysis::uses::{Key, What};
+use crate::base::config::{self, ProviderRules};
+use crate::base::finding::Severity;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::time::Time;
+use crate::base::source::LONGEST;
+use crate::check::rules;
+use crate::check::rules::meant::{did_you_mean, selectors};
+use crate::gardener::provider;
+use crate::output::views::verbs::Subject;
 
 /// A point in time, or how long it is until then.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,7 +86,7 @@ pub(super) fn severity(text: &str) -> Result<(String, Severity), String> {
 
 /// A rule, a group of rules, or `all`.
 pub(super) fn selector(text: &str) -> Result<String, String> {
-    if rules::all().any(|rule| crate::config::matches(text, rule.name).is_some()) {
+    if rules::all().any(|rule| crate::base::config::matches(text, rule.name).is_some()) {
         return Ok(text.to_owned());
     }
     let hint =
@@ -156,7 +156,7 @@ pub(super) fn classification(text: &str) -> Result<Classification, String> {
 
 /// The name that was most likely meant.
 pub(super) fn near<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    crate::model::near::near(text, names)
+    crate::base::model::near::near(text, names)
 }
 
 /// A size in bytes: `1048576`, `64MiB`.

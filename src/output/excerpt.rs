@@ -12,10 +12,11 @@ use miette::{
 };
 use textwrap::{WordSeparator, WordSplitter};
 
-use crate::finding::Severity;
+use crate::base::finding::Severity;
+use crate::base::sanitize;
+use crate::base::source::{FileId, Place, Source, Sources, Span};
+use crate::output::Look;
 use crate::output::wrap::{Long, width, wrap};
-use crate::output::{Look, clean};
-use crate::source::{FileId, Place, Source, Sources, Span};
 
 /// Lines of context around a label.
 const CONTEXT_LINES: usize = 1;
@@ -57,7 +58,7 @@ pub(crate) struct Title<'e> {
 impl Title<'_> {
     /// On one line, or on several where that is too long.
     fn text(self, most: usize) -> String {
-        let of_input = clean::line(self.of_input);
+        let of_input = sanitize::line(self.of_input);
         if self.own.is_empty() || of_input.is_empty() {
             return format!("{}{of_input}", self.own);
         }
@@ -111,7 +112,7 @@ impl<'a> Artist<'a> {
         let text = self
             .texts
             .entry(of.place.file)
-            .or_insert_with(|| clean::masked(source.text()));
+            .or_insert_with(|| sanitize::masked(source.text()));
         let window = self.width.max(MIN_WIDTH).saturating_sub(GUTTER);
         let label = |(span, text): &(Span, &str)| {
             let hook = span.start as usize + span_of(source, *span).len() / 2;
@@ -123,15 +124,15 @@ impl<'a> Artist<'a> {
             let column = source.text().get(cut..hook).map_or(0, width);
             let room = self.width.saturating_sub(LABEL_GUTTER + column);
             let room = room.max(NARROWEST);
-            let lines = wrap(&clean::text(text), room, room, Long::RunsOver);
+            let lines = wrap(&sanitize::text(text), room, room, Long::RunsOver);
             LabeledSpan::new_with_span(Some(lines.join("\n")), span_of(source, *span))
         };
         let first = LabeledSpan::new_primary_with_span(None, span_of(source, of.place.span));
         let picture = Picture {
-            message: clean::text(of.message).into_owned(),
+            message: sanitize::text(of.message).into_owned(),
             code: of.title.map(|title| title.text(self.width)),
             severity: of.severity,
-            help: of.help.map(|help| clean::text(help).into_owned()),
+            help: of.help.map(|help| sanitize::text(help).into_owned()),
             source: Lines {
                 source,
                 text,
@@ -294,7 +295,7 @@ impl SourceCode for Lines<'_> {
         // miette joins two excerpts when the lines of one reach to the other.
         let lines = below.unwrap_or(last) + 1 - line;
         Ok(Box::new(MietteSpanContents::new_named(
-            clean::line(source.name()).into_owned(),
+            sanitize::line(source.name()).into_owned(),
             data,
             (start, end - start).into(),
             line,

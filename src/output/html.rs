@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 use serde::Serialize;
 
-use crate::model::time::Time;
+use crate::base::model::time::Time;
 
 use super::{Block, Cell, Color, Document, Entry, Grid, Paragraph, Row, Span, Style, Table};
 

@@ -5,7 +5,8 @@ use std::ops::Range;
 use comfy_table::ContentArrangement;
 use comfy_table::presets::ASCII_MARKDOWN;
 
-use super::{Block, Cell, Mark, Table, clean};
+use super::{Block, Cell, Mark, Table};
+use crate::base::sanitize;
 
 /// No comment on a platform has more bytes.
 pub(crate) const COMMENT_LIMIT: usize = 60_000;
@@ -82,14 +83,14 @@ fn table(of: &Table, out: &mut String) {
 
 /// A sentence in which nothing is markup but code between single backticks.
 pub(crate) fn escape(text: &str) -> String {
-    let text = clean::line(text);
+    let text = sanitize::line(text);
     let text = text.trim();
     escaped(text, &code(text), false)
 }
 
 /// The text of a cell, in which nothing is markup.
 fn escape_cell(text: &str) -> String {
-    escaped(clean::line(text).trim(), &[], true)
+    escaped(sanitize::line(text).trim(), &[], true)
 }
 
 /// A text with a backslash only where what follows would be markup.
@@ -176,7 +177,7 @@ fn opener(text: &str) -> Option<usize> {
 /// A sentence in a comment on a platform, in which nothing is markup but code between single
 /// backticks. There nothing is escaped, since there nothing can be.
 pub(crate) fn escape_comment(text: &str) -> String {
-    let text = clean::prose(text);
+    let text = sanitize::prose(text);
     let mut escaped = String::with_capacity(text.len());
     let mut at = 0;
     for code in code(&text) {
@@ -233,7 +234,7 @@ fn plain(text: &str, escaped: &mut String) {
 
 /// A text inside an element of HTML, where Markdown is not read.
 pub(crate) fn escape_html(text: &str) -> String {
-    clean::line(text)
+    sanitize::line(text)
         .replace('&', "&amp;")
         .replace('<', "&lt;")
         .replace('>', "&gt;")

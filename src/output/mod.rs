@@ -2,19 +2,27 @@
 //! Every text of others is cleaned when it enters a document, before it gets its colour, so that
 //! nothing of it is left that a terminal would obey. Nothing here decides anything.
 
-pub(crate) mod clean;
 pub(crate) mod csv;
 pub(crate) mod excerpt;
+#[doc(hidden)]
+pub mod findings;
 mod grid;
 pub(crate) mod html;
 pub(crate) mod json;
 pub(crate) mod markdown;
+#[doc(hidden)]
+pub mod pages;
+#[doc(hidden)]
+pub mod schemas;
 mod terminal;
+#[doc(hidden)]
+pub mod views;
 pub(crate) mod wrap;
 
 use std::borrow::Cow;
 
-use crate::finding::Severity;
+use crate::base::finding::Severity;
+use crate::base::sanitize;
 
 pub(crate) use grid::{Grid, Row};
 
@@ -96,7 +104,7 @@ pub(crate) struct Span {
 impl Span {
     pub fn new(text: impl AsRef<str>, style: Style) -> Self {
         Self {
-            text: clean::line(text.as_ref()).into_owned(),
+            text: sanitize::line(text.as_ref()).into_owned(),
             style,
         }
     }
@@ -109,7 +117,7 @@ impl Span {
     /// A sentence, in which line ends are blanks.
     pub fn prose(text: &str) -> Self {
         Self {
-            text: clean::prose(text).into_owned(),
+            text: sanitize::prose(text).into_owned(),
             style: Style::PLAIN,
         }
     }
@@ -123,7 +131,7 @@ impl From<&str> for Span {
 
 impl From<String> for Span {
     fn from(text: String) -> Self {
-        match clean::line(&text) {
+        match sanitize::line(&text) {
             Cow::Borrowed(_) => Self {
                 text,
                 style: Style::PLAIN,
@@ -218,7 +226,7 @@ pub(crate) struct Cell {
 impl Cell {
     pub fn new(text: impl AsRef<str>, style: Style) -> Self {
         Self {
-            lines: clean::line(text.as_ref()).into_owned(),
+            lines: sanitize::line(text.as_ref()).into_owned(),
             style,
         }
     }
@@ -227,7 +235,7 @@ impl Cell {
     pub fn lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>, style: Style) -> Self {
         let lines: Vec<String> = lines
             .into_iter()
-            .map(|line| clean::line(line.as_ref()).into_owned())
+            .map(|line| sanitize::line(line.as_ref()).into_owned())
             .collect();
         Self {
             lines: lines.join("\n"),
@@ -254,7 +262,7 @@ pub(crate) struct Entry {
 impl Entry {
     pub fn name(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
         let [term, text] =
-            [term.as_ref(), text.as_ref()].map(|text| clean::line(text).into_owned());
+            [term.as_ref(), text.as_ref()].map(|text| sanitize::line(text).into_owned());
         Self {
             term,
             text,
@@ -360,7 +368,7 @@ impl Document {
     }
 
     pub fn heading(&mut self, text: impl AsRef<str>) {
-        self.push(Block::Heading(clean::line(text.as_ref()).into_owned()));
+        self.push(Block::Heading(sanitize::line(text.as_ref()).into_owned()));
     }
 
     /// A line; it goes on below only where it is longer than the terminal is wide.

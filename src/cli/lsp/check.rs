@@ -11,15 +11,15 @@ use serde_json::{Value as Json, json};
 use super::folder::{Folder, World};
 use super::names;
 use super::server::Server;
+use crate::analysis::landscape::{Body, Item, Landscape, ReadFile, read};
+use crate::analysis::resolution::parents::Parents;
+use crate::analysis::resolution::referred::Referred;
+use crate::analysis::resolution::usable::Usable;
 use crate::cli::io::clock;
 use crate::cli::lsp::args::LspArgs;
+use crate::cli::lsp::features::check::{Checked, Share};
 use crate::cli::values::When;
-use crate::cli::{Exit, Io, complain};
-use crate::landscape::{Body, Item, Landscape, ReadFile, read};
-use crate::lsp::check::{Checked, Share};
-use crate::resolution::parents::Parents;
-use crate::resolution::referred::Referred;
-use crate::resolution::usable::Usable;
+use crate::cli::{Exit, Io, input_errors};
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let clock = || When::or_now(args.now, clock());
@@ -140,10 +140,10 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
     let is_template = |file: &&ReadFile<'_>| file.template.is_some_and(|of| of.broken);
     let (templates, texts): (Vec<&ReadFile<'_>>, Vec<_>) =
         files.iter().chain(&context_files).partition(is_template);
-    complain::of_broken(&texts, complain::UNREADABLE, sources, io);
-    let lost = complain::of_lost(&texts, sources, io);
+    input_errors::of_broken(&texts, input_errors::UNREADABLE, sources, io);
+    let lost = input_errors::of_lost(&texts, sources, io);
     let is_broken = |file: &&&ReadFile<'_>| {
-        complain::loses(file) || file.documents.iter().any(|document| !document.readable())
+        input_errors::loses(file) || file.documents.iter().any(|document| !document.readable())
     };
     let unreadable = texts.iter().filter(is_broken).count();
 
@@ -171,7 +171,7 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
                 let why = match profile {
                     Some(Ok(_)) => None,
                     Some(Err(orphan)) => Some(orphan.to_string()),
-                    None => Some(complain::no_profile(item, "--with")),
+                    None => Some(input_errors::no_profile(item, "--with")),
                 };
                 shoots.count(why, &mut missing);
             }

@@ -9,7 +9,7 @@ use lsp_types::{
 };
 use serde_json::Value as Json;
 
-use crate::lsp::{self, Encoding};
+use crate::cli::lsp::features::{self, Encoding};
 
 /// What a client can do.
 #[derive(Clone, Copy, Debug, Default)]
@@ -110,12 +110,12 @@ impl Abilities {
                 code_action_kinds: Some(vec![
                     CodeActionKind::QUICKFIX,
                     CodeActionKind::REFACTOR_REWRITE,
-                    lsp::FIX_ALL,
+                    features::FIX_ALL,
                 ]),
                 ..CodeActionOptions::default()
             })),
             execute_command_provider: Some(ExecuteCommandOptions {
-                commands: vec![lsp::SHOW_PAGE.to_owned()],
+                commands: vec![features::SHOW_PAGE.to_owned()],
                 ..ExecuteCommandOptions::default()
             }),
             hover_provider: Some(true.into()),

@@ -4,12 +4,12 @@ use std::path::Path;
 
 use lsp_types::Diagnostic;
 
+use crate::analysis::landscape::Input;
+use crate::base::config::Gates;
+use crate::base::config::file::{ConfigFile, NAME};
+use crate::base::source::{Source, Sources, Span};
+use crate::cli::lsp::features::{self, Encoding};
 use crate::cli::settings::{Fault, checked};
-use crate::config::Gates;
-use crate::config::file::{ConfigFile, NAME};
-use crate::landscape::Input;
-use crate::lsp::{self, Encoding};
-use crate::source::{Source, Sources, Span};
 
 /// Whether a file is a configuration file.
 pub(super) fn is_config(path: &Path) -> bool {
@@ -30,13 +30,13 @@ pub(super) fn diagnostics(path: &Path, source: &Source, encoding: Encoding) -> V
             "" => fault.message,
             field => format!("{field}: {}", fault.message),
         };
-        lsp::Fault {
+        features::Fault {
             message,
             help: fault.help,
             span: fault.span,
         }
     };
-    lsp::faults(faults.into_iter().map(of), source, encoding)
+    features::faults(faults.into_iter().map(of), source, encoding)
 }
 
 /// What does not hold together, or names what is not there.

@@ -4,22 +4,22 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use crate::analysis::landscape::Input;
+use crate::base::config::baseline::{Baseline, is_baseline};
+use crate::base::config::{Gates, ProviderRules, Settings};
+use crate::base::model::time::Time;
+use crate::base::source::{FileId, Source, Sources};
+use crate::base::yaml::decode_text;
+use crate::check::fix::{Job, fix};
+use crate::check::lint::{Outcome, lint_among};
 use crate::cli::inputs::{self, full_name};
 use crate::cli::lsp::args::LspArgs;
+use crate::cli::lsp::features::{Encoding, View, view};
 use crate::cli::paths::normal;
 use crate::cli::reader::Reader;
 use crate::cli::settings::Found;
 use crate::cli::{Io, baseline, settings};
-use crate::config::baseline::{Baseline, is_baseline};
-use crate::config::{Gates, ProviderRules, Settings};
-use crate::fix::{Job, fix};
-use crate::landscape::Input;
-use crate::lint::{Outcome, lint_among};
-use crate::lsp::{Encoding, View, view};
-use crate::migrate::{Request, Texts, plan};
-use crate::model::time::Time;
-use crate::source::{FileId, Source, Sources};
-use crate::yaml::decode_text;
+use crate::ops::migrate::{Request, Texts, plan};
 
 /// What of the process a folder needs.
 #[derive(Clone, Copy)]

@@ -6,6 +6,8 @@ pub(super) mod args;
 mod check;
 mod client;
 mod config;
+#[doc(hidden)]
+pub mod features;
 mod folder;
 mod messages;
 mod names;

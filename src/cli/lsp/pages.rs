@@ -7,8 +7,8 @@ use std::path::PathBuf;
 use lsp_types::Uri;
 
 use crate::cli::disk;
+use crate::cli::lsp::features;
 use crate::cli::lsp::names;
-use crate::lsp;
 
 /// How many names of directories are tried.
 const TRIES: u32 = 64;
@@ -25,7 +25,7 @@ impl Pages {
         if let Some(url) = crate::docs_url(rule) {
             return url.parse().ok();
         }
-        let page = lsp::page(rule)?;
+        let page = features::page(rule)?;
         if self.dir.is_none() {
             self.dir = new_dir();
         }

@@ -20,14 +20,14 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value as Json;
 
+use crate::base::model::time::Time;
+use crate::base::source::{FileId, Sources};
+use crate::check::lint::Outcome;
 use crate::cli::lsp::client::Abilities;
+use crate::cli::lsp::features::{self, Names, Options};
 use crate::cli::lsp::folder::{Folder, World};
 use crate::cli::lsp::names;
 use crate::cli::lsp::pages::Pages;
-use crate::lint::Outcome;
-use crate::lsp::{self, Names, Options};
-use crate::model::time::Time;
-use crate::source::{FileId, Sources};
 
 /// What follows a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -243,7 +243,7 @@ impl<'a> Server<'a> {
             (Phase::Running, ask::ExecuteCommand::METHOD) => {
                 let of: ExecuteCommandParams = params(request.params)?;
                 let rule = of.arguments.first().and_then(Json::as_str);
-                match rule.filter(|_| of.command == lsp::SHOW_PAGE) {
+                match rule.filter(|_| of.command == features::SHOW_PAGE) {
                     Some(rule) => self.show_page(rule),
                     None => return Err((ErrorCode::InvalidParams, NO_COMMAND.to_owned())),
                 }
@@ -253,7 +253,7 @@ impl<'a> Server<'a> {
                 let of: HoverParams = params(request.params)?;
                 let at = of.text_document_position_params;
                 value(
-                    self.at(&at, |view, byte, _| lsp::hover(view, byte))
+                    self.at(&at, |view, byte, _| features::hover(view, byte))
                         .flatten(),
                 )
             }
@@ -262,24 +262,24 @@ impl<'a> Server<'a> {
                 let at = of.text_document_position;
                 let with_holes = self.client.snippets;
                 value(self.at(&at, |view, byte, _| {
-                    lsp::completions(view, byte, with_holes)
+                    features::completions(view, byte, with_holes)
                 }))
             }
             (Phase::Running, ask::GotoDefinition::METHOD) => {
                 let of: GotoDefinitionParams = params(request.params)?;
                 let at = of.text_document_position_params;
-                value(self.at(&at, lsp::definitions))
+                value(self.at(&at, features::definitions))
             }
             (Phase::Running, ask::References::METHOD) => {
                 let of: ReferenceParams = params(request.params)?;
                 let declared = of.context.include_declaration;
                 value(self.at(&of.text_document_position, |view, byte, names| {
-                    lsp::references(view, byte, declared, names)
+                    features::references(view, byte, declared, names)
                 }))
             }
             (Phase::Running, ask::PrepareRenameRequest::METHOD) => {
                 let at: TextDocumentPositionParams = params(request.params)?;
-                let found = self.at(&at, |view, byte, _| lsp::renamable(view, byte));
+                let found = self.at(&at, |view, byte, _| features::renamable(view, byte));
                 value(found.flatten().map(|(range, placeholder)| {
                     PrepareRenameResponse::RangeWithPlaceholder { range, placeholder }
                 }))
@@ -287,7 +287,7 @@ impl<'a> Server<'a> {
             (Phase::Running, ask::Rename::METHOD) => {
                 let of: RenameParams = params(request.params)?;
                 let edit = self.at(&of.text_document_position, |view, byte, names| {
-                    lsp::rename(view, byte, &of.new_name, names)
+                    features::rename(view, byte, &of.new_name, names)
                 });
                 value(
                     edit.transpose()
@@ -298,17 +298,17 @@ impl<'a> Server<'a> {
                 let of: DocumentHighlightParams = params(request.params)?;
                 let at = of.text_document_position_params;
                 let highlight = |range| DocumentHighlight { range, kind: None };
-                let found = self.at(&at, |view, byte, _| lsp::highlights(view, byte));
+                let found = self.at(&at, |view, byte, _| features::highlights(view, byte));
                 let found = found.unwrap_or_default().into_iter();
                 value(found.map(highlight).collect::<Vec<_>>())
             }
             (Phase::Running, ask::DocumentSymbolRequest::METHOD) => {
                 let of: DocumentSymbolParams = params(request.params)?;
-                value(self.view(&of.text_document.uri, false, lsp::symbols))
+                value(self.view(&of.text_document.uri, false, features::symbols))
             }
             (Phase::Running, ask::FoldingRangeRequest::METHOD) => {
                 let of: FoldingRangeParams = params(request.params)?;
-                value(self.view(&of.text_document.uri, false, lsp::folds))
+                value(self.view(&of.text_document.uri, false, features::folds))
             }
             (Phase::Running, ask::DocumentLinkRequest::METHOD) => {
                 let of: DocumentLinkParams = params(request.params)?;
@@ -326,8 +326,10 @@ impl<'a> Server<'a> {
                 let uri = of.text_document.uri;
                 let [_, options] = self.options;
                 // What a Shoot gets is a matter of other texts too.
-                let has_shoots = self.view(&uri, false, lsp::has_shoots) == Some(true);
-                value(self.view(&uri, has_shoots, |view| lsp::hints(view, of.range, options)))
+                let has_shoots = self.view(&uri, false, features::has_shoots) == Some(true);
+                value(self.view(&uri, has_shoots, |view| {
+                    features::hints(view, of.range, options)
+                }))
             }
             (Phase::Running, ask::CodeLensRequest::METHOD) => {
                 let of: CodeLensParams = params(request.params)?;
@@ -335,12 +337,12 @@ impl<'a> Server<'a> {
                 if !options.uses {
                     return value(Vec::<CodeLens>::new());
                 }
-                value(self.view(&of.text_document.uri, true, lsp::lenses))
+                value(self.view(&of.text_document.uri, true, features::lenses))
             }
             (Phase::Running, ask::SelectionRangeRequest::METHOD) => {
                 let of: SelectionRangeParams = params(request.params)?;
                 value(self.view(&of.text_document.uri, false, |view| {
-                    lsp::selections(view, &of.positions)
+                    features::selections(view, &of.positions)
                 }))
             }
             (Phase::Running, method) => Err((
@@ -424,7 +426,7 @@ impl<'a> Server<'a> {
         if self.client.configures {
             let item = ConfigurationItem {
                 scope_uri: None,
-                section: Some(lsp::SECTION.to_owned()),
+                section: Some(features::SECTION.to_owned()),
             };
             let asked = ConfigurationParams { items: vec![item] };
             self.asked_settings = Some(self.request::<ask::WorkspaceConfiguration>(&asked));

@@ -152,7 +152,7 @@ impl Server<'_> {
     /// Asks to hear of settings that change.
     pub(super) fn watch_settings(&mut self) {
         if self.client.registers_settings {
-            let options = json!({"section": crate::lsp::SECTION});
+            let options = json!({"section": crate::cli::lsp::features::SECTION});
             let method = note::DidChangeConfiguration::METHOD;
             self.register("settings", method, Some(options));
         }

@@ -12,9 +12,9 @@ use super::args::LspArgs;
 use super::folder::World;
 use super::names;
 use super::server::Server;
+use crate::base::model::time::Time;
 use crate::cli::io::clock;
-use crate::lsp::READINGS;
-use crate::model::time::Time;
+use crate::cli::lsp::features::READINGS;
 
 const PROFILE: &str = include_str!("../../../testdata/maintain/profile.yaml");
 const SHOOTS: &str = include_str!("../../../testdata/maintain/shoots.yaml");

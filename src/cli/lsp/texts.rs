@@ -15,11 +15,11 @@ use lsp_types::{
 use serde_json::Value as Json;
 
 use super::server::{BROKEN, Known, Open, Server, Texts};
+use crate::base::model::time::Time;
+use crate::base::source::FileId;
+use crate::check::lint::Outcome;
+use crate::cli::lsp::features::{self, Ask, Asked, Names, View};
 use crate::cli::lsp::{config, names};
-use crate::lint::Outcome;
-use crate::lsp::{self, Ask, Asked, Names, View};
-use crate::model::time::Time;
-use crate::source::FileId;
 
 impl Server<'_> {
     pub(super) fn open(&mut self, uri: Uri, version: i32, text: &str) {
@@ -81,7 +81,7 @@ impl Server<'_> {
         open.version = of.text_document.version;
         let (folder, file, copies) = (open.folder, open.file, open.copies.clone());
         let source = self.folders[folder].sources.get(file);
-        let text = lsp::edited(source, of.content_changes, self.client.encoding);
+        let text = features::edited(source, of.content_changes, self.client.encoding);
         self.put(&copies, text.text());
     }
 
@@ -237,7 +237,7 @@ impl Server<'_> {
         };
         let sources = &self.folders[open.folder].sources;
         let texts = self.texts(open.folder);
-        lsp::diagnostics(
+        features::diagnostics(
             &known.outcome.findings,
             open.file,
             sources,
@@ -311,7 +311,7 @@ impl Server<'_> {
             migrated: &|| here.migrated(open.file, now),
         };
         self.view(uri, false, |view| {
-            lsp::actions(&asked, &findings, view, &ask)
+            features::actions(&asked, &findings, view, &ask)
         })
         .unwrap_or_default()
         .into_iter()
@@ -335,7 +335,7 @@ impl Server<'_> {
 
     pub(super) fn links(&self, uri: &Uri) -> Option<Vec<lsp_types::DocumentLink>> {
         let texts = self.texts(self.open.get(uri.as_str())?.folder);
-        self.view(uri, true, |view| lsp::links(view, &texts))
+        self.view(uri, true, |view| features::links(view, &texts))
     }
 
     /// Answers about an open text; `whole`: with the other texts of its folder.

@@ -10,8 +10,8 @@ use lsp_types::{
 };
 
 use super::server::{Open, Server};
-use crate::lsp::{self, Names};
-use crate::source::FileId;
+use crate::base::source::FileId;
+use crate::cli::lsp::features::{self, Names};
 
 impl Server<'_> {
     /// The findings of each text that has any, and of those of which the client knows some. What it
@@ -72,7 +72,7 @@ impl Server<'_> {
                     continue;
                 };
                 let findings = of_file.remove(&file).unwrap_or_default();
-                let found = lsp::diagnostics(&findings, file, &here.sources, &texts, encoding);
+                let found = features::diagnostics(&findings, file, &here.sources, &texts, encoding);
                 all.insert(uri.as_str().to_owned(), (uri, None, found));
             }
         }

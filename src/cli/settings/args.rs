@@ -4,9 +4,9 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+use crate::base::finding::Severity;
 use crate::cli::flags::ProviderArgs;
 use crate::cli::values;
-use crate::finding::Severity;
 
 /// What counts, and for how much.
 #[derive(Debug, Default, Args)]
@@ -52,7 +52,7 @@ pub(in crate::cli) struct GateArgs {
     #[arg(long = "feature-gate", value_name = "NAME=BOOL", value_delimiter = ',', value_parser = values::gate, help_heading = "Server")]
     pub feature_gates: Vec<(String, bool)>,
     /// Use the default feature gates of this version of Gardener. [default: 1.150]
-    #[arg(long, value_name = "VERSION", value_parser = crate::config::gardener_minor, help_heading = "Server")]
+    #[arg(long, value_name = "VERSION", value_parser = crate::base::config::gardener_minor, help_heading = "Server")]
     pub gardener_version: Option<u64>,
 }
 

@@ -8,19 +8,19 @@ use std::path::{Component, Path, PathBuf};
 
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
+use crate::analysis::landscape::{self, Input};
+use crate::base::config::file::{self, ConfigFile, NAME, RuleChoice, Words};
+use crate::base::config::{Choice, Gates, Layer, NEWEST_MINOR, ProviderRules, Settings};
+use crate::base::finding::Severity;
+use crate::base::model::cursor::Spanned;
+use crate::base::model::time::Time;
+use crate::base::source::{FileId, LineColumn, Place, Sources};
+use crate::check::lint;
 use crate::cli::flags::{FileArgs, ProviderArgs};
 use crate::cli::paths::{is_matched, normal};
 use crate::cli::settings::args::{GateArgs, SettingsArgs};
 use crate::cli::{Io, inputs, values};
-use crate::config::file::{self, ConfigFile, NAME, RuleChoice, Words};
-use crate::config::{Choice, Gates, Layer, NEWEST_MINOR, ProviderRules, Settings};
-use crate::finding::Severity;
-use crate::landscape::{self, Input};
-use crate::lint;
-use crate::model::cursor::Spanned;
-use crate::model::time::Time;
-use crate::report::{self, Look};
-use crate::source::{FileId, LineColumn, Place, Sources};
+use crate::output::findings::{self, Look};
 
 /// A configuration file larger than this is none.
 const LARGEST: u64 = 1 << 20;
@@ -42,7 +42,7 @@ impl Found {
     }
 
     /// Where something stands in it.
-    pub fn position(&self, span: crate::source::Span) -> LineColumn {
+    pub fn position(&self, span: crate::base::source::Span) -> LineColumn {
         self.sources.get(self.id).position(span.start)
     }
 }
@@ -115,7 +115,7 @@ pub(super) struct Fault {
     pub field: String,
     pub message: String,
     pub help: Option<String>,
-    pub span: crate::source::Span,
+    pub span: crate::base::source::Span,
 }
 
 /// Reads a configuration file, with what is wrong with it; none where its text cannot be read.
@@ -171,7 +171,7 @@ fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> Result<ConfigFile, 
             file: input.file,
             span: fault.span,
         };
-        drop(report::failure(
+        drop(findings::failure(
             &what,
             &fault.message,
             fault.help.as_deref(),

@@ -4,7 +4,7 @@ use cpcap::capability::{Layout, Selected, Vocabulary, choose, select};
 use cpcap::model::cloudprofile::{Capabilities, CloudProfile};
 use serde_json::{Map, Value, json};
 
-use crate::corpus::targets::selection::with_profile;
+use crate::properties::corpus::targets::selection::with_profile;
 
 pub fn agrees(case: &Value) -> Result<(), String> {
     let input = &case["input"];

@@ -2,7 +2,7 @@
 
 use super::{PROFILE, SHOOT};
 use crate::common::{Dir, golden, root, run_at};
-use crate::widths::too_long;
+use crate::output::widths::too_long;
 use cpcap::cli::Exit;
 use std::fmt::Write as _;
 

@@ -15,7 +15,9 @@ mod kubevirt;
 mod local;
 mod metal;
 mod openstack;
+pub(crate) mod rules;
 mod run;
+pub(crate) mod settings;
 mod stackit;
 mod vsphere;
 

@@ -1,0 +1,12 @@
+//! Source text, the YAML parser, Gardener API types, findings and settings.
+
+pub mod config;
+pub mod finding;
+#[allow(missing_docs)]
+pub mod model;
+pub(crate) mod sanitize;
+pub mod source;
+#[doc(hidden)]
+pub mod threads;
+#[doc(hidden)]
+pub mod yaml;

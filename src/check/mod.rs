@@ -1,0 +1,8 @@
+//! Lint rules, the lint pipeline, suppressions and automatic fixes.
+
+pub mod fix;
+pub mod lint;
+#[doc(hidden)]
+pub mod rules;
+#[doc(hidden)]
+pub mod suppress;

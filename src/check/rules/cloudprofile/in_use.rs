@@ -1,0 +1,17 @@
+use crate::base::model::object::ObjectKind;
+use crate::check::rules::{Reporter, UsedView, in_use};
+
+rule!(
+    "cloudprofile/in-use",
+    Change,
+    Note,
+    Used(check),
+    "A CloudProfile that cannot be deleted yet because Shoots refer to it.",
+    Part
+);
+
+fn check(view: &UsedView<'_>, reporter: &mut Reporter<'_>) {
+    if view.item.object.kind == ObjectKind::CloudProfile {
+        in_use::check(view, reporter);
+    }
+}

@@ -1,0 +1,37 @@
+use crate::base::model::cursor::Spanned;
+use crate::check::rules::capability::architecture;
+use crate::check::rules::{ProvidedView, Report, edit, messages};
+use crate::gardener::capability::ARCHITECTURES;
+use crate::gardener::provider::fault::Fault;
+
+use super::names;
+
+rule!(
+    "provider/unknown-architecture",
+    Provider,
+    Error,
+    ProviderFault,
+    "An architecture in `providerConfig` that Gardener does not know.",
+    Part
+);
+
+pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, value: &str) -> Option<Report> {
+    // The API server itself reports the core part.
+    if fault.field.after(["spec", "machineImages"]).is_some() {
+        return None;
+    }
+    let near = architecture::near(value);
+    let of = names::at(view, &fault.field).of();
+    let message = format!(
+        "Gardener does not know architecture {}{of}, so no worker pool would get this artifact",
+        messages::quoted(value)
+    );
+    let help = format!(
+        "{}the architectures are {}",
+        messages::did_you_mean(near),
+        messages::all(ARCHITECTURES)
+    );
+    let report = names::report(view, fault, message).value(value).help(help);
+    let old = Spanned::new(value, fault.span);
+    Some(edit::replace_by(report, view.item.text, old, near))
+}

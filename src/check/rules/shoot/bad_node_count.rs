@@ -1,0 +1,36 @@
+use crate::base::source::Span;
+use crate::check::rules::{Report, ShootView};
+use crate::gardener::shoot::Fault;
+
+rule!(
+    "shoot/bad-node-count",
+    Static,
+    Error,
+    Fault,
+    "A `minimum` or `maximum` of a pool that is negative, or a minimum above the maximum."
+);
+
+pub(in crate::check::rules) fn negative(
+    view: &ShootView<'_>,
+    fault: &Fault<'_>,
+    name: &str,
+) -> Report {
+    let message = format!("the `{name}` of {} is negative", view.pool(fault));
+    ShootView::report(fault, message).help("write the number of nodes, 0 or more")
+}
+
+pub(in crate::check::rules) fn swapped(
+    view: &ShootView<'_>,
+    fault: &Fault<'_>,
+    minimum: i64,
+    at: Span,
+) -> Report {
+    let message = format!(
+        "the `maximum` of {} is below its `minimum` of {minimum}",
+        view.pool(fault)
+    );
+    let report = ShootView::report(fault, message).help(format!(
+        "raise `maximum` to {minimum} or more, or lower `minimum`"
+    ));
+    report.also(at, "the minimum")
+}

@@ -1,0 +1,47 @@
+use crate::check::rules::{Report, ShootView, messages};
+use crate::gardener::shoot::Fault;
+
+rule!(
+    "shoot/lowered-image-version",
+    Static,
+    Error,
+    Fault,
+    "An update that lowers the image version of a pool with in-place updates."
+);
+
+pub(in crate::check::rules) fn lowered(
+    view: &ShootView<'_>,
+    fault: &Fault<'_>,
+    old: &str,
+) -> Report {
+    let (pool, old, new) = (
+        view.pool(fault),
+        messages::quoted(old),
+        messages::quoted(fault.value),
+    );
+    ShootView::report(
+        fault,
+        format!(
+            "{pool} has in-place updates, so it cannot go down from image version {old} to \
+            {new}"
+        ),
+    )
+    .help("keep the version, or add a pool with another name")
+}
+
+pub(in crate::check::rules) fn unreadable(
+    view: &ShootView<'_>,
+    fault: &Fault<'_>,
+    old: Option<&str>,
+) -> Report {
+    let old = old.map_or_else(|| "none".to_owned(), messages::quoted);
+    let (pool, new) = (view.pool(fault), messages::quoted(fault.value));
+    ShootView::report(
+        fault,
+        format!(
+            "{pool} has in-place updates, but its image versions are not comparable: {old} \
+             before, {new} now"
+        ),
+    )
+    .help("write full versions of the profile")
+}

@@ -1,0 +1,27 @@
+use crate::base::source::Span;
+use crate::check::rules::{Report, ShootView, messages, removal};
+use crate::gardener::shoot::Fault;
+
+rule!(
+    "shoot/repeated-zone",
+    Admission,
+    Error,
+    Fault,
+    "A zone that a pool names twice."
+);
+
+pub(in crate::check::rules) fn report(
+    view: &ShootView<'_>,
+    fault: &Fault<'_>,
+    first: Span,
+) -> Report {
+    let message = format!(
+        "{} names the zone {} twice",
+        view.pool(fault),
+        messages::quoted(fault.value)
+    );
+    let report = ShootView::report(fault, message)
+        .help("remove one of the two")
+        .also(first, "first named here");
+    removal::without_repetition(report, view.item, &fault.path, fault.span)
+}

@@ -1,0 +1,36 @@
+use crate::base::source::Span;
+use crate::check::rules::{Report, ShootView, messages};
+use crate::gardener::shoot::Fault;
+
+rule!(
+    "shoot/too-much-reserved",
+    Admission,
+    Error,
+    Fault,
+    "Kubelet settings that reserve a whole machine."
+);
+
+pub(in crate::check::rules) fn report(
+    view: &ShootView<'_>,
+    fault: &Fault<'_>,
+    what: &str,
+    reserved: Option<&str>,
+    machine: &str,
+    at: Span,
+) -> Option<Report> {
+    let worker = view.worker(fault)?;
+    let reserved = reserved.map_or_else(|| "nothing".to_owned(), messages::quoted);
+    let message = format!(
+        "{} reserves {reserved} of its {what}, but machine type {} has {}: nothing is left for pods",
+        view.pool(fault),
+        messages::quoted(*worker.machine_type),
+        messages::quoted(machine)
+    );
+    let help = "reserve less under `kubelet.kubeReserved`, or choose a larger machine type; a \
+        pool without kubelet settings takes those of an earlier pool";
+    Some(view.in_profile(
+        ShootView::report(fault, message).help(help),
+        at,
+        format!("its {what}"),
+    ))
+}

@@ -1,0 +1,55 @@
+use crate::check::rules::{Report, ShootView, messages};
+use crate::gardener::shoot::Fault;
+
+rule!(
+    "shoot/unknown-access-restriction",
+    Admission,
+    Error,
+    Fault,
+    "An access restriction that the region does not offer."
+);
+
+pub(in crate::check::rules) fn report(
+    view: &ShootView<'_>,
+    fault: &Fault<'_>,
+    names: &[&str],
+) -> Report {
+    let region = messages::quoted(*view.written.region);
+    let message = format!(
+        "region {region} does not offer the access restriction {}",
+        messages::quoted(fault.value)
+    );
+    let has = |near: &str| {
+        view.written
+            .access_restrictions
+            .iter()
+            .any(|name| name.value == near)
+    };
+    let help = if names.is_empty() {
+        "remove it: the region offers no access restriction".to_owned()
+    } else {
+        let near = messages::did_you_mean(messages::near_beside(
+            fault.value,
+            names.iter().copied(),
+            has,
+        ));
+        format!(
+            "{near}the region offers {}",
+            messages::all(names.iter().copied())
+        )
+    };
+    let report = ShootView::report(fault, message).help(help);
+    let report = view.misspelt(
+        report,
+        fault,
+        names.iter().copied().filter(|near| !has(near)),
+    );
+    let at = view
+        .offer()
+        .and_then(|offer| offer.region(*view.written.region))
+        .map(|region| region.name.span);
+    match at {
+        Some(at) => view.in_profile(report, at, "the region"),
+        None => report,
+    }
+}

@@ -1,0 +1,14 @@
+//! Gardener's behaviour as pure functions that return typed reasons.
+
+#[doc(hidden)]
+pub mod capability;
+pub mod effective;
+#[allow(missing_docs)]
+pub mod maintenance;
+pub mod matching;
+#[doc(hidden)]
+pub mod merge;
+#[doc(hidden)]
+pub mod provider;
+#[doc(hidden)]
+pub mod shoot;

@@ -1,0 +1,10 @@
+//! The computation behind each command, built on analysis and linting.
+
+#[doc(hidden)]
+pub mod add;
+pub mod diff;
+pub mod maintain;
+#[doc(hidden)]
+pub mod migrate;
+pub mod resolve;
+pub mod retire;

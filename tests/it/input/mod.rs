@@ -1,0 +1,9 @@
+//! File discovery and YAML parsing.
+
+pub(crate) mod context_settings;
+pub(crate) mod discovery;
+pub(crate) mod fast_parser;
+pub(crate) mod hostile;
+pub(crate) mod markers;
+pub(crate) mod robustness;
+pub(crate) mod truncated;

@@ -1,0 +1,8 @@
+//! Terminal and HTML output, across commands.
+
+pub(crate) mod browser;
+pub(crate) mod control_characters;
+pub(crate) mod distinct_rows;
+pub(crate) mod html;
+pub(crate) mod html_metadata;
+pub(crate) mod widths;

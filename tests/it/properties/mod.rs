@@ -1,0 +1,10 @@
+//! Properties that must hold for generated input.
+
+pub(crate) mod algebra;
+pub(crate) mod commands;
+pub(crate) mod corpus;
+pub(crate) mod legacy_equivalence;
+pub(crate) mod maintenance;
+pub(crate) mod merging;
+pub(crate) mod retirement;
+pub(crate) mod selection;

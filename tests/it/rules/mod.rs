@@ -1,0 +1,12 @@
+//! Lint rules and the examples on their documentation pages.
+
+pub(crate) mod causes;
+pub(crate) mod consequences;
+pub(crate) mod deprecated_versions;
+pub(crate) mod grouped_findings;
+pub(crate) mod namespaced;
+pub(crate) mod pages;
+pub(crate) mod shoot_updates;
+pub(crate) mod shoots;
+pub(crate) mod valid_landscapes;
+pub(crate) mod valid_manifests;

@@ -1,0 +1,12 @@
+//! The repository, its packages and integrations, and operating system failures.
+
+pub(crate) mod ci;
+#[cfg(unix)]
+pub(crate) mod environment;
+pub(crate) mod generated;
+pub(crate) mod guarantees;
+pub(crate) mod layers;
+pub(crate) mod links;
+pub(crate) mod supply;
+#[cfg(unix)]
+pub(crate) mod tools;
