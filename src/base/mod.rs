@@ -1,6 +1,7 @@
 //! Source text, the YAML parser, Gardener API types, findings and settings.
 
 pub mod config;
+pub mod deployment;
 pub mod finding;
 #[allow(missing_docs)]
 pub mod model;

@@ -4,6 +4,8 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
 
+use crate::base::deployment::Deployment;
+
 /// A half-open range of bytes in one text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Span {
@@ -392,19 +394,33 @@ fn characters(bytes: &[u8]) -> u32 {
 
 /// All texts of a run. A copy shares them.
 #[derive(Clone, Debug, Default)]
-pub struct Sources(Vec<Arc<Source>>);
+pub struct Sources {
+ files: Vec<Arc<Source>>,
+ deployment: Deployment,
+}
 
 impl Sources {
+    /// Creates an empty collection of files that belong to `deployment`.
+    #[must_use]
+    pub fn for_deployment(deployment: Deployment) -> Self { Self { files: Vec::new(), deployment } }
+
+    /// Where and how these files are deployed.
+    #[must_use]
+    pub fn deployment(&self) -> &Deployment { &self.deployment }
+
+    /// Gives write access to the deployment options.
+    pub fn deployment_mut(&mut self) -> &mut Deployment { &mut self.deployment }
+
     /// Adds a text, and returns the id that places refer to it by.
     pub fn add(&mut self, source: Source) -> FileId {
-        self.0.push(Arc::new(source));
-        FileId(Span::at(self.0.len() - 1).start)
+        self.files.push(Arc::new(source));
+        FileId(Span::at(self.files.len() - 1).start)
     }
 
     /// The text of an id that this collection gave out.
     #[must_use]
     pub fn get(&self, id: FileId) -> &Source {
-        &self.0[id.0 as usize]
+        &self.files[id.0 as usize]
     }
 
     /// `file:line:column` of the first byte of a place.
@@ -415,21 +431,21 @@ impl Sources {
 
     /// Puts another text in the place of one, under the same id, name and path.
     pub fn replace(&mut self, id: FileId, text: impl Into<String>) {
-        if let Some(source) = self.0.get_mut(id.0 as usize) {
+        if let Some(source) = self.files.get_mut(id.0 as usize) {
             *source = Arc::new(source.with_text(text));
         }
     }
 
     /// Puts another text, with its own name and path, in the place of one that nothing needs any more.
     pub fn reuse(&mut self, id: FileId, source: Source) {
-        if let Some(place) = self.0.get_mut(id.0 as usize) {
+        if let Some(place) = self.files.get_mut(id.0 as usize) {
             *place = Arc::new(source);
         }
     }
 
     /// All texts with their ids, in the order in which they were added.
     pub fn iter(&self) -> impl Iterator<Item = (FileId, &Source)> {
-        self.0
+        self.files
             .iter()
             .enumerate()
             .map(|(n, source)| (FileId(Span::at(n).start), &**source))
@@ -438,13 +454,13 @@ impl Sources {
     /// How many texts there are.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.0.len()
+        self.files.len()
     }
 
     /// Whether there is no text.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.files.is_empty()
     }
 }
 

@@ -10,6 +10,7 @@ use crate::base::finding::Severity;
 use crate::base::model::near::near;
 use crate::base::model::time::Time;
 
+pub use crate::base::deployment::Deployment;
 use baseline::Baseline;
 pub use choice::{Choice, Layer, matches};
 

@@ -12,11 +12,25 @@ use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
 
-pub use read::{KEYS, Words, read};
+pub use read::{KEYS, Words, read, read_configuration};
 pub use schema::Schema;
 
 /// The name of the file.
 pub const NAME: &str = ".cpcap.yaml";
+
+/// Everything that a configuration file sets. Dereferences to its general settings.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Configuration {
+    /// Rule selection, input paths and feature gates.
+    pub general: ConfigFile,
+}
+
+impl std::ops::Deref for Configuration {
+    type Target = ConfigFile;
+
+    fn deref(&self) -> &ConfigFile { &self.general }
+}
 
 /// The content of a configuration file. The spans of lists and maps are those of their entries; of
 /// what is not there, empty.

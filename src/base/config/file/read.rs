@@ -1,7 +1,7 @@
 //! From the tree of a configuration file to its values. Every problem points at its bytes; a value
 //! with a problem is left out.
 
-use crate::base::config::file::{ConfigFile, Override, Problem, RuleChoice};
+use crate::base::config::file::{ConfigFile, Configuration, Override, Problem, RuleChoice};
 use crate::base::config::{self, Gates, ProviderRules};
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
@@ -39,10 +39,17 @@ pub struct Words {
     pub pattern: fn(&str) -> Result<String, String>,
 }
 
-/// Reads a configuration file. An empty one says nothing.
+/// Parses the general settings of a configuration file.
 #[must_use]
 pub fn read(documents: &[Document<'_>], text: &str, words: Words) -> (ConfigFile, Vec<Problem>) {
-    let mut file = ConfigFile::default();
+    let (configuration, problems) = read_configuration(documents, text, words);
+    (configuration.general, problems)
+}
+
+/// Parses a configuration file and collects its problems. An empty file sets nothing.
+#[must_use]
+pub fn read_configuration(documents: &[Document<'_>], text: &str, words: Words) -> (Configuration, Vec<Problem>) {
+    let mut file = Configuration::default();
     let Some((document, root)) = documents
         .first()
         .and_then(|document| Some((document, document.tree.root()?)))
@@ -109,7 +116,8 @@ impl<'t> Reader<'t, '_> {
         });
     }
 
-    fn top(&mut self, root: NodeId, file: &mut ConfigFile) {
+    fn top(&mut self, root: NodeId, configuration: &mut Configuration) {
+ let file = &mut configuration.general;
         for Entry { key, node, .. } in self.entries(root, "", &KEYS) {
             match key {
                 "select" => file.rules.select = self.selectors(node, key),
