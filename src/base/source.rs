@@ -395,21 +395,30 @@ fn characters(bytes: &[u8]) -> u32 {
 /// All texts of a run. A copy shares them.
 #[derive(Clone, Debug, Default)]
 pub struct Sources {
- files: Vec<Arc<Source>>,
- deployment: Deployment,
+    files: Vec<Arc<Source>>,
+    deployment: Deployment,
 }
 
 impl Sources {
     /// Creates an empty collection of files that belong to `deployment`.
     #[must_use]
-    pub fn for_deployment(deployment: Deployment) -> Self { Self { files: Vec::new(), deployment } }
+    pub fn for_deployment(deployment: Deployment) -> Self {
+        Self {
+            files: Vec::new(),
+            deployment,
+        }
+    }
 
     /// Where and how these files are deployed.
     #[must_use]
-    pub fn deployment(&self) -> &Deployment { &self.deployment }
+    pub fn deployment(&self) -> &Deployment {
+        &self.deployment
+    }
 
     /// Gives write access to the deployment options.
-    pub fn deployment_mut(&mut self) -> &mut Deployment { &mut self.deployment }
+    pub fn deployment_mut(&mut self) -> &mut Deployment {
+        &mut self.deployment
+    }
 
     /// Adds a text, and returns the id that places refer to it by.
     pub fn add(&mut self, source: Source) -> FileId {

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stdout)]
 
 mod analysis;
+mod cases;
 mod commands;
 mod common;
 mod conformance;

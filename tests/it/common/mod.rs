@@ -7,6 +7,7 @@
 )]
 
 pub mod bastion;
+pub mod cases;
 pub mod diff;
 pub mod errors;
 pub mod maintenance;
@@ -26,6 +27,8 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use clap::CommandFactory as _;
+use snapbox::assert::Action;
+use snapbox::data::DataFormat;
 
 /// The root of the checkout.
 pub fn root() -> PathBuf {
@@ -76,33 +79,27 @@ fn count_skipped(why: &str) {
     std::io::stderr().write_all(line.as_bytes()).unwrap();
 }
 
-/// Compares a checked-in file with what it should be; with `CPCAP_UPDATE=1` writes it instead.
+/// Compares `actual` with a checked-in file, or rewrites the file if `CPCAP_UPDATE` is set.
 #[track_caller]
-pub fn golden(path: impl AsRef<Path>, expected: &str) {
+pub fn golden(path: impl AsRef<Path>, actual: &str) {
     let path = root().join(path);
-    if std::env::var_os("CPCAP_UPDATE").is_some() {
-        if fs::read_to_string(&path).ok().as_deref() != Some(expected) {
-            fs::create_dir_all(path.parent().unwrap()).unwrap();
-            fs::write(&path, expected).unwrap();
-        }
+    if fs::read_to_string(&path).is_ok_and(|expected| expected == actual) {
         return;
     }
-    let found = fs::read_to_string(&path).unwrap_or_default();
-    if found != expected {
-        let line = found
-            .lines()
-            .zip(expected.lines())
-            .position(|(a, b)| a != b)
-            .unwrap_or_else(|| found.lines().count().min(expected.lines().count()))
-            + 1;
-        panic!(
-            "{} is stale at line {line}\n  checked in: {:?}\n  should be:  {:?}\nrun the tests \
-             with CPCAP_UPDATE=1 and review the diff",
-            path.display(),
-            found.lines().nth(line - 1).unwrap_or("(end)"),
-            expected.lines().nth(line - 1).unwrap_or("(end)")
-        );
-    }
+    let action = match std::env::var_os("CPCAP_UPDATE") {
+        Some(_) => Action::Overwrite,
+        None => Action::Verify,
+    };
+    let expected = snapbox::Data::read_from(&path, Some(DataFormat::Text)).raw();
+    let result =
+        snapbox::Assert::new()
+            .action(action)
+            .try_eq(None, snapbox::Data::text(actual), expected);
+    assert!(
+        result.is_ok(),
+        "{}\nrun the test with CPCAP_UPDATE=1 and review the diff",
+        result.unwrap_err()
+    );
 }
 
 /// The forms of a command, as its `--format` takes them. Tests of all forms ask here, so that none
@@ -141,16 +138,13 @@ pub struct Ran {
     pub stderr: String,
 }
 
-/// A directory that goes when it is dropped.
-pub struct Dir(PathBuf);
+/// A temporary directory that commands run in.
+pub struct Dir(tempfile::TempDir);
 
 impl Dir {
     pub fn new() -> Self {
-        static NEXT: AtomicUsize = AtomicUsize::new(0);
-        let n = NEXT.fetch_add(1, Ordering::Relaxed);
-        let path = std::env::temp_dir().join(format!("cpcap-test-{}-{n}", std::process::id()));
-        fs::create_dir_all(&path).unwrap();
-        Self(path.canonicalize().unwrap())
+        let parent = std::env::temp_dir().canonicalize().unwrap();
+        Self(tempfile::TempDir::with_prefix_in("cpcap-test-", parent).unwrap())
     }
 
     pub fn with(files: &[(&str, &str)]) -> Self {
@@ -164,7 +158,7 @@ impl Dir {
     /// Writes a file, over what it has: a file system may put on the disc at once what is written
     /// to a file that is emptied first, and tests write the same one many thousand times.
     pub fn write(&self, name: &str, contents: impl AsRef<[u8]>) {
-        let (path, contents) = (self.0.join(name), contents.as_ref());
+        let (path, contents) = (self.path().join(name), contents.as_ref());
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         let mut options = fs::OpenOptions::new();
         let mut file = options
@@ -178,7 +172,7 @@ impl Dir {
     }
 
     pub fn path(&self) -> &Path {
-        &self.0
+        self.0.path()
     }
 
     /// Runs a command line in this directory.
@@ -188,12 +182,12 @@ impl Dir {
 
     /// Runs a command line with standard input and environment variables.
     pub fn run_with(&self, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> Ran {
-        run_in(&self.0, args, stdin, env)
+        run_in(self.path(), args, stdin, env)
     }
 
     /// Runs a command line that [`parsed`] gave.
     pub fn run_parsed(&self, cli: &cpcap::cli::Cli) -> Ran {
-        ran(&self.0, &[], &|_| None, None, |io| {
+        ran(self.path(), &[], &|_| None, None, |io| {
             cpcap::cli::run_parsed(cli, io)
         })
     }
@@ -284,12 +278,6 @@ pub fn run_to(
         },
     );
     (exit, String::from_utf8(stderr).unwrap())
-}
-
-impl Drop for Dir {
-    fn drop(&mut self) {
-        drop(fs::remove_dir_all(&self.0));
-    }
 }
 
 /// Every file below a directory of the checkout, sorted.

@@ -102,8 +102,9 @@ fn repeated(lines: &[&str], times: usize) -> String {
 #[test]
 fn every_page_shows_what_is_printed() {
     for rule in cpcap::rules::all() {
-        let played = play(rule.docs);
-        golden(format!("docs/rules/{}.md", rule.name), &played.text);
+        let path = crate::common::root().join(format!("docs/rules/{}.md", rule.name));
+        let played = play(&std::fs::read_to_string(&path).unwrap());
+        golden(path, &played.text);
         let title = format!("# {}\n", rule.name);
         assert!(
             rule.docs.starts_with(&title),

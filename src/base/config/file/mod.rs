@@ -29,7 +29,9 @@ pub struct Configuration {
 impl std::ops::Deref for Configuration {
     type Target = ConfigFile;
 
-    fn deref(&self) -> &ConfigFile { &self.general }
+    fn deref(&self) -> &ConfigFile {
+        &self.general
+    }
 }
 
 /// The content of a configuration file. The spans of lists and maps are those of their entries; of

@@ -48,7 +48,11 @@ pub fn read(documents: &[Document<'_>], text: &str, words: Words) -> (ConfigFile
 
 /// Parses a configuration file and collects its problems. An empty file sets nothing.
 #[must_use]
-pub fn read_configuration(documents: &[Document<'_>], text: &str, words: Words) -> (Configuration, Vec<Problem>) {
+pub fn read_configuration(
+    documents: &[Document<'_>],
+    text: &str,
+    words: Words,
+) -> (Configuration, Vec<Problem>) {
     let mut file = Configuration::default();
     let Some((document, root)) = documents
         .first()
@@ -117,7 +121,7 @@ impl<'t> Reader<'t, '_> {
     }
 
     fn top(&mut self, root: NodeId, configuration: &mut Configuration) {
- let file = &mut configuration.general;
+        let file = &mut configuration.general;
         for Entry { key, node, .. } in self.entries(root, "", &KEYS) {
             match key {
                 "select" => file.rules.select = self.selectors(node, key),

@@ -1,0 +1,131 @@
+//! Runs Markdown transcripts and compares their complete output.
+//!
+//! In a `console` block, each line that starts with `$ ` is a command. Its standard output, its
+//! standard error and, unless it is zero, its exit code follow. The commands are `cpcap` (with
+//! optional `NAME=value` prefixes and `< FILE`), `cat FILE`, `cp FROM TO`, `rm FILE`, `cd DIR` and
+//! `git`. A block opened with a file name, such as `yaml profile.yaml`, creates that file.
+//! cpcap runs in this process, with the clock at 2026-11-27.
+
+use std::fmt::Write as _;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use super::{Dir, files_below, golden, root, run_in};
+
+/// Runs each `case.md` below `testdata/cases/AREA` in a copy of its directory.
+pub fn run_area(area: &str) {
+    let mut cases = files_below(&format!("testdata/cases/{area}"));
+    cases.retain(|path| path.ends_with("case.md"));
+    assert!(!cases.is_empty(), "no cases in {area}");
+    for case in cases {
+        let (dir, inputs) = (Dir::new(), case.parent().unwrap());
+        copy_files(inputs, inputs, &dir);
+        golden(&case, &replay(&fs::read_to_string(&case).unwrap(), &dir));
+    }
+}
+
+/// Runs the examples of a documentation page, on copies of the `testdata` paths that they name.
+pub fn run_page(page: &Path) {
+    let (dir, text) = (Dir::new(), fs::read_to_string(page).unwrap());
+    let commands = text.lines().filter(|line| line.starts_with("$ "));
+    for word in commands.flat_map(str::split_whitespace) {
+        let path = root().join(word);
+        if word.starts_with("testdata/") && path.exists() {
+            copy_files(&path, &root(), &dir);
+        }
+    }
+    golden(page, &replay(&text, &dir));
+}
+
+fn copy_files(source: &Path, relative_to: &Path, dir: &Dir) {
+    let files = match source.is_dir() {
+        true => files_below(source.to_str().unwrap()),
+        false => vec![source.to_owned()],
+    };
+    for file in files {
+        let name = file.strip_prefix(relative_to).unwrap();
+        dir.write(name.to_str().unwrap(), fs::read(&file).unwrap());
+    }
+}
+
+/// Returns the transcript with the output that its commands print now.
+fn replay(transcript: &str, dir: &Dir) -> String {
+    let mut cwd = dir.path().to_owned();
+    let mut replayed = String::new();
+    let mut lines = transcript.lines();
+    while let Some(line) = lines.next() {
+        writeln!(replayed, "{line}").unwrap();
+        if !line.starts_with("```") {
+            continue;
+        }
+        let info = line.trim_start_matches('`');
+        let fence = &line[..line.len() - info.len()];
+        let block: Vec<&str> = lines.by_ref().take_while(|line| *line != fence).collect();
+        if info == "console" && block.first().is_some_and(|line| line.starts_with("$ ")) {
+            for command in block.iter().filter_map(|line| line.strip_prefix("$ ")) {
+                let output = execute(command, &mut cwd);
+                writeln!(replayed, "$ {command}").unwrap();
+                for line in output
+                    .replace(dir.path().to_str().unwrap(), "[CWD]")
+                    .lines()
+                {
+                    writeln!(replayed, "{line}").unwrap();
+                }
+            }
+        } else {
+            let contents: String = block.iter().flat_map(|line| [*line, "\n"]).collect();
+            if let Some((_, name)) = info.split_once(' ') {
+                dir.write(cwd.join(name).to_str().unwrap(), &contents);
+            }
+            replayed.push_str(&contents);
+        }
+        writeln!(replayed, "{fence}").unwrap();
+    }
+    replayed
+}
+
+fn execute(command: &str, cwd: &mut PathBuf) -> String {
+    let words = shlex::split(command).expect(command);
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    let env: Vec<_> = words
+        .iter()
+        .map_while(|word| word.split_once('='))
+        .collect();
+    let read = |file: &str| fs::read_to_string(cwd.join(file)).expect(command);
+    match &words[env.len()..] {
+        ["cpcap", args @ .., "<", file] => return cpcap(cwd, args, &read(file), &env),
+        ["cpcap", args @ ..] => return cpcap(cwd, args, "", &env),
+        ["git", args @ ..] => return git(cwd, args),
+        ["cat", file] => return read(file),
+        ["cp", from, to] => fs::write(cwd.join(to), read(from)).expect(command),
+        ["rm", file] => fs::remove_file(cwd.join(file)).expect(command),
+        ["cd", path] => *cwd = cwd.join(path).canonicalize().expect(command),
+        _ => panic!("unsupported command in a transcript: {command}"),
+    }
+    String::new()
+}
+
+fn cpcap(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> String {
+    let ran = run_in(cwd, args, stdin, env);
+    match ran.exit.code() {
+        0 => ran.stdout + &ran.stderr,
+        code => format!("{}{}[exit code {code}]\n", ran.stdout, ran.stderr),
+    }
+}
+
+/// Runs git with a fixed identity and date, so that commit IDs are reproducible.
+fn git(cwd: &Path, args: &[&str]) -> String {
+    let output = Command::new("git")
+        .args(["-c", "user.name=test", "-c", "user.email=test@example.com"])
+        .args(args)
+        .env("GIT_CONFIG_GLOBAL", "/dev/null")
+        .env("GIT_CONFIG_NOSYSTEM", "1")
+        .env("GIT_AUTHOR_DATE", "2026-11-27T00:00:00Z")
+        .env("GIT_COMMITTER_DATE", "2026-11-27T00:00:00Z")
+        .current_dir(cwd)
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "git {args:?}: {output:?}");
+    String::from_utf8(output.stdout).unwrap()
+}
