@@ -3,7 +3,7 @@
 #![no_main]
 
 #[allow(dead_code)]
-#[path = "../../targets/mod.rs"]
+#[path = "../targets/mod.rs"]
 mod targets;
 
 use std::sync::LazyLock;
