@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use crate::common::errors::{compare, server_errors, settings};
 use crate::common::{
     bastion, maintenance, namespaced, provider, reading, recorded, references, selection, shoot,
-    skip, values, versions,
+    values, versions,
 };
 
 type Agrees = fn(&Value) -> Result<(), String>;
@@ -242,7 +242,7 @@ fn all_recorded_answers_agree() {
             continue;
         }
         if recorded::are_elsewhere() && !recorded::exists(&file) {
-            skip(&format!("{name}: there is no {file}.jsonl"));
+            println!("{name}: not compared, CPCAP_CONFORMANCE has no {file}.jsonl");
             continue;
         }
         let mut cases: Vec<Value> = recorded::cases(&file);

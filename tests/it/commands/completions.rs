@@ -323,7 +323,7 @@ fn every_name_of_a_schema_is_offered() {
 
 /// Runs a line in a real shell, in a directory with a profile and the shell's script; none where
 /// there is no such shell.
-fn in_shell(shell: &str, args: &[&str], script: &str) -> Option<String> {
+fn in_shell(shell: &str, args: &[&str], script: &str) -> String {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let binary = std::path::Path::new(env!("CARGO_BIN_EXE_cpcap"))
         .parent()
@@ -341,20 +341,13 @@ fn in_shell(shell: &str, args: &[&str], script: &str) -> Option<String> {
         .env("PATH", path)
         .env("HOME", dir.path())
         .env("TERM", "dumb");
-    match command.output() {
-        Ok(ran) => {
-            assert!(
-                ran.status.success(),
-                "{shell}: {}",
-                String::from_utf8_lossy(&ran.stderr)
-            );
-            Some(String::from_utf8(ran.stdout).unwrap())
-        }
-        Err(error) => {
-            crate::common::skip(&format!("{shell} cannot be run: {error}"));
-            None
-        }
-    }
+    let ran = command.output().expect(shell);
+    assert!(
+        ran.status.success(),
+        "{shell}: {}",
+        String::from_utf8_lossy(&ran.stderr)
+    );
+    String::from_utf8(ran.stdout).unwrap()
 }
 
 /// The script in real Bash, loaded as the help says.
@@ -362,7 +355,7 @@ fn in_shell(shell: &str, args: &[&str], script: &str) -> Option<String> {
 fn bash_completes() {
     let line = "source ./cpcap.bash; COMP_WORDS=(cpcap match -m arm); COMP_CWORD=3; COMP_TYPE=9; \
         _clap_complete_cpcap cpcap arm -m; echo \"${COMPREPLY[@]}\"; complete -p cpcap";
-    let out = in_shell("bash", &["--norc", "-c", line], "cpcap.bash").expect("bash is everywhere");
+    let out = in_shell("bash", &["--norc", "-c", line], "cpcap.bash");
     assert!(
         out.starts_with("arm-medium\n") && out.contains("_clap_complete_cpcap"),
         "{out}"
@@ -387,8 +380,7 @@ fn bash_completes_behind_equals_signs() {
              COMP_TYPE=9; _clap_complete_cpcap cpcap '{current}' x; IFS=' '; echo \
              \"${{COMPREPLY[*]}}\""
         );
-        let out =
-            in_shell("bash", &["--norc", "-c", &line], "cpcap.bash").expect("bash is everywhere");
+        let out = in_shell("bash", &["--norc", "-c", &line], "cpcap.bash");
         assert_eq!(out.trim_end(), expected, "{words}");
     }
 }
@@ -396,45 +388,45 @@ fn bash_completes_behind_equals_signs() {
 /// The script in real Zsh: its completion system calls the function, and what the function adds is
 /// printed.
 #[test]
+#[ignore = "requires zsh"]
 fn zsh_completes() {
     let line = "autoload -Uz compinit; compinit -u -d ./dump; source ./_cpcap; [[ -n \
         ${_comps[cpcap]} ]] || exit 3; _describe() { print -l -- ${(P)3} }; words=(cpcap match -m \
         arm); CURRENT=4; ${_comps[cpcap]}";
-    if let Some(out) = in_shell("zsh", &["-f", "-c", line], "_cpcap") {
-        assert!(
-            out.contains("arm-medium") && !out.contains("metal-medium"),
-            "{out}"
-        );
-    }
+    let out = in_shell("zsh", &["-f", "-c", line], "_cpcap");
+    assert!(
+        out.contains("arm-medium") && !out.contains("metal-medium"),
+        "{out}"
+    );
 }
 
 /// A name that wants a value gets no space after it.
 #[test]
+#[ignore = "requires zsh"]
 fn zsh_leaves_room_for_values() {
     let line = "autoload -Uz compinit; compinit -u -d ./dump; source ./_cpcap; _describe() \
         { print -- \"${(P)3}\" ${@[4,-1]} }; words=(cpcap lint --severity suppression/un); \
         CURRENT=4; ${_comps[cpcap]}; words[4]=suppression/unused=n; ${_comps[cpcap]}";
-    if let Some(out) = in_shell("zsh", &["-f", "-c", line], "_cpcap") {
-        let lines: Vec<&str> = out.lines().collect();
-        assert!(
-            lines[0].starts_with("suppression/unused=:") && lines[0].ends_with(" -S"),
-            "{out}"
-        );
-        assert_eq!(lines[1..], ["suppression/unused=note"], "{out}");
-    }
+    let out = in_shell("zsh", &["-f", "-c", line], "_cpcap");
+    let lines: Vec<&str> = out.lines().collect();
+    assert!(
+        lines[0].starts_with("suppression/unused=:") && lines[0].ends_with(" -S"),
+        "{out}"
+    );
+    assert_eq!(lines[1..], ["suppression/unused=note"], "{out}");
 }
 
 /// The script in real Fish, found where the help puts it.
 #[test]
+#[ignore = "requires fish"]
 fn fish_completes() {
     let line = "complete -C 'cpcap match -m arm'; echo; complete -C 'cpcap lint --max-f'";
-    if let Some(out) = in_shell("fish", &["-c", line], ".config/fish/completions/cpcap.fish") {
-        assert!(
-            out.starts_with("arm-medium\n") || out.starts_with("arm-medium\t"),
-            "{out}"
-        );
-        assert!(out.contains("--max-findings"), "{out}");
-    }
+    let out = in_shell("fish", &["-c", line], ".config/fish/completions/cpcap.fish");
+    assert!(
+        out.starts_with("arm-medium\n") || out.starts_with("arm-medium\t"),
+        "{out}"
+    );
+    assert!(out.contains("--max-findings"), "{out}");
 }
 
 #[test]

@@ -153,9 +153,7 @@ fn junit_is_valid() {
     );
 }
 
-/// Checks a text by `junit-10.xsd`: with `xmllint`, where it is at hand, and by what the schema
-/// says of elements, their attributes and their children, which is all that it says but for their
-/// number.
+/// Checks elements, their attributes and their children against `junit-10.xsd`.
 fn check_xml(text: &str) {
     let path = crate::common::root().join("testdata/schemas/junit-10.xsd");
     let xsd = std::fs::read_to_string(&path).unwrap();
@@ -208,19 +206,24 @@ fn check_xml(text: &str) {
             );
         }
     }
-    let dir = Dir::with(&[("report.xml", text)]);
-    let lint = std::process::Command::new("xmllint")
+}
+
+#[test]
+#[ignore = "requires xmllint"]
+fn junit_passes_xmllint() {
+    let path = crate::common::root().join("testdata/schemas/junit-10.xsd");
+    let dir = Dir::with(&[("report.xml", &printed("junit"))]);
+    let output = std::process::Command::new("xmllint")
         .args(["--noout", "--schema"])
         .arg(&path)
         .arg(dir.path().join("report.xml"))
-        .output();
-    if let Ok(output) = lint {
-        assert!(
-            output.status.success(),
-            "{}",
-            String::from_utf8_lossy(&output.stderr)
-        );
-    }
+        .output()
+        .unwrap();
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
 }
 
 /// Each line is one command that GitHub knows, and nothing of the input begins one.

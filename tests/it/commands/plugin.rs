@@ -107,6 +107,7 @@ fn usage_shows_the_name_of_the_call() {
 }
 
 #[test]
+#[ignore = "requires kubectl"]
 fn kubectl_finds_it() {
     let dir = installed();
     let path = format!(
@@ -118,11 +119,9 @@ fn kubectl_finds_it() {
         .args(["cpcap", "lint", "profile.yaml"])
         .current_dir(dir.path())
         .env("PATH", path)
-        .output();
-    match ran {
-        Ok(ran) => assert_eq!(ran.status.code(), Some(0), "{ran:?}"),
-        Err(error) => crate::common::skip(&format!("kubectl cannot be run: {error}")),
-    }
+        .output()
+        .unwrap();
+    assert_eq!(ran.status.code(), Some(0), "{ran:?}");
 }
 
 /// A list as `kubectl get cloudprofiles -o yaml` prints it: with everything that the server adds.

@@ -172,10 +172,9 @@ fn recorded_objects() {
 
 /// The files of landscapes that people wrote, where they are at hand.
 #[test]
-fn real_files() {
-    let Some(directory) = recorded::real_files() else {
-        return;
-    };
+#[ignore = "requires CPCAP_REAL"]
+fn schemas_agree_with_the_decoder_on_public_files() {
+    let directory = recorded::required_real_files();
     let schemas = Schemas::new();
     let mut counts = (0, 0);
     for case in recorded::cases("real") {

@@ -24,7 +24,6 @@ pub mod versions;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 use clap::CommandFactory as _;
 use snapbox::assert::Action;
@@ -33,50 +32,6 @@ use snapbox::data::DataFormat;
 /// The root of the checkout.
 pub fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
-}
-
-/// Says in one line that something is not tested here, and why, and counts that; past the capture of
-/// test output, since what a passed test prints is not shown. Where nothing may be left out, as in
-/// CI, `CPCAP_NO_SKIP` makes it a failure.
-#[track_caller]
-pub fn skip(why: &str) {
-    assert!(
-        std::env::var_os("CPCAP_NO_SKIP").is_none(),
-        "skipped, though CPCAP_NO_SKIP is set: {why}"
-    );
-    count_skipped(why);
-}
-
-/// The same for public files: CI of those who do not have them sets `CPCAP_WITHOUT_REAL`.
-#[track_caller]
-pub fn skip_public_files(why: &str) {
-    if std::env::var_os("CPCAP_WITHOUT_REAL").is_some() {
-        count_skipped(why);
-    } else {
-        skip(why);
-    }
-}
-
-/// The same for programs of others that check what is shipped: `CPCAP_WITHOUT_PROGRAMS` has the names
-/// of those that a registry did not give.
-#[track_caller]
-pub fn skip_program(name: &str, from: &str) {
-    let why = format!("no {name} ({from})");
-    let without = std::env::var("CPCAP_WITHOUT_PROGRAMS").unwrap_or_default();
-    if without.split(' ').any(|without| without == name) {
-        count_skipped(&why);
-    } else {
-        skip(&why);
-    }
-}
-
-fn count_skipped(why: &str) {
-    static SKIPPED: AtomicUsize = AtomicUsize::new(1);
-    let number = SKIPPED.fetch_add(1, Ordering::Relaxed);
-    let thread = std::thread::current();
-    let test = thread.name().unwrap_or_default();
-    let line = format!("skipped, number {number}: {test}: {why}\n");
-    std::io::stderr().write_all(line.as_bytes()).unwrap();
 }
 
 /// Compares `actual` with a checked-in file, or rewrites the file if `CPCAP_UPDATE` is set.

@@ -174,24 +174,19 @@ pub fn step(of_slow_builds: usize) -> usize {
     if all_cases() { 1 } else { of_slow_builds }
 }
 
-/// Public files, which are other people's and so not in the checkout: the directory that
-/// `CPCAP_REAL` names, or the one beside the checkout.
+/// The directory of third-party manifests named by `CPCAP_REAL`, for tests that can use more input.
 pub fn real_files() -> Option<PathBuf> {
-    let asked = std::env::var_os("CPCAP_REAL").map(PathBuf::from);
-    let directory = asked
-        .clone()
-        .unwrap_or_else(|| super::root().join("../shared/real"));
-    if directory.is_dir() {
-        return Some(directory);
-    }
+    let directory = PathBuf::from(std::env::var_os("CPCAP_REAL")?);
     assert!(
-        asked.is_none(),
-        "there is no directory {}",
+        directory.is_dir(),
+        "CPCAP_REAL: {} is not a directory",
         directory.display()
     );
-    super::skip_public_files(&format!(
-        "there are no public files in {}",
-        directory.display()
-    ));
-    None
+    Some(directory)
+}
+
+/// Like [`real_files`], for ignored tests that have no other input. `.ci/run` recognises these
+/// tests by `public_files` in their name.
+pub fn required_real_files() -> PathBuf {
+    real_files().expect("set CPCAP_REAL to a directory of public manifests")
 }

@@ -147,9 +147,8 @@ fn position(text: &str, at: usize, bytes: bool) -> Value {
 
 #[test]
 fn the_server_says_what_lint_says() {
-    let Some(real) = recorded::real_files() else {
-        return;
-    };
+    let real =
+        recorded::real_files().unwrap_or_else(|| crate::common::root().join("testdata/examples"));
     let mut files: Vec<String> = files_below(real.to_str().unwrap())
         .iter()
         .filter_map(|path| std::fs::read_to_string(path).ok())

@@ -54,6 +54,7 @@ fn texts() -> Vec<String> {
         [20, 80]
     };
     take(own.to_str().unwrap(), 6_000, steps[0]);
+    take("testdata/examples", 6_000, 1);
     if let Some(real) = recorded::real_files() {
         take(real.to_str().unwrap(), 12_000, steps[1]);
     }

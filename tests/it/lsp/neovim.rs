@@ -3,12 +3,7 @@
 use std::process::{Command, Stdio};
 
 use super::{PROFILE, SHOOT};
-use crate::common::{Dir, skip};
-
-/// Whether Neovim is installed.
-pub(super) fn is_there() -> bool {
-    Command::new("nvim").arg("--version").output().is_ok()
-}
+use crate::common::Dir;
 
 /// Runs `test.lua` of a directory in Neovim. Gives back what it wrote into `out.txt`, or what Neovim
 /// said.
@@ -33,10 +28,8 @@ pub(super) fn script<'e>(
 }
 
 #[test]
+#[ignore = "requires Neovim"]
 fn neovim_shows_fixes_completes_and_renames() {
-    if !is_there() {
-        return skip("Neovim is not installed");
-    }
     let dir = Dir::with(&[
         ("profile.yaml", PROFILE),
         ("web.yaml", SHOOT),

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::neovim;
-use crate::common::{Dir, root, skip};
+use crate::common::{Dir, root};
 
 /// The blocks of a language in the part about the language server.
 fn blocks(language: &str) -> Vec<String> {
@@ -40,10 +40,8 @@ fn json_and_lists_are_sound() {
 
 /// Neovim reads both blocks, and the one for its version shows findings.
 #[test]
+#[ignore = "requires Neovim"]
 fn neovim_takes_the_lua_of_the_page() {
-    if !neovim::is_there() {
-        return skip("Neovim is not installed");
-    }
     let blocks = blocks("lua");
     let [new, old] = &blocks[..] else {
         panic!("{blocks:?}");

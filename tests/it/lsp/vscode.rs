@@ -5,7 +5,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use super::{PROFILE, SHOOT};
-use crate::common::{Dir, root, skip};
+use crate::common::{Dir, root};
 
 /// The output of a program of npm or Node, in the directory of the extension.
 fn run(program: &str, args: &[&str], cwd: &Path) -> String {
@@ -33,14 +33,10 @@ fn extension() -> PathBuf {
     root().join("editors/vscode")
 }
 
-/// The package, made once for all tests, and the test program; none where npm has not brought what
-/// makes them.
-fn package() -> Option<&'static Path> {
-    static PACKAGE: OnceLock<Option<(Dir, PathBuf)>> = OnceLock::new();
+/// Builds the extension package and its test program, once for all tests.
+fn package() -> &'static Path {
+    static PACKAGE: OnceLock<(Dir, PathBuf)> = OnceLock::new();
     let made = PACKAGE.get_or_init(|| {
-        if !extension().join("node_modules/.bin/vsce").exists() {
-            return None;
-        }
         let dir = Dir::new();
         let file = dir.path().join("cpcap.vsix");
         let out = file.to_str().unwrap();
@@ -50,12 +46,9 @@ fn package() -> Option<&'static Path> {
             &extension(),
         );
         run("npm", &["run", "--silent", "build-test"], &extension());
-        Some((dir, file))
+        (dir, file)
     });
-    if made.is_none() {
-        skip("what builds the extension is not installed: npm ci --prefix editors/vscode");
-    }
-    made.as_ref().map(|(_, file)| file.as_path())
+    &made.1
 }
 
 /// Unpacks the package; the names of its files.
@@ -69,8 +62,9 @@ fn unpacked(package: &Path, to: &Dir) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "requires npm ci --prefix editors/vscode"]
 fn the_package_has_what_it_needs_and_nothing_else() {
-    let Some(package) = package() else { return };
+    let package = package();
     let dir = Dir::new();
     assert_eq!(
         unpacked(package, &dir),
@@ -119,8 +113,9 @@ fn the_package_has_what_it_needs_and_nothing_else() {
 
 /// The package runs against the program as in the editor, with a stand-in for the module `vscode`.
 #[test]
+#[ignore = "requires npm ci --prefix editors/vscode"]
 fn the_extension_shows_fixes_completes_renames_and_restarts() {
-    let Some(package) = package() else { return };
+    let package = package();
     let dir = Dir::with(&[("work/profile.yaml", PROFILE), ("work/web.yaml", SHOOT)]);
     unpacked(package, &dir);
     let script = extension().join("out/main.js");

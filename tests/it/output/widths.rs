@@ -168,10 +168,9 @@ fn help_fits() {
 
 /// The files of landscapes that people wrote, where they are at hand.
 #[test]
-fn real_files_fit() {
-    let Some(directory) = recorded::real_files() else {
-        return;
-    };
+#[ignore = "requires CPCAP_REAL"]
+fn output_for_public_files_fits_the_terminal() {
+    let directory = recorded::required_real_files();
     let mut wrong = BTreeMap::<String, usize>::new();
     for file in files_below(directory.to_str().unwrap())
         .iter()

@@ -200,10 +200,6 @@ fn the_git_hook_prevents_a_commit() {
             ],
         )
     };
-    if Command::new("git").arg("--version").output().is_err() {
-        crate::common::skip("there is no git");
-        return;
-    }
     assert!(git("git init -q .").status.success());
     for (name, text) in shown(&page) {
         dir.write(&name, text);
@@ -224,8 +220,7 @@ fn the_git_hook_prevents_a_commit() {
 
 /// A repository whose branch makes the profile of the page of one without its mistake, with
 /// programs that record what is posted.
-fn pull_request() -> Option<(Dir, Vec<(&'static str, String)>)> {
-    Command::new("git").arg("--version").output().ok()?;
+fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
     let page = file("docs/ci.md");
     let dir = Dir::new();
     let binary = Path::new(env!("CARGO_BIN_EXE_cpcap")).parent().unwrap();
@@ -261,7 +256,7 @@ fn pull_request() -> Option<(Dir, Vec<(&'static str, String)>)> {
     assert!(run(&dir, line, &env).status.success());
     dir.write("landscape/profile.yaml", profile);
     assert!(run(&dir, "git commit -qam change", &env).status.success());
-    Some((dir, env))
+    (dir, env)
 }
 
 fn run(dir: &Dir, line: &str, env: &[(&str, String)]) -> Output {
@@ -275,10 +270,7 @@ fn run(dir: &Dir, line: &str, env: &[(&str, String)]) -> Output {
 /// The jobs that say what a pull request does: they post it, and end as `diff` does.
 #[test]
 fn the_workflow_posts_the_effects_of_a_pull_request() {
-    let Some((dir, env)) = pull_request() else {
-        crate::common::skip("there is no git");
-        return;
-    };
+    let (dir, env) = pull_request();
     let page = file("docs/ci.md");
     let posted = || {
         let text = std::fs::read_to_string(dir.path().join("posted.txt")).unwrap();
@@ -523,13 +515,6 @@ fn scripts_of_the_action_are_sound() {
         let dir = Dir::with(&[("script.sh", script)]);
         let ran = bash(dir.path(), "bash -n script.sh", &[]);
         assert!(ran.status.success(), "{}", text(&ran));
-        if let Ok(ran) = Command::new("shellcheck")
-            .args(["-s", "bash", "script.sh"])
-            .current_dir(dir.path())
-            .output()
-        {
-            assert!(ran.status.success(), "{}", text(&ran));
-        }
     }
     // Every input reaches a step, and every output comes from one.
     let steps = serde_json::to_string(&action["runs"]).unwrap();
@@ -889,4 +874,25 @@ fn command_lines_of_all_pages_are_understood() {
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert!(understood > 300, "{understood}");
+}
+
+#[test]
+#[ignore = "requires ShellCheck"]
+fn action_scripts_pass_shellcheck() {
+    let action = yaml(&file("action.yml"));
+    let steps = action["runs"]["steps"].as_array().unwrap();
+    let scripts: Vec<_> = steps
+        .iter()
+        .filter_map(|step| step["run"].as_str())
+        .collect();
+    assert!(!scripts.is_empty());
+    for script in scripts {
+        let dir = Dir::with(&[("script.sh", script)]);
+        let output = Command::new("shellcheck")
+            .args(["-s", "bash"])
+            .arg(dir.path().join("script.sh"))
+            .output()
+            .unwrap();
+        assert!(output.status.success(), "{}", text(&output));
+    }
 }

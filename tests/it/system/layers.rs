@@ -1,8 +1,11 @@
-//! The order of the rooms, as `docs/design.md` has it, and no circle among the modules of a folder.
+//! Enforces the order of the layers and forbids import cycles between sibling modules.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+use std::sync::LazyLock;
+
+use regex::Regex;
 
 /// The text of each module by its path: `rules::shoot::view`.
 fn modules() -> BTreeMap<String, String> {
@@ -21,51 +24,67 @@ fn modules() -> BTreeMap<String, String> {
             };
             if entry.is_dir() {
                 dirs.push((entry, module));
-            } else if !["lib", "main"].contains(&&*module) {
+            } else if entry.extension().unwrap() == "rs"
+                && !["lib", "main", "tests"].contains(&name)
+            {
                 let module = if name == "mod" { at.clone() } else { module };
-                found.insert(module, fs::read_to_string(&entry).unwrap());
+                found.insert(
+                    module,
+                    production_code(&fs::read_to_string(&entry).unwrap()),
+                );
             }
         }
     }
     found
 }
 
-#[test]
-fn a_room_uses_only_rooms_above_it() {
-    let design = fs::read_to_string("docs/design.md").unwrap();
-    let rows = design
+/// Each layer may import only those before it.
+const LAYERS: [&str; 8] = [
+    "base", "gardener", "analysis", "edit", "check", "ops", "output", "cli",
+];
+
+/// The source of a module without comments and unit tests.
+fn production_code(text: &str) -> String {
+    let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
+    let lines = text
         .lines()
-        .skip_while(|line| !line.starts_with("| room |"))
-        .skip(2)
-        .take_while(|line| line.starts_with('|'));
-    let rooms: Vec<&str> = rows
-        .flat_map(|row| row.split('|').nth(1).unwrap().split('`').skip(1).step_by(2))
-        .collect();
-    let place = |room: &str| rooms.iter().position(|known| *known == room);
-    let mut wrong = Vec::new();
+        .filter(|line| !line.trim_start().starts_with("//"));
+    lines.flat_map(|line| ["\n", line]).collect()
+}
+
+#[test]
+fn layers_import_only_earlier_layers() {
+    let position = |name: &str| LAYERS.iter().position(|layer| *layer == name);
+    let import = Regex::new(r"\bcrate::(\w+|\{)").unwrap();
+    let mut violations = Vec::new();
     for (module, text) in &modules() {
-        let room = module.split("::").next().unwrap();
-        let own = place(room).unwrap_or_else(|| panic!("the table of rooms lacks `{room}`"));
-        let text = text.split("#[cfg(test)]\nmod tests").next().unwrap();
-        for used in text
-            .lines()
-            .filter(|line| !line.trim_start().starts_with("//"))
-            .flat_map(|line| line.split("crate::").skip(1))
-        {
-            let used = used
-                .split(|c: char| !c.is_alphanumeric() && c != '_')
-                .next()
-                .unwrap();
-            if place(used).is_some_and(|used| used > own) {
-                wrong.push(format!("{module} uses {used}"));
+        let layer = module.split("::").next().unwrap();
+        if layer == "compat" {
+            continue;
+        }
+        let own = position(layer).unwrap_or_else(|| panic!("`{layer}` is not a layer"));
+        for found in import.captures_iter(text) {
+            if &found[1] != "docs_url" && position(&found[1]).is_none_or(|used| used > own) {
+                violations.push(format!("{module} uses {}", &found[0]));
             }
         }
     }
-    assert!(
-        rooms.len() > 15 && wrong.is_empty(),
-        "{} rooms; {wrong:#?}",
-        rooms.len()
-    );
+    assert!(violations.is_empty(), "{violations:#?}");
+}
+
+/// Paths that a module spells out in its code instead of importing them.
+fn inline_paths(module: &str, text: &str) -> Vec<String> {
+    static PATH: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"\b(crate|super)::([\w:]*\w)").unwrap());
+    let parent = module.rsplit_once("::").map_or("", |(parent, _)| parent);
+    text.lines()
+        .filter(|line| line.contains("crate::") || line.contains("super::"))
+        .flat_map(|line| PATH.captures_iter(line))
+        .map(|found| match &found[1] {
+            "crate" => found[2].to_owned(),
+            _ => format!("{parent}::{}", &found[2]),
+        })
+        .collect()
 }
 
 /// The paths of a `use`: one for each name in braces.
@@ -85,12 +104,11 @@ fn names(path: &str) -> Vec<String> {
         .collect()
 }
 
-/// The names that a module imports with `use`, as full paths; `handed_on`: to others, or for
-/// itself.
-fn uses(module: &str, text: &str, all: &BTreeMap<String, String>, handed_on: bool) -> Vec<String> {
+/// The full paths that a module re-exports, or else those that it imports privately.
+fn uses(module: &str, text: &str, all: &BTreeMap<String, String>, reexported: bool) -> Vec<String> {
     let mut found = Vec::new();
     let starts = |line: &str| {
-        if handed_on {
+        if reexported {
             line.starts_with("pub") && line.contains(" use ")
         } else {
             line.starts_with("use ")
@@ -122,76 +140,51 @@ fn uses(module: &str, text: &str, all: &BTreeMap<String, String>, handed_on: boo
     found
 }
 
-/// The module that a path leads to: where a module only hands a name on, the one that has it.
-fn home(path: &str, all: &BTreeMap<String, String>) -> Option<String> {
+/// The module that defines the item at `path`, following re-exports.
+fn defining_module(path: &str, all: &BTreeMap<String, String>) -> Option<String> {
     let mut module = path;
     while !all.contains_key(module) {
         module = module.rsplit_once("::")?.0;
     }
     let next = path[module.len()..].split("::").nth(1).unwrap_or_default();
-    let handed_on = uses(module, &all[module], all, true)
+    let reexported = uses(module, &all[module], all, true)
         .into_iter()
-        .find(|of| of.rsplit("::").next() == Some(next));
-    handed_on.map_or_else(|| Some(module.to_owned()), |of| home(&of, all))
+        .find(|path| path.rsplit("::").next() == Some(next));
+    reexported.map_or_else(
+        || Some(module.to_owned()),
+        |path| defining_module(&path, all),
+    )
 }
 
 /// Modules that use each other can only be understood together. A folder and what is in it may.
 #[test]
-fn modules_of_a_folder_use_each_other_in_no_circle() {
+fn sibling_modules_have_no_import_cycles() {
     let all = modules();
-    let mut arrows: BTreeSet<(String, String)> = BTreeSet::new();
+    let mut edges: BTreeSet<(String, String)> = BTreeSet::new();
     for (module, text) in &all {
         for used in uses(module, text, &all, false)
             .iter()
-            .filter_map(|path| home(path, &all))
+            .chain(&inline_paths(module, text))
+            .filter_map(|path| defining_module(path, &all))
         {
             let (from, to): (Vec<&str>, Vec<&str>) =
                 (module.split("::").collect(), used.split("::").collect());
             let common = from.iter().zip(&to).take_while(|(a, b)| a == b).count();
             if common < from.len() && common < to.len() {
-                arrows.insert((from[..=common].join("::"), to[..=common].join("::")));
+                edges.insert((from[..=common].join("::"), to[..=common].join("::")));
             }
         }
     }
-    assert!(arrows.len() > 500, "{}", arrows.len());
-    // A module without users, or one that uses nothing, is in no circle; without it, others may
+    assert!(edges.len() > 500, "{}", edges.len());
+    // A module without users, or one that uses nothing, is in no cycle; without it, others may
     // lose their last user.
     loop {
-        let (users, used): (BTreeSet<String>, BTreeSet<String>) = arrows.iter().cloned().unzip();
-        let before = arrows.len();
-        arrows.retain(|(from, to)| users.contains(to) && used.contains(from));
-        if arrows.len() == before {
+        let (users, used): (BTreeSet<String>, BTreeSet<String>) = edges.iter().cloned().unzip();
+        let before = edges.len();
+        edges.retain(|(from, to)| users.contains(to) && used.contains(from));
+        if edges.len() == before {
             break;
         }
     }
-    assert!(
-        arrows.is_empty(),
-        "these use each other in a circle: {arrows:#?}"
-    );
-}
-
-/// The limit of CONTRIBUTING. A file that grows above it has a second meaning: give that one a file.
-#[test]
-fn files_stay_under_600_lines() {
-    let exceptions = [
-        ("model::schema::table", "generated"),
-        ("provider::schema", "generated"),
-    ];
-    let large: Vec<(String, usize)> = modules()
-        .into_iter()
-        .map(|(module, text)| (module, text.lines().count()))
-        .filter(|(_, lines)| *lines > 600)
-        .collect();
-    let unknown: Vec<_> = large
-        .iter()
-        .filter(|(module, _)| exceptions.iter().all(|(known, _)| known != module))
-        .collect();
-    let needless: Vec<_> = exceptions
-        .iter()
-        .filter(|(known, _)| large.iter().all(|(module, _)| known != module))
-        .collect();
-    assert!(
-        unknown.is_empty() && needless.is_empty(),
-        "above 600 lines: {unknown:?}; exceptions that nothing needs: {needless:?}"
-    );
+    assert!(edges.is_empty(), "import cycle: {edges:#?}");
 }

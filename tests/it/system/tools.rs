@@ -53,9 +53,9 @@ fn a_smaller_corpus_has_what_was_found() {
         .lines()
         .find_map(|line| line.strip_prefix("host: "))
         .unwrap();
-    let binary = dir
-        .path()
-        .join(format!("target/coverage/{triple}/release/examples/cpcap-coverage"));
+    let binary = dir.path().join(format!(
+        "target/coverage/{triple}/release/examples/cpcap-coverage"
+    ));
     std::fs::create_dir_all(binary.parent().unwrap()).unwrap();
     // A mode of the other file, which this test program cannot leave open for writing.
     std::fs::copy(root().join("tools/install"), &binary).unwrap();

@@ -806,10 +806,9 @@ fn comments_and_the_order_of_maps_are_no_change() {
 /// Files that people wrote, where they are at hand, each against itself and against a copy with
 /// other maps; and all of them as directories.
 #[test]
-fn real_files_do_not_differ_from_themselves() {
-    let Some(real) = crate::common::recorded::real_files() else {
-        return;
-    };
+#[ignore = "requires CPCAP_REAL"]
+fn impacts_are_consistent_on_public_files() {
+    let real = crate::common::recorded::required_real_files();
     let mut rng = fastrand::Rng::with_seed(15);
     let (mut compared, all) = (0, Dir::new());
     for kind in ["CloudProfile", "NamespacedCloudProfile", "Shoot"] {

@@ -134,10 +134,10 @@ fn small_files_are_fixed_well() {
 }
 
 #[test]
-fn real_files_are_fixed_well() {
-    if let Some(directory) = recorded::real_files() {
-        hold("real files", &every(&files(&directory), recorded::step(4)));
-    }
+#[ignore = "requires CPCAP_REAL"]
+fn public_files_are_fixed_well() {
+    let directory = recorded::required_real_files();
+    hold("real files", &every(&files(&directory), recorded::step(4)));
 }
 
 #[test]

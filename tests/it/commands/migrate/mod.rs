@@ -764,10 +764,9 @@ fn migration_keeps_the_artifacts_of_workers() {
 
 /// The public files, where they are at hand.
 #[test]
-fn public_profiles_migrate() {
-    let Some(directory) = crate::common::recorded::real_files() else {
-        return;
-    };
+#[ignore = "requires CPCAP_REAL"]
+fn public_files_are_migrated() {
+    let directory = crate::common::recorded::required_real_files();
     let mut files: Vec<_> = ["CloudProfile", "rendered", "derived"]
         .iter()
         .flat_map(|dir| fs::read_dir(directory.join(dir)).unwrap())

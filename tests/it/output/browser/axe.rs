@@ -2,17 +2,14 @@
 
 use serde_json::Value;
 
-use crate::common::{root, skip};
+use crate::common::root;
 use crate::output::browser::Tab;
 
-/// Asserts that axe finds nothing serious on the page that is open; without axe that is skipped.
+/// Asserts that axe finds nothing serious on the page that is open.
 #[track_caller]
 pub fn assert_accessible(tab: &mut Tab<'_>, what: &str) {
     let script = root().join("tests/browser/node_modules/axe-core/axe.min.js");
-    let Ok(script) = std::fs::read_to_string(script) else {
-        skip("axe-core is not installed: npm ci --prefix tests/browser");
-        return;
-    };
+    let script = std::fs::read_to_string(script).expect("run npm ci --prefix tests/browser");
     tab.eval(&format!("{script}; 0"));
     let found = tab.eval(
         "axe.run(document, {resultTypes: ['violations']}).then(found => found.violations \

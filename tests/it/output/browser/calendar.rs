@@ -21,6 +21,7 @@ fn rows(tab: &mut Tab<'_>, heading: &str) -> Value {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn dates_and_bars_are_those_of_json() {
     let dir = Dir::new();
     let json = LINE.replace("html", "json");
@@ -90,6 +91,7 @@ fn dates_and_bars_are_those_of_json() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn keys_zoom_and_show_moves() {
     let dir = Dir::new();
     in_tab(|tab| {
@@ -159,6 +161,7 @@ fn keys_zoom_and_show_moves() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn dates_stay_in_view_above_a_long_calendar() {
     let dir = Dir::new();
     in_tab(|tab| {
@@ -177,6 +180,7 @@ fn dates_stay_in_view_above_a_long_calendar() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn the_address_keeps_the_zoom_and_the_moves() {
     let dir = Dir::new();
     let out = Dir::new();
@@ -236,6 +240,7 @@ fn the_address_keeps_the_zoom_and_the_moves() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn a_filter_finds_shoots_by_a_part_of_their_names() {
     let dir = Dir::new();
     let path = page(

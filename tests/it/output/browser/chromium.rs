@@ -13,8 +13,6 @@ use std::time::{Duration, Instant};
 use base64::Engine as _;
 use serde_json::{Value, json};
 
-use crate::common::skip;
-
 /// How long the browser may take for one thing.
 const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -52,14 +50,8 @@ const FLAGS: &[&str] = &[
     "--hide-scrollbars",
 ];
 
-/// The browser of the program; `None` where none is installed.
-static BROWSER: Mutex<State> = Mutex::new(State::Unasked);
-
-enum State {
-    Unasked,
-    Lacking,
-    Running(Browser),
-}
+/// The browser that all tests share, started on first use.
+static BROWSER: Mutex<Option<Browser>> = Mutex::new(None);
 
 struct Browser {
     commands: ChildStdin,
@@ -67,26 +59,12 @@ struct Browser {
     next: u64,
 }
 
-/// Runs a test in a new tab, one test at a time. Where no browser is installed, it is skipped.
+/// Runs a test in a new tab, one test at a time.
 #[track_caller]
 pub fn in_tab(test: impl FnOnce(&mut Tab<'_>)) {
-    let mut state = BROWSER.lock().unwrap_or_else(PoisonError::into_inner);
-    if matches!(*state, State::Unasked) {
-        *state = match find() {
-            Some(program) => State::Running(Browser::start(&program)),
-            None => State::Lacking,
-        };
-    }
-    match &mut *state {
-        State::Running(browser) => test(&mut Tab::new(browser)),
-        _ => {
-            drop(state);
-            skip(&format!(
-                "no browser is installed, neither of {}",
-                NAMES.join(", ")
-            ));
-        }
-    }
+    let mut browser = BROWSER.lock().unwrap_or_else(PoisonError::into_inner);
+    let start = || Browser::start(&find().expect("Chromium is not installed"));
+    test(&mut Tab::new(browser.get_or_insert_with(start)));
 }
 
 fn find() -> Option<std::path::PathBuf> {

@@ -25,6 +25,7 @@ fn plain(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn refusals_come_first_and_sentences_are_those_of_the_text() {
     let dir = Dir::new();
     in_tab(|tab| {
@@ -74,6 +75,7 @@ fn refusals_come_first_and_sentences_are_those_of_the_text() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn pairs_are_those_of_json() {
     let dir = Dir::new();
     let change = CHANGES[0];
@@ -118,6 +120,7 @@ fn pairs_are_those_of_json() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn calendars_show_both_revisions_and_mark_what_differs() {
     let old = std::fs::read_to_string(root().join("testdata/maintain/profile.yaml")).unwrap();
     let first = "    - version: 1.34.2\n";
@@ -208,6 +211,7 @@ fn calendars_show_both_revisions_and_mark_what_differs() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn only_profiles_whose_versions_differ_have_a_calendar() {
     let old = std::fs::read_to_string(root().join("testdata/maintain/profile.yaml")).unwrap();
     let image = "  - name: suse-chost\n";

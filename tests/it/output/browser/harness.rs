@@ -15,6 +15,7 @@ const PAGE: &str = r#"<!DOCTYPE html>
 <noscript>no script</noscript></main></body></html>"#;
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn a_tab_shows_a_page_and_takes_keys() {
     let dir = Dir::with(&[("page.html", PAGE)]);
     in_tab(|tab| {
@@ -45,6 +46,7 @@ fn a_tab_shows_a_page_and_takes_keys() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn a_tab_prints_is_dark_and_runs_no_script() {
     let dir = Dir::with(&[("page.html", PAGE)]);
     in_tab(|tab| {
@@ -63,6 +65,7 @@ fn a_tab_prints_is_dark_and_runs_no_script() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn a_tab_sees_errors_requests_and_what_a_policy_refuses() {
     let bad = PAGE.replace(
         "</main>",

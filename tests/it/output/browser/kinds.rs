@@ -16,6 +16,7 @@ const KINDS: &[&str] = &[
 
 /// Every form `html` of a command is among the kinds.
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn all_commands_with_pages_are_known() {
     use clap::CommandFactory as _;
     let cpcap = cpcap::cli::Cli::command();
@@ -37,6 +38,7 @@ fn all_commands_with_pages_are_known() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn pages_are_quiet_and_usable_by_everybody() {
     let dir = Dir::new();
     in_tab(|tab| {
@@ -49,6 +51,7 @@ fn pages_are_quiet_and_usable_by_everybody() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn pages_print_and_read_without_script() {
     let dir = Dir::new();
     let texts = "[...document.querySelectorAll('h1, h2, th, td, p, main li, dt, dd')].filter(e => \
@@ -91,6 +94,7 @@ fn report(out: &Dir, cwd: &std::path::Path, paths: &[&str]) -> Vec<std::path::Pa
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn pages_of_a_report_are_usable_and_the_index_leads_to_them() {
     let out = Dir::new();
     let pages = report(&out, &root(), &["testdata/examples", "testdata/maintain"]);
@@ -126,6 +130,7 @@ fn pages_of_a_report_are_usable_and_the_index_leads_to_them() {
 
 /// Long paths and reasons do not push the numbers of an index out of view.
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn an_index_fits_a_window() {
     let dir = Dir::new();
     let text = std::fs::read_to_string(root().join("testdata/examples/valid.yaml")).unwrap();
@@ -262,6 +267,7 @@ fn touch(tab: &mut Tab<'_>) {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn names_of_others_are_only_texts() {
     let (dir, out) = (hostile(), Dir::new());
     in_tab(|tab| {

@@ -84,6 +84,7 @@ fn assert_shows_json(tab: &mut Tab<'_>, dir: &std::path::Path, file: &str) -> us
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn cells_are_those_of_json() {
     in_tab(|tab| {
         for file in [
@@ -136,6 +137,7 @@ fn large(machines: usize, versions: usize) -> Dir {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn cells_of_a_large_profile_are_those_of_json() {
     let dir = large(400, 150);
     in_tab(|tab| {
@@ -148,10 +150,9 @@ fn cells_of_a_large_profile_are_those_of_json() {
 
 /// Public files; some of them, where tests are not to take long.
 #[test]
-fn cells_of_public_files_are_those_of_json() {
-    let Some(dir) = recorded::real_files() else {
-        return;
-    };
+#[ignore = "requires CPCAP_REAL"]
+fn pages_of_public_files_work() {
+    let dir = recorded::required_real_files();
     let dir = dir.join("CloudProfile");
     let entries = std::fs::read_dir(&dir).unwrap();
     let mut files: Vec<String> = entries
@@ -180,6 +181,7 @@ fn names(tab: &mut Tab<'_>) -> Value {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn filters_leave_what_fits_them_and_stand_in_the_address() {
     let dir = Dir::new();
     let path = page(&dir, EXAMPLE);
@@ -222,6 +224,7 @@ fn filters_leave_what_fits_them_and_stand_in_the_address() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn regions_filter_versions_and_zones() {
     let dir = Dir::new();
     in_tab(|tab| {
@@ -252,6 +255,7 @@ fn regions_filter_versions_and_zones() {
 }
 
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn keys_lead_to_a_cell_and_open_its_reasons() {
     let dir = Dir::new();
     in_tab(|tab| {
@@ -311,6 +315,7 @@ fn keys_lead_to_a_cell_and_open_its_reasons() {
 
 /// A region with a name that shows less than it holds is one for filters, too.
 #[test]
+#[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn filters_know_names_as_they_are_shown() {
     let dir = Dir::new();
     let text = std::fs::read_to_string(root().join("testdata/regions/aws.yaml")).unwrap();

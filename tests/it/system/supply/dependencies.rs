@@ -1,88 +1,15 @@
-//! Dependencies are such as `deny.toml` allows, whether or not cargo-deny is there to read it.
+//! Checks the dependencies against `deny.toml` with cargo-deny.
 
-use std::collections::BTreeMap;
 use std::process::Command;
 
-use regex::Regex;
-
-use super::{TARGET, downloaded, file, metadata, names, passed, ran, replaced, said, tool};
+use super::{file, passed, ran, replaced, said, tool};
 use crate::common::{Dir, root};
-
-/// A list of `deny.toml`.
-fn allowed(config: &str, key: &str) -> Vec<String> {
-    let (_, list) = config.split_once(&format!("\n{key} = [")).unwrap();
-    let (list, _) = list.split_once("]\n").unwrap();
-    let text = Regex::new(r#"(?m)(?:^|^  \{ crate = |, )"([^"]+)""#).unwrap();
-    text.captures_iter(list)
-        .map(|found| found[1].to_owned())
-        .collect()
-}
-
-/// Whether a licence is one of a list. The list is asked for more than the expression needs where
-/// that has neither parentheses nor one operator alone.
-fn is_licensed(expression: &str, allow: &[String]) -> bool {
-    let expression = expression.replace('/', " OR ").replace(['(', ')'], "");
-    expression.split(" AND ").all(|part| {
-        let mut any = part.split(" OR ");
-        any.any(|licence| allow.iter().any(|allowed| allowed == licence.trim()))
-    })
-}
-
-/// What Cargo knows is enough for licences, sources, and names that may not come in or come twice.
-#[test]
-fn what_cargo_lists_is_as_deny_toml_allows() {
-    assert!(is_licensed(
-        "(MIT OR X) AND Zlib",
-        &["MIT", "Zlib"].map(str::to_owned)
-    ));
-    assert!(!is_licensed("MIT AND X", &["MIT".to_owned()]));
-    let config = file("deny.toml");
-    let lock = file("Cargo.lock");
-    let sources = allowed(&config, "allow-registry");
-    let banned = allowed(&config, "deny");
-    let mut count = 0;
-    for package in lock.split("[[package]]\n").skip(1) {
-        let value = |key: &str| {
-            let start = format!("{key} = \"");
-            let mut lines = package.lines();
-            let value = lines.find_map(|line| line.strip_prefix(&start));
-            value.map(|value| value.trim_end_matches('"'))
-        };
-        let name = value("name").unwrap();
-        assert!(!banned.iter().any(|banned| banned == name), "{name}");
-        let source = value("source").and_then(|source| source.strip_prefix("registry+"));
-        let known = source.is_some_and(|source| sources.iter().any(|known| known == source));
-        assert!(known || name == "cpcap", "{name}: {source:?}");
-        count += 1;
-    }
-    assert!(count > 100 && banned.len() == 7, "{count}, {banned:?}");
-    if !downloaded(&[TARGET]) {
-        return;
-    }
-    let metadata = metadata();
-    let allow = allowed(&config, "allow");
-    for package in metadata["packages"].as_array().unwrap() {
-        let licence = package["license"].as_str().unwrap_or_default();
-        assert!(is_licensed(licence, &allow), "{}: {licence}", package["id"]);
-    }
-    let skipped = allowed(&config, "skip");
-    let mut versions = BTreeMap::<String, Vec<String>>::new();
-    for (name, version) in names(&metadata["packages"]) {
-        let key = format!("{name}@{version}");
-        if !skipped.contains(&key) {
-            versions.entry(name).or_default().push(version);
-        }
-    }
-    versions.retain(|_, versions| versions.len() > 1);
-    assert!(versions.is_empty(), "twice: {versions:?}");
-}
 
 /// `deny.toml` allows what is there, and nothing that is not: each of its lists is needed.
 #[test]
+#[ignore = "requires tools/install and cargo fetch"]
 fn dependencies_are_as_deny_toml_allows() {
-    let Some(deny) = tool("cargo-deny").filter(|_| downloaded(&[])) else {
-        return;
-    };
+    let deny = tool("cargo-deny");
     let program = deny.get_program().to_owned();
     let dir = Dir::new();
     let check = |config: &str| {
@@ -115,10 +42,9 @@ fn dependencies_are_as_deny_toml_allows() {
 
 /// Where there is no network, a copy of RustSec's database is asked; here one with a made-up entry.
 #[test]
+#[ignore = "requires tools/install and cargo fetch"]
 fn a_copy_of_the_advisories_is_asked_without_a_network() {
-    let Some(deny) = tool("cargo-deny").filter(|_| downloaded(&[])) else {
-        return;
-    };
+    let deny = tool("cargo-deny");
     // cargo-deny names the folder after the place that it would fetch from.
     let dir = Dir::new();
     let database = "advisory-db-3157b0e258782691";

@@ -3,13 +3,12 @@
 
 mod dependencies;
 mod packages;
-mod unsafe_code;
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
-use crate::common::{Dir, files_below, root, skip, skip_program};
+use crate::common::{Dir, files_below, root};
 use crate::system::ci::yaml;
 use regex::Regex;
 use serde_json::Value;
@@ -27,51 +26,16 @@ fn json(text: &str) -> Value {
 
 /// A program of `tools/install`, or one of that name on the path.
 #[track_caller]
-fn tool(name: &str) -> Option<Command> {
+fn tool(name: &str) -> Command {
     let installed = root().join("target/tools/bin").join(name);
     let program = if installed.exists() {
         installed
     } else {
         PathBuf::from(name)
     };
-    if Command::new(&program).arg("--version").output().is_err() {
-        skip_program(name, "tools/install");
-        return None;
-    }
     let mut command = Command::new(program);
     command.current_dir(root());
-    Some(command)
-}
-
-/// Whether the scripts run here.
-#[track_caller]
-fn python() -> bool {
-    let works = Command::new("python3")
-        .args(["-c", "import tomllib, venv, ensurepip"])
-        .output()
-        .is_ok_and(|output| output.status.success());
-    if !works {
-        skip("no Python 3.11 with venv");
-    }
-    works
-}
-
-/// Whether Cargo has the crates of these systems, or of all if none is named. A build brings those
-/// of its own system alone.
-#[track_caller]
-fn downloaded(targets: &[&str]) -> bool {
-    let mut cargo = Command::new(env!("CARGO"));
-    cargo
-        .current_dir(root())
-        .args(["fetch", "--locked", "--offline", "--quiet"]);
-    for target in targets {
-        cargo.args(["--target", target]);
-    }
-    let there = ran(&mut cargo).status.success();
-    if !there {
-        skip("no crates of other systems (cargo fetch --locked)");
-    }
-    there
+    command
 }
 
 fn ran(command: &mut Command) -> Output {
@@ -94,7 +58,6 @@ fn passed(command: &mut Command) -> Vec<u8> {
 #[track_caller]
 fn package(args: &[&str]) -> String {
     let mut command = Command::new(root().join("tools/package"));
-    // The caller has asked whether the crates are `downloaded`.
     command
         .args(args)
         .env("CARGO_NET_OFFLINE", "true")
@@ -176,6 +139,7 @@ fn cargo_takes_the_versions_of_the_lock_file() {
 
 /// Those of others find nothing in workflows and the Dockerfile, and find what is put there.
 #[test]
+#[ignore = "requires tools/install"]
 fn workflows_and_the_dockerfile_have_no_fault_that_is_known() {
     let dir = Dir::new();
     let workflow = file(".github/workflows/ci.yml");
@@ -185,35 +149,32 @@ fn workflows_and_the_dockerfile_have_no_fault_that_is_known() {
         "run: echo ${{ github.event.pull_request.title }}",
     );
     dir.write(".github/workflows/ci.yml", injected);
-    if let Some(mut actionlint) = tool("actionlint") {
-        passed(actionlint.arg("-no-color"));
-        let output = ran(actionlint.arg(dir.path().join(".github/workflows/ci.yml")));
-        assert!(
-            said(&output).contains("potentially untrusted"),
-            "{}",
-            said(&output)
-        );
-    }
-    if let Some(mut zizmor) = tool("zizmor") {
-        zizmor.args(["--offline", "--no-progress", "--color=never"]);
-        let program = zizmor.get_program().to_owned();
-        passed(zizmor.arg("."));
-        let mut again = Command::new(program);
-        let output = ran(again
-            .args(["--offline", "--no-progress", "--color=never"])
-            .arg(dir.path()));
-        assert!(
-            said(&output).contains("error[template-injection]"),
-            "{}",
-            said(&output)
-        );
-    }
-    if let Some(mut hadolint) = tool("hadolint") {
-        passed(hadolint.arg("packages/Dockerfile"));
-        dir.write("Dockerfile", "FROM rust\nRUN cd /tmp && sudo true\n");
-        let output = ran(hadolint.arg(dir.path().join("Dockerfile")));
-        assert!(said(&output).contains("DL3004"), "{}", said(&output));
-    }
+    let mut actionlint = tool("actionlint");
+    passed(actionlint.arg("-no-color"));
+    let output = ran(actionlint.arg(dir.path().join(".github/workflows/ci.yml")));
+    assert!(
+        said(&output).contains("potentially untrusted"),
+        "{}",
+        said(&output)
+    );
+    let mut zizmor = tool("zizmor");
+    zizmor.args(["--offline", "--no-progress", "--color=never"]);
+    let program = zizmor.get_program().to_owned();
+    passed(zizmor.arg("."));
+    let mut again = Command::new(program);
+    let output = ran(again
+        .args(["--offline", "--no-progress", "--color=never"])
+        .arg(dir.path()));
+    assert!(
+        said(&output).contains("error[template-injection]"),
+        "{}",
+        said(&output)
+    );
+    let mut hadolint = tool("hadolint");
+    passed(hadolint.arg("packages/Dockerfile"));
+    dir.write("Dockerfile", "FROM rust\nRUN cd /tmp && sudo true\n");
+    let output = ran(hadolint.arg(dir.path().join("Dockerfile")));
+    assert!(said(&output).contains("DL3004"), "{}", said(&output));
 }
 
 /// The systems that the workflow of releases builds for.

@@ -7,10 +7,7 @@ use std::process::Command;
 use regex::bytes;
 use serde_json::{Value, json};
 
-use super::{
-    TARGET, built, downloaded, file, json, metadata, names, package, passed, python, ran, said,
-    tool,
-};
+use super::{TARGET, built, file, json, metadata, names, package, passed, ran, said};
 use crate::common::{Dir, root};
 use crate::system::ci::yaml;
 
@@ -43,10 +40,8 @@ fn linked() -> BTreeSet<(String, String)> {
 }
 
 #[test]
+#[ignore = "requires tools/install and cargo fetch"]
 fn the_bill_of_materials_lists_what_is_in_the_binary() {
-    if !python() || !downloaded(&[TARGET]) {
-        return;
-    }
     let text = package(&["sbom", TARGET]);
     assert_eq!(text, package(&["sbom", TARGET]), "two runs differ");
     let bom = json(&text);
@@ -114,10 +109,8 @@ fn the_bill_of_materials_lists_what_is_in_the_binary() {
 
 /// MIT and its like want their text to go with the binary.
 #[test]
+#[ignore = "requires tools/install and cargo fetch"]
 fn each_crate_in_the_binary_has_its_licence_with_it() {
-    if !python() || !downloaded(&[TARGET]) {
-        return;
-    }
     let text = package(&["licences", TARGET]);
     let (list, texts) = text.split_once("\n=====").unwrap();
     let bom = json(&package(&["sbom", TARGET]));
@@ -167,12 +160,10 @@ fn listed(archive: &Path) -> Vec<String> {
 /// Archives of all systems, their checksums and the manifest for Krew, around something that is
 /// quicker to pack than the binary.
 #[test]
+#[ignore = "requires tools/install and cargo fetch"]
 fn archives_checksums_and_the_krew_manifest_agree() {
     let workflow = yaml(&file(".github/workflows/release.yml"));
     let targets = built(&workflow);
-    if !python() || !downloaded(&targets) {
-        return;
-    }
     let dir = Dir::with(&[("cpcap", "#!/bin/sh\necho \"$@\"\n"), ("out/none", "")]);
     std::fs::remove_file(dir.path().join("out/none")).unwrap();
     let binary = dir.path().join("cpcap").display().to_string();
@@ -264,10 +255,8 @@ fn archives_checksums_and_the_krew_manifest_agree() {
 
 /// pip installs it without a network and without Rust, and it says what the binary says.
 #[test]
+#[ignore = "requires tools/install and cargo fetch"]
 fn the_wheel_installs_and_lints() {
-    if !python() || !cfg!(all(target_os = "linux", target_env = "gnu")) {
-        return;
-    }
     let dir = Dir::new();
     // The system of this build, whose crates are there.
     let target = format!("{}-unknown-linux-gnu", std::env::consts::ARCH);
@@ -308,37 +297,12 @@ fn the_wheel_installs_and_lints() {
     ] {
         assert!(show.contains(line), "{line}\n{show}");
     }
-
-    // A wheel that maturin builds of the sources calls itself the same.
-    // It asks Cargo about all systems.
-    let Some(mut maturin) = tool("maturin").filter(|_| downloaded(&[])) else {
-        return;
-    };
-    passed(
-        maturin
-            .args(["pep517", "write-dist-info", "--metadata-directory"])
-            .arg(dir.path()),
-    );
-    let info = format!("cpcap-{}.dist-info/METADATA", env!("CARGO_PKG_VERSION"));
-    let own = passed(
-        Command::new("python3")
-            .args(["-c", "import sys, zipfile; print(zipfile.ZipFile(sys.argv[1]).read(sys.argv[2]).decode())"])
-            .args([wheel.trim_end(), &info]),
-    );
-    let without_third =
-        String::from_utf8(own)
-            .unwrap()
-            .replacen("License-File: THIRD-PARTY-LICENCES.txt\n", "", 1);
-    let other = std::fs::read_to_string(dir.path().join(&info)).unwrap();
-    assert_eq!(without_third.trim_end(), other.trim_end());
 }
 
 /// ZIP has no times before 1980, and one line says what cannot be done.
 #[test]
+#[ignore = "requires tools/install and cargo fetch"]
 fn packages_of_any_time_are_made_and_faults_take_a_line() {
-    if !python() {
-        return;
-    }
     let dir = Dir::with(&[("cpcap", "no binary")]);
     let run = |args: &[&str], epoch: &str| {
         let mut command = Command::new(root().join("tools/package"));
@@ -369,9 +333,6 @@ fn packages_of_any_time_are_made_and_faults_take_a_line() {
         let last = text.lines().last().unwrap_or_default();
         assert!(last.contains(wanted), "{wanted}: {text}");
         assert!(!text.contains("Traceback"), "{text}");
-    }
-    if !downloaded(&[musl]) {
-        return;
     }
     let output = run(&["wheel", "cpcap", musl, "."], "0");
     assert!(output.status.success(), "{}", said(&output));

@@ -487,14 +487,12 @@ fn many(count: usize) -> Dir {
 
 /// Of two files with one name on the screen the other one stays.
 #[test]
+#[cfg_attr(target_os = "macos", ignore = "APFS requires UTF-8 file names")]
 fn a_name_that_is_not_utf8_leads_to_no_other_file() {
     use std::os::unix::ffi::OsStrExt as _;
     let dir = Dir::with(&[("a\\xFF.yaml", &faulty())]);
     let odd = dir.path().join(OsStr::from_bytes(b"a\xFF.yaml"));
-    if fs::write(&odd, faulty()).is_err() {
-        crate::common::skip("names that are not UTF-8: the disk has none");
-        return;
-    }
+    fs::write(&odd, faulty()).unwrap();
     let ran = said(&mut cpcap(dir.path(), "lint --fix ."));
     assert_eq!(ran.code, Some(2), "{ran:?}");
     assert!(
