@@ -17,9 +17,11 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  # Everything that must hold before a change lands, on the system that `.ci/run` knows.
   test:
-    if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        steps: [test lint ignored, exhaustive, packages]
     runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     timeout-minutes: 120
@@ -32,13 +34,29 @@ jobs:
       - run: rustup component add clippy rustfmt
       # The checkout belongs to another user than that of the container, which git refuses.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      # `.ci/run` installs Helm and Kustomize with micromamba.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: xargs .ci/run <<< "$STEPS"
+        shell: bash
         env:
-          CPCAP_ALL_TOOLS: "1"
-          # These are other people's files.
-          CPCAP_WITHOUT_REAL: "1"
+          STEPS: ${{ matrix.steps }}
 
-  # The one check that asks the network: for the database of RustSec, which cargo-deny clones.
+  minimum-rust:
+    runs-on: ubuntu-24.04
+    container: rust:1.90-bookworm
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: cargo check --locked
+
+  # cargo-deny clones the RustSec advisory database.
   advisories:
     runs-on: ubuntu-24.04
     timeout-minutes: 15

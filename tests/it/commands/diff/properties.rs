@@ -807,7 +807,7 @@ fn comments_and_the_order_of_maps_are_no_change() {
 /// other maps; and all of them as directories.
 #[test]
 #[ignore = "requires CPCAP_REAL"]
-fn impacts_are_consistent_on_public_files() {
+fn public_files_do_not_differ_from_themselves() {
     let real = crate::common::recorded::required_real_files();
     let mut rng = fastrand::Rng::with_seed(15);
     let (mut compared, all) = (0, Dir::new());

@@ -151,7 +151,7 @@ fn cells_of_a_large_profile_are_those_of_json() {
 /// Public files; some of them, where tests are not to take long.
 #[test]
 #[ignore = "requires CPCAP_REAL"]
-fn pages_of_public_files_work() {
+fn cells_of_public_files_match_the_json() {
     let dir = recorded::required_real_files();
     let dir = dir.join("CloudProfile");
     let entries = std::fs::read_dir(&dir).unwrap();

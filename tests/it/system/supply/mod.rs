@@ -145,7 +145,7 @@ fn workflows_and_the_dockerfile_have_no_fault_that_is_known() {
     let workflow = file(".github/workflows/ci.yml");
     let injected = replaced(
         &workflow,
-        "run: .ci/run",
+        "run: tools/install",
         "run: echo ${{ github.event.pull_request.title }}",
     );
     dir.write(".github/workflows/ci.yml", injected);
