@@ -6,4 +6,9 @@ pub mod landscape;
 #[doc(hidden)]
 pub mod messages;
 pub mod resolution;
+mod snapshot;
+mod uncertainty;
 pub mod uses;
+
+pub use snapshot::{Manifests, Snapshot};
+pub use uncertainty::Uncertainty;

@@ -182,6 +182,7 @@ pub struct Landscape<'t> {
     hides_texts: bool,
     /// The objects of each kind, by position.
     of_kind: BTreeMap<ObjectKind, Vec<usize>>,
+    files: Vec<&'t ReadFile<'t>>,
 }
 
 impl Other<'_> {
@@ -395,7 +396,23 @@ impl<'t> Landscape<'t> {
             decode,
             &mut |_, _| {},
         );
-        Self::united(parts)
+        Self {
+            files,
+            ..Self::united(parts)
+        }
+    }
+
+    /// A shared landscape without objects.
+    #[must_use]
+    pub fn empty() -> &'t Self {
+        static EMPTY: OnceLock<Landscape<'static>> = OnceLock::new();
+        EMPTY.get_or_init(Landscape::default)
+    }
+
+    /// The files that the objects were decoded from.
+    #[must_use]
+    pub fn files(&self) -> &[&'t ReadFile<'t>] {
+        &self.files
     }
 
     /// The parts of a landscape, in their order, as one.

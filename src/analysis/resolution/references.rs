@@ -8,7 +8,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 
 /// The profiles of a run by kind, namespace and name.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Profiles<'a> {
     sources: &'a Sources,
     by_name: BTreeMap<(ObjectKind, &'a str, &'a str), Vec<Candidate>>,
@@ -45,6 +45,12 @@ impl<'a> Profiles<'a> {
             }
         }
         Self { sources, by_name }
+    }
+
+    /// The home files of the profiles with this kind, namespace and name.
+    pub(crate) fn homes(&self, key: (ObjectKind, &'a str, &'a str)) -> Vec<FileId> {
+        let candidates = self.by_name.get(&key).into_iter().flatten();
+        candidates.map(|candidate| candidate.file).collect()
     }
 
     /// Whether several profiles have one name.

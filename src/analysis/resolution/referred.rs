@@ -2,6 +2,7 @@
 //! once, whatever the number of Shoots.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use crate::analysis::landscape::{Body, Item, Landscape};
 use crate::analysis::resolution::parents::Parents;
@@ -17,13 +18,16 @@ use crate::gardener::matching::Matcher;
 pub struct Referred<'a> {
     items: Vec<&'a Item<'a>>,
     index: Profiles<'a>,
-    profiles: BTreeMap<usize, Result<Usable<'a>, NoParent<'a>>>,
+    profiles: BTreeMap<usize, SharedProfile<'a>>,
     /// The first profile of each kind, name and namespace.
     named: BTreeMap<(ObjectKind, &'a str, &'a str), &'a Item<'a>>,
 }
 
 /// Profiles with what fits what in them, by the numbers of the profiles.
 pub type Matchers<'r, 'a> = BTreeMap<usize, (&'r Usable<'a>, Matcher<'r, 'a>)>;
+
+/// An effective profile that is shared with the snapshot's cache.
+pub(crate) type SharedProfile<'a> = Arc<Result<Usable<'a>, NoParent<'a>>>;
 
 impl<'a> Referred<'a> {
     /// Finds the profiles of all Shoots that are judged, and of those that they replace (`stored`).
@@ -37,17 +41,27 @@ impl<'a> Referred<'a> {
     ) -> Self {
         let items: Vec<&'a Item<'a>> = landscape.items.iter().chain(&context.items).collect();
         let index = Profiles::new(items.iter().copied(), sources);
+        let mut users = landscape.all();
+        users.extend(&stored.items);
+        let effective = |item: &'a Item<'a>| Usable::new(item, parents, sources).map(Arc::new);
+        Self::build(items, index, &users, &effective)
+    }
+
+    pub(crate) fn build(
+        items: Vec<&'a Item<'a>>,
+        index: Profiles<'a>,
+        users: &[&'a Item<'a>],
+        effective: &dyn Fn(&'a Item<'a>) -> Option<SharedProfile<'a>>,
+    ) -> Self {
         let mut profiles = BTreeMap::new();
-        for shoot in landscape
-            .all()
-            .into_iter()
-            .chain(&stored.items)
+        for shoot in users
+            .iter()
             .filter(|item| matches!(item.body, Body::Shoot(_)))
         {
             if let Some(at) = index.referred_by(shoot)
                 && let Some(item) = items.get(at)
                 && !profiles.contains_key(&at)
-                && let Some(usable) = Usable::new(item, parents, sources)
+                && let Some(usable) = effective(item)
             {
                 profiles.insert(at, usable);
             }
@@ -79,6 +93,7 @@ impl<'a> Referred<'a> {
     pub fn with(mut self, preview: Preview) -> Self {
         self.profiles
             .values_mut()
+            .filter_map(Arc::get_mut)
             .flatten()
             .for_each(|usable| usable.add(preview));
         self
@@ -88,7 +103,7 @@ impl<'a> Referred<'a> {
     pub fn profiles(&self) -> impl Iterator<Item = (usize, &Usable<'a>)> {
         self.profiles
             .iter()
-            .filter_map(|(at, usable)| Some((*at, usable.as_ref().ok()?)))
+            .filter_map(|(at, usable)| Some((*at, Result::as_ref(usable).ok()?)))
     }
 
     /// The matcher of each of them.
@@ -104,7 +119,7 @@ impl<'a> Referred<'a> {
     #[must_use]
     pub fn of(&self, shoot: &Item<'a>) -> Option<(usize, &Result<Usable<'a>, NoParent<'a>>)> {
         let at = self.index.referred_by(shoot)?;
-        Some((at, self.profiles.get(&at)?))
+        Some((at, &**self.profiles.get(&at)?))
     }
 
     /// A profile of that kind and name, in whatever namespace.

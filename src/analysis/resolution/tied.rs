@@ -35,6 +35,10 @@ impl<'a> Ties<'a> {
     ) -> Self {
         let items: Vec<&'a Item<'a>> = landscape.items.iter().chain(&context.items).collect();
         let index = Profiles::new(items.iter().copied(), sources);
+        Self::among(&items, &index)
+    }
+
+    pub(crate) fn among(items: &[&'a Item<'a>], index: &Profiles<'a>) -> Self {
         if !index.have_namesakes() {
             return Self::default();
         }
@@ -50,7 +54,7 @@ impl<'a> Ties<'a> {
         // Users are many, and the profiles of a name few.
         let mut known: BTreeMap<Vec<usize>, bool> = BTreeMap::new();
         let mut by_profiles: BTreeMap<Vec<usize>, Vec<&'a Item<'a>>> = BTreeMap::new();
-        for item in &items {
+        for item in items {
             let nearest = index.all_nearest(item);
             let [first, rest @ ..] = &nearest[..] else {
                 continue;
@@ -71,7 +75,7 @@ impl<'a> Ties<'a> {
             return ties;
         }
         // A Shoot of a tied child is tied, too: the parent decides what the child offers.
-        for item in &items {
+        for item in items {
             let child = index.referred_by(item).map(|at| items[at].standing());
             if let Some(tie) = child.and_then(|child| ties.of_user.get(&child).copied()) {
                 ties.of_user.entry(item.standing()).or_insert(tie);

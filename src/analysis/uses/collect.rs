@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::{Body, Item, Landscape};
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::references::Profiles;
+use crate::analysis::resolution::references::nearest_file;
 use crate::analysis::resolution::usable::Usable;
 use crate::analysis::uses::hidden::{self, Asked};
 use crate::analysis::uses::in_use;
@@ -54,7 +54,7 @@ pub fn collect<'a>(
     context: &'a Landscape<'a>,
     sources: &'a Sources,
 ) -> Uses<'a> {
-    Pass::new(asked, context, sources, None).finish()
+    Snapshot::new(asked, context, sources, &ProviderRules::default()).uses_as_written()
 }
 
 /// The same; a version that a Shoot names in part counts as the one that the server makes of it by
@@ -66,34 +66,26 @@ pub fn collect_in_full<'a>(
     sources: &'a Sources,
     now: Time,
 ) -> Uses<'a> {
-    let mut pass = Pass::new(asked, context, sources, Some(now));
-    let mut of_profiles: BTreeMap<usize, Vec<&'a Item<'a>>> = BTreeMap::new();
-    for item in pass
-        .items
-        .iter()
-        .copied()
-        .filter(|item| matches!(item.body, Body::Shoot(_)))
-    {
-        if let Some(at) = pass.index.referred_by(item) {
-            of_profiles.entry(at).or_default().push(item);
-        }
-    }
-    let parents = Parents::new(asked, context, &ProviderRules::default());
-    for (at, shoots) in of_profiles {
-        if let Some(Some(Ok(profile))) = pass
-            .items
-            .get(at)
-            .map(|item| Usable::new(item, &parents, sources))
-        {
-            pass.in_full.add(shoots.into_iter(), &profile, now);
-        }
-    }
-    pass.finish()
+    let snapshot = Snapshot::new(asked, context, sources, &ProviderRules::default());
+    UsageCollector::resolving_prefixes(&snapshot, now).finish()
 }
 
-struct Pass<'a> {
-    items: Vec<&'a Item<'a>>,
-    index: Profiles<'a>,
+impl<'a> Snapshot<'a> {
+    /// The definite and possible users of all entries. Version prefixes are resolved as of `now`.
+    pub fn uses(&self, now: Time) -> Uses<'a> {
+        let mut uses = UsageCollector::resolving_prefixes(self, now).finish();
+        uses.mark_strays(self.sources);
+        uses
+    }
+
+    /// The users of all entries, without resolving version prefixes.
+    pub fn uses_as_written(&self) -> Uses<'a> {
+        UsageCollector::new(self, None).finish()
+    }
+}
+
+struct UsageCollector<'s, 'a> {
+    snapshot: &'s Snapshot<'a>,
     profiles: Vec<ProfileUses<'a>>,
     /// The position of the profile for the position of an item.
     profile_at: BTreeMap<usize, usize>,
@@ -109,7 +101,28 @@ struct Pass<'a> {
     hides_users: bool,
 }
 
-impl<'a> Pass<'a> {
+impl<'s, 'a> UsageCollector<'s, 'a> {
+    fn resolving_prefixes(snapshot: &'s Snapshot<'a>, now: Time) -> Self {
+        let mut collector = Self::new(snapshot, Some(now));
+        let mut by_profile: BTreeMap<usize, Vec<&'a Item<'a>>> = BTreeMap::new();
+        for &item in snapshot.objects() {
+            if item.object.kind == ObjectKind::Shoot
+                && snapshot.require_unambiguous(item).is_ok()
+                && let Some(position) = snapshot.index().referred_by(item)
+            {
+                by_profile.entry(position).or_default().push(item);
+            }
+        }
+        for (position, shoots) in by_profile {
+            // Bypasses the snapshot's cache, so that only one merged profile is in memory at a time.
+            let profile = snapshot.objects()[position];
+            if let Some(Ok(profile)) = Usable::new(profile, snapshot.parents(), snapshot.sources) {
+                collector.in_full.add(shoots.into_iter(), &profile, now);
+            }
+        }
+        collector
+    }
+
     fn finish(mut self) -> Uses<'a> {
         self.children();
         self.shoots();
@@ -124,14 +137,8 @@ impl<'a> Pass<'a> {
     }
 
     /// `now`: where it counts how far versions are in their lives.
-    fn new(
-        asked: &'a Landscape<'a>,
-        context: &'a Landscape<'a>,
-        sources: &'a Sources,
-        now: Option<Time>,
-    ) -> Self {
-        let items: Vec<&'a Item<'a>> = asked.items.iter().chain(&context.items).collect();
-        let index = Profiles::new(items.iter().copied(), sources);
+    fn new(snapshot: &'s Snapshot<'a>, now: Option<Time>) -> Self {
+        let (asked, context, items) = (snapshot.input, snapshot.context, snapshot.objects());
         let (mut profiles, mut profile_at) = (Vec::new(), BTreeMap::new());
         for (at, item) in items.iter().enumerate() {
             let (spec, parent) = match &item.body {
@@ -144,8 +151,7 @@ impl<'a> Pass<'a> {
         }
         let (parents_of, dangling, in_full) = (BTreeMap::new(), Vec::new(), InFull::default());
         Self {
-            items,
-            index,
+            snapshot,
             profiles,
             profile_at,
             parents_of,
@@ -168,13 +174,13 @@ impl<'a> Pass<'a> {
     }
 
     fn all_nearest(&self, item: &Item<'a>) -> Vec<usize> {
-        let all = self.index.all_nearest(item).into_iter();
+        let all = self.snapshot.index().all_nearest(item).into_iter();
         all.filter_map(|at| self.profile_at.get(&at).copied())
             .collect()
     }
 
     fn children(&mut self) {
-        for (at, item) in self.items.clone().into_iter().enumerate() {
+        for (at, item) in self.snapshot.objects().iter().copied().enumerate() {
             let Body::NamespacedCloudProfile(child) = &item.body else {
                 continue;
             };
@@ -193,7 +199,7 @@ impl<'a> Pass<'a> {
     }
 
     fn shoots(&mut self) {
-        for item in self.items.clone() {
+        for &item in self.snapshot.objects() {
             let Some(shoot) = item.shoot() else {
                 continue;
             };
@@ -321,6 +327,7 @@ impl<'a> Pass<'a> {
             let entries = self.profiles.get_mut(at).map(|of| &mut of.entries);
             if let Some(entry) = entries.and_then(|of| of.get_mut(entry)) {
                 entry.may_be_used = true;
+                entry.first_partial_user = Some(item);
             }
         }
     }
@@ -331,14 +338,16 @@ impl<'a> Pass<'a> {
             self.profiles.iter_mut().for_each(ProfileUses::hide);
             return;
         }
-        for item in self.items.clone() {
-            let is_user = !matches!(item.body, Body::CloudProfile(_));
-            if !is_user || item.object.meta.is_deleted() {
-                continue;
-            }
+        let snapshot = self.snapshot;
+        for &item in snapshot.partly_readable_users() {
             let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
             if hidden::reference(item).is_some() {
-                let may_be_its = |of: &&mut ProfileUses<'a>| !is_child || of.parent.is_none();
+                let may_be_its = |profile: &&mut ProfileUses<'a>| {
+                    !profile.hides_users && (!is_child || profile.parent.is_none()) && {
+                        let homes = snapshot.homes_of_namesakes(profile.item);
+                        nearest_file(item.home, &homes, snapshot.sources) == Some(profile.item.home)
+                    }
+                };
                 let profiles = self.profiles.iter_mut().filter(may_be_its);
                 profiles.for_each(ProfileUses::hide);
                 continue;

@@ -3,18 +3,16 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::pairing::Standing;
 use crate::analysis::landscape::{Body, Item, Landscape};
-use crate::analysis::resolution::references::Profiles;
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Sources};
-
-/// Where an object stands: file, document, path in a list.
-type Place<'a> = (FileId, usize, &'a FieldPath);
+use crate::base::config::ProviderRules;
+use crate::base::source::Sources;
 
 /// The Shoots of a run by the profile that they refer to.
 #[derive(Debug, Default)]
 pub struct Dependents<'a> {
-    shoots: BTreeMap<Place<'a>, Vec<&'a Item<'a>>>,
+    shoots: BTreeMap<Standing<'a>, Vec<&'a Item<'a>>>,
 }
 
 impl<'a> Dependents<'a> {
@@ -25,15 +23,26 @@ impl<'a> Dependents<'a> {
         context: &'a Landscape<'a>,
         sources: &'a Sources,
     ) -> Self {
-        let mut shoots: BTreeMap<Place<'a>, Vec<&'a Item<'a>>> = BTreeMap::new();
-        let items: Vec<&'a Item<'a>> = landscape.items.iter().chain(&context.items).collect();
-        let is_shoot = |item: &&&'a Item<'a>| matches!(item.body, Body::Shoot(_));
-        if items.iter().any(|item| is_shoot(&item)) {
-            let index = Profiles::new(items.iter().copied(), sources);
-            for shoot in items.iter().filter(is_shoot) {
-                if let Some(profile) = index.referred_by(shoot).and_then(|at| items.get(at)) {
-                    shoots.entry(place(profile)).or_default().push(shoot);
-                }
+        Self::from_snapshot(&Snapshot::new(
+            landscape,
+            context,
+            sources,
+            &ProviderRules::Off,
+        ))
+    }
+
+    pub(crate) fn from_snapshot(snapshot: &Snapshot<'a>) -> Self {
+        let mut shoots: BTreeMap<Standing<'a>, Vec<&'a Item<'a>>> = BTreeMap::new();
+        let objects = snapshot.objects();
+        for &shoot in objects
+            .iter()
+            .filter(|item| matches!(item.body, Body::Shoot(_)))
+        {
+            if let Some(position) = snapshot.index().referred_by(shoot) {
+                shoots
+                    .entry(objects[position].standing())
+                    .or_default()
+                    .push(shoot);
             }
         }
         Self { shoots }
@@ -42,10 +51,8 @@ impl<'a> Dependents<'a> {
     /// The Shoots that refer to a profile itself, in the order of the inputs.
     #[must_use]
     pub fn shoots_of(&self, profile: &'a Item<'a>) -> &[&'a Item<'a>] {
-        self.shoots.get(&place(profile)).map_or(&[], Vec::as_slice)
+        self.shoots
+            .get(&profile.standing())
+            .map_or(&[], Vec::as_slice)
     }
-}
-
-fn place<'a>(item: &'a Item<'a>) -> Place<'a> {
-    (item.file, item.document.index, &item.object.prefix)
 }

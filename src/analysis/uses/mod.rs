@@ -6,6 +6,7 @@ pub mod dependents;
 pub mod hidden;
 pub mod in_use;
 mod keys;
+mod queries;
 pub mod stored;
 pub mod strays;
 
@@ -16,6 +17,7 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::path::FieldPath;
 
 pub use collect::{collect, collect_in_full};
+pub use queries::EntryUsers;
 
 /// The uses of all profiles of a run, as far as they are known.
 #[derive(Debug, Default)]
@@ -133,6 +135,8 @@ pub struct Entry<'a> {
     pub is_hidden: bool,
     /// A version in preview: the server gives it only to those who name it.
     is_preview: bool,
+    /// The first Shoot that caused `may_be_used` to be set.
+    first_partial_user: Option<&'a Item<'a>>,
 }
 
 /// Whether a profile lists what is used of it.
@@ -245,6 +249,7 @@ impl<'a> ProfileUses<'a> {
                 may_be_used_by_child: false,
                 is_hidden: false,
                 is_preview: false,
+                first_partial_user: None,
             });
         }
         self.entries.get_mut(at)

@@ -4,9 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Job;
+use crate::analysis::Manifests;
 use crate::analysis::landscape::pairing::Stored;
-use crate::analysis::landscape::{Input, Item, Landscape, read};
-use crate::analysis::resolution::references::Profiles;
+use crate::analysis::landscape::{Input, read};
 use crate::base::source::{FileId, Sources};
 
 /// The references between the texts of a job.
@@ -50,30 +50,34 @@ impl Part {
 impl Links {
     pub fn new(sources: &Sources, job: Job<'_>) -> Self {
         let texts = [job.judged, job.context, job.old].map(|inputs| read(sources, inputs));
-        let [judged, context, old] = texts
-            .each_ref()
-            .map(|files| Landscape::with_preview(files, job.settings.preview));
-        let present: Vec<&Item<'_>> = judged.items.iter().chain(&context.items).collect();
-        let stored: Vec<&Item<'_>> = old.items.iter().collect();
-        let file_of = |items: &[&Item<'_>], at: Option<usize>| {
-            at.and_then(|at| items.get(at)).map(|item| item.file)
-        };
+        let (preview, rules) = (job.settings.preview, &job.settings.provider_rules);
+        let current = Manifests::with_preview(&texts[0], &texts[1], preview);
+        let stored = Manifests::with_preview(&texts[2], [], preview);
+        let (now, before) = (
+            current.snapshot(sources, rules),
+            stored.snapshot(sources, rules),
+        );
+        let judged = now.input;
         let mut links = Self {
             whole: job.judged.len() == 1 && !job.old.is_empty(),
             ..Self::default()
         };
-        let (now, before) = (
-            Profiles::new(present.iter().copied(), sources),
-            Profiles::new(stored.iter().copied(), sources),
-        );
-        let all = judged.all();
-        for item in all.iter().chain(&present).chain(&stored) {
-            links.add(item.file, file_of(&present, now.referred_by(item)));
+        for item in judged
+            .all()
+            .iter()
+            .chain(now.objects())
+            .chain(before.objects())
+        {
+            for profile in now.candidates(item) {
+                links.add(item.file, profile.file);
+            }
         }
-        for item in &stored {
-            links.add(item.file, file_of(&stored, before.referred_by(item)));
+        for item in before.objects() {
+            for profile in before.candidates(item) {
+                links.add(item.file, profile.file);
+            }
         }
-        let pairs = Stored::new(&judged, &old);
+        let pairs = Stored::new(judged, before.input);
         for item in &judged.items {
             if let Some(stored) = pairs.of(item) {
                 links
@@ -86,8 +90,8 @@ impl Links {
         links
     }
 
-    fn add(&mut self, from: FileId, to: Option<FileId>) {
-        if let Some(to) = to.filter(|to| *to != from) {
+    fn add(&mut self, from: FileId, to: FileId) {
+        if to != from {
             self.needs.entry(from).or_default().insert(to);
             self.needed_by.entry(to).or_default().insert(from);
         }

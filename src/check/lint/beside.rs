@@ -1,12 +1,12 @@
 //! What is wrong with objects beside each other: those of one name.
 
 use crate::analysis::landscape::pairing::Stored;
-use crate::analysis::landscape::{Item, Landscape, ReadFile};
+use crate::analysis::landscape::{Item, Landscape};
 use crate::analysis::messages;
-use crate::analysis::resolution::references::Profiles;
 use crate::analysis::uses::hidden::{self, Asked};
+use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::finding::Finding;
-use crate::base::source::{FileId, Place, Sources};
+use crate::base::source::FileId;
 use crate::base::yaml::Document;
 use crate::check::lint::UnreadUser;
 use crate::check::rules::{self, Check};
@@ -56,17 +56,12 @@ pub(super) fn repeated(
 
 /// What may use something that a profile loses against the stored one: it could not be read, or does
 /// not say so.
-pub(super) fn unread_users<'a>(
-    [landscape, context]: [&'a Landscape<'a>; 2],
-    context_files: &[&ReadFile<'_>],
-    pairs: &Stored<'a>,
-    sources: &Sources,
-) -> Vec<UnreadUser> {
-    let items: Vec<&Item<'a>> = landscape.items.iter().chain(&context.items).collect();
+pub(super) fn unread_users<'a>(snapshot: &Snapshot<'a>, pairs: &Stored<'a>) -> Vec<UnreadUser> {
+    let landscape = snapshot.input;
     let changes = |item: &&'a Item<'a>| {
+        item.body.profile()?;
         let asked = Asked::of_change(pairs.of(item)?, item);
-        let is_profile = item.body.profile().is_some();
-        (is_profile && !asked.is_empty()).then_some((*item, asked))
+        (!asked.is_empty()).then_some((*item, asked))
     };
     let lose: Vec<(&Item<'_>, Asked)> = landscape
         .items
@@ -76,58 +71,39 @@ pub(super) fn unread_users<'a>(
     let Some((first, _)) = lose.first() else {
         return Vec::new();
     };
-    let index = Profiles::new(items.iter().copied(), sources);
-    let profile_of = |item: &Item<'a>| items.get(index.referred_by(item)?).copied();
     let mut found = Vec::new();
-    // Nearly all objects are clear, and each would be asked about each profile.
-    let users: Vec<&Item<'_>> = items
-        .iter()
-        .copied()
-        .filter(|item| !hidden::is_clear(item))
-        .collect();
     for (profile, asked) in &lose {
-        for user in &users {
-            if let Some(path) = hidden::of_user(user, profile, asked, profile_of) {
-                found.push(UnreadUser {
-                    place: hidden::place(user, &path),
-                    what: format!(
-                        "no file tells {} of {}",
-                        hidden::untold(user, &path),
-                        messages::object(user)
-                    ),
-                    profile: messages::object(profile),
-                });
-            }
+        for (user, path) in snapshot.unreadable_users(profile, asked) {
+            found.push(UnreadUser {
+                place: hidden::place(user, &path),
+                what: format!(
+                    "no file tells {} of {}",
+                    hidden::untold(user, &path),
+                    messages::object(user)
+                ),
+                profile: messages::object(profile),
+            });
         }
     }
-    let documents = context_files.iter().flat_map(|file| {
-        let lost = |document| file.lost_manifest(document).map(|lost| lost.key);
-        let broken = |document: &Document<'_>| {
-            let mut problems = document.problems.iter();
-            let problem = problems.find(|problem| problem.kind.rejects())?;
-            (!file.strangers.contains(&document.index)).then_some(problem.span)
-        };
-        let at = move |document| lost(document).or_else(|| broken(document));
-        let spans = file.documents.iter().filter_map(at);
-        spans.map(|span| Place {
-            file: file.file,
-            span,
-        })
-    });
-    let others = landscape.others.iter().chain(&context.others);
-    let others = others.filter(|other| other.document.readable() && other.may_be_ours());
-    let others = others.map(|other| Place {
-        file: other.file,
-        span: other
-            .document
-            .tree
-            .root()
-            .map_or(other.document.span, |root| other.document.tree.span(root)),
-    });
-    found.extend(documents.chain(others).map(|place| UnreadUser {
-        place,
-        what: "what stands here cannot be read".to_owned(),
-        profile: messages::object(first),
-    }));
+    // Syntax errors in the input are already reported as findings.
+    let mut problems = landscape.input_problems();
+    problems.retain(|problem| matches!(problem, Uncertainty::UnknownKind(_)));
+    problems.extend(
+        snapshot
+            .context
+            .input_problems()
+            .into_iter()
+            .filter(Uncertainty::hides_objects),
+    );
+    found.extend(
+        problems
+            .iter()
+            .filter_map(Uncertainty::place)
+            .map(|place| UnreadUser {
+                place,
+                what: "what stands here cannot be read".to_owned(),
+                profile: messages::object(first),
+            }),
+    );
     found
 }

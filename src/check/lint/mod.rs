@@ -10,6 +10,7 @@ mod references;
 mod shoot;
 mod sink;
 mod stages;
+mod uncertainty;
 mod unread;
 mod update;
 
@@ -24,9 +25,8 @@ use crate::analysis::landscape::unread as hidden;
 use crate::analysis::landscape::{Body, Input, Item, Landscape, ReadFile, read};
 use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::provided::{self, Provided};
-use crate::analysis::resolution::referred::Referred;
-use crate::analysis::resolution::tied::Ties;
 use crate::analysis::uses::dependents::Dependents;
+use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::cloudprofile::CloudProfile;
@@ -49,6 +49,7 @@ use crate::gardener::merge::Dropped;
 pub use answer::{Answer, Answers, Hidden};
 pub use outcome::{FixCounts, Fixable, NotShown, Outcome, Readers, Skipped, Summary, UnreadUser};
 pub use reading::{Reading, texts, unknown};
+pub use uncertainty::describe_uncertainty;
 pub(crate) use update::{brought, errors_as_update, judged_as_update};
 
 /// The rules about any object: few of all, and a landscape has tens of thousands of objects.
@@ -138,112 +139,69 @@ pub fn lint_known<'a>(
         .copied()
         .collect();
     let preview = settings.preview;
-    let mut landscape = Landscape::with_preview(files.iter().copied(), preview);
-    let mut context = Landscape::with_preview(context_files.iter().copied(), preview);
-    let mut stored = Landscape::with_preview(old_files.iter().copied(), preview);
+    let mut manifests = Manifests::with_preview(files.iter().copied(), context_files, preview);
+    let mut stored = Manifests::with_preview(old_files.iter().copied(), [], preview).input;
     match known {
-        Some(known) => context.keep_only(&known.context),
-        // An update replaces what context may hold of the same object.
+        Some(known) => manifests.context.keep_only(&known.context),
+        // An update replaces any copy of the same object in the context.
         None if !old_files.is_empty() => {
-            let homes = context.give_way(&stored, &landscape);
-            landscape.settle(&homes);
+            let homes = manifests.context.give_way(&stored, &manifests.input);
+            manifests.input.settle(&homes);
             stored.settle(&homes);
         }
         None => {}
     }
-    let (landscape, context, stored) = (landscape, context, stored);
     let pairs = match known {
-        Some(known) => Stored::known(&landscape, &stored, known),
-        None => Stored::new(&landscape, &stored),
+        Some(known) => Stored::known(&manifests.input, &stored, known),
+        None => Stored::new(&manifests.input, &stored),
     };
-    let parents = Parents::new(&landscape, &context, &settings.provider_rules);
-    let dependents = Dependents::new(&landscape, &context, sources);
-    let mut findings = Vec::new();
-    for file in files {
-        documents(file, &mut findings);
-    }
+    let snapshot = manifests.snapshot(sources, &settings.provider_rules);
+    lint_snapshot(&snapshot, &stored, &pairs, settings, watch)
+}
+
+/// Lints the input of a snapshot. `pairs` maps its objects to the `stored` objects they replace.
+pub(crate) fn lint_snapshot<'a>(
+    snapshot: &Snapshot<'a>,
+    stored: &'a Landscape<'a>,
+    pairs: &Stored<'a>,
+    settings: &Settings,
+    watch: &mut dyn FnMut(usize, usize),
+) -> Outcome {
+    let (landscape, context, sources) = (snapshot.input, snapshot.context, snapshot.sources);
+    let files = landscape.files();
     let templates: BTreeSet<(FileId, usize)> =
         files.iter().copied().flat_map(broken_templates).collect();
-    let judged =
+    let is_rendered =
         |file: FileId, document: &Document<'_>| !templates.contains(&(file, document.index));
-    for other in landscape
-        .others
-        .iter()
-        .chain(&landscape.lists)
-        .filter(|other| judged(other.file, other.document))
-    {
-        others(other, &mut findings);
-    }
-    for patch in landscape
-        .patches
-        .iter()
-        .filter(|patch| judged(patch.file, patch.document))
-    {
-        self::patch(patch, settings, &mut findings);
-    }
-    let referred = Referred::new(&landscape, &context, &stored, &parents, sources).with(preview);
-    let matchers = referred.matchers(preview);
-    let offers = shoot::offers(&matchers, settings.now);
-    let maintenance = shoot::maintenance(&matchers, settings.now);
-    let artifacts = shoot::artifacts(&referred);
+    let mut findings = lint_documents(landscape, is_rendered, settings);
+    beside::ambiguous([landscape, stored], pairs, &mut findings);
+    beside::repeated(landscape, is_rendered, &mut findings);
+
+    let referred = snapshot.referred_including(&stored.items);
+    let matchers = referred.matchers(settings.preview);
     let hides = Hides {
         others: landscape.hides_objects || context.hides_objects,
         stored: stored.hides_objects,
     };
-    let hidden = hides.others;
-    let ties = Ties::new(&landscape, &context, sources);
-    let shoots = shoot::Profiles {
-        ties: &ties,
-        referred: &referred,
-        offers: &offers,
-        maintenance: &maintenance,
-        artifacts: &artifacts,
-        hidden,
-    };
-    let references = References::new(
-        [&landscape, &context, &stored],
-        &pairs,
-        &parents,
-        &ties,
-        sources,
-        settings.now,
-    );
     let run = Run {
         sources,
-        parents: &parents,
-        dependents: &dependents,
-        references: &references,
-        shoots,
+        parents: snapshot.parents(),
+        dependents: &Dependents::from_snapshot(snapshot),
+        references: &References::new(snapshot, stored, pairs, settings),
+        shoots: shoot::Profiles {
+            ties: snapshot.ties(),
+            referred: &referred,
+            offers: &shoot::offers(&matchers, settings.now),
+            maintenance: &shoot::maintenance(&matchers, settings.now),
+            artifacts: &shoot::artifacts(&referred),
+            hidden: hides.others,
+        },
         hides,
         settings,
     };
-    let items: Vec<&Item<'_>> = landscape
-        .all()
-        .into_iter()
-        .filter(|item| judged(item.file, item.document))
-        .collect();
-    let mut partial: BTreeSet<(FileId, usize)> = files
-        .iter()
-        .copied()
-        .flat_map(incomplete)
-        .chain(templates.iter().copied())
-        .collect();
-    partial.extend(
-        landscape
-            .patches
-            .iter()
-            .map(|patch| (patch.file, patch.document.index)),
-    );
-    partial.extend(
-        landscape
-            .others
-            .iter()
-            .filter(|other| other.what.may_be_ours())
-            .map(|other| (other.file, other.document.index)),
-    );
-    beside::ambiguous([&landscape, &stored], &pairs, &mut findings);
-    beside::repeated(&landscape, judged, &mut findings);
-    let judged = threads::each(
+    let mut items = landscape.all();
+    items.retain(|item| is_rendered(item.file, item.document));
+    let batches = threads::each(
         &items,
         threads::MOST,
         BATCH,
@@ -258,32 +216,70 @@ pub fn lint_known<'a>(
         },
         watch,
     );
-    for mut judged in judged {
-        findings.append(&mut judged.findings);
-        partial.extend(judged.partial);
+    let mut partial = templates;
+    partial.extend(partly_checked_documents(landscape));
+    for mut batch in batches {
+        findings.append(&mut batch.findings);
+        partial.extend(batch.partial);
     }
+
     let read = sink::Read {
         sources,
-        landscape: &landscape,
+        landscape,
         files,
-        context: &context,
-        context_files: &context_files,
-        old_files,
+        context,
+        context_files: context.files(),
+        old_files: stored.files(),
         provider_rules: &settings.provider_rules,
         partial: &partial,
     };
     let mut outcome = sink::finish(read, findings, settings);
-    outcome.unread_users =
-        beside::unread_users([&landscape, &context], &context_files, &pairs, sources);
+    outcome.unread_users = beside::unread_users(snapshot, pairs);
     outcome.ambiguous = pairs.ambiguous.iter().map(Rivals::new).collect();
     outcome
 }
 
-fn incomplete<'f>(file: &'f ReadFile<'_>) -> impl Iterator<Item = (FileId, usize)> + 'f {
-    file.documents
+/// Checks YAML syntax, documents of other kinds and Kustomize patches.
+fn lint_documents(
+    landscape: &Landscape<'_>,
+    is_rendered: impl Fn(FileId, &Document<'_>) -> bool,
+    settings: &Settings,
+) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for file in landscape.files() {
+        documents(file, &mut findings);
+    }
+    for other in landscape.others.iter().chain(&landscape.lists) {
+        if is_rendered(other.file, other.document) {
+            others(other, &mut findings);
+        }
+    }
+    for item in &landscape.patches {
+        if is_rendered(item.file, item.document) {
+            patch(item, settings, &mut findings);
+        }
+    }
+    findings
+}
+
+/// The documents that not all rules can run on: broken ones, patches and misspelled kinds.
+fn partly_checked_documents(landscape: &Landscape<'_>) -> Vec<(FileId, usize)> {
+    let broken = landscape.files().iter().flat_map(|file| {
+        file.documents
+            .iter()
+            .filter(|document| document.incomplete || !document.readable())
+            .map(|document| (file.file, document.index))
+    });
+    let patches = landscape
+        .patches
         .iter()
-        .filter(|document| document.incomplete || !document.readable())
-        .map(|document| (file.file, document.index))
+        .map(|patch| (patch.file, patch.document.index));
+    let unknown = landscape
+        .others
+        .iter()
+        .filter(|other| other.what.may_be_ours())
+        .map(|other| (other.file, other.document.index));
+    broken.chain(patches).chain(unknown).collect()
 }
 
 /// The findings about some objects.

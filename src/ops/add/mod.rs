@@ -13,16 +13,15 @@ pub use flavors::Winner;
 
 use crate::analysis::landscape::{Body, Input, Item, Landscape, ReadFile, read};
 use crate::analysis::messages;
-use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::provided::Provided;
 use crate::analysis::resolution::written::lists;
 use crate::analysis::uses::{Key, What, may_list, title, versions};
+use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
-use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::source::{FileId, Place, Sources};
-use crate::check::lint::{brought, errors_as_update};
+use crate::check::lint::{brought, describe_uncertainty, errors_as_update};
 use crate::gardener::provider::part::Webhook;
 use crate::ops::diff::{Diff, Revisions, diff};
 
@@ -110,14 +109,16 @@ pub fn add<T>(
 ) -> Result<T, Refused> {
     let sources = texts.sources;
     let files = read(sources, texts.inputs);
-    let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
+    let manifests = Manifests::new(&files, &[]);
+    let snapshot = manifests.snapshot(sources, &settings.provider_rules);
+    let landscape = snapshot.input;
     let asked: BTreeSet<FileId> = texts
         .inputs
         .iter()
         .take(texts.asked)
         .map(|input| input.file)
         .collect();
-    let item = chosen(&landscape, request, &asked, sources)?;
+    let item = chosen(landscape, request, &asked, sources)?;
     let what = messages::object(item);
     let Some(spec) = item.body.profile() else {
         return Err(format!("{what} is not a profile"));
@@ -131,8 +132,7 @@ pub fn add<T>(
     if versions(spec, request.entry).any(|known| *known.version == request.entry.name) {
         return Err(format!("{what} lists {} already", title(request.entry)));
     }
-    let parents = Parents::new(&landscape, &nothing, &settings.provider_rules);
-    let provided = provided(item, spec, &parents, sources)?;
+    let provided = provided(item, &snapshot)?;
     if let Some(provided) = &provided
         && lists(item, &provided.provider.fields, request.entry.image)
             .into_iter()
@@ -167,7 +167,7 @@ pub fn add<T>(
         (of.document.index, &of.object.prefix) == (item.document.index, &item.object.prefix)
     };
     let blank_files = read(&after, &[blank]);
-    let blank_side = Landscape::new(&blank_files);
+    let blank_side = Manifests::new(&blank_files, &[]).input;
     let Some(new_item) = blank_side.items.iter().find(is_same) else {
         return Err(cannot());
     };
@@ -196,15 +196,16 @@ pub fn add<T>(
         })
         .collect();
     let full_files = read(&after, &inputs);
-    let full_side = Landscape::new(&full_files);
+    let full_side = Manifests::new(&full_files, &[]);
     let winners = full_side
+        .input
         .items
         .iter()
         .find(|of| of.file == full.file && is_same(of))
         .filter(|_| request.entry.what == What::ImageVersion)
         .map_or_else(Vec::new, |of| {
-            let parents = Parents::new(&full_side, &nothing, &settings.provider_rules);
-            flavors::winners(of, &parents, request.entry, &after)
+            let snapshot = full_side.snapshot(&after, &settings.provider_rules);
+            flavors::winners(of, snapshot.parents(), request.entry, &after)
         });
     let errors_of = |sources: &Sources, file: &ReadFile<'_>| {
         errors_as_update(sources, &files, file, item, settings)
@@ -281,23 +282,15 @@ pub fn add<T>(
 /// The extension that looks at a profile.
 fn provided<'a>(
     item: &'a Item<'a>,
-    spec: &CloudProfile<'a>,
-    parents: &Parents<'a>,
-    sources: &Sources,
+    snapshot: &Snapshot<'a>,
 ) -> Result<Option<Provided<'a>>, Refused> {
     let what = messages::object(item);
-    let provided = match &item.body {
-        Body::NamespacedCloudProfile(child) => {
-            let Some(found) = parents.find(item, child, sources) else {
-                return Err(format!(
-                    "the parent of {what} is not among the files; give its file with --with"
-                ));
-            };
-            let kind = *found.parent.profile.provider_type;
-            Provided::new(item, kind, &parents.rules)
-        }
-        _ => Provided::new(item, *spec.provider_type, &parents.rules),
-    };
+    if matches!(item.body, Body::NamespacedCloudProfile(_)) {
+        snapshot
+            .parent_of(item)
+            .map_err(|reason| describe_uncertainty(&reason, snapshot.sources))?;
+    }
+    let provided = snapshot.parents().provided(item, snapshot.sources);
     let is_broken = |of: &Provided<'_>| of.undecodable(Webhook::Validator).is_some();
     if provided.as_ref().is_some_and(is_broken) {
         return Err(messages::undecodable(&format!(

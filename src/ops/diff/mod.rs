@@ -14,9 +14,9 @@ mod verdict;
 
 use std::collections::BTreeSet;
 
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::pairing::Ambiguous;
 use crate::analysis::landscape::{Landscape, ReadFile};
-use crate::analysis::resolution::parents::Parents;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
@@ -165,14 +165,13 @@ pub fn diff<T>(
         .map(Open::pairing)
         .collect();
     let has_objects = all.iter().any(|pair| pair.asked) || !open.is_empty();
-    let nothing = Landscape::default();
+
     let landscapes = objects::Landscapes {
         old: &old_side,
         new: &new_side,
         context: &around,
-        parents: [&old_side, &new_side]
-            .map(|side| Parents::new(side, &around, &settings.provider_rules)),
-        nothing: &nothing,
+        snapshots: [&old_side, &new_side]
+            .map(|side| Snapshot::new(side, &around, sources, &settings.provider_rules)),
         sources,
         settings,
     };

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::Snapshot;
 use crate::analysis::impact::{self, Impact, PoolUse, Side, User};
 use crate::analysis::landscape::pairing::{Ambiguous, Key, Pairing, Standing};
 use crate::analysis::landscape::{Body, Item, Landscape};
-use crate::analysis::resolution::parents::{Parents, namespaced};
+use crate::analysis::resolution::parents::namespaced;
 use crate::analysis::resolution::referred::Referred;
 use crate::analysis::resolution::usable::Usable;
-use crate::analysis::uses::{Dangling, ProfileUses, Uses, collect};
+use crate::analysis::uses::{Dangling, ProfileUses, Uses};
 use crate::base::config::Settings;
 use crate::base::model::natural::natural_all;
 use crate::base::model::object::ObjectKind;
@@ -110,9 +111,8 @@ pub(super) struct Landscapes<'a> {
     pub old: &'a Landscape<'a>,
     pub new: &'a Landscape<'a>,
     pub context: &'a Landscape<'a>,
-    /// The parents of both sides.
-    pub parents: [Parents<'a>; 2],
-    pub nothing: &'a Landscape<'a>,
+    /// The old and the new revision.
+    pub snapshots: [Snapshot<'a>; 2],
     pub sources: &'a Sources,
     pub settings: &'a Settings,
 }
@@ -140,8 +140,8 @@ pub(super) type Matchers<'a> = Option<(Matcher<'a, 'a>, Matcher<'a, 'a>)>;
 impl<'a> Landscapes<'a> {
     /// The objects that change, and those whose parent does.
     pub fn jobs(&self, all: &[Pair<'a>]) -> Vec<Job<'a>> {
-        let [old, new] = &self.parents;
-        let uses = collect(self.new, self.context, self.sources);
+        let [old, new] = self.snapshots.each_ref().map(Snapshot::parents);
+        let uses = self.snapshots[1].uses_as_written();
         let by_place: BTreeMap<Standing<'a>, &ProfileUses<'a>> = uses
             .profiles
             .iter()
@@ -156,7 +156,7 @@ impl<'a> Landscapes<'a> {
         let before = all
             .iter()
             .any(|pair| is_gone(&pair))
-            .then(|| Before::new(collect(self.old, self.context, self.sources), all));
+            .then(|| Before::new(self.snapshots[0].uses_as_written(), all));
         let namesakes: BTreeSet<Key<'a>> = [self.old, self.new]
             .into_iter()
             .flat_map(|side| namesakes(side.items.iter().chain(&self.context.items)))
@@ -237,17 +237,14 @@ impl<'a> Landscapes<'a> {
     }
 
     /// The profiles of the Shoots of both sides, where a Shoot changes itself.
-    pub fn of_shoots(&self, all: &[Pair<'a>]) -> Option<[Referred<'a>; 2]> {
+    pub fn of_shoots(&self, all: &[Pair<'a>]) -> Option<[&Referred<'a>; 2]> {
         let changes =
             |pair: &&Pair<'_>| pair.asked && matches!(pair.state, State::Changed | State::Renamed);
         all.iter().filter(changes).find(|pair| {
             pair.new
                 .is_some_and(|item| item.object.kind == ObjectKind::Shoot)
         })?;
-        let [old, new] = &self.parents;
-        Some([(self.old, old), (self.new, new)].map(|(side, parents)| {
-            Referred::new(side, self.context, self.nothing, parents, self.sources)
-        }))
+        Some(self.snapshots.each_ref().map(Snapshot::referred))
     }
 
     pub fn compare<'m>(
@@ -268,7 +265,10 @@ impl<'a> Landscapes<'a> {
             .flatten()
             .collect();
         families::unite(views, |child| {
-            let found = self.parents[1].find(child, namespaced(child)?, self.sources)?;
+            let found =
+                self.snapshots[1]
+                    .parents()
+                    .find(child, namespaced(child)?, self.sources)?;
             Some(found.parent.item.standing())
         })
     }

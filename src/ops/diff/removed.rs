@@ -4,10 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::landscape::pairing::Standing;
-use crate::analysis::landscape::{Body, Item};
-use crate::analysis::resolution::usable::Usable;
-use crate::analysis::uses::stored::InFull;
-use crate::analysis::uses::{ShootOf, Uses, collect, in_use};
+use crate::analysis::uses::Uses;
 use crate::base::source::Place;
 use crate::ops::diff::State;
 use crate::ops::diff::objects::{Landscapes, Pair};
@@ -29,8 +26,7 @@ impl<'l, 'a> Removed<'l, 'a> {
             .filter(is_gone)
             .filter_map(|pair| Some(pair.old?.standing()))
             .collect();
-        let uses = (!users.is_empty())
-            .then(|| collect(landscapes.old, landscapes.context, landscapes.sources));
+        let uses = (!users.is_empty()).then(|| landscapes.snapshots[0].uses_as_written());
         Self {
             landscapes,
             users,
@@ -45,32 +41,11 @@ impl<'l, 'a> Removed<'l, 'a> {
 
     fn found(&self, pair: &Pair<'a>) -> Option<Vec<Place>> {
         let (old, new) = (pair.old?, pair.new?);
-        let (before, after) = (old.body.profile()?, new.body.profile()?);
-        let (parents, sources) = (&self.landscapes.parents, self.landscapes.sources);
+        let [before, after] = &self.landscapes.snapshots;
         let now = self.landscapes.settings.now;
-        let of_profiles = &self.uses.as_ref()?.profiles;
-        let uses = of_profiles
-            .iter()
-            .find(|uses| uses.item.standing() == old.standing())?;
-        let mut in_full = InFull::default();
-        let through = uses.children.iter().map(|child| (*child, Some(*child)));
-        for (profile, through) in std::iter::once((old, None)).chain(through) {
-            if let Some(Ok(profile)) = Usable::new(profile, &parents[0], sources) {
-                let is_its = |of: &&ShootOf<'a>| {
-                    of.through.map(Item::standing) == through.map(Item::standing)
-                };
-                let shoots = uses.shoots.iter().filter(is_its).map(|of| of.item);
-                in_full.add(shoots, &profile, now);
-            }
-        }
-        let found = match &new.body {
-            Body::CloudProfile(_) => in_use::of_cloud_profile(before, after, uses, &in_full),
-            Body::NamespacedCloudProfile(child) => {
-                let parent = parents[1].find(new, child, sources)?.parent;
-                in_use::of_namespaced(before, after, Some(&parent.profile), uses, &in_full, now)
-            }
-            Body::Shoot(_) => return None,
-        };
+        let uses = self.uses.as_ref()?.of(old)?;
+        let versions = before.stored_versions(uses, |profile| profile, now);
+        let found = after.conflicting_uses((old, new), uses, &versions, now);
         let users: BTreeMap<Standing<'a>, Place> = found
             .iter()
             .map(|of| (of.user.standing(), of.user.name_at()))

@@ -4,12 +4,10 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::landscape::pairing::Standing;
-use crate::analysis::landscape::{Body, Item, Landscape};
-use crate::analysis::resolution::references::{Profiles, nearest_file};
+use crate::analysis::landscape::{Body, Item};
 use crate::analysis::resolution::usable::first_unread;
 use crate::analysis::uses::hidden::{self, Asked};
 use crate::base::model::path::FieldPath;
-use crate::base::source::FileId;
 use crate::ops::diff::State;
 use crate::ops::diff::objects::{Landscapes, Pair};
 use crate::ops::diff::verdict::{Open, Why};
@@ -19,21 +17,18 @@ type Value<'a> = (&'a Item<'a>, FieldPath);
 
 /// What is not known of each object that changes.
 pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Open> {
-    let sources = landscapes.sources;
-    let items_of = |side: &'a Landscape<'a>| -> Vec<&'a Item<'a>> {
-        side.items.iter().chain(&landscapes.context.items).collect()
-    };
-    let items = items_of(landscapes.new);
-    // Users that the change removes are there until they are deleted.
-    let removed = |pair: &&Pair<'a>| pair.state == State::Removed;
-    let mut users = items.clone();
-    users.extend(all.iter().filter(removed).filter_map(|pair| pair.old));
-    // Nearly all objects are clear, and each would be asked about each profile.
-    users.retain(|item| !hidden::is_clear(item));
-    if users.is_empty() && landscapes.old.items.iter().all(hidden::is_clear) {
+    let [before, after] = &landscapes.snapshots;
+    let mut objects = after.objects().iter().copied().chain(&before.input.items);
+    if objects.all(hidden::is_clear) {
         return Vec::new();
     }
-    let index = Profiles::new(items.iter().copied(), sources);
+    // Objects that the change removes remain users until they are deleted.
+    let removed: BTreeSet<Standing<'a>> = all
+        .iter()
+        .filter(|pair| pair.state == State::Removed)
+        .filter_map(|pair| Some(pair.old?.standing()))
+        .collect();
+    let (items, index) = (after.objects(), after.index());
     let profile_of = |item: &Item<'a>| items.get(index.referred_by(item)?).copied();
     let mut found = Vec::new();
     let changes = |pair: &&Pair<'a>| pair.asked && pair.state != State::Same;
@@ -66,18 +61,10 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
                 };
                 Some((parent, path?))
             }));
-            if !is_new {
-                let same = |other: &&&Item<'_>| other.key() == item.key();
-                let files = items.iter().filter(same).map(|item| item.home);
-                let files: Vec<FileId> = std::iter::once(item.home).chain(files).collect();
-                let is_near =
-                    |user: &Item<'a>| nearest_file(user.home, &files, sources) == Some(item.home);
-                let of_users = users.iter().filter_map(|user| {
-                    let path = hidden::of_user(user, item, &asked, profile_of)?;
-                    let is_near = hidden::reference(user).is_none() || is_near(user);
-                    is_near.then_some((*user, path))
-                });
-                values.extend(of_users);
+            if let Some(old) = pair.old {
+                values.extend(after.unreadable_users(item, &asked));
+                let former_users = before.unreadable_users(old, &asked).into_iter();
+                values.extend(former_users.filter(|(user, _)| removed.contains(&user.standing())));
             }
         }
         let mut told: BTreeSet<(Standing<'a>, FieldPath)> = BTreeSet::new();

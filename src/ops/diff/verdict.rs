@@ -3,13 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::landscape::pairing::{Ambiguous, Rivals, Standing};
-use crate::analysis::landscape::{Body, Item, Landscape};
-use crate::analysis::resolution::references::{Profiles, has_shoots, refers};
-use crate::analysis::resolution::tied::Ties;
+use crate::analysis::landscape::{Body, Item};
+use crate::analysis::resolution::references::{Profiles, refers};
 use crate::analysis::resolution::usable::Usable;
 use crate::analysis::uses::in_use::{self, Gone};
 use crate::analysis::uses::stored::InFull;
-use crate::analysis::uses::strays;
 use crate::base::finding::Subject;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::object::qualified;
@@ -116,14 +114,9 @@ impl Diff<'_> {
 
 /// The open questions about these objects, which are those of both sides and of the context.
 pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Open> {
-    let (context, sources) = (landscapes.context, landscapes.sources);
+    let [before, after] = &landscapes.snapshots;
+    let (items, index) = (after.objects(), after.index());
     let mut open = Vec::new();
-    let items_of = |side: &'a Landscape<'a>| -> Vec<&'a Item<'a>> {
-        side.items.iter().chain(&context.items).collect()
-    };
-    let (before, items) = (items_of(landscapes.old), items_of(landscapes.new));
-    let [index_before, index] =
-        [&before, &items].map(|items| Profiles::new(items.iter().copied(), sources));
     let removed = removed::Removed::new(all, landscapes);
     for pair in all.iter().filter(|pair| pair.asked && takes_away(pair)) {
         let Some(item) = pair.new.or(pair.old) else {
@@ -135,7 +128,7 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
             places: vec![item.name_at()],
             users,
         };
-        let missing = strays::near(item, &items, &index, sources);
+        let missing = after.orphaned_shoots(item);
         if !missing.is_empty() {
             let profiles = missing.iter().filter_map(|shoot| profile_of(shoot));
             let profiles: BTreeSet<String> = profiles.collect();
@@ -144,16 +137,14 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
                 missing.iter().map(|shoot| shoot.name_at()).collect(),
             ));
         }
-        if has_shoots(item, &items, &index, sources) {
+        if after.has_shoots(item) {
             let users = removed.users_of(pair);
             if !users.is_empty() {
                 open.push(of(Why::RemovedUsers, users));
             }
         } else {
             let why = Why::NoShoots {
-                removed: pair
-                    .old
-                    .is_some_and(|old| has_shoots(old, &before, &index_before, sources)),
+                removed: pair.old.is_some_and(|old| before.has_shoots(old)),
                 elsewhere: items.iter().any(|shoot| refers(shoot, item)),
             };
             open.push(of(why, Vec::new()));
@@ -166,8 +157,8 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
         .filter_map(|pair| pair.new)
         .map(|item| (item.standing(), item))
         .collect();
-    open.extend(unnamed_versions(all, (&items, &index), landscapes));
-    for tie in Ties::new(landscapes.new, context, sources).all {
+    open.extend(unnamed_versions(all, (items, index), landscapes));
+    for tie in &after.ties().all {
         let is_changed = |item: &&Item<'_>| changed.contains_key(&item.standing());
         let namesakes = tie.users.first().map(|user| index.namesakes(user));
         let mut namesakes = namesakes
@@ -279,7 +270,8 @@ fn unnamed_versions<'a>(
         {
             let own = of[0].profiles[0].filter(|own| own.standing() != item.standing());
             let old = own.unwrap_or(old);
-            if let Some(Ok(profile)) = Usable::new(old, &landscapes.parents[0], sources) {
+            if let Some(Ok(profile)) = Usable::new(old, landscapes.snapshots[0].parents(), sources)
+            {
                 in_full.add(of.iter().map(|of| of.item), &profile, now);
             }
         }

@@ -1,10 +1,8 @@
 //! The questions.
 
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::{Item, Landscape};
-use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::prepared::{Prepared, Unanswered};
-use crate::analysis::resolution::referred::Referred;
-use crate::analysis::resolution::tied::Ties;
 use crate::analysis::resolution::usable::{DECISIVE, Usable};
 use crate::base::config::{Preview, ProviderRules};
 use crate::base::model::time::Time;
@@ -75,15 +73,14 @@ pub fn shoots<T>(
     asked: Asked,
     tell: impl FnOnce(&Maintained<'_>) -> T,
 ) -> T {
-    let (parents, stored) = (Parents::new(landscape, around, rules), Landscape::default());
-    let referred = Referred::new(landscape, around, &stored, &parents, sources);
-    let ties = Ties::new(landscape, around, sources);
+    let snapshot = Snapshot::new(landscape, around, sources, rules);
+    let (referred, ties) = (snapshot.referred(), snapshot.ties());
     let matchers = referred.matchers(Preview::default());
     // Each profile is prepared once, however many Shoots it has.
     let prepared = Prepared::all(&matchers, asked.start);
     let (mut of_shoots, mut shoots, mut unanswered) = (Vec::new(), Vec::new(), Vec::new());
     for (item, written) in landscape.shoots() {
-        match Prepared::whole_of(item, (&referred, &ties), &prepared) {
+        match Prepared::whole_of(item, (referred, ties), &prepared) {
             Ok(profile) => {
                 let judged = profile.stored(&written);
                 of_shoots.push(shoot(item, &judged.shoot, profile, asked, sources));
@@ -114,13 +111,13 @@ pub fn profiles<T>(
     (now, range): (Time, (Time, Time)),
     tell: impl FnOnce(&Maintained<'_>) -> T,
 ) -> T {
-    let parents = Parents::new(landscape, around, rules);
-    let ties = Ties::new(landscape, around, sources);
+    let snapshot = Snapshot::new(landscape, around, sources, rules);
+    let (parents, ties) = (snapshot.parents(), snapshot.ties());
     let (mut usable, mut unanswered) = (Vec::new(), Vec::new());
     for found in landscape
         .items
         .iter()
-        .filter_map(|item| Usable::new(item, &parents, sources))
+        .filter_map(|item| Usable::new(item, parents, sources))
     {
         match found {
             Ok(profile) => {

@@ -13,9 +13,10 @@ use super::suggest::United;
 use super::unite::unite;
 use super::units::{Texts, Units};
 use super::{Refused, Step, Steps, migrate};
-use crate::analysis::landscape::{Body, Input, Item, Landscape, read};
+use crate::analysis::Manifests;
+use crate::analysis::landscape::{Body, Input, Item, read};
 use crate::analysis::messages;
-use crate::analysis::resolution::parents::{Parent, Parents, namespaced};
+use crate::analysis::resolution::parents::{Parent, namespaced};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Source, Sources};
@@ -251,8 +252,9 @@ impl Run<'_> {
             context,
         } = whole;
         let (judged, around) = (read(sources, inputs), read(sources, context));
-        let (judged, around) = (Landscape::new(&judged), Landscape::new(&around));
-        let parents = Parents::new(&judged, &around, &self.settings.provider_rules);
+        let manifests = Manifests::new(&judged, &around);
+        let snapshot = manifests.snapshot(sources, &self.settings.provider_rules);
+        let (judged, around, parents) = (snapshot.input, snapshot.context, snapshot.parents());
         let mut positions: BTreeMap<(FileId, Option<usize>), usize> = BTreeMap::new();
         let mut known = Known::new();
         for item in judged.all().into_iter().chain(&around.items) {
@@ -263,6 +265,16 @@ impl Run<'_> {
             let Some(child) = namespaced(item) else {
                 continue;
             };
+            let is_migrated = |object: &Item<'_>| {
+                self.units
+                    .find(object.file, object.document.index)
+                    .is_some()
+            };
+            if let Some(tie) = snapshot.ties().of_user(item)
+                && (own.is_some() || tie.profiles.iter().copied().any(is_migrated))
+            {
+                return Err(messages::tied(tie, sources));
+            }
             let whose = parents.find(item, child, sources).map(|found| {
                 let parent = found.parent.item;
                 let provided = parents.provided(item, sources);
@@ -291,7 +303,7 @@ impl Run<'_> {
                 (None, None) => {}
             }
         }
-        let landscapes = [&judged, &around];
+        let landscapes = [judged, around];
         let (request, settings) = (self.request, self.settings);
         self.chosen = choose(request, landscapes, self.units, &mut self.needs, settings)?;
         name_users(&mut self.chosen, landscapes, self.units, sources, settings);
@@ -354,8 +366,9 @@ impl Run<'_> {
                 })
                 .collect();
             let files = [&own[..], &around].map(|inputs| read(&sources, inputs));
-            let [judged, context] = files.each_ref().map(|files| Landscape::new(files));
-            let parents = Parents::new(&judged, &context, &self.settings.provider_rules);
+            let manifests = Manifests::new(&files[0], &files[1]);
+            let snapshot = manifests.snapshot(&sources, &self.settings.provider_rules);
+            let (judged, parents) = (snapshot.input, snapshot.parents());
             let mut is_new = false;
             let all = judged.all();
             while let Some(item) = all.get(position).copied().filter(|_| !is_new) {

@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::units::Texts;
-use crate::analysis::landscape::{Input, Item, Landscape, ReadFile, read};
+use crate::analysis::Manifests;
+use crate::analysis::landscape::{Input, Item, ReadFile, read};
 use crate::analysis::messages::{self, artifacts};
-use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::prepared::Prepared;
-use crate::analysis::resolution::referred::Referred;
 use crate::analysis::resolution::usable::DECISIVE;
 use crate::base::config::{Preview, Settings};
 use crate::base::model::shoot::{Shoot, Worker};
@@ -133,7 +132,7 @@ pub(super) fn pools(texts: Texts<'_>, after: &[String], settings: &Settings) -> 
         .into_iter()
         .map(|((file, at), got)| ((files.get(&file).copied().unwrap_or(file), at), got))
         .collect();
-    let landscape = Landscape::with_preview(all(), Preview::default());
+    let landscape = Manifests::with_preview(all(), [], Preview::default()).input;
     let mut positions = BTreeMap::new();
     let mut pools = Pools {
         shoots: 0,
@@ -177,12 +176,9 @@ fn found<'f>(
     sources: &Sources,
     settings: &Settings,
 ) -> Found {
-    let (landscape, nothing) = (
-        Landscape::with_preview(files, Preview::default()),
-        Landscape::default(),
-    );
-    let parents = Parents::new(&landscape, &nothing, &settings.provider_rules);
-    let referred = Referred::new(&landscape, &nothing, &nothing, &parents, sources);
+    let manifests = Manifests::with_preview(files, [], Preview::default());
+    let snapshot = manifests.snapshot(sources, &settings.provider_rules);
+    let (landscape, referred) = (snapshot.input, snapshot.referred());
     let matchers = referred.matchers(Preview::default());
     let prepared = Prepared::all(&matchers, settings.now);
     let mut found = Found::new();
@@ -191,14 +187,14 @@ fn found<'f>(
         let position = positions.entry(item.file).or_default();
         let key = (item.file, *position);
         *position += 1;
-        let Some((at, profile)) = referred.of(item) else {
+        let Some((at, _)) = referred.of(item) else {
             continue;
         };
         let Some(shoot) = item.shoot() else {
             continue;
         };
-        let is_read = profile
-            .as_ref()
+        let is_read = snapshot
+            .profile_for(item)
             .is_ok_and(|of| of.unread(DECISIVE).is_none())
             && item.unread.is_empty();
         let profile = prepared.get(&at).filter(|_| is_read);

@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::suggest::United;
-use crate::analysis::landscape::{Input, Landscape, read};
-use crate::analysis::resolution::parents::Parents;
+use crate::analysis::Manifests;
+use crate::analysis::landscape::{Input, read};
 use crate::analysis::resolution::usable::Usable;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{Finding, Origin};
@@ -214,13 +214,17 @@ pub fn prove(question: &Question<'_>, settings: &Settings) -> Option<Proof> {
     let sources = &ready.sources;
     let files = [&ready.before, &ready.after].map(|of| read(sources, std::slice::from_ref(of)));
     let around = ready.around.each_ref().map(|inputs| read(sources, inputs));
-    let landscapes = files.each_ref().map(|files| Landscape::new(files));
-    let contexts = around.each_ref().map(|files| Landscape::new(files));
-    let parents = [0, 1]
-        .map(|side| Parents::new(&landscapes[side], &contexts[side], &settings.provider_rules));
+    let manifests = [0, 1].map(|side| Manifests::new(&files[side], &around[side]));
+    let snapshots = manifests
+        .each_ref()
+        .map(|side| side.snapshot(sources, &settings.provider_rules));
     let [old_side, new_side] = [0, 1].map(|side| {
-        let item = landscapes[side].all().get(question.position).copied()?;
-        Some((item, Usable::new(item, &parents[side], sources)?.ok()?))
+        let item = snapshots[side]
+            .input
+            .all()
+            .get(question.position)
+            .copied()?;
+        Some((item, snapshots[side].profile_for(item).ok()?))
     });
     let ((a, was), (b, is)) = (old_side?, new_side?);
     let document = b.document.index;
@@ -239,7 +243,7 @@ pub fn prove(question: &Question<'_>, settings: &Settings) -> Option<Proof> {
         advice: advice(&update, document),
         size: (a.size(), b.size()),
     };
-    compare((&was, &is), question.united, &mut proof)?;
+    compare((was, is), question.united, &mut proof)?;
     Some(proof)
 }
 

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::landscape::pairing::Stored;
 use crate::analysis::landscape::{Item, Landscape, ReadFile};
-use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::prepared::{Prepared, Unanswered};
-use crate::analysis::resolution::referred::Referred;
-use crate::analysis::resolution::tied::Ties;
 use crate::analysis::resolution::usable::{DECISIVE, NAMING, Usable, first_unread};
+use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::listed;
@@ -15,7 +14,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::{self, FileId, Sources};
 use crate::base::yaml;
-use crate::check::lint::lint_read;
+use crate::check::lint::{lint_read, lint_snapshot};
 use crate::gardener::shoot::{OF_IMAGES, filled, take_back};
 use crate::ops::maintain::{Place, artifact};
 use crate::ops::resolve::{Admitted, KUBERNETES, PoolView, Refusal, Rules, ShootView, Unknown};
@@ -71,32 +70,46 @@ pub fn resolve<T>(
     settings: &Settings,
     tell: impl FnOnce(&Resolved<'_>) -> T,
 ) -> T {
-    let preview = settings.preview;
-    let [landscape, around] = files.map(|files| Landscape::with_preview(files, preview));
-    let (parents, stored) = (
-        Parents::new(&landscape, &around, &settings.provider_rules),
-        Landscape::default(),
-    );
-    let referred = Referred::new(&landscape, &around, &stored, &parents, sources).with(preview);
-    let ties = Ties::new(&landscape, &around, sources);
+    let manifests = Manifests::with_preview(files[0], files[1], settings.preview);
+    resolve_snapshot(
+        &manifests.snapshot(sources, &settings.provider_rules),
+        settings,
+        tell,
+    )
+}
+
+/// Like [`resolve`], for objects that are already decoded.
+pub fn resolve_snapshot<T>(
+    snapshot: &Snapshot<'_>,
+    settings: &Settings,
+    tell: impl FnOnce(&Resolved<'_>) -> T,
+) -> T {
+    let (landscape, sources) = (snapshot.input, snapshot.sources);
+    let (referred, ties) = (snapshot.referred(), snapshot.ties());
     // Each profile is prepared once, however many Shoots it has.
-    let matchers = referred.matchers(preview);
+    let matchers = referred.matchers(settings.preview);
     let prepared = Prepared::all(&matchers, settings.now);
     let mut refusals = match landscape.shoots().next() {
         None => BTreeMap::new(),
-        Some(_) => {
-            let [asked, context] = files.map(|files| files.iter().collect::<Vec<_>>());
-            refusals(sources, [&asked, &context], settings)
-        }
+        Some(_) => refusals(
+            &lint_snapshot(
+                snapshot,
+                Landscape::empty(),
+                &Stored::default(),
+                settings,
+                &mut |_, _| {},
+            )
+            .findings,
+        ),
     };
-    let unclear: Vec<source::Place> = [&landscape, &around]
+    let unclear: Vec<source::Place> = [landscape, snapshot.context]
         .into_iter()
         .flat_map(Landscape::unclear)
         .flat_map(|copies| copies.places)
         .collect();
     let (mut shoots, mut unanswered) = (Vec::new(), Vec::new());
     for (item, shoot) in landscape.shoots() {
-        let found = Prepared::of(item, (&referred, &ties), &prepared);
+        let found = Prepared::of(item, (referred, ties), &prepared);
         match found.and_then(|profile| profile.unread(NAMING).map_or(Ok(profile), Err)) {
             Ok(profile) => {
                 let refused = refusals.remove(&place_of(item)).unwrap_or_default();
@@ -138,8 +151,9 @@ pub(crate) fn resolve_one<'v, T>(
     if first_unread(item).is_some() || profile.unread(NAMING).is_some() {
         return None;
     }
-    let refused = files.and_then(|files| {
-        let mut all = refusals(sources, files, settings);
+    let refused = files.and_then(|[input, context]| {
+        let outcome = lint_read(sources, [input, context, &[]], settings, &mut |_, _| {});
+        let mut all = refusals(&outcome.findings);
         all.remove(&place_of(item))
     });
     let refused = refused.unwrap_or_default();
@@ -237,11 +251,7 @@ fn place_of<'v>(item: &Item<'_>) -> Whereabouts<'v> {
 }
 
 /// The refusals of the server, object by object, in the words of `lint`.
-fn refusals(
-    sources: &Sources,
-    [asked, context]: [&[&ReadFile<'_>]; 2],
-    settings: &Settings,
-) -> BTreeMap<Whereabouts<'static>, Vec<Refusal>> {
+fn refusals(findings: &[Finding]) -> BTreeMap<Whereabouts<'static>, Vec<Refusal>> {
     let refuses = |finding: &&Finding| {
         finding.severity == Severity::Error
             && matches!(
@@ -250,11 +260,7 @@ fn refusals(
             )
     };
     let mut all: BTreeMap<_, Vec<Refusal>> = BTreeMap::new();
-    for finding in lint_read(sources, [asked, context, &[]], settings, &mut |_, _| {})
-        .findings
-        .iter()
-        .filter(refuses)
-    {
+    for finding in findings.iter().filter(refuses) {
         let prefix = listed(&finding.field);
         let refusal = Refusal::new(finding, &prefix);
         all.entry((finding.place.file, finding.subject.document, prefix))

@@ -24,7 +24,7 @@ use crate::gardener::shoot::{FillRule, Filled, Judged, Offer, Unjudged};
 use crate::ops::maintain::{Artifact, Place};
 
 pub(crate) use ask::resolve_one;
-pub use ask::{Resolved, resolve};
+pub use ask::{Resolved, resolve, resolve_snapshot};
 pub use write::NotWritten;
 
 /// A Shoot, as the server makes it.

@@ -4,7 +4,6 @@
 mod announce;
 mod effects;
 mod expiring;
-mod open;
 mod removal;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,18 +11,17 @@ use std::collections::{BTreeMap, BTreeSet};
 pub use expiring::{NOTICE, announced, next_midnight};
 pub use removal::Removal;
 
-use crate::analysis::landscape::{Body, Input, Item, Landscape, read};
+use crate::analysis::landscape::{Body, Input, Item, read};
 use crate::analysis::messages;
-use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::prepared::Prepared;
 use crate::analysis::resolution::provided::Provided;
-use crate::analysis::resolution::references::{Profiles, has_shoots, shoots_near};
+use crate::analysis::resolution::references::shoots_near;
 use crate::analysis::resolution::referred::Referred;
-use crate::analysis::resolution::tied::Ties;
-use crate::analysis::resolution::usable::{DECISIVE, Usable};
+use crate::analysis::resolution::usable::DECISIVE;
 use crate::analysis::uses::{
-    self, How, Key, Presence, ProfileUses, What, may_list, title, versions,
+    EntryUsers, How, Key, Presence, ProfileUses, What, may_list, title, versions,
 };
+use crate::analysis::{Manifests, Uncertainty};
 use crate::base::config::{Preview, Settings};
 use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
@@ -219,8 +217,10 @@ pub fn retire<T>(
     let sources = texts.sources;
     let files = read(sources, texts.inputs);
     let files = files.as_slice();
-    let (landscape, nothing) = (Landscape::new(files), Landscape::default());
-    let uses = uses::collect_in_full(&landscape, &nothing, sources, settings.now);
+    let manifests = Manifests::new(files, &[]);
+    let snapshot = manifests.snapshot(sources, &settings.provider_rules);
+    let landscape = snapshot.input;
+    let uses = snapshot.uses(settings.now);
     let asked: BTreeSet<FileId> = files
         .iter()
         .take(texts.asked)
@@ -238,7 +238,7 @@ pub fn retire<T>(
         return Err(messages::unclear(&copies, sources));
     }
     // Neither the profile nor a child may be one of several.
-    let ties = Ties::new(&landscape, &nothing, sources);
+    let ties = snapshot.ties();
     // Of profiles that nobody asked about, the one that is asked about is meant.
     let is_other = |of: &&&Item<'_>| asked.contains(&of.file) && of.standing() != item.standing();
     let own = ties
@@ -249,7 +249,10 @@ pub fn retire<T>(
         return Err(messages::tied(tie, sources));
     }
     let entry = found.listed(request.entry);
-    let users = entry.map_or(&[][..], |entry| &entry.users);
+    let EntryUsers {
+        definite: users,
+        possible,
+    } = snapshot.users_of(found, request.entry);
     // A machine type of a NamespacedCloudProfile is its own, whatever the profile lists: it stays.
     let is_version = request.entry.what != What::MachineType;
     let children: Vec<&Item<'_>> = users
@@ -282,22 +285,20 @@ pub fn retire<T>(
         Some(current) => current == Classification::Expired,
         None => announce::is_unusable(spec, request.entry.name),
     };
-    let may_be_used = entry.is_some_and(|entry| entry.may_be_used);
+
     let is_used = !pools.is_empty() || !children.is_empty();
-    // Those of another landscape say nothing of this one.
-    let items: Vec<&Item<'_>> = landscape.items.iter().collect();
-    let index = Profiles::new(items.iter().copied(), sources);
-    let knows_shoots = has_shoots(item, &items, &index, sources);
-    let among = open::Among {
-        profile: item,
-        entry: request.entry,
-        items: &items,
-        index: &index,
-    };
-    let dangling = among.strays(sources);
+    let (mut dangling, mut untold) = (Vec::new(), Vec::new());
+    let (mut knows_shoots, mut may_be_used) = (true, false);
     let hides_users = entry.is_some_and(|entry| entry.is_hidden);
-    let hidden = Some(among).filter(|_| hides_users);
-    let untold = hidden.map(open::Among::untold).unwrap_or_default();
+    for reason in possible {
+        match reason {
+            Uncertainty::MissingProfile(shoot) => dangling.push(shoot),
+            Uncertainty::UnreadableField(user, path) => untold.push((user, path)),
+            Uncertainty::PartialVersion(_) => may_be_used = true,
+            Uncertainty::NoShoots(_) => knows_shoots = false,
+            _ => {}
+        }
+    }
     let is_open = may_be_used || hides_users || !dangling.is_empty();
     // Without a Shoot among the files nothing says that nobody uses it.
     let is_free = !is_used && !is_open && knows_shoots;
@@ -383,14 +384,13 @@ pub fn retire<T>(
         Some(new) if file.file == item.file => new,
         _ => file,
     });
-    let new_landscape = Landscape::with_preview(new_files, Preview::default());
-    let parents = Parents::new(&new_landscape, &nothing, &settings.provider_rules);
-    let referred = Referred::new(&new_landscape, &nothing, &nothing, &parents, &after);
+    let new_manifests = Manifests::with_preview(new_files, [], Preview::default());
+    let new_snapshot = new_manifests.snapshot(&after, &settings.provider_rules);
+    let (new_landscape, referred) = (new_snapshot.input, new_snapshot.referred());
     let matchers = referred.matchers(Preview::default());
     let prepared = Prepared::all(&matchers, now);
     // The server has stored what the profile made of a Shoot before the edit.
-    let old_parents = Parents::new(&landscape, &nothing, &settings.provider_rules);
-    let old_referred = Referred::new(&landscape, &nothing, &nothing, &old_parents, sources);
+    let old_referred = snapshot.referred();
     let old_matchers = old_referred.matchers(Preview::default());
     let old_prepared = Prepared::all(&old_matchers, now);
     let (mut shoots, mut unjudged) = (Vec::new(), Vec::new());
@@ -403,8 +403,8 @@ pub fn retire<T>(
             continue;
         };
         match (
-            profile_of(item, &old_referred, &old_prepared),
-            profile_of(new_item, &referred, &prepared),
+            profile_of(item, old_referred, &old_prepared),
+            profile_of(new_item, referred, &prepared),
         ) {
             (Some(before), Some(profile)) => shoots.push(Mover {
                 item,
@@ -419,8 +419,8 @@ pub fn retire<T>(
     let usable = positions
         .get(&address(item))
         .and_then(|at| new_landscape.items.get(*at))
-        .and_then(|item| Usable::new(item, &parents, &after)?.ok());
-    let matcher = usable.as_ref().map(|usable| Matcher::new(&usable.profile));
+        .and_then(|item| new_snapshot.profile_for(item).ok());
+    let matcher = usable.map(|usable| Matcher::new(&usable.profile));
     let maintenance = matcher.as_ref().map(Maintenance::new);
     let stuck = maintenance.iter().flat_map(|of| maintain::stuck(of, now));
     let stuck = stuck
@@ -466,7 +466,10 @@ pub fn retire<T>(
         remaining,
         is_highest,
         knows_shoots,
-        are_elsewhere: uses.shoots > 0 && shoots_near(item, &items, sources).next().is_none(),
+        are_elsewhere: uses.shoots > 0
+            && shoots_near(item, snapshot.objects(), sources)
+                .next()
+                .is_none(),
         may_be_used,
         others,
         stuck,

@@ -1,0 +1,233 @@
+//! The objects of one revision, with the references between them resolved.
+
+use std::collections::HashMap;
+use std::sync::{Arc, OnceLock};
+
+use crate::analysis::landscape::{Item, Landscape, ReadFile};
+use crate::analysis::resolution::parents::{Parent, Parents, namespaced};
+use crate::analysis::resolution::references::{Profiles, has_shoots};
+use crate::analysis::resolution::referred::{Referred, SharedProfile};
+use crate::analysis::resolution::tied::Ties;
+use crate::analysis::resolution::usable::Usable;
+use crate::analysis::uncertainty::Uncertainty;
+use crate::base::config::{Preview, ProviderRules};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Sources;
+
+/// The decoded objects of one revision. Owns the data that a [`Snapshot`] borrows.
+#[derive(Debug, Default)]
+pub struct Manifests<'t> {
+    /// The objects that the command operates on.
+    pub input: Landscape<'t>,
+    /// Additional objects that may reference the input or be referenced by it (`--with`).
+    pub context: Landscape<'t>,
+    preview: Preview,
+}
+
+impl<'t> Manifests<'t> {
+    /// Decodes the objects in parsed files.
+    #[must_use]
+    pub fn new(input: &'t [ReadFile<'t>], context: &'t [ReadFile<'t>]) -> Self {
+        Self::with_preview(input, context, Preview::default())
+    }
+
+    /// Decodes the objects in parsed files, including the fields of enabled preview features.
+    #[must_use]
+    pub fn with_preview(
+        input: impl IntoIterator<Item = &'t ReadFile<'t>>,
+        context: impl IntoIterator<Item = &'t ReadFile<'t>>,
+        preview: Preview,
+    ) -> Self {
+        Self {
+            input: Landscape::with_preview(input, preview),
+            context: Landscape::with_preview(context, preview),
+            preview,
+        }
+    }
+
+    /// Indexes the objects for reference lookups.
+    #[must_use]
+    pub fn snapshot<'a>(&'a self, sources: &'a Sources, rules: &ProviderRules) -> Snapshot<'a> {
+        Snapshot {
+            preview: self.preview,
+            ..Snapshot::new(&self.input, &self.context, sources, rules)
+        }
+    }
+}
+
+/// Resolves references among the objects of one revision. Parents and merged profiles are computed
+/// once, on first use.
+#[derive(Debug)]
+pub struct Snapshot<'a> {
+    /// The objects that the command operates on.
+    pub input: &'a Landscape<'a>,
+    /// Additional objects that may reference the input or be referenced by it.
+    pub context: &'a Landscape<'a>,
+    /// The source files of both.
+    pub sources: &'a Sources,
+    rules: ProviderRules,
+    preview: Preview,
+    objects: Vec<&'a Item<'a>>,
+    index: Profiles<'a>,
+    parents: OnceLock<Parents<'a>>,
+    ties: OnceLock<Ties<'a>>,
+    referred: OnceLock<Referred<'a>>,
+    /// Effective profiles, keyed by the address of their object.
+    effective: HashMap<usize, OnceLock<Option<SharedProfile<'a>>>>,
+    /// The few objects with unreadable fields, which `uses` checks against every changed profile.
+    pub(super) partly_readable: OnceLock<Vec<&'a Item<'a>>>,
+}
+
+impl<'a> Snapshot<'a> {
+    /// Indexes objects that are already decoded. Two revisions can share one `context`.
+    #[must_use]
+    pub fn new(
+        input: &'a Landscape<'a>,
+        context: &'a Landscape<'a>,
+        sources: &'a Sources,
+        rules: &ProviderRules,
+    ) -> Self {
+        let objects: Vec<&Item<'_>> = input.items.iter().chain(&context.items).collect();
+        let all = input.all().into_iter().chain(context.all());
+        let profiles = all.filter(|object| object.body.profile().is_some());
+        Self {
+            input,
+            context,
+            sources,
+            rules: rules.clone(),
+            preview: Preview::default(),
+            index: Profiles::new(objects.iter().copied(), sources),
+            objects,
+            parents: OnceLock::new(),
+            ties: OnceLock::new(),
+            referred: OnceLock::new(),
+            effective: profiles
+                .map(|profile| (address(profile), OnceLock::new()))
+                .collect(),
+            partly_readable: OnceLock::new(),
+        }
+    }
+
+    /// All objects: the input, then the context.
+    pub fn objects(&self) -> &[&'a Item<'a>] {
+        &self.objects
+    }
+
+    /// The profiles by name. Lookups return positions in [`Self::objects`].
+    pub fn index(&self) -> &Profiles<'a> {
+        &self.index
+    }
+
+    /// The CloudProfiles that are the parent of a NamespacedCloudProfile.
+    pub fn parents(&self) -> &Parents<'a> {
+        self.parents
+            .get_or_init(|| Parents::new(self.input, self.context, &self.rules))
+    }
+
+    /// The references that match several different profiles.
+    pub fn ties(&self) -> &Ties<'a> {
+        self.ties
+            .get_or_init(|| Ties::among(&self.objects, &self.index))
+    }
+
+    /// The effective profiles of the Shoots in the input.
+    pub fn referred(&self) -> &Referred<'a> {
+        self.referred.get_or_init(|| self.referred_including(&[]))
+    }
+
+    /// The effective profiles of the Shoots in the input and of the `stored` Shoots they replace.
+    pub fn referred_including(&self, stored: &'a [Item<'a>]) -> Referred<'a> {
+        let mut shoots = self.input.all();
+        shoots.extend(stored);
+        let effective = |profile: &'a Item<'a>| self.effective(profile).cloned();
+        Referred::build(
+            self.objects.clone(),
+            self.index.clone(),
+            &shoots,
+            &effective,
+        )
+    }
+
+    /// The nearest profiles that match an object's reference. Several can be equally near.
+    pub fn candidates(&self, object: &Item<'_>) -> Vec<&'a Item<'a>> {
+        let positions = self.index.all_nearest(object).into_iter();
+        positions
+            .filter_map(|position| self.objects.get(position).copied())
+            .collect()
+    }
+
+    /// The effective profile of an object: the profile that a Shoot references, a CloudProfile as
+    /// stored, or a NamespacedCloudProfile merged into its parent.
+    ///
+    /// # Errors
+    /// Fails if the profile or its parent is missing or ambiguous.
+    pub fn profile_for(&self, object: &'a Item<'a>) -> Result<&Usable<'a>, Uncertainty<'_>> {
+        self.require_unambiguous(object)?;
+        let profile = if object.object.kind == ObjectKind::Shoot {
+            self.candidates(object).first().copied()
+        } else {
+            Some(object)
+        };
+        match profile
+            .and_then(|profile| self.effective(profile))
+            .map(|shared| &**shared)
+        {
+            Some(Ok(profile)) => Ok(profile),
+            Some(Err(orphan)) => Err(Uncertainty::MissingProfile(orphan.item)),
+            None => Err(Uncertainty::MissingProfile(object)),
+        }
+    }
+
+    /// The parent of a NamespacedCloudProfile.
+    ///
+    /// # Errors
+    /// Fails if the parent is missing or ambiguous.
+    pub fn parent_of(&self, child: &'a Item<'a>) -> Result<&Parent<'a>, Uncertainty<'_>> {
+        self.require_unambiguous(child)?;
+        namespaced(child)
+            .and_then(|spec| self.parents().find(child, spec, self.sources))
+            .map(|found| found.parent)
+            .ok_or(Uncertainty::MissingProfile(child))
+    }
+
+    /// Checks that an object's profile, and that profile's parent, have at most one definition.
+    ///
+    /// # Errors
+    /// Fails if several equally near profiles match and their specs differ.
+    pub fn require_unambiguous(&self, object: &Item<'_>) -> Result<(), Uncertainty<'_>> {
+        match self.ties().of_user(object) {
+            Some(tie) => Err(Uncertainty::AmbiguousProfile(tie)),
+            None => Ok(()),
+        }
+    }
+
+    /// Whether the revision has any Shoot from the landscape of `profile`.
+    pub fn has_shoots(&self, profile: &Item<'_>) -> bool {
+        has_shoots(profile, &self.objects, &self.index, self.sources)
+    }
+
+    /// The problems that leave it unclear which objects the input and the context contain.
+    pub fn input_problems(&self) -> Vec<Uncertainty<'static>> {
+        let mut problems = self.input.input_problems();
+        problems.append(&mut self.context.input_problems());
+        problems
+    }
+
+    fn effective(&self, profile: &'a Item<'a>) -> Option<&SharedProfile<'a>> {
+        let compute = || {
+            let mut effective = Usable::new(profile, self.parents(), self.sources)?;
+            if let Ok(effective) = &mut effective {
+                effective.add(self.preview);
+            }
+            Some(Arc::new(effective))
+        };
+        self.effective
+            .get(&address(profile))?
+            .get_or_init(compute)
+            .as_ref()
+    }
+}
+
+fn address(object: &Item<'_>) -> usize {
+    std::ptr::from_ref(object).addr()
+}

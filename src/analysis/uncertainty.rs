@@ -1,0 +1,120 @@
+//! The reasons why cpcap cannot determine an answer from its input.
+
+use crate::analysis::landscape::copies::Copies;
+use crate::analysis::landscape::{Item, Landscape, OtherKind, ReadFile};
+use crate::analysis::resolution::prepared::Unanswered;
+use crate::analysis::resolution::tied::Tie;
+use crate::base::model::path::FieldPath;
+use crate::base::source::Place;
+
+/// Why an answer is unknown or may be incomplete.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Uncertainty<'a> {
+    /// A document cannot be parsed, so it may contain any object.
+    UnreadableDocument(Place),
+    /// Two manifests have no `---` between them, so kubectl reads only one.
+    MissingSeparator {
+        /// The start of the second manifest.
+        place: Place,
+        /// Whether the second manifest is ignored. Otherwise it overwrites the first.
+        ignores_second: bool,
+    },
+    /// A document may be a Shoot or a profile with a mistake in `apiVersion` or `kind`.
+    UnknownKind(Place),
+    /// A field that the answer depends on is malformed, templated or missing.
+    UnreadableField(&'a Item<'a>, FieldPath),
+    /// A file defines an object several times, and any of the definitions may take effect.
+    DuplicateObject(Copies),
+    /// The profile of this Shoot, or the parent of this NamespacedCloudProfile, is not in the input.
+    MissingProfile(&'a Item<'a>),
+    /// A reference matches several different profiles equally well.
+    AmbiguousProfile(&'a Tie<'a>),
+    /// This Shoot omits a version or gives only a prefix, so the stored version is unknown.
+    PartialVersion(&'a Item<'a>),
+    /// The input has no Shoots from this profile's landscape, so any entry may be in use.
+    NoShoots(&'a Item<'a>),
+}
+
+impl Uncertainty<'_> {
+    /// Whether whole objects may be missing from the analysis.
+    #[must_use]
+    pub fn hides_objects(&self) -> bool {
+        matches!(
+            self,
+            Self::UnreadableDocument(_) | Self::MissingSeparator { .. } | Self::UnknownKind(_)
+        )
+    }
+
+    /// The location of the problem, or of the first object involved.
+    #[must_use]
+    pub fn place(&self) -> Option<Place> {
+        match self {
+            Self::UnreadableDocument(place)
+            | Self::MissingSeparator { place, .. }
+            | Self::UnknownKind(place) => Some(*place),
+            Self::UnreadableField(object, _)
+            | Self::MissingProfile(object)
+            | Self::PartialVersion(object)
+            | Self::NoShoots(object) => Some(object.name_at()),
+            Self::DuplicateObject(copies) => copies.places.first().copied(),
+            Self::AmbiguousProfile(tie) => tie.profiles.first().map(|profile| profile.name_at()),
+        }
+    }
+}
+
+impl<'a> From<Unanswered<'a>> for Uncertainty<'a> {
+    fn from(reason: Unanswered<'a>) -> Self {
+        match reason {
+            Unanswered::Unread(object, path) => Self::UnreadableField(object, path),
+            Unanswered::NoParent(orphan) => Self::MissingProfile(orphan.item),
+            Unanswered::NoProfile(shoot) => Self::MissingProfile(shoot),
+            Unanswered::Tied(tie) => Self::AmbiguousProfile(tie),
+        }
+    }
+}
+
+impl Landscape<'_> {
+    /// The problems that leave it unclear which objects the files contain.
+    #[must_use]
+    pub fn input_problems(&self) -> Vec<Uncertainty<'static>> {
+        let mut problems = Vec::new();
+        for file in self.files() {
+            add_syntax_problems(file, &mut problems);
+        }
+        for other in &self.others {
+            let span = match &other.what {
+                OtherKind::Unknown(unknown) => unknown.api_version.span,
+                OtherKind::Foreign(foreign) => foreign.at,
+                OtherKind::List(_) => continue,
+            };
+            if other.document.readable() && other.may_be_ours() {
+                let file = other.file;
+                problems.push(Uncertainty::UnknownKind(Place { file, span }));
+            }
+        }
+        problems.extend(self.unclear().into_iter().map(Uncertainty::DuplicateObject));
+        problems
+    }
+}
+
+fn add_syntax_problems(file: &ReadFile<'_>, problems: &mut Vec<Uncertainty<'static>>) {
+    let place = |span| Place {
+        file: file.file,
+        span,
+    };
+    for document in &file.documents {
+        let mut errors = document.problems.iter();
+        if let Some(error) = errors.find(|problem| problem.kind.rejects()) {
+            problems.push(Uncertainty::UnreadableDocument(place(error.span)));
+        } else if file.is_broken_template(document) {
+            problems.push(Uncertainty::UnreadableDocument(place(document.span)));
+        }
+        if let Some(lost) = file.lost_manifest(document) {
+            problems.push(Uncertainty::MissingSeparator {
+                place: place(lost.key),
+                ignores_second: lost.is_second,
+            });
+        }
+    }
+}

@@ -1,0 +1,170 @@
+//! Answers which objects use a profile entry. `uses`, `retire`, `diff`, `lint --old` and the
+//! language server all go through these functions, so they agree.
+
+use std::collections::BTreeMap;
+
+use crate::analysis::landscape::{Body, Item};
+use crate::analysis::resolution::references::nearest_file;
+use crate::analysis::resolution::usable::Usable;
+use crate::analysis::uses::hidden::{self, Asked};
+use crate::analysis::uses::in_use::{self, InUse};
+use crate::analysis::uses::stored::InFull;
+use crate::analysis::uses::{Key, ProfileUses, User, What, strays};
+use crate::analysis::{Snapshot, Uncertainty};
+use crate::base::model::object::ObjectKind;
+use crate::base::model::path::FieldPath;
+use crate::base::model::time::Time;
+use crate::base::source::FileId;
+
+/// The objects that use one profile entry.
+#[derive(Debug)]
+pub struct EntryUsers<'a> {
+    /// The NamespacedCloudProfiles, Shoots and worker pools that are known to use it.
+    pub definite: Vec<User<'a>>,
+    /// The reasons why there may be more.
+    pub possible: Vec<Uncertainty<'a>>,
+}
+
+impl<'a> Snapshot<'a> {
+    /// The definite and possible users of an entry. `profile` comes from [`Self::uses`].
+    pub fn users_of(&self, profile: &ProfileUses<'a>, key: Key<'a>) -> EntryUsers<'a> {
+        let entry = profile.listed(key);
+        let mut possible: Vec<Uncertainty<'a>> = self.input_problems();
+        possible.retain(Uncertainty::hides_objects);
+        for (user, path) in self.unreadable_users(profile.item, &Asked::of(key.what)) {
+            possible.push(Uncertainty::UnreadableField(user, path));
+        }
+        // A missing NamespacedCloudProfile may override any version, which blocks its removal. Its
+        // machine types are its own, so only the worker pools matter for those.
+        let may_use = |shoot: &&Item<'_>| {
+            key.what != What::MachineType
+                || shoot.shoot().is_some_and(|shoot| {
+                    shoot
+                        .workers
+                        .iter()
+                        .any(|pool| *pool.machine_type == key.name)
+                })
+        };
+        let orphans = self.orphaned_shoots(profile.item).into_iter();
+        possible.extend(orphans.filter(may_use).map(Uncertainty::MissingProfile));
+        let partial = entry.and_then(|entry| entry.first_partial_user);
+        possible.extend(partial.map(Uncertainty::PartialVersion));
+        if !self.has_shoots(profile.item) {
+            possible.push(Uncertainty::NoShoots(profile.item));
+        }
+        EntryUsers {
+            definite: entry.map(|entry| entry.users.clone()).unwrap_or_default(),
+            possible,
+        }
+    }
+
+    /// The Shoots whose missing NamespacedCloudProfile may be a child of `profile`.
+    pub fn orphaned_shoots(&self, profile: &Item<'a>) -> Vec<&'a Item<'a>> {
+        strays::near(profile, self.objects(), self.index(), self.sources)
+    }
+
+    /// The objects that may use `profile` but whose reference, or one of `fields`, is unreadable.
+    /// Each is paired with its first such field.
+    pub fn unreadable_users(
+        &self,
+        profile: &Item<'_>,
+        fields: &Asked,
+    ) -> Vec<(&'a Item<'a>, FieldPath)> {
+        let users = self.partly_readable_users();
+        if users.is_empty() {
+            return Vec::new();
+        }
+        let homes = self.homes_of_namesakes(profile);
+        let is_profile = |other: &&Item<'_>| other.standing() == profile.standing();
+        let unreadable_field = |user: &Item<'_>| {
+            if let Some(path) = hidden::reference(user) {
+                let may_refer = user.object.kind == ObjectKind::Shoot
+                    || profile.object.kind == ObjectKind::CloudProfile;
+                let is_near = nearest_file(user.home, &homes, self.sources) == Some(profile.home);
+                return (may_refer && is_near).then_some(path);
+            }
+            let refers = self.candidates(user).iter().any(|candidate| {
+                is_profile(candidate) || self.candidates(candidate).iter().any(is_profile)
+            });
+            refers.then(|| fields.first_of(user)).flatten()
+        };
+        users
+            .iter()
+            .filter_map(|user| Some((*user, unreadable_field(user)?)))
+            .collect()
+    }
+
+    /// The Shoots and NamespacedCloudProfiles with an unreadable field, unless they are being deleted.
+    pub(super) fn partly_readable_users(&self) -> &[&'a Item<'a>] {
+        self.partly_readable.get_or_init(|| {
+            let mut users = self.objects().to_vec();
+            users.retain(|user| {
+                user.object.kind != ObjectKind::CloudProfile
+                    && !user.object.meta.is_deleted()
+                    && !hidden::is_clear(user)
+            });
+            users
+        })
+    }
+
+    /// The home files of all profiles with this one's name. Its own comes first, to win a tie.
+    pub(super) fn homes_of_namesakes(&self, profile: &Item<'_>) -> Vec<FileId> {
+        let mut homes = vec![profile.home];
+        homes.extend(self.index().homes(profile.key()));
+        homes
+    }
+
+    /// Resolves the version prefixes of a profile's Shoots against this revision, the stored one.
+    /// `stored_profile` maps the profile and its children to their stored objects.
+    pub fn stored_versions(
+        &self,
+        uses: &ProfileUses<'a>,
+        stored_profile: impl Fn(&'a Item<'a>) -> &'a Item<'a>,
+        now: Time,
+    ) -> InFull<'a> {
+        let mut by_profile = BTreeMap::new();
+        for shoot in &uses.shoots {
+            let profile = shoot.through.unwrap_or(uses.item);
+            let (_, shoots) = by_profile
+                .entry(profile.standing())
+                .or_insert((profile, Vec::new()));
+            shoots.push(shoot.item);
+        }
+        let mut versions = InFull::default();
+        for (profile, shoots) in by_profile.into_values() {
+            if let Some(Ok(profile)) =
+                Usable::new(stored_profile(profile), self.parents(), self.sources)
+            {
+                versions.add(shoots.into_iter(), &profile, now);
+            }
+        }
+        versions
+    }
+
+    /// The uses that conflict with updating a profile from `old` to `new`, which is in this revision.
+    /// Empty for a NamespacedCloudProfile whose parent is unknown: the parent may have the entries.
+    pub fn conflicting_uses(
+        &self,
+        (old, new): (&'a Item<'a>, &'a Item<'a>),
+        uses: &ProfileUses<'a>,
+        versions: &InFull<'a>,
+        now: Time,
+    ) -> Vec<InUse<'a>> {
+        match (old.body.profile(), &new.body, self.parent_of(new)) {
+            (Some(before), Body::CloudProfile(after), _) => {
+                in_use::of_cloud_profile(before, after, uses, versions)
+            }
+            (Some(before), Body::NamespacedCloudProfile(after), Ok(parent)) => {
+                in_use::of_namespaced(
+                    before,
+                    &after.spec,
+                    Some(&parent.profile),
+                    uses,
+                    versions,
+                    now,
+                )
+            }
+            _ => Vec::new(),
+        }
+    }
+}
