@@ -8,3 +8,4 @@ pub mod maintain;
 pub mod migrate;
 pub mod resolve;
 pub mod retire;
+pub mod risk;

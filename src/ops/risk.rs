@@ -1,0 +1,283 @@
+//! Classifies impacts by the harm that they do to existing Shoots.
+//!
+//! The `diff` report orders its entries by this classification, and the `check` policy decides by it.
+
+use std::collections::HashSet;
+
+use crate::analysis::impact::{Cause, Entry, Impact, Kind, List, Moved, PoolUse, Refusal, What};
+use crate::analysis::messages::codes::codes;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::object::ObjectKind;
+use crate::base::model::time::Time;
+use crate::base::source::Place;
+use crate::ops::diff::ChangedObject;
+
+/// A way in which a change harms an existing Shoot, most severe first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum RiskKind {
+    /// The API server or a provider webhook rejects every later update of the Shoot.
+    UpdatesBlocked,
+    /// A machine type, volume type, region, zone, version or profile in use becomes unavailable.
+    Unavailable,
+    /// The image version that a pool runs, or will be updated to, has no artifact in its region.
+    NoArtifact,
+    /// Maintenance fails in the next window.
+    MaintenanceFails,
+    /// A version in use expires, and there is no version to upgrade to.
+    NoUpgradePath,
+    /// Maintenance forces an upgrade that it did not force before, or forces it earlier.
+    ForcedUpgrade,
+    /// A pool gets a different flavor of the same image version.
+    FlavorChanged,
+    /// A pool gets a different artifact, such as an AMI, for the same image version.
+    ArtifactChanged,
+}
+
+impl RiskKind {
+    /// All kinds, most severe first.
+    pub const ALL: &'static [Self] = &[
+        Self::UpdatesBlocked,
+        Self::Unavailable,
+        Self::NoArtifact,
+        Self::MaintenanceFails,
+        Self::NoUpgradePath,
+        Self::ForcedUpgrade,
+        Self::FlavorChanged,
+        Self::ArtifactChanged,
+    ];
+}
+
+codes!(RiskKind {
+    Self::UpdatesBlocked => "updatesBlocked",
+    Self::Unavailable => "unavailable",
+    Self::NoArtifact => "noArtifact",
+    Self::MaintenanceFails => "maintenanceFails",
+    Self::NoUpgradePath => "noUpgradePath",
+    Self::ForcedUpgrade => "forcedUpgrade",
+    Self::FlavorChanged => "flavorChanged",
+    Self::ArtifactChanged => "artifactChanged",
+});
+
+/// The harm that an impact does to the Shoots in [`Impact::pools`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Risk {
+    /// The kind of harm.
+    pub kind: RiskKind,
+    /// The expiration date after which it occurs. `None` means immediately, or in the next
+    /// maintenance window.
+    pub date: Option<Time>,
+}
+
+impl Risk {
+    /// Returns whether the harm occurs at or before `deadline`.
+    #[must_use]
+    pub fn occurs_by(self, deadline: Time) -> bool {
+        self.date.is_none_or(|date| date <= deadline)
+    }
+
+    fn after(kind: RiskKind, date: Time, now: Time) -> Self {
+        let date = (date >= now).then_some(date);
+        Self { kind, date }
+    }
+}
+
+impl<'a> ChangedObject<'a> {
+    /// Pairs each impact with its risk, for a change that is applied at `now`. An impact that harms
+    /// no Shoot in the input has none.
+    #[must_use]
+    pub fn classify_impacts(&self, now: Time) -> Vec<(&Impact<'a>, Option<Risk>)> {
+        let classifier = RiskClassifier::new(self, now);
+        let impacts = self.impacts.iter();
+        impacts
+            .map(|impact| (impact, classifier.classify(impact)))
+            .collect()
+    }
+}
+
+/// Identifies a worker pool. The name is empty for a control plane.
+type PoolId<'a> = (Place, &'a str);
+
+/// A pool with an image name and a version that it runs. The image is empty for Kubernetes.
+type RunningVersion<'a> = (PoolId<'a>, &'a str, &'a str);
+
+fn pool_id<'a>(pool: &PoolUse<'a>) -> PoolId<'a> {
+    (pool.at, pool.pool)
+}
+
+fn running_versions<'a>(impact: &'a Impact<'a>) -> impl Iterator<Item = RunningVersion<'a>> {
+    impact.entry.iter().flat_map(move |entry| {
+        let pools = impact.pools.iter();
+        pools.map(move |pool| (pool_id(pool), entry.of, &*entry.name))
+    })
+}
+
+/// Holds what the impacts of one object imply for each other.
+struct RiskClassifier<'a> {
+    object: &'a ChangedObject<'a>,
+    now: Time,
+    /// Versions that the change expires immediately, removes or makes unusable for a pool.
+    withdrawn: HashSet<RunningVersion<'a>>,
+    /// Pools whose image version is no longer compatible with their machine type.
+    incompatible: HashSet<PoolId<'a>>,
+    /// Versions for which an impact describes the next maintenance window.
+    maintained: HashSet<RunningVersion<'a>>,
+    /// Pools whose own manifest selects a different machine type, image or architecture.
+    reconfigured: HashSet<PoolId<'a>>,
+}
+
+impl<'a> RiskClassifier<'a> {
+    fn new(object: &'a ChangedObject<'a>, now: Time) -> Self {
+        let mut classifier = Self {
+            object,
+            now,
+            withdrawn: HashSet::new(),
+            incompatible: HashSet::new(),
+            maintained: HashSet::new(),
+            reconfigured: HashSet::new(),
+        };
+        for impact in object
+            .impacts
+            .iter()
+            .filter(|impact| !impact.pools.is_empty())
+        {
+            let pools = impact.pools.iter().map(pool_id);
+            match (impact.kind(), impact.list()) {
+                (Kind::Impossible, None) => classifier.incompatible.extend(pools),
+                (Kind::Impossible | Kind::Removed, _) => {
+                    classifier.withdrawn.extend(running_versions(impact));
+                }
+                (Kind::Classification, _)
+                    if classifier
+                        .earlier_expiration(impact)
+                        .is_some_and(|date| date < now) =>
+                {
+                    classifier.withdrawn.extend(running_versions(impact));
+                }
+                (Kind::Maintenance, _) if impact.after.is_some() => {
+                    classifier.maintained.extend(running_versions(impact));
+                }
+                (
+                    Kind::Changed,
+                    Some(List::MachineType | List::ImageVersion | List::Architecture),
+                ) if object.item.object.kind == ObjectKind::Shoot => {
+                    classifier.reconfigured.extend(pools);
+                }
+                _ => {}
+            }
+        }
+        classifier
+    }
+
+    fn classify(&self, impact: &'a Impact<'a>) -> Option<Risk> {
+        let first_pool = pool_id(impact.pools.first()?);
+        let kind = match &impact.what {
+            What::Impossible { refusal, .. } => match refusal {
+                // The Shoot's own update is rejected, so the running Shoot is unaffected.
+                Some(Refusal::Change) => return None,
+                Some(Refusal::EveryUpdate) => RiskKind::UpdatesBlocked,
+                _ => RiskKind::Unavailable,
+            },
+            What::NoArtifact(missing, _) if missing.webhook.is_some() => RiskKind::UpdatesBlocked,
+            What::NoArtifact(..) | What::Maintenance(Some(_)) => RiskKind::NoArtifact,
+            What::Removed if impact.list() == Some(List::WorkerPool) => return None,
+            What::Removed | What::Incompatible => RiskKind::Unavailable,
+            What::Changed if disables_entry(impact) => RiskKind::Unavailable,
+            What::Flavor | What::Artifact(_) if self.reconfigured.contains(&first_pool) => {
+                return None;
+            }
+            What::Flavor => RiskKind::FlavorChanged,
+            What::Artifact(moves) if replaces_artifact(moves, &impact.pools) => {
+                RiskKind::ArtifactChanged
+            }
+            What::Maintenance(None) if impact.after.as_deref() == Some("fails") => {
+                RiskKind::MaintenanceFails
+            }
+            What::Maintenance(None) if self.is_forced(impact) => RiskKind::ForcedUpgrade,
+            What::Stuck(_) => return self.missing_upgrade_path(impact),
+            What::Classification => return self.forced_by_expiration(impact),
+            What::Artifact(_)
+            | What::Maintenance(None)
+            | What::Changed
+            | What::Default
+            | What::Format
+            | What::Vocabulary
+            | What::Compatible
+            | What::Added => return None,
+        };
+        Some(Risk { kind, date: None })
+    }
+
+    fn is_forced(&self, maintenance: &'a Impact<'a>) -> bool {
+        maintenance.after.is_some()
+            && running_versions(maintenance).any(|running| {
+                self.withdrawn.contains(&running) || self.incompatible.contains(&running.0)
+            })
+    }
+
+    fn missing_upgrade_path(&self, impact: &Impact<'_>) -> Option<Risk> {
+        // The value is a timestamp, or `now` for a version that has already expired.
+        let parse = |date: &str| Time::parse(date).unwrap_or(Time::MIN);
+        let date = parse(impact.after.as_deref()?);
+        let postponed = impact
+            .before
+            .as_deref()
+            .is_some_and(|before| parse(before) < date);
+        (!postponed).then(|| Risk::after(RiskKind::NoUpgradePath, date, self.now))
+    }
+
+    fn forced_by_expiration(&self, impact: &'a Impact<'a>) -> Option<Risk> {
+        let date = self.earlier_expiration(impact)?;
+        // A maintenance impact is more specific, because it has the target version.
+        let covered = date < self.now
+            && running_versions(impact).all(|running| self.maintained.contains(&running));
+        (!covered).then(|| Risk::after(RiskKind::ForcedUpgrade, date, self.now))
+    }
+
+    /// Returns the new expiration date of a version if the change adds it or brings it forward.
+    fn earlier_expiration(&self, impact: &Impact<'_>) -> Option<Time> {
+        let entry = impact.entry.as_ref()?;
+        let [old, new] = self
+            .object
+            .profiles?
+            .map(|side| expiration(&side.profile, entry, self.now));
+        new.filter(|new| old.is_none_or(|old| *new < old))
+    }
+}
+
+/// Returns when a version expires, or [`Time::MIN`] if it already has.
+fn expiration(profile: &CloudProfile<'_>, entry: &Entry<'_>, now: Time) -> Option<Time> {
+    let version = if entry.list == List::KubernetesVersion {
+        let mut versions = profile.kubernetes_versions.iter();
+        versions.find(|listed| *listed.version == entry.name)?
+    } else {
+        let images = profile
+            .machine_images
+            .iter()
+            .filter(|image| *image.name == entry.of);
+        let mut versions = images.flat_map(|image| image.versions.iter());
+        &versions
+            .find(|listed| *listed.version() == entry.name)?
+            .expirable
+    };
+    if version.classification_at(now) == Classification::Expired {
+        return Some(Time::MIN);
+    }
+    crate::analysis::messages::maintenance::end(version, now)
+}
+
+/// Returns whether a type becomes unusable or a setting is turned off.
+fn disables_entry(impact: &Impact<'_>) -> bool {
+    impact.causes.contains(&Cause::NotUsable)
+        || impact.list() == Some(List::Setting) && impact.after.as_deref() == Some("false")
+}
+
+/// Returns whether a pool had an artifact before. Adding a missing one does no harm.
+fn replaces_artifact(moves: &[Moved<'_>], pools: &[PoolUse<'_>]) -> bool {
+    let regions: HashSet<&str> = pools.iter().map(|pool| pool.region).collect();
+    moves.iter().any(|moved| {
+        moved.before.is_some() && (moved.region.is_empty() || regions.contains(moved.region))
+    })
+}
