@@ -3,4 +3,54 @@
 /// Where and how the manifests in a [`Sources`](crate::base::source::Sources) are deployed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Deployment {}
+pub struct Deployment {
+    /// How manifests are sent to the API server.
+    pub apply_mode: ApplyMode,
+    /// Whether every manifest describes an object that already exists.
+    pub objects_exist: bool,
+    /// The numbers of the context files (`FileId.0`) that hold exports of the stored objects.
+    pub stored_files: Vec<u32>,
+}
+
+/// How manifests are sent to the API server.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ApplyMode {
+    /// `kubectl apply`.
+    #[default]
+    Client,
+    /// `kubectl apply --server-side`.
+    Server,
+    /// `kubectl apply --server-side --force-conflicts`.
+    ServerForce,
+    /// All changed objects are replaced at once, and no stored field is retained.
+    Replace,
+}
+
+impl ApplyMode {
+    /// All modes.
+    pub const ALL: [Self; 4] = [Self::Client, Self::Server, Self::ServerForce, Self::Replace];
+
+    /// The name used in flags, settings and JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Client => "client",
+            Self::Server => "server",
+            Self::ServerForce => "server-force",
+            Self::Replace => "replace",
+        }
+    }
+
+    /// Looks up a mode by name.
+    #[must_use]
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|mode| mode.as_str() == name)
+    }
+
+    /// Whether the API server merges the manifest, rather than kubectl.
+    #[must_use]
+    pub fn is_server_side(self) -> bool {
+        matches!(self, Self::Server | Self::ServerForce)
+    }
+}

@@ -1,5 +1,6 @@
 //! Gardener's behaviour as pure functions that return typed reasons.
 
+pub(crate) mod apply;
 #[doc(hidden)]
 pub mod capability;
 pub mod effective;

@@ -5,6 +5,7 @@
 mod alias;
 mod build;
 mod comment;
+mod copy;
 mod fill;
 mod json;
 mod merge;
@@ -28,6 +29,7 @@ mod write;
 mod tests;
 
 pub use comment::{Comment, all_comments, comments};
+pub use copy::{EditStep, ValueEdit};
 pub use fill::fill;
 pub use problem::{Problem, ProblemKind};
 pub use resolve::base64;

@@ -1,0 +1,127 @@
+//! Records the defaults that the API server persists, so that a later apply retains them.
+
+use serde_json::{Value as Json, json};
+
+use crate::base::model::cloudprofile::{Capability, CloudProfile};
+use crate::base::model::cursor::Spanned;
+use crate::base::model::path::FieldPath;
+use crate::base::model::shoot::Shoot;
+use crate::base::yaml::Step;
+use crate::gardener::apply::overlay::FieldOverlay;
+use crate::gardener::effective;
+use crate::gardener::merge::{Dropped, version_list};
+use crate::gardener::shoot::{FilledValue, Offer, filled};
+
+/// Records the architectures, flavors and capabilities that are derived for a CloudProfile.
+///
+/// Its other defaults are constants, so it makes no difference whether they are retained.
+/// `had_capabilities` says whether the previously stored profile had `machineCapabilities`.
+pub fn add_profile_defaults(
+    overlay: &mut FieldOverlay,
+    request: &CloudProfile<'_>,
+    had_capabilities: bool,
+) {
+    let mut stored = request.clone();
+    effective::default(&mut stored);
+    effective::canonicalise(&mut stored, had_capabilities);
+    let mut record = |entry: &FieldPath,
+                      name,
+                      [was_empty, is_empty]: [bool; 2],
+                      value: &dyn Fn() -> Json| {
+        match (was_empty, is_empty) {
+            (true, false) => overlay.set(entry.clone().field(name), value()),
+            (false, true) => overlay.remove(entry.clone().field(name)),
+            _ => {}
+        }
+    };
+    let images = request
+        .machine_images
+        .iter()
+        .zip(stored.machine_images.iter());
+    for (image, (sent, stored)) in images.enumerate() {
+        for (index, (sent, stored)) in sent.versions.iter().zip(stored.versions.iter()).enumerate()
+        {
+            let entry = version_list(Some(image)).index(index);
+            let empty = [sent, stored].map(|version| version.architectures.is_empty());
+            record(&entry, "architectures", empty, &|| {
+                strings_to_json(&stored.architectures)
+            });
+            let empty = [sent, stored].map(|version| version.capability_flavors.is_empty());
+            record(&entry, "capabilityFlavors", empty, &|| {
+                let flavors = stored.capability_flavors.iter();
+                flavors
+                    .map(|flavor| capabilities_to_json(&flavor.capabilities))
+                    .collect()
+            });
+        }
+    }
+    let machine_types = request
+        .machine_types
+        .iter()
+        .zip(stored.machine_types.iter());
+    for (index, (sent, stored)) in machine_types.enumerate() {
+        let entry = FieldPath::from("spec.machineTypes").index(index);
+        let empty = [sent, stored].map(|machine_type| machine_type.architecture.is_none());
+        record(&entry, "architecture", empty, &|| {
+            stored.architecture.value.into()
+        });
+        let empty = [sent, stored].map(|machine_type| machine_type.capabilities.is_empty());
+        record(&entry, "capabilities", empty, &|| {
+            capabilities_to_json(&stored.capabilities)
+        });
+    }
+}
+
+fn strings_to_json(values: &[Spanned<&str>]) -> Json {
+    values.iter().map(|value| value.value).collect()
+}
+
+fn capabilities_to_json(capabilities: &[Capability<'_>]) -> Json {
+    capabilities
+        .iter()
+        .map(|capability| (*capability.name, strings_to_json(&capability.values)))
+        .collect()
+}
+
+/// Records the inactive versions and empty images that the API server does not store.
+pub fn remove_dropped_versions(overlay: &mut FieldOverlay, dropped: &Dropped) {
+    for (image, index) in dropped.positions() {
+        overlay.remove(version_list(image).index(index));
+    }
+    for &image in &dropped.images {
+        overlay.remove(FieldPath::from("spec.machineImages").index(image));
+    }
+}
+
+/// Records the differences between a Shoot as it was sent and as it is stored.
+pub fn add_shoot_defaults<'a>(
+    overlay: &mut FieldOverlay,
+    request: &Shoot<'a>,
+    stored: &Shoot<'a>,
+    profile: &Offer<'a>,
+) {
+    for default in filled(request, stored, profile) {
+        let path = default
+            .path
+            .iter()
+            .fold(FieldPath::ROOT, |path, step| match step {
+                Step::Key(name) => path.field(name),
+                Step::Item(index) => path.index(*index),
+            });
+        let value = match default.value {
+            FilledValue::Text(text) => text.into(),
+            FilledValue::Bool(flag) => flag.into(),
+            FilledValue::Int(number) => number.into(),
+        };
+        overlay.set(path, value);
+    }
+    if let (None, Some(reference)) = (request.cloud_profile, stored.cloud_profile) {
+        let reference = json!({"kind": *reference.kind, "name": *reference.name});
+        overlay.set("spec.cloudProfile".into(), reference);
+    }
+    match *stored.cloud_profile_name {
+        name if name == *request.cloud_profile_name => {}
+        Some(name) => overlay.set("spec.cloudProfileName".into(), name.into()),
+        None => overlay.remove("spec.cloudProfileName".into()),
+    }
+}

@@ -1,0 +1,211 @@
+//! The three-way merge of `kubectl apply`.
+//!
+//! A field of the new manifest wins, a field that only the previous manifest set is deleted, and a
+//! field that neither sets keeps its stored value.
+
+use std::collections::HashMap;
+
+use crate::base::deployment::ApplyMode;
+use crate::base::model::cursor::{Cursor, Spanned};
+use crate::base::model::path::{FieldPath, Path};
+use crate::base::source::Span;
+use crate::base::yaml::Value;
+use crate::gardener::apply::overlay::FieldOverlay;
+
+/// The field that identifies an entry of the list named `list`. Other lists are replaced whole, and
+/// so are the zones of a worker pool, which are strings.
+#[must_use]
+pub fn merge_key(list: &str) -> Option<&'static str> {
+    match list {
+        "machineImages" | "machineTypes" | "volumeTypes" | "regions" | "zones" | "workers" => {
+            Some("name")
+        }
+        "versions" => Some("version"),
+        _ => None,
+    }
+}
+
+/// Whether a field holds provider configuration, which the API server does not interpret.
+fn is_opaque(field: &str) -> bool {
+    matches!(
+        field,
+        "providerConfig" | "infrastructureConfig" | "controlPlaneConfig"
+    )
+}
+
+/// Returns the fields of the stored `spec` that survive when `manifest` is applied.
+#[must_use]
+pub fn retained_fields<'t>(
+    stored: Cursor<'t>,
+    last_applied: Option<Cursor<'t>>,
+    manifest: Cursor<'t>,
+    mode: ApplyMode,
+) -> FieldOverlay {
+    let mut merge = ThreeWayMerge {
+        merges_lists: mode != ApplyMode::Client || !changes_capability_list(stored, manifest),
+        retained: FieldOverlay::default(),
+    };
+    if mode != ApplyMode::Replace {
+        let last_applied = last_applied.map(|object| object.field("spec"));
+        merge.merge_fields(
+            stored.field("spec"),
+            last_applied,
+            manifest.field("spec"),
+            &Path::new("spec"),
+        );
+    }
+    merge.retained
+}
+
+/// kubectl cannot compute a strategic merge patch for a changed list in a machine type's
+/// `capabilities`. It falls back to a JSON merge patch, which replaces lists whole.
+fn changes_capability_list<'t>(stored: Cursor<'t>, manifest: Cursor<'t>) -> bool {
+    let machine_types = |object: Cursor<'t>| object.field("spec").field("machineTypes");
+    let stored = entries_by_key(machine_types(stored), "name");
+    keyed_entries(machine_types(manifest), "name").any(|(_, name, machine_type)| {
+        stored.get(*name).is_some_and(|(_, stored)| {
+            let changed = machine_type.field("capabilities").map(|name, values| {
+                let stored = stored.field("capabilities").field(*name);
+                stored.is_set() && !stored.same_as(values)
+            });
+            changed.contains(&true)
+        })
+    })
+}
+
+struct ThreeWayMerge {
+    merges_lists: bool,
+    retained: FieldOverlay,
+}
+
+impl ThreeWayMerge {
+    fn merge_fields<'t>(
+        &mut self,
+        stored: Cursor<'t>,
+        last_applied: Option<Cursor<'t>>,
+        manifest: Cursor<'t>,
+        path: &Path<'_>,
+    ) {
+        if manifest.value() != Value::Mapping {
+            return;
+        }
+        let fields = |object: Cursor<'t>| object.map(|name, value| (*name, value)).value;
+        let wanted: HashMap<_, _> = fields(manifest).into_iter().collect();
+        let previous: HashMap<_, _> = last_applied.map(fields).into_iter().flatten().collect();
+        for (name, stored) in fields(stored) {
+            let (path, previous) = (path.field(name), previous.get(name).copied());
+            match (wanted.get(name), merge_key(name)) {
+                (None, _) if previous.is_none_or(|value| !value.is_set()) => {
+                    self.retain(stored, &path)
+                }
+                (Some(&list), Some(key)) if self.merges_lists => {
+                    self.merge_entries(stored, previous, list, key, &path);
+                }
+                (Some(&value), None) if !is_opaque(name) => {
+                    self.merge_fields(stored, previous, value, &path)
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn merge_entries<'t>(
+        &mut self,
+        stored: Cursor<'t>,
+        last_applied: Option<Cursor<'t>>,
+        manifest: Cursor<'t>,
+        key: &'static str,
+        path: &Path<'_>,
+    ) {
+        if manifest.value() != Value::Sequence {
+            return;
+        }
+        let wanted = entries_by_key(manifest, key);
+        let previous = last_applied
+            .map(|list| entries_by_key(list, key))
+            .unwrap_or_default();
+        let mut length = manifest.list(|_| ()).len();
+        for (_, name, stored) in keyed_entries(stored, key) {
+            let previous = previous.get(*name).map(|(_, entry)| *entry);
+            if let Some(&(index, entry)) = wanted.get(*name) {
+                self.merge_fields(stored, previous, entry, &path.index(index));
+            } else if previous.is_none() {
+                self.retain(stored, &path.index(length));
+                length += 1;
+            }
+        }
+    }
+
+    fn retain(&mut self, stored: Cursor<'_>, path: &Path<'_>) {
+        if let Some(node) = stored.node().filter(|_| stored.is_set()) {
+            self.retained.set(path.into(), stored.tree().to_json(node));
+        }
+    }
+}
+
+/// The index, key and value of each list entry that has a key.
+fn keyed_entries<'t>(
+    list: Cursor<'t>,
+    key: &'static str,
+) -> impl Iterator<Item = (usize, Spanned<&'t str>, Cursor<'t>)> {
+    let entries = list.list(|entry| entry).value.into_iter().enumerate();
+    entries
+        .map(move |(index, entry)| (index, entry.field(key).string(), entry))
+        .filter(|(_, name, _)| !name.is_empty())
+}
+
+fn entries_by_key<'t>(
+    list: Cursor<'t>,
+    key: &'static str,
+) -> HashMap<&'t str, (usize, Cursor<'t>)> {
+    let mut entries = HashMap::new();
+    for (index, name, entry) in keyed_entries(list, key) {
+        entries.entry(*name).or_insert((index, entry));
+    }
+    entries
+}
+
+/// A list entry with the same merge key as an earlier one.
+#[derive(Debug)]
+pub struct RepeatedKey<'t> {
+    /// The path of the later entry.
+    pub entry: FieldPath,
+    /// The repeated name or version.
+    pub key: Spanned<&'t str>,
+    /// The location of the earlier key.
+    pub first: Span,
+}
+
+/// Finds the repeated keys in the merged lists of a manifest.
+#[must_use]
+pub fn repeated_keys(manifest: Cursor<'_>) -> Vec<RepeatedKey<'_>> {
+    let mut repeated = Vec::new();
+    find_repeated_keys(manifest.field("spec"), &Path::new("spec"), &mut repeated);
+    repeated
+}
+
+fn find_repeated_keys<'t>(
+    object: Cursor<'t>,
+    path: &Path<'_>,
+    repeated: &mut Vec<RepeatedKey<'t>>,
+) {
+    object.map(|name, value| {
+        let path = path.field(*name);
+        if let Some(key) = merge_key(*name) {
+            let mut seen = HashMap::new();
+            for (index, key, entry) in keyed_entries(value, key) {
+                let path = path.index(index);
+                if let Some(first) = seen.insert(*key, key.span) {
+                    repeated.push(RepeatedKey {
+                        entry: path.into(),
+                        key,
+                        first,
+                    });
+                }
+                find_repeated_keys(entry, &path, repeated);
+            }
+        } else if matches!(*name, "kubernetes" | "provider") {
+            find_repeated_keys(value, &path, repeated);
+        }
+    });
+}

@@ -1,0 +1,11 @@
+//! How the stored object differs from its manifest, and what `kubectl apply` does about it.
+
+mod defaults;
+mod merge;
+mod overlay;
+mod versions;
+
+pub use defaults::{add_profile_defaults, add_shoot_defaults, remove_dropped_versions};
+pub use merge::{RepeatedKey, merge_key, repeated_keys, retained_fields};
+pub use overlay::FieldOverlay;
+pub use versions::{ShootVersions, VersionField, has_unresolved_versions};

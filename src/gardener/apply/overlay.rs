@@ -1,0 +1,84 @@
+//! The difference between a manifest and the object that the API server holds for it.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value as Json;
+
+use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::yaml::{Document, EditStep, NodeId};
+
+/// Values that are added to, replaced in or removed from a manifest. List indexes refer to the
+/// manifest.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct FieldOverlay(BTreeMap<FieldPath, Option<Json>>);
+
+impl EditStep for PathStep {
+    fn key(&self) -> Option<&str> {
+        self.name()
+    }
+
+    fn index(&self) -> Option<usize> {
+        self.position()
+    }
+}
+
+impl FieldOverlay {
+    /// Sets a scalar, or adds a collection that the manifest does not have.
+    pub fn set(&mut self, path: FieldPath, value: Json) {
+        match value {
+            Json::Object(fields) if !fields.is_empty() => {
+                for (name, value) in fields {
+                    self.set(path.clone().field(&name), value);
+                }
+            }
+            Json::Array(items) if !items.is_empty() => {
+                for (index, item) in items.into_iter().enumerate() {
+                    self.set(path.clone().index(index), item);
+                }
+            }
+            leaf => {
+                self.0.insert(path, Some(leaf));
+            }
+        }
+    }
+
+    /// Removes a field or a list entry.
+    pub fn remove(&mut self, path: FieldPath) {
+        self.0.insert(path, None);
+    }
+
+    /// Whether the object equals its manifest.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The paths of all changed values, in sorted order.
+    pub fn paths(&self) -> impl Iterator<Item = &FieldPath> {
+        self.0.keys()
+    }
+
+    /// Builds a document whose root is the manifest at `object` with these changes.
+    #[must_use]
+    pub fn apply_to<'s>(
+        &self,
+        document: &Document<'_>,
+        text: &'s str,
+        object: NodeId,
+    ) -> Document<'s> {
+        let edits: Vec<_> = self
+            .0
+            .iter()
+            .map(|(path, value)| (path.steps(), value.as_ref()))
+            .collect();
+        Document {
+            index: document.index,
+            span: document.span,
+            tree: document.tree.edited_copy(text, object, &edits),
+            problems: Vec::new(),
+            json: document.json,
+            incomplete: false,
+            quick: document.quick,
+        }
+    }
+}
