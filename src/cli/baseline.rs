@@ -11,7 +11,7 @@ use crate::base::yaml;
 use crate::cli::paths::normal;
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::settings::{Found, relative};
-use crate::cli::{Io, disk, inputs};
+use crate::cli::{CliError, CliResult, Io, disk, inputs};
 use crate::output::findings::{self, Look};
 
 /// The baseline that flags or the configuration file name, relative to the working directory.
@@ -37,7 +37,7 @@ pub(super) fn load(
     limit: u64,
     sources: &mut Sources,
     io: &mut Io<'_>,
-) -> Result<Baseline, ()> {
+) -> CliResult<Baseline> {
     let full = io.cwd.join(path);
     let input = inputs::read_file(&full, path, limit, sources).map_err(|reason| {
         let help = if full.symlink_metadata().is_ok() {
@@ -45,10 +45,10 @@ pub(super) fn load(
         } else {
             "; `--write-baseline` writes it"
         };
-        io.complain(&format!(
+        CliError::Config(format!(
             "cannot read the baseline {}: {reason}{help}",
             path.display()
-        ));
+        ))
     })?;
     let names = names(path, inputs, sources, &io.cwd);
     match read(&yaml::read(sources.get(input.file).text())) {
@@ -75,8 +75,10 @@ pub(super) fn load(
                 look,
                 io.stderr,
             ));
-            io.complain(&format!("the baseline {} cannot be used", path.display()));
-            Err(())
+            Err(CliError::Config(format!(
+                "the baseline {} cannot be used",
+                path.display()
+            )))
         }
     }
 }

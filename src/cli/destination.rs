@@ -8,6 +8,7 @@ use clap::error::ErrorKind;
 use clap::{Arg, Command, Error};
 
 use crate::cli::paths::normal;
+use crate::cli::{CliError, CliResult};
 use crate::output::findings::Format;
 
 /// A form, and the file that it goes to; without one to standard output.
@@ -34,6 +35,8 @@ impl TypedValueParser for DestinationParser {
         let (format, file) = text
             .split_once('=')
             .map_or((&*text, None), |(format, file)| (format, Some(file)));
+        // Other commands call the default format `table`.
+        let format = if format == "table" { "human" } else { format };
         let format =
             EnumValueParser::<Format>::new().parse_ref(command, arg, OsStr::new(format))?;
         match file {
@@ -69,7 +72,7 @@ pub(super) fn destinations(
     formats: &[Destination],
     output: Option<PathBuf>,
     cwd: &Path,
-) -> Result<Vec<Destination>, String> {
+) -> CliResult<Vec<Destination>> {
     let mut all = formats.to_vec();
     let without_file = |all: &[Destination]| {
         all.iter()
@@ -83,11 +86,10 @@ pub(super) fn destinations(
         });
     }
     if without_file(&all) > 1 {
-        return Err(
+        return Err(CliError::usage(
             "only one form can go to standard output; write the others to files, such as \
-            --format sarif=findings.sarif"
-                .to_owned(),
-        );
+            --format sarif=findings.sarif",
+        ));
     }
     if let Some(output) = output {
         for destination in all
@@ -109,7 +111,10 @@ pub(super) fn destinations(
             .as_ref()
             .filter(|file| all[..index].iter().any(|other| same(file, other)))
         {
-            return Err(format!("two forms would go to {}", file.display()));
+            return Err(CliError::usage(format!(
+                "two forms would go to {}",
+                file.display()
+            )));
         }
     }
     Ok(all)

@@ -13,9 +13,9 @@ use crate::base::sanitize::{line as on_one_line, text as escaped};
 use crate::base::source::{FileId, Source, Sources};
 use crate::check::fix::{Fixed, Job, fix};
 use crate::check::lint::{FixCounts, Outcome};
-use crate::cli::Io;
 use crate::cli::disk::{reason, replace};
 use crate::cli::inputs::Failure;
+use crate::cli::{CliError, CliResult, Io};
 
 const CONTEXT_LINES: usize = 3;
 
@@ -206,16 +206,16 @@ pub(super) fn hand_out(
     show_in: Option<bool>,
     quiet: bool,
     io: &mut Io<'_>,
-) -> io::Result<Result<(), String>> {
+) -> CliResult<()> {
     let name = &change.name;
     if let Some(color) = show_in {
         show((name, &change.old, &change.new), color, io)?;
     } else if change.is_stdin {
         io.stdout.write_all(change.new.as_bytes())?;
     } else if let Err(error) = change.make(&io.cwd) {
-        return Ok(Err(format!("cannot write {name}: {}", reason(&error))));
+        return Err(CliError::write(name, error));
     } else if !quiet {
         io.complain(&format!("changed {name}"));
     }
-    Ok(Ok(()))
+    Ok(())
 }

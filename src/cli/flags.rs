@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::base::config::{Operation, Preview, ProviderRules};
-use crate::cli::values;
+use crate::cli::io::ColorChoice;
+use crate::cli::values::{self, When};
 
 /// The name of standard input, unless another is given.
 pub(super) const STDIN: &str = "<stdin>";
@@ -108,4 +109,73 @@ impl From<OperationArg> for Operation {
             OperationArg::Update => Self::Update,
         }
     }
+}
+
+/// The flag that every command has, for commands that print nothing but their answer.
+#[derive(Debug, Args)]
+pub(super) struct SilentArgs {
+    /// Has no effect: the command prints its answer and no more.
+    #[arg(long, short = 'q')]
+    quiet: bool,
+}
+
+/// Selects profiles by path or by name.
+#[derive(Clone, Debug, Default, Args)]
+pub(super) struct ProfileArgs {
+    /// Profile to use, by path or name.
+    ///
+    /// Takes a file, a directory, a glob, `-` for stdin, NAME or NAMESPACE/NAME. A name is looked up
+    /// in the input paths or below the current directory. Can be repeated.
+    #[arg(
+        long = "profile",
+        short = 'p',
+        value_name = "PROFILE",
+        help_heading = "Input"
+    )]
+    pub profiles: Vec<PathBuf>,
+}
+
+/// Files that are only used to resolve references.
+#[derive(Clone, Debug, Default, Args)]
+pub(super) struct ContextArgs {
+    /// Also read related profiles and Shoots from PATH.
+    ///
+    /// These manifests are used to resolve references, such as the parent of a
+    /// NamespacedCloudProfile. Takes a file, a directory or a glob. Can be repeated.
+    #[arg(long, value_name = "PATH", help_heading = "Input")]
+    pub with: Vec<PathBuf>,
+}
+
+/// The reference time for expiration dates and lifecycle stages.
+#[derive(Clone, Copy, Debug, Default, Args)]
+pub(super) struct ClockArgs {
+    /// Evaluate expiration dates as of this time.
+    ///
+    /// Takes a date (2027-01-31), an RFC 3339 timestamp, or a duration from now (90d, 2w, 12h).
+    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Server")]
+    pub now: Option<When>,
+}
+
+/// Controls colours and verbosity. Each command describes `--quiet` with `mut_arg`.
+#[derive(Clone, Copy, Debug, Default, Args)]
+pub(super) struct DisplayArgs {
+    /// When to use colours.
+    ///
+    /// NO_COLOR, CLICOLOR_FORCE and CLICOLOR are also honoured.
+    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
+    pub color: Option<ColorChoice>,
+    /// Print less output.
+    #[arg(long, short = 'q', help_heading = "Output")]
+    pub quiet: bool,
+}
+
+/// Selects what a command that edits manifests does with the edit.
+#[derive(Clone, Copy, Debug, Default, Args)]
+pub(super) struct EditArgs {
+    /// Edit the files in place.
+    #[arg(long, conflicts_with_all = ["format", "diff"], help_heading = "Output")]
+    pub write: bool,
+    /// Print the edit as a unified diff.
+    #[arg(long, conflicts_with = "format", help_heading = "Output")]
+    pub diff: bool,
 }

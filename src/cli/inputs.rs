@@ -341,7 +341,7 @@ fn missing(shown: &str) -> String {
     let reason = "no such file or directory";
     match shown.split_once(':') {
         // One letter is a drive of Windows.
-        Some((revision, path)) if revision.len() > 1 && has_wanted_ending(Path::new(path)) => {
+        Some((revision, path)) if revision.len() > 1 && has_manifest_extension(Path::new(path)) => {
             format!(
                 "{reason}; to compare a revision, write it to a file first: `git show {shown} > old.yaml`"
             )
@@ -422,7 +422,7 @@ fn walk(
         match entry {
             Ok(entry) => {
                 let path = entry.path();
-                if has_wanted_ending(path) && holds_text(path) {
+                if has_manifest_extension(path) && holds_text(path) {
                     let below = path.strip_prefix(full).unwrap_or(path);
                     let below = shown.join(below);
                     let found = || Found {
@@ -442,7 +442,7 @@ fn walk(
 }
 
 /// Whether a search takes files of such names.
-fn has_wanted_ending(path: &Path) -> bool {
+pub(super) fn has_manifest_extension(path: &Path) -> bool {
     let extension = path.extension().and_then(|extension| extension.to_str());
     extension.is_some_and(|extension| {
         ["yaml", "yml", "json"]

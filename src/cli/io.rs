@@ -120,6 +120,11 @@ impl Io<'_> {
         json::write(answer, self.stdout)
     }
 
+    /// Prints an indented line below the previous message on stderr.
+    pub(super) fn print_detail(&mut self, text: &str) {
+        drop(writeln!(self.stderr, "  {}", sanitize::line(text)));
+    }
+
     /// Says on standard error what kept cpcap from its work.
     pub fn complain(&mut self, text: &str) {
         // Nobody reads a message once standard error is gone.

@@ -11,6 +11,7 @@ mod baseline;
 mod commands;
 mod destination;
 mod disk;
+mod error;
 mod fixes;
 mod flags;
 mod help;
@@ -21,8 +22,10 @@ pub(crate) mod lsp;
 mod patches;
 mod paths;
 mod plugin;
+mod profile_selection;
 mod progress;
 mod reader;
+mod runner;
 mod settings;
 mod shoots;
 mod values;
@@ -38,9 +41,10 @@ pub use io::{Exit, Io};
 
 use args::Command;
 use commands::{
-    add, completions, config, diff, explain, lint, maintain, match_, migrate, render, report,
-    resolve, retire, rules, table, uses, verbs,
+    add, completions, config, diff, explain, init, lint, maintain, man, match_, migrate, render,
+    report, resolve, retire, rules, schema, table, uses, verbs,
 };
+use error::{CliError, CliResult};
 
 /// Runs the process: real streams, real clock, real environment.
 #[must_use]
@@ -71,7 +75,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
 }
 
 fn execute(args: Vec<OsString>, io: &mut Io<'_>, plugin: bool) -> Exit {
-    if let Some(answered) = completions::answer(&args, io) {
+    if let Some(answered) = completions::answer(&args, Cli::command, io) {
         // Nobody reads errors while a shell completes a line.
         return answered.unwrap_or(Exit::Failure);
     }
@@ -121,7 +125,7 @@ fn execute(args: Vec<OsString>, io: &mut Io<'_>, plugin: bool) -> Exit {
             }
             return match error.use_stderr() {
                 true => Exit::Failure,
-                false => ended(printed.map(|()| Exit::Success), io),
+                false => ended(printed.map(|()| Exit::Success).map_err(CliError::from), io),
             };
         }
     };
@@ -151,31 +155,25 @@ fn answer(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
         Command::Maintain(args) => maintain::run(args, io),
         Command::Rules(args) => rules::run(args, io),
         Command::Config(args) => config::run(args, io),
-        Command::Init(args) => config::init(args, io),
+        Command::Init(args) => init::run(args, io),
         Command::Completions(args) => completions::run(args, plugin, io),
-        Command::Lsp(args) => lsp::run(args, io),
-        Command::Man(args) => completions::man(args, io),
+        Command::Lsp(args) => lsp::run(args, io).map_err(CliError::from),
+        Command::Man(args) => man::run(args, Cli::command(), io),
         Command::Explain(args) => explain::run(args, io),
-        Command::Schema(args) => rules::schema(args, io),
+        Command::Schema(args) => schema::run(args, io),
     };
     ended(result, io)
 }
 
 /// The exit code once all output is out.
-fn ended(result: std::io::Result<Exit>, io: &mut Io<'_>) -> Exit {
+fn ended(result: CliResult, io: &mut Io<'_>) -> Exit {
     // The reader stopped, which changes nothing about the findings.
     let flushed = |exit| match io.stdout.flush() {
         Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => Ok(exit),
-        flushed => flushed.map(|()| exit),
+        flushed => flushed.map(|()| exit).map_err(CliError::from),
     };
-    result.and_then(flushed).unwrap_or_else(|error| {
-        if error.kind() == std::io::ErrorKind::BrokenPipe {
-            return Exit::Success;
-        }
-        io.complain(&format!(
-            "cannot write the output: {}",
-            disk::reason(&error)
-        ));
+    result.and_then(flushed).unwrap_or_else(|error| { if matches!(&error, CliError::Output(error) if error.kind() == std::io::ErrorKind::BrokenPipe) { return Exit::Success; }
+error.report(io);
         Exit::Failure
     })
 }

@@ -14,7 +14,7 @@ use crate::cli::flags::{InputArgs, ProviderArgs};
 use crate::cli::inputs::{self, Failure};
 use crate::cli::settings::args::GateArgs;
 use crate::cli::settings::{self, Found};
-use crate::cli::{Exit, Io};
+use crate::cli::{CliResult, Io};
 
 /// How a command reads its files.
 pub(super) struct Reader<'a> {
@@ -28,8 +28,8 @@ impl<'a> Reader<'a> {
     ///
     /// # Errors
     /// When it could not be used; that has been said.
-    pub fn new(options: &'a InputArgs, io: &mut Io<'_>) -> Result<Self, Exit> {
-        let found = settings::find(&options.file, io).map_err(|()| Exit::Failure)?;
+    pub fn new(options: &'a InputArgs, io: &mut Io<'_>) -> CliResult<Self> {
+        let found = settings::find(&options.file, io)?;
         let exclude = settings::exclude(found.as_ref());
         Ok(Self {
             options,
@@ -127,11 +127,8 @@ impl<'a> Reader<'a> {
         provider: &ProviderArgs,
         now: Time,
         io: &mut Io<'_>,
-    ) -> Result<Settings, Exit> {
-        let gates = settings::gates(flags, self.found()).map_err(|reason| {
-            io.complain(&reason);
-            Exit::Failure
-        })?;
+    ) -> CliResult<Settings> {
+        let gates = settings::gates(flags, self.found())?;
         settings::beyond(flags, self.found(), io);
         Ok(Settings {
             gates,

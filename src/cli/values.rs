@@ -1,5 +1,8 @@
 //! Values of flags: each parser says what it expected, with an example and the nearest valid word.
 
+use std::collections::HashSet;
+use std::path::PathBuf;
+
 use crate::analysis::uses::{Key, What};
 use crate::base::config::{self, ProviderRules};
 use crate::base::finding::Severity;
@@ -8,6 +11,7 @@ use crate::base::model::time::Time;
 use crate::base::source::LONGEST;
 use crate::check::rules;
 use crate::check::rules::meant::{did_you_mean, selectors};
+use crate::cli::{CliError, CliResult};
 use crate::gardener::provider;
 use crate::output::views::verbs::Subject;
 
@@ -198,18 +202,48 @@ pub(super) fn sized(bytes: u64) -> String {
         )
 }
 
-/// The entry of a profile that a list and names on the command line mean. `usage`: the command for an
-/// image version.
-pub(super) fn entry<'a>(what: What, names: &'a [String], usage: &str) -> Result<Key<'a>, String> {
-    let (image, name) = match (what, names) {
-        (What::ImageVersion, [image, version]) => (image.as_str(), version),
-        (What::ImageVersion, _) => {
-            return Err(format!("an image version needs two names: `{usage}`"));
-        }
-        (_, [name]) => ("", name),
-        _ => return Err("only `image` takes two names".to_owned()),
+/// Splits the positional arguments of `add` and `retire` into the profile entry and the input paths.
+/// `usage` shows the syntax for an image version.
+pub(super) fn entry<'a>(
+    what: What,
+    words: &'a [String],
+    usage: &str,
+) -> CliResult<(Key<'a>, Vec<PathBuf>)> {
+    let mut words = words.iter().map(String::as_str);
+    let first = words.next().unwrap_or_default();
+    let (image, name) = match what {
+        What::ImageVersion => first
+            .split_once(':')
+            .or_else(|| Some((first, words.next()?)))
+            .ok_or_else(|| {
+                CliError::usage(format!("specify both the image and the version: `{usage}`"))
+            })?,
+        _ => ("", first),
     };
-    Ok(Key { what, image, name })
+    Ok((
+        Key { what, image, name },
+        words.map(PathBuf::from).collect(),
+    ))
+}
+
+/// Returns the end of an "unknown name" message: the closest of `names`, or a short list of them.
+pub(super) fn suggestion<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> String {
+    const MAX_LISTED: usize = 6;
+    let mut seen = HashSet::new();
+    let names: Vec<&str> = names.filter(|name| seen.insert(*name)).collect();
+    match near(text, names.iter().copied()) {
+        Some(name) => format!("; did you mean `{name}`?"),
+        None if names.is_empty() => String::new(),
+        None if names.len() <= MAX_LISTED => format!(" (available: {})", names.join(", ")),
+        None => {
+            let (listed, rest) = names.split_at(MAX_LISTED / 2);
+            format!(
+                " (available: {} and {} more)",
+                listed.join(", "),
+                rest.len()
+            )
+        }
+    }
 }
 
 /// The name of a user.

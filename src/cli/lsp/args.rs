@@ -2,9 +2,8 @@
 
 use clap::Args;
 
-use crate::cli::flags::{InputArgs, PreviewArgs};
+use crate::cli::flags::{ClockArgs, InputArgs, PreviewArgs};
 use crate::cli::settings::args::SettingsArgs;
-use crate::cli::values::{self, When};
 
 /// Serve an editor: findings, fixes and descriptions while you type.
 ///
@@ -28,16 +27,12 @@ pub(in crate::cli) struct LspArgs {
     /// Talk over standard input and output, which cpcap does anyway: some editors say so.
     #[arg(long, hide = true, conflicts_with = "check")]
     pub stdio: bool,
-    /// What counts, and for how much.
     #[command(flatten)]
     pub settings: SettingsArgs,
-    /// The clock: a day, an RFC 3339 time, or a span from now such as 90d. [default: now]
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Server")]
-    pub now: Option<When>,
-    /// The previews to take as part of Gardener.
+    #[command(flatten)]
+    pub clock: ClockArgs,
     #[command(flatten)]
     pub preview: PreviewArgs,
-    /// How inputs are collected.
     #[command(flatten)]
     pub input: InputArgs,
 }

@@ -22,7 +22,7 @@ use crate::cli::values::When;
 use crate::cli::{Exit, Io, input_errors};
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let clock = || When::or_now(args.now, clock());
+    let clock = || When::or_now(args.clock.now, clock());
     let cwd = io.cwd.clone();
     let server = Server::new(World {
         args,

@@ -77,8 +77,9 @@ impl Folder {
         without.file.no_config = true;
         without.file.config = None;
         let mut faulty = false;
-        let reader = Reader::new(&world.args.input, &mut io).or_else(|_| {
+        let reader = Reader::new(&world.args.input, &mut io).or_else(|error| {
             faulty = true;
+            error.report(&mut io);
             io.complain("the settings of this file do not count until it is mended");
             Reader::new(&without, &mut io)
         });
@@ -108,19 +109,19 @@ impl Folder {
         let chosen = &args.settings;
         let paths: &[PathBuf] = if self.searched { &[".".into()] } else { &[] };
         let (mut inputs, around, failures) =
-            reader.read_with(paths, &chosen.with, &mut self.sources, io);
+            reader.read_with(paths, &chosen.context.with, &mut self.sources, io);
         inputs.retain(|input| !is_baseline(self.sources.get(input.file).text()));
         // A folder without such files is nothing to complain of.
         for failure in failures.iter().filter(|of| of.path != ".") {
             io.complain(&format!("cannot read {}: {}", failure.path, failure.reason));
         }
         let found = reader.found();
-        self.gates = settings::gates(&chosen.gates, found).unwrap_or_else(|reason| {
-            io.complain(&reason);
+        self.gates = settings::gates(&chosen.gates, found).unwrap_or_else(|error| {
+            error.report(io);
             Gates::default()
         });
         let with = reader.with_of_file(&io.cwd).into_iter();
-        let with = with.chain(chosen.with.iter().cloned());
+        let with = with.chain(chosen.context.with.iter().cloned());
         self.with = with
             .map(|path| normal(&io.cwd.join(path)))
             .filter(|path| !path.starts_with(&self.root))
@@ -128,7 +129,9 @@ impl Folder {
         let all: Vec<Input> = inputs.iter().chain(&around).copied().collect();
         self.baseline = baseline::path(chosen, found, &io.cwd).and_then(|path| {
             let limit = args.input.max_file_size;
-            baseline::load(&path, &all, limit, &mut self.sources, io).ok()
+            baseline::load(&path, &all, limit, &mut self.sources, io)
+                .inspect_err(|error| error.report(io))
+                .ok()
         });
         self.on_disk = inputs.iter().map(|input| input.file).collect();
         (self.inputs, self.around) = (inputs, around);

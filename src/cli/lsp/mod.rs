@@ -48,7 +48,7 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let Io {
         stdout, env, cwd, ..
     } = io;
-    let clock = || When::or_now(args.now, clock());
+    let clock = || When::or_now(args.clock.now, clock());
     let mut server = Server::new(World {
         args,
         env: *env,

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::base::finding::Severity;
-use crate::cli::flags::ProviderArgs;
+use crate::cli::flags::{ContextArgs, ProviderArgs};
 use crate::cli::values;
 
 /// What counts, and for how much.
@@ -32,17 +32,13 @@ pub(in crate::cli) struct SettingsArgs {
     #[arg(long, value_name = "FILE", help_heading = "Rules")]
     pub baseline: Option<PathBuf>,
 
-    /// Which feature gates the server has.
     #[command(flatten)]
     pub gates: GateArgs,
-    /// Which extensions the landscape runs.
     #[command(flatten)]
     pub provider: ProviderArgs,
 
-    /// Files that cpcap reads but does not check, such as the parent of a NamespacedCloudProfile: a
-    /// file, directory or glob.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
+    #[command(flatten)]
+    pub context: ContextArgs,
 }
 
 /// Which feature gates the server has.

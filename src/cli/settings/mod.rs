@@ -9,7 +9,7 @@ use std::path::{Component, Path, PathBuf};
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
 use crate::analysis::landscape::{self, Input};
-use crate::base::config::file::{self, ConfigFile, NAME, RuleChoice, Words};
+use crate::base::config::file::{self, Configuration, NAME, RuleChoice, Words};
 use crate::base::config::{Choice, Gates, Layer, NEWEST_MINOR, ProviderRules, Settings};
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
@@ -19,7 +19,7 @@ use crate::check::lint;
 use crate::cli::flags::{FileArgs, ProviderArgs};
 use crate::cli::paths::{is_matched, normal};
 use crate::cli::settings::args::{GateArgs, SettingsArgs};
-use crate::cli::{Io, inputs, values};
+use crate::cli::{CliError, CliResult, Io, inputs, values};
 use crate::output::findings::{self, Look};
 
 /// A configuration file larger than this is none.
@@ -30,7 +30,7 @@ const LARGEST: u64 = 1 << 20;
 pub(super) struct Found {
     /// Its directory: paths in it are relative to this.
     pub dir: PathBuf,
-    pub file: ConfigFile,
+    pub file: Configuration,
     /// The text of the file, and no other.
     pub sources: Sources,
     id: FileId,
@@ -52,7 +52,7 @@ impl Found {
 ///
 /// # Errors
 /// When it could not be used; that has been said.
-pub(super) fn find(args: &FileArgs, io: &mut Io<'_>) -> Result<Option<Found>, ()> {
+pub(super) fn find(args: &FileArgs, io: &mut Io<'_>) -> CliResult<Option<Found>> {
     let path = match &args.config {
         _ if args.no_config => return Ok(None),
         Some(path) => io.cwd.join(path),
@@ -75,10 +75,10 @@ pub(super) fn find(args: &FileArgs, io: &mut Io<'_>) -> Result<Option<Found>, ()
         .unwrap_or_else(|| relative(&io.cwd, &path));
     let mut sources = Sources::default();
     let input = inputs::read_file(&path, &name, LARGEST, &mut sources).map_err(|reason| {
-        io.complain(&format!(
+        CliError::Config(format!(
             "cannot read the configuration file {}: {reason}",
             name.display()
-        ));
+        ))
     })?;
     let file = read(input, &sources, io)?;
     let dir = path
@@ -119,7 +119,7 @@ pub(super) struct Fault {
 }
 
 /// Reads a configuration file, with what is wrong with it; none where its text cannot be read.
-pub(super) fn checked(input: Input, sources: &Sources) -> (Option<ConfigFile>, Vec<Fault>) {
+pub(super) fn checked(input: Input, sources: &Sources) -> (Option<Configuration>, Vec<Fault>) {
     // The file has the problems of any YAML: bad syntax, and duplicate keys.
     let files = landscape::read(sources, &[input]);
     let findings = lint::texts(sources, files.iter());
@@ -138,12 +138,12 @@ pub(super) fn checked(input: Input, sources: &Sources) -> (Option<ConfigFile>, V
         return (None, faults.collect());
     }
     let words = Words {
-        selector: values::selector,
-        provider: values::provider_rules,
-        pattern: values::path_pattern,
+        selector: |text| values::selector(text).map_err(|error| error.to_string()),
+        provider: |text| values::provider_rules(text).map_err(|error| error.to_string()),
+        pattern: |text| values::path_pattern(text).map_err(|error| error.to_string()),
     };
     let (file, problems) = files.first().map_or_else(Default::default, |file| {
-        file::read(&file.documents, file.text, words)
+        file::read_configuration(&file.documents, file.text, words)
     });
     let faults = problems.into_iter().map(|problem| Fault {
         field: problem.field,
@@ -154,7 +154,7 @@ pub(super) fn checked(input: Input, sources: &Sources) -> (Option<ConfigFile>, V
     (Some(file), faults.collect())
 }
 
-fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> Result<ConfigFile, ()> {
+fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> CliResult<Configuration> {
     let look = Look {
         color: io.color(io.stderr_terminal, None),
         width: io.columns(),
@@ -182,17 +182,18 @@ fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> Result<ConfigFile, 
         ));
     }
     match file {
-        None => io.complain(&format!("cannot read the configuration file {name}")),
-        Some(file) if faults.is_empty() => return Ok(file),
-        Some(_) => io.complain(&format!(
+        None => Err(CliError::Config(format!(
+            "cannot read the configuration file {name}"
+        ))),
+        Some(file) if faults.is_empty() => Ok(file),
+        Some(_) => Err(CliError::Config(format!(
             "the configuration file {name} has invalid settings; `cpcap schema config` describes it"
-        )),
+        ))),
     }
-    Err(())
 }
 
 /// The gates of flags and file, or why they contradict each other.
-pub(super) fn gates(args: &GateArgs, found: Option<&Found>) -> Result<Gates, String> {
+pub(super) fn gates(args: &GateArgs, found: Option<&Found>) -> CliResult<Gates> {
     let minor = args
         .gardener_version
         .or_else(|| found?.file.gardener_minor.map(|minor| minor.value));
@@ -206,6 +207,7 @@ pub(super) fn gates(args: &GateArgs, found: Option<&Found>) -> Result<Gates, Str
             .chain(&args.feature_gates)
             .map(|(name, on)| (name.as_str(), *on)),
     )
+    .map_err(CliError::Config)
 }
 
 /// Says on standard error that a version of Gardener is newer than all that is known.

@@ -1,13 +1,11 @@
 //! The arguments of `cpcap add`.
 
-use std::path::PathBuf;
-
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::{InputArgs, ProviderArgs};
-use crate::cli::io::ColorChoice;
+use crate::cli::flags::{
+    ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs, ProviderArgs,
+};
 use crate::cli::settings::args::GateArgs;
-use crate::cli::values::{self, When};
 
 /// Add a version to a profile, like another one.
 ///
@@ -18,12 +16,13 @@ use crate::cli::values::{self, When};
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap add -p <FILE> --like <VERSION> <WHAT> <NAME>...")]
+#[command(mut_arg("quiet", |arg| arg.help("Omit summaries")))]
 pub(in crate::cli) struct AddArgs {
     /// The list that gets the version.
     #[arg(value_enum, value_name = "WHAT")]
     pub what: AddWhat,
     /// The version for `kubernetes`, the image and the version for `image`.
-    #[arg(value_name = "NAME", required = true, num_args = 1..=2)]
+    #[arg(value_name = "NAME", required = true, num_args = 1..)]
     pub names: Vec<String>,
     /// The version that the new one is like.
     #[arg(long, value_name = "VERSION")]
@@ -33,43 +32,25 @@ pub(in crate::cli) struct AddArgs {
     #[arg(long, value_enum, value_name = "WORD")]
     pub classification: Option<NewClassification>,
 
-    /// Files, directories or globs with the profile, or `-` for standard input. Repeatable.
-    #[arg(
-        long = "profile",
-        short = 'p',
-        value_name = "FILE",
-        required = true,
-        help_heading = "Input"
-    )]
-    pub profiles: Vec<PathBuf>,
+    #[command(flatten)]
+    pub profile: ProfileArgs,
     /// The name of the profile (or NAMESPACE/NAME), where several in the files list the other version.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub profile_name: Option<String>,
-    /// Files, directories or globs with the parents and users of the profile.
-    /// Repeatable.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
-    /// How inputs are collected.
+    #[command(flatten)]
+    pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
-    /// Which feature gates the server has.
     #[command(flatten)]
     pub gates: GateArgs,
-    /// Which extensions the landscape runs.
     #[command(flatten)]
     pub provider: ProviderArgs,
 
-    /// The clock: a day, an RFC 3339 time, or a span from now such as 90d. Ask today about
-    /// tomorrow, or repeat a run. [default: now]
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Input")]
-    pub now: Option<When>,
+    #[command(flatten)]
+    pub clock: ClockArgs,
 
-    /// Change the file of the profile.
-    #[arg(long, conflicts_with_all = ["format", "diff"], help_heading = "Output")]
-    pub write: bool,
-    /// Print the change as a unified diff.
-    #[arg(long, conflicts_with = "format", help_heading = "Output")]
-    pub diff: bool,
+    #[command(flatten)]
+    pub edit: EditArgs,
     /// Form of the output.
     #[arg(
         long,
@@ -79,12 +60,8 @@ pub(in crate::cli) struct AddArgs {
         help_heading = "Output"
     )]
     pub format: AddFormat,
-    /// When to use colours. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
-    /// Show the answer only, without the count of the changes.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 }
 
 /// The list that gets a version.
@@ -110,6 +87,7 @@ pub(in crate::cli) enum NewClassification {
 pub(in crate::cli) enum AddFormat {
     /// Tables and the change for people.
     #[default]
+    #[value(alias = "human")]
     Table,
     /// The same as Markdown.
     Markdown,

@@ -3,15 +3,15 @@
 pub(in crate::cli) mod args;
 
 use std::io;
+use std::path::PathBuf;
 
-use crate::analysis::landscape::{Input, read};
+use crate::analysis::landscape::read;
 use crate::analysis::uses::{Key, What};
 use crate::base::model::lifecycle::Classification;
-use crate::base::source::Sources;
 use crate::cli::fixes::Change;
-use crate::cli::reader::Reader;
-use crate::cli::values::{self, When};
-use crate::cli::{Exit, Io, fixes, input_errors};
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::values;
+use crate::cli::{CliError, CliResult, Exit, Io, fixes, input_errors};
 use crate::ops::add::{Request, Texts, add};
 use crate::ops::diff::Verdict;
 use crate::output::json;
@@ -34,33 +34,34 @@ struct Answer {
     is_accepted: bool,
 }
 
-pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let entry = match entry(args) {
-        Ok(entry) => entry,
-        Err(reason) => {
-            io.complain(&reason);
-            return Ok(Exit::Failure);
-        }
+pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
+    let (entry, paths) = entry(args)?;
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        with: &args.context.with,
+        gates: Some(&args.gates),
+        provider: Some(&args.provider),
+        now: args.clock.now,
+        ..InputRequest::new(&args.input, &paths)
     };
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
-    };
-    let now = When::or_now(args.now, io.now);
-    let settings = match reader.server(&args.gates, &args.provider, now, io) {
-        Ok(settings) => settings,
-        Err(exit) => return Ok(exit),
-    };
-    let mut sources = Sources::default();
-    let (asked, context, failures) = reader.read_with(&args.profiles, &args.with, &mut sources, io);
-    input_errors::of_failures(&failures, io);
-    let inputs: Vec<Input> = asked.iter().chain(&context).copied().collect();
-    let files = read(&sources, &inputs);
-    let broken = input_errors::of_texts(&files, &sources, io);
+    runner::run(&request, io, |loaded, io| execute(args, entry, loaded, io))
+}
+
+fn execute(
+    args: &AddArgs,
+    entry: Key<'_>,
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
+    let sources = &loaded.sources;
+
+    let inputs = loaded.all();
+    let files = read(sources, &inputs);
+    let broken = input_errors::of_texts(&files, sources, io);
     let texts = Texts {
-        sources: &sources,
+        sources,
         inputs: &inputs,
-        asked: asked.len(),
+        asked: loaded.primary.len(),
     };
     let request = Request {
         entry,
@@ -69,16 +70,19 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> io::Result<Exit> {
             NewClassification::Preview => Classification::Preview,
             NewClassification::Supported => Classification::Supported,
         }),
-        profile: args.profile_name.as_deref(),
+        profile: args
+            .profile_name
+            .as_deref()
+            .or(loaded.selection.single_name()),
     };
-    let stdin = fixes::standard_input(&args.profiles, &asked, &failures);
-    let told = add(texts, request, &settings, |of| {
+    let stdin = loaded.stdin;
+    let told = add(texts, request, &loaded.settings, |of| {
         let changes = Changes::new(of.diff, of.sources);
         let report = AddReport::new(of, &changes);
         let document = || report.document(of, &changes);
         let text = match args.format {
-            AddFormat::Table => io.page(document(), args.quiet, args.color),
-            AddFormat::Markdown => document().quiet(args.quiet).markdown(),
+            AddFormat::Table => io.page(document(), args.display.quiet, args.display.color),
+            AddFormat::Markdown => document().quiet(args.display.quiet).markdown(),
             AddFormat::Json => json::text(&report)?,
         };
         let source = of.sources.get(of.profile.file);
@@ -91,20 +95,13 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> io::Result<Exit> {
             is_accepted: of.diff.verdict() != Verdict::Refused,
         })
     });
-    let answer = match told {
-        Ok(answer) => answer?,
-        Err(reason) => {
-            io.complain(&reason);
-            return Ok(Exit::Failure);
-        }
-    };
-    if !(args.write || args.diff) {
+    let answer = told.map_err(CliError::operation)??;
+    if !(args.edit.write || args.edit.diff) {
         io.stdout.write_all(answer.text.as_bytes())?;
-    } else if let Err(reason) = hand_out(args, &answer, io)? {
-        io.complain(&reason);
-        return Ok(Exit::Failure);
+    } else {
+        hand_out(args, &answer, io)?;
     }
-    let is_whole = failures.is_empty() && !broken;
+    let is_whole = !broken;
     Ok(match (is_whole, answer.is_refused) {
         (false, _) => Exit::Failure,
         (true, true) => Exit::Findings,
@@ -113,7 +110,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> io::Result<Exit> {
 }
 
 /// The version that is meant.
-fn entry(args: &AddArgs) -> Result<Key<'_>, String> {
+fn entry(args: &AddArgs) -> CliResult<(Key<'_>, Vec<PathBuf>)> {
     let what = match args.what {
         AddWhat::Kubernetes => What::KubernetesVersion,
         AddWhat::Image => What::ImageVersion,
@@ -126,7 +123,7 @@ fn entry(args: &AddArgs) -> Result<Key<'_>, String> {
 }
 
 /// Prints or makes the change.
-fn hand_out(args: &AddArgs, answer: &Answer, io: &mut Io<'_>) -> io::Result<Result<(), String>> {
+fn hand_out(args: &AddArgs, answer: &Answer, io: &mut Io<'_>) -> CliResult<()> {
     if answer.brings_errors {
         io.complain(if answer.is_accepted {
             "the version brings errors to the profile; run the command without --write and \
@@ -136,16 +133,17 @@ fn hand_out(args: &AddArgs, answer: &Answer, io: &mut Io<'_>) -> io::Result<Resu
                  --write and --diff to see why"
         });
     }
-    if answer.brings_errors && !args.diff {
-        return Ok(Ok(()));
+    if answer.brings_errors && !args.edit.diff {
+        return Ok(());
     }
-    let show = args.diff.then(|| io.color(io.stdout_terminal, args.color));
-    if let Err(reason) = fixes::hand_out(&answer.edit, show, args.quiet, io)? {
-        return Ok(Err(reason));
-    }
+    let show = args
+        .edit
+        .diff
+        .then(|| io.color(io.stdout_terminal, args.display.color));
+    fixes::hand_out(&answer.edit, show, args.display.quiet, io)?;
     // What the profile lacks is no remark, so it is said with --quiet, too.
     for line in &answer.to_fill {
         io.complain(line);
     }
-    Ok(Ok(()))
+    Ok(())
 }

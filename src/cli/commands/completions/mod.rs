@@ -2,6 +2,7 @@
 //! ask cpcap itself at every key, so that they know rules, and the machine types, images, versions
 //! and regions of the profile at hand.
 
+pub(in crate::cli) mod args;
 mod bash;
 mod kubectl;
 
@@ -12,7 +13,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::builder::StyledStr;
-use clap::{Arg, ArgAction, Command, CommandFactory, ValueEnum};
+use clap::{Arg, ArgAction, Command, ValueEnum};
 use clap_complete::engine::{
     ArgValueCandidates, ArgValueCompleter, CompletionCandidate, PathCompleter, ValueCompleter,
     possible_value_candidates,
@@ -28,14 +29,15 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::check::rules;
-use crate::cli::args::{Cli, CompletionsArgs, ManArgs};
 use crate::cli::commands::diff::git;
 use crate::cli::flags::{FileArgs, InputArgs};
 use crate::cli::reader::Reader;
-use crate::cli::{Exit, Io, values};
+use crate::cli::{CliResult, Exit, Io};
 use crate::gardener::matching::NamePattern;
 use crate::gardener::provider;
 use crate::output::findings::Format;
+
+use args::CompletionsArgs;
 
 /// Scripts set it to the name of their shell when they ask.
 const VARIABLE: &str = "CPCAP_COMPLETE";
@@ -44,11 +46,7 @@ const LARGEST: u64 = 8 << 20;
 
 /// Prints the script for a shell. That of a plugin completes both of its names, and asks the
 /// plugin: the other one need not be there.
-pub(in crate::cli) fn run(
-    args: &CompletionsArgs,
-    plugin: bool,
-    io: &mut Io<'_>,
-) -> io::Result<Exit> {
+pub(in crate::cli) fn run(args: &CompletionsArgs, plugin: bool, io: &mut Io<'_>) -> CliResult {
     let shells = Shells::builtins();
     let Some(shell) = shells.completer(args.shell.name()) else {
         return Ok(Exit::Success);
@@ -95,9 +93,13 @@ const ADJUSTMENTS: [(&str, &str); 2] = [
 ];
 
 /// Answers a script or kubectl, if one asks: what may stand at the cursor.
-pub(in crate::cli) fn answer(args: &[OsString], io: &mut Io<'_>) -> Option<io::Result<Exit>> {
+pub(in crate::cli) fn answer(
+    args: &[OsString],
+    cli: fn() -> Command,
+    io: &mut Io<'_>,
+) -> Option<io::Result<Exit>> {
     if let Some(words) = kubectl::asked(args) {
-        let mut command = completed(&words, io);
+        let mut command = completed(cli(), &words, io);
         let answered = kubectl::answer(&mut command, words, io);
         return Some(
             answered
@@ -122,7 +124,7 @@ pub(in crate::cli) fn answer(args: &[OsString], io: &mut Io<'_>) -> Option<io::R
     }
     let asked = (name == "bash").then(|| bash::joined(words.clone(), io));
     let words = asked.as_ref().map_or(words, |asked| asked.words.clone());
-    let mut command = completed(&words, io);
+    let mut command = completed(cli(), &words, io);
     let mut out = Vec::new();
     let answered = match asked {
         Some(asked) => asked
@@ -138,13 +140,13 @@ pub(in crate::cli) fn answer(args: &[OsString], io: &mut Io<'_>) -> Option<io::R
 }
 
 /// The command with what may stand on a line with these words.
-fn completed(words: &[OsString], io: &Io<'_>) -> Command {
+fn completed(cli: Command, words: &[OsString], io: &Io<'_>) -> Command {
     let line = Line {
         paths: profiles(words, io),
         named: named(words, io),
         images: images_of(words),
     };
-    let mut command = with_candidates(Cli::command(), line, io);
+    let mut command = with_candidates(cli, line, io);
     command.build();
     command
 }
@@ -545,31 +547,4 @@ fn regions(profile: &CloudProfile<'_>, _: &[NamePattern]) -> Vec<(String, String
         .iter()
         .map(|region| ((*region.name).to_owned(), String::new()))
         .collect()
-}
-
-/// Prints the manual page of a command.
-pub(in crate::cli) fn man(args: &ManArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let mut command = Cli::command();
-    command.build();
-    let page = match &args.command {
-        None => Some(command.clone()),
-        Some(name) => command.find_subcommand(name).cloned(),
-    };
-    let Some(page) = page else {
-        let name = args.command.as_deref().unwrap_or_default();
-        let names = command.get_subcommands().map(Command::get_name);
-        let hint = values::near(name, names).map_or_else(
-            || "`cpcap --help` lists them".to_owned(),
-            |near| format!("did you mean `{near}`?"),
-        );
-        io.complain(&format!("there is no command `{name}`; {hint}"));
-        return Ok(Exit::Failure);
-    };
-    let mut text = Vec::new();
-    clap_mangen::Man::new(page)
-        .source(concat!("cpcap ", env!("CARGO_PKG_VERSION")))
-        .manual("cpcap")
-        .render(&mut text)?;
-    io.stdout.write_all(&text)?;
-    Ok(Exit::Success)
 }

@@ -6,8 +6,7 @@ use clap::{Args, ValueEnum};
 
 use crate::analysis::impact::{Impact, Kind};
 use crate::base::model::time::Time;
-use crate::cli::flags::{InputArgs, ProviderArgs};
-use crate::cli::io::ColorChoice;
+use crate::cli::flags::{ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
 use crate::cli::settings::args::GateArgs;
 use crate::cli::values::{self, When};
 use crate::output::pages::{Compared, Sides};
@@ -29,6 +28,7 @@ const MAX_IMPACTS: usize = 100;
 /// one object of a kind each form a pair even if the names differ; the output says so.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
+#[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
 pub(in crate::cli) struct DiffArgs {
     /// OLD and NEW: files, directories or globs. With --git: the part of the repository to compare;
     /// the rest is context. [default with --git: all of it]
@@ -39,11 +39,8 @@ pub(in crate::cli) struct DiffArgs {
     /// revisions, `BASE...HEAD` what HEAD does since it left BASE.
     #[arg(long, value_name = "BASE[..HEAD]", help_heading = "Input")]
     pub git: Option<String>,
-    /// Objects that are the same on both sides, such as the Shoots that use a profile, or the
-    /// profile of a Shoot: files, directories or globs.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
-    /// How inputs are collected.
+    #[command(flatten)]
+    pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
 
@@ -63,12 +60,8 @@ pub(in crate::cli) struct DiffArgs {
     /// not checked, not known or noted; 0 shows all. [default: 100; with --expand: 0]
     #[arg(long, value_name = "N", help_heading = "Output")]
     pub max_impacts: Option<usize>,
-    /// When to use colours. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
-    /// Show the changes only, without the closing line.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 
     /// Also exit with 1 for impact of this kind, or `any`.
     #[arg(long, value_name = "KIND", value_delimiter = ',', value_parser = kinds, help_heading = "Rules")]
@@ -82,10 +75,8 @@ pub(in crate::cli) struct DiffArgs {
     /// does it do next year? [default: now]
     #[arg(long, visible_alias = "now", value_name = "TIME", value_parser = values::time, help_heading = "Server")]
     pub against_now: Option<When>,
-    /// Which feature gates the server has.
     #[command(flatten)]
     pub gates: GateArgs,
-    /// Which extensions the landscape runs.
     #[command(flatten)]
     pub provider: ProviderArgs,
 }
@@ -163,6 +154,7 @@ impl Denied {
         self == Self::Any
             || self == Self::One(impact.kind())
             || self == Self::One(Kind::Removed) && impact.is_gone()
+            || self == Self::One(Kind::NoArtifact) && impact.missing().is_some()
     }
 }
 
@@ -192,6 +184,7 @@ fn kinds(text: &str) -> Result<Denied, String> {
 pub(in crate::cli) enum DiffFormat {
     /// For people.
     #[default]
+    #[value(alias = "table")]
     Human,
     /// A comment for a pull request: short, details folded, under 60 KB.
     Markdown,

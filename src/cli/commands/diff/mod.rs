@@ -9,13 +9,12 @@ use std::path::PathBuf;
 
 use crate::analysis::impact::{Impact, Kind};
 use crate::analysis::landscape::{Input, read};
-use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::cli::inputs::Failure;
 use crate::cli::reader::Reader;
 use crate::cli::values::When;
-use crate::cli::{Exit, Io, input_errors, settings};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
 use crate::ops::diff::{Diff, Revisions, State, Verdict, Why, diff};
 use crate::ops::maintain;
 use crate::output::pages;
@@ -23,19 +22,10 @@ use crate::output::views::diff::{self as table, End, Told, View};
 
 use args::{DiffArgs, DiffFormat};
 
-pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
-    };
-    let gates = match settings::gates(&args.gates, reader.found()) {
-        Ok(gates) => gates,
-        Err(reason) => {
-            io.complain(&reason);
-            return Ok(Exit::Failure);
-        }
-    };
-    settings::beyond(&args.gates, reader.found(), io);
+pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
+    let reader = Reader::new(&args.input, io)?;
+    let now = When::or_now(args.against_now, io.now);
+    let settings = reader.server(&args.gates, &args.provider, now, io)?;
     let mut sources = Sources::default();
     let Inputs {
         old,
@@ -43,20 +33,8 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> io::Result<Exit> 
         context,
         asked,
         failures,
-    } = match inputs_of(args, &reader, &mut sources, io) {
-        Ok(inputs) => inputs,
-        Err(reason) => {
-            io.complain(&reason);
-            return Ok(Exit::Failure);
-        }
-    };
+    } = inputs_of(args, &reader, &mut sources, io)?;
     input_errors::of_failures(&failures, io);
-    let now = When::or_now(args.against_now, io.now);
-    let settings = Settings {
-        gates,
-        provider_rules: reader.provider_rules(&args.provider),
-        ..Settings::at(now)
-    };
 
     let [old, new, context] = [&old, &new, &context].map(|inputs| read(&sources, inputs));
     let revisions = Revisions {
@@ -82,10 +60,11 @@ fn tell(
     sources: &Sources,
     now: Time,
     io: &mut Io<'_>,
-) -> io::Result<Exit> {
+) -> CliResult {
     if !diff.has_objects && diff.unreadable.is_empty() {
-        io.complain("both sides have no CloudProfile, NamespacedCloudProfile or Shoot");
-        return Ok(Exit::Failure);
+        return Err(CliError::input(
+            "both sides have no CloudProfile, NamespacedCloudProfile or Shoot",
+        ));
     }
     let impacts = diff.objects.iter().flat_map(|object| &object.impacts);
     let denied: BTreeSet<Kind> = impacts
@@ -159,7 +138,7 @@ fn inputs_of(
     reader: &Reader<'_>,
     sources: &mut Sources,
     io: &mut Io<'_>,
-) -> Result<Inputs, String> {
+) -> CliResult<Inputs> {
     // Flags name files as they are; what the settings name belongs to the repository.
     let mut with = reader.with_of_file(&io.cwd);
     let (old, new, mut context, asked) = match &args.git {
@@ -170,7 +149,8 @@ fn inputs_of(
                 with: &mut with,
                 limit: args.input.max_file_size,
             };
-            let sides = git::read(range, &mut wanted, &io.cwd, sources)?;
+            let sides =
+                git::read(range, &mut wanted, &io.cwd, sources).map_err(CliError::operation)?;
             (sides.old, sides.new, sides.context, sides.asked)
         }
         None => {
@@ -178,7 +158,7 @@ fn inputs_of(
             (old, new, Vec::new(), None)
         }
     };
-    with.extend(args.with.iter().cloned());
+    with.extend(args.context.with.iter().cloned());
     let (around, failures) = reader.context(&with, sources, io);
     context.extend(around);
     Ok(Inputs {
@@ -196,18 +176,17 @@ fn sides(
     reader: &Reader<'_>,
     sources: &mut Sources,
     io: &mut Io<'_>,
-) -> Result<(Vec<Input>, Vec<Input>), String> {
+) -> CliResult<(Vec<Input>, Vec<Input>)> {
     let [old, new] = &args.paths[..] else {
-        return Err(
+        return Err(CliError::usage(
             "name two files or directories, OLD and NEW; or read both from git: cpcap diff \
-            --git BASE...HEAD"
-                .to_owned(),
-        );
+            --git BASE...HEAD",
+        ));
     };
     let mut side = |path: &PathBuf| {
         let (inputs, failures) = reader.read(std::slice::from_ref(path), sources, io);
         match failures.first() {
-            Some(failure) => Err(format!("cannot read {}: {}", failure.path, failure.reason)),
+            Some(failure) => Err(CliError::input(input_errors::of_failure(failure))),
             None => Ok(inputs),
         }
     };
@@ -216,7 +195,11 @@ fn sides(
 
 fn print(args: &DiffArgs, view: View<'_>, now: Time, io: &mut Io<'_>) -> io::Result<()> {
     let text = match args.format {
-        DiffFormat::Human => io.page(view.text(args.extent()), args.quiet, args.color),
+        DiffFormat::Human => io.page(
+            view.text(args.extent()),
+            args.display.quiet,
+            args.display.color,
+        ),
         DiffFormat::Markdown => table::markdown(view),
         DiffFormat::Html => {
             let told = Told::new(view, args.expand);
@@ -229,7 +212,13 @@ fn print(args: &DiffArgs, view: View<'_>, now: Time, io: &mut Io<'_>) -> io::Res
             });
             let compared = args.compared(now);
             let data = table::json(view);
-            pages::diff(&told, &compared, calendars.collect(), &data, args.quiet)
+            pages::diff(
+                &told,
+                &compared,
+                calendars.collect(),
+                &data,
+                args.display.quiet,
+            )
         }
         DiffFormat::Json => return io.json(&table::json(view)),
     };

@@ -4,8 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::{InputArgs, ProviderArgs};
-use crate::cli::io::ColorChoice;
+use crate::cli::flags::{ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs};
 use crate::cli::values::{self, When};
 
 /// Show what maintenance does to Shoots: in the next window, at a date, over time.
@@ -17,6 +16,7 @@ use crate::cli::values::{self, When};
 /// expire without a target.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
+#[command(mut_arg("quiet", |arg| arg.help("Omit the reasons for updates")))]
 pub(in crate::cli) struct MaintainArgs {
     /// Files, directories (searched for *.yaml, *.yml and *.json), globs, or `-` for standard
     /// input, with Shoots and maybe their profiles. [default: the current directory, unless
@@ -41,23 +41,12 @@ pub(in crate::cli) struct MaintainArgs {
     #[arg(long, help_heading = "Time")]
     pub settle: bool,
 
-    /// Files with profiles: a file, directory or glob. Repeatable. Without SHOOT, cpcap checks only
-    /// the profiles.
-    #[arg(
-        long = "profile",
-        short = 'p',
-        value_name = "FILE",
-        help_heading = "Input"
-    )]
-    pub profiles: Vec<PathBuf>,
-    /// Files that cpcap reads but does not list, such as profiles and their parents: a file,
-    /// directory or glob.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
-    /// How inputs are collected.
+    #[command(flatten)]
+    pub profile: ProfileArgs,
+    #[command(flatten)]
+    pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
-    /// Which extensions the landscape runs.
     #[command(flatten)]
     pub provider: ProviderArgs,
 
@@ -74,12 +63,8 @@ pub(in crate::cli) struct MaintainArgs {
     /// always does.
     #[arg(long, help_heading = "Output")]
     pub explain: bool,
-    /// When to use colours. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
-    /// Show what moves only, without the reasons.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 }
 
 const EXAMPLES: &str = "cpcap finds the profile of a Shoot by name among all files; if there are several, it takes the one in the nearest directory. It merges a NamespacedCloudProfile into its parent. It fills in missing values like the server.
@@ -99,6 +84,7 @@ Examples:
 pub(in crate::cli) enum MaintainFormat {
     /// Tables and sentences, for people.
     #[default]
+    #[value(alias = "human")]
     Table,
     /// Markdown tables.
     Markdown,
@@ -113,7 +99,7 @@ pub(in crate::cli) enum MaintainFormat {
 impl MaintainArgs {
     /// Whether the question is about profiles, and not Shoots.
     pub fn of_profiles(&self) -> bool {
-        self.paths.is_empty() && !self.profiles.is_empty()
+        self.paths.is_empty() && !self.profile.profiles.is_empty()
     }
 
     /// Whether the question is about a range of time.

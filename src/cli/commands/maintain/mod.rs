@@ -4,23 +4,22 @@
 pub(in crate::cli) mod args;
 
 use std::io;
-use std::path::PathBuf;
 
 use crate::analysis::landscape::{Landscape, ReadFile, read};
 use crate::analysis::resolution::prepared::Unanswered;
 use crate::analysis::uses::collect_in_full;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::cli::reader::Reader;
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values::When;
-use crate::cli::{Exit, Io, input_errors, shoots};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors, shoots};
 use crate::ops::maintain::{self, Asked, Maintained, ShootAnswer, calendar};
 use crate::output::pages::{self, Extent};
 use crate::output::views::maintain as table;
 
 use args::{MaintainArgs, MaintainFormat};
 
-pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> io::Result<Exit> {
+pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
     let start = When::or_now(args.from.or(args.at), io.now);
     let resolved = |when: Option<When>| when.map(|when| when.from(io.now));
     if let Some(until) = resolved(args.until).filter(|until| *until < start) {
@@ -29,45 +28,51 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> io::Result<Ex
             (None, Some(at)) => format!("--at {at}"),
             (None, None) => format!("now, {start}; a timeline of the past needs --from"),
         };
-        io.complain(&format!("--until {until} is before {start}"));
-        return Ok(Exit::Failure);
+        return Err(CliError::usage(format!(
+            "--until {until} is before {start}"
+        )));
     }
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        with: &args.context.with,
+        provider: Some(&args.provider),
+        profiles_are_context: !args.of_profiles(),
+        ..InputRequest::new(&args.input, &args.paths)
     };
-    let mut sources = Sources::default();
-    let paths = if args.paths.is_empty() {
-        vec![PathBuf::from(".")]
-    } else {
-        args.paths.clone()
-    };
-    let (asked, around) = if args.of_profiles() {
-        (args.profiles.clone(), args.with.clone())
-    } else {
-        (
-            paths,
-            args.profiles.iter().chain(&args.with).cloned().collect(),
-        )
-    };
-    let (asked, context, failures) = reader.read_with(&asked, &around, &mut sources, io);
-    input_errors::of_failures(&failures, io);
-    let [files, context_files] = [&asked, &context].map(|inputs| read(&sources, inputs));
+    runner::run(&request, io, |loaded, io| execute(args, start, loaded, io))
+}
+
+fn execute(
+    args: &MaintainArgs,
+    start: Time,
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
+    let sources = &loaded.sources;
+
+    let [files, context_files] =
+        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
     let [landscape, context] = [&files, &context_files].map(|files| Landscape::new(files));
     let read: Vec<&ReadFile<'_>> = files.iter().chain(&context_files).collect();
-    let lost = input_errors::of_lost(&read, &sources, io);
-    input_errors::of_broken(&read, input_errors::UNREADABLE, &sources, io);
-    let rules = reader.provider_rules(&args.provider);
+    let lost = input_errors::of_lost(&read, sources, io);
+    input_errors::of_broken(&read, input_errors::UNREADABLE, sources, io);
+    let rules = &loaded.settings.provider_rules;
     let run = Run {
         args,
-        sources: &sources,
+        sources,
         landscapes: [&landscape, &context],
         start,
         now: io.now,
     };
-    let exit = if args.of_profiles() {
+    let only_profiles = !landscape.items.is_empty()
+        && landscape
+            .items
+            .iter()
+            .all(|item| item.body.profile().is_some())
+        && input_errors::broken(&files).next().is_none();
+    let exit = if args.of_profiles() || only_profiles {
         let asked = (start, run.range());
-        maintain::profiles(&landscape, &context, &sources, &rules, asked, |answer| {
+        maintain::profiles(&landscape, &context, sources, rules, asked, |answer| {
             run.profiles(answer, io)
         })
     } else {
@@ -77,12 +82,12 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> io::Result<Ex
             settle: args.settle,
             explain: args.explain || args.format == MaintainFormat::Json,
         };
-        maintain::shoots(&landscape, &context, &sources, &rules, asked, |answer| {
+        maintain::shoots(&landscape, &context, sources, rules, asked, |answer| {
             run.shoots(answer, io)
         })
     }?;
-    let unclear = input_errors::of_unclear(&read, &sources, io);
-    Ok(if failures.is_empty() && !lost && !unclear {
+    let unclear = input_errors::of_unclear(&read, sources, io);
+    Ok(if !lost && !unclear {
         exit
     } else {
         Exit::Failure
@@ -99,12 +104,11 @@ struct Run<'r> {
 }
 
 impl Run<'_> {
-    fn shoots(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> io::Result<Exit> {
+    fn shoots(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> CliResult {
         if answer.shoots.is_empty() && answer.unanswered.is_empty() {
-            io.complain(
+            return Err(CliError::input(
                 "the inputs have no Shoot; name one, or pass only a profile with --profile FILE",
-            );
-            return Ok(Exit::Failure);
+            ));
         }
         shoots::complain_of_shapes(&answer.profiles, self.sources, io);
         for (item, faults) in &answer.shoots {
@@ -122,12 +126,11 @@ impl Run<'_> {
         Ok(shoots::exit(answer.unanswered.is_empty(), fails))
     }
 
-    fn profiles(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> io::Result<Exit> {
+    fn profiles(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> CliResult {
         if answer.profiles.is_empty() && answer.unanswered.is_empty() {
-            io.complain(
+            return Err(CliError::input(
                 "there is no CloudProfile and no NamespacedCloudProfile in the files of --profile",
-            );
-            return Ok(Exit::Failure);
+            ));
         }
         shoots::complain_of_unanswered(&answer.unanswered, self.sources, io);
         shoots::complain_of_shapes(&answer.profiles, self.sources, io);
@@ -178,7 +181,7 @@ impl Run<'_> {
         let calendars: Vec<_> = calendars.collect();
         let extent = Extent {
             explain: self.args.explain,
-            quiet: self.args.quiet,
+            quiet: self.args.display.quiet,
         };
         let report = &answer.report;
         pages::maintain(report, &calendars, &uses, self.sources, self.start, extent)
@@ -187,10 +190,16 @@ impl Run<'_> {
     fn print(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> io::Result<()> {
         let (args, report) = (self.args, &answer.report);
         let text = match args.format {
-            MaintainFormat::Table => io.page(report.text(args.explain), args.quiet, args.color),
+            MaintainFormat::Table => io.page(
+                report.text(args.explain),
+                args.display.quiet,
+                args.display.color,
+            ),
             MaintainFormat::Html => self.page(answer),
             MaintainFormat::Markdown => report.markdown().markdown(),
-            MaintainFormat::Csv if args.of_profiles() => table::profiles_csv(&report.profiles),
+            MaintainFormat::Csv if answer.shoots.is_empty() => {
+                table::profiles_csv(&report.profiles)
+            }
             MaintainFormat::Csv => table::shoots_csv(&report.shoots),
             MaintainFormat::Json => return io.json(report),
         };

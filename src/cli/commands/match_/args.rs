@@ -4,9 +4,9 @@ use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, ValueEnum};
 
-use crate::cli::flags::{InputArgs, PreviewArgs, ProviderArgs};
-use crate::cli::io::ColorChoice;
-use crate::cli::values::{self, When};
+use crate::cli::flags::{
+    ClockArgs, ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
+};
 use crate::gardener::matching::{NamePattern, VersionPattern};
 
 const USAGE: &str = "\
@@ -23,7 +23,11 @@ cpcap match [OPTIONS] --machine-type <NAME>
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES, override_usage = USAGE)]
 #[command(group(ArgGroup::new("names").args(["machine_types", "images", "bastion"]).required(true).multiple(true)))]
+#[command(mut_arg("quiet", |arg| arg.help("Print only compatible names, one per line")))]
 pub(in crate::cli) struct MatchArgs {
+    /// Files, directories or globs with profiles, or `-` for stdin.
+    #[arg(value_name = "PATH")]
+    pub paths: Vec<PathBuf>,
     /// A machine type, or a glob over machine types (in quotes). Repeatable.
     #[arg(long = "machine-type", short = 'm', value_name = "NAME", value_parser = NamePattern::parse)]
     pub machine_types: Vec<NamePattern>,
@@ -54,34 +58,18 @@ pub(in crate::cli) struct MatchArgs {
     #[arg(long, value_name = "TYPE")]
     pub gpu: Option<String>,
 
-    /// Files, directories or globs with the profile, or `-` for standard input. Repeatable; also
-    /// CPCAP_PROFILE, separated like PATH. cpcap checks all CloudProfiles in them, and all
-    /// NamespacedCloudProfiles as merged into their parents. [default: the only CloudProfile below
-    /// the current directory]
-    #[arg(
-        long = "profile",
-        short = 'p',
-        value_name = "FILE",
-        help_heading = "Input"
-    )]
-    pub profiles: Vec<PathBuf>,
-    /// Files that cpcap reads but does not list, such as the parent of a NamespacedCloudProfile: a
-    /// file, directory or glob.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
-    /// How inputs are collected.
+    #[command(flatten)]
+    pub profile: ProfileArgs,
+    #[command(flatten)]
+    pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
-    /// Which extensions the landscape runs.
     #[command(flatten)]
     pub provider: ProviderArgs,
-    /// The previews to take as part of Gardener.
     #[command(flatten)]
     pub preview: PreviewArgs,
-    /// The clock: a day, an RFC 3339 time, or a span from now such as 90d. Ask today about
-    /// tomorrow, or repeat a run. [default: now]
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Input")]
-    pub now: Option<When>,
+    #[command(flatten)]
+    pub clock: ClockArgs,
 
     /// Form of the output.
     #[arg(
@@ -92,12 +80,6 @@ pub(in crate::cli) struct MatchArgs {
         help_heading = "Output"
     )]
     pub format: MatchFormat,
-    /// Print only what fits now, for scripts, one per line: `image version`, the newest version
-    /// first. With several machine types, a glob or --bastion: `machine-type image version`. With
-    /// only --image: `machine-type`. With several CloudProfiles, the name of the profile comes
-    /// first, as `NAME:FILE` where several have the same name.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
     /// Show every pair in full, and the rows of bits: 0 or 1 for each capability value, and where
     /// flavors drop out.
     #[arg(long, help_heading = "Output")]
@@ -105,9 +87,8 @@ pub(in crate::cli) struct MatchArgs {
     /// Name every version and machine type instead of grouping equal ones.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
-    /// When to use colours. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 }
 
 /// A format of `match`.
@@ -115,6 +96,7 @@ pub(in crate::cli) struct MatchArgs {
 pub(in crate::cli) enum MatchFormat {
     /// Tables and sentences, for people.
     #[default]
+    #[value(alias = "table")]
     Human,
     /// One JSON object; its schema is printed by `cpcap schema match`.
     Json,

@@ -17,9 +17,9 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::Reading;
-use crate::cli::reader::Reader;
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values::When;
-use crate::cli::{Exit, Io, input_errors, values};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
 use crate::gardener::capability::Demand;
 use crate::gardener::matching::{Matcher, Missing, Named, Query, Thing};
 use crate::gardener::provider::lookup::Catalog;
@@ -37,32 +37,43 @@ const MATCHED: &[&str] = &[
 /// Maximum number of names listed where none is near.
 const LISTED_NAMES: usize = 6;
 
-pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let (chosen, preview) = (profiles::chosen(args, io), args.preview.chosen());
+pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
+    let chosen = profiles::chosen(args, io);
     let demand = match demand(args) {
         Ok(demand) => demand.filter(|_| !args.bastion),
         Err(flag) => {
-            io.complain(&format!(
+            return Err(CliError::usage(format!(
                 "{flag} asks for a worker capability, which Gardener does not have yet; add \
                  --preview worker-capabilities"
-            ));
-            return Ok(Exit::Failure);
+            )));
         }
     };
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        with: &args.context.with,
+        provider: Some(&args.provider),
+        now: args.clock.now,
+        ..InputRequest::new(&args.input, chosen.paths())
     };
-    let mut sources = Sources::default();
-    let (inputs, context, failures) =
-        reader.read_with(chosen.paths(), &args.with, &mut sources, io);
-    for failure in &failures {
-        io.complain(&format!("cannot read {}: {}", failure.path, failure.reason));
-    }
-    let [files, context_files] = [&inputs, &context].map(|inputs| read(&sources, inputs));
+    runner::run(&request, io, |loaded, io| {
+        execute(args, &chosen, demand, loaded, io)
+    })
+}
+
+fn execute(
+    args: &MatchArgs,
+    chosen: &profiles::Chosen,
+    demand: Option<Demand>,
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
+    let sources = &loaded.sources;
+    let preview = args.preview.chosen();
+    let [files, context_files] =
+        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
     let [landscape, around] =
         [&files, &context_files].map(|files| Landscape::with_preview(files, preview));
-    let parents = Parents::new(&landscape, &around, &reader.provider_rules(&args.provider));
+    let parents = Parents::new(&landscape, &around, &loaded.settings.provider_rules);
     let texts: Vec<&ReadFile<'_>> = files.iter().chain(&context_files).collect();
     let settings = Settings {
         preview,
@@ -74,7 +85,7 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> io::Result<Exit>
         parents: &parents,
         settings: &settings,
     };
-    let (found, orphans) = match chosen.pick(&landscape, &parents, &sources) {
+    let (found, orphans) = match chosen.pick(&landscape, &parents, sources, &loaded.selection) {
         Ok(found) => found,
         Err(reason) => {
             // With too many profiles, what is wrong with one of them can wait.
@@ -88,14 +99,13 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> io::Result<Exit>
                         files: &texts,
                         ..reading
                     },
-                    &sources,
+                    sources,
                     None,
                     false,
                     io,
                 );
             }
-            io.complain(&reason);
-            return Ok(Exit::Failure);
+            return Err(reason);
         }
     };
     for orphan in &orphans {
@@ -111,24 +121,24 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> io::Result<Exit>
     let files: Vec<FileId> = asked.iter().map(|item| item.file).collect();
     // The part before a text breaks off is an answer; a list with an unreadable entry is none.
     let (mut unread, mut known) = (Vec::new(), Vec::new());
-    let ties = Ties::new(&landscape, &around, &sources);
+    let ties = Ties::new(&landscape, &around, sources);
     for profile in found {
-        if let Some((item, path)) = undecided(&profile, args, &parents, &sources) {
+        if let Some((item, path)) = undecided(&profile, args, &parents, sources) {
             unread.push(input_errors::unread(item, &path));
         } else if let Some(tie) = ties.of_user(profile.item) {
-            input_errors::add_tie(&mut unread, tie, &sources);
+            input_errors::add_tie(&mut unread, tie, sources);
         } else {
             known.push(profile);
         }
     }
-    let said = input_errors::of_files(reading, &sources, Some(&files), !known.is_empty(), io);
+    let said = input_errors::of_files(reading, sources, Some(&files), !known.is_empty(), io);
     // Of files that a search finds, those matter that it takes.
     let others = texts
         .iter()
         .copied()
         .filter(|text| !chosen.searched() && !files.contains(&text.file));
     let others: Vec<&ReadFile<'_>> = others.collect();
-    input_errors::of_broken(&others, input_errors::UNREADABLE, &sources, io);
+    input_errors::of_broken(&others, input_errors::UNREADABLE, sources, io);
     let lost = texts
         .iter()
         .any(|text| files.contains(&text.file) && input_errors::loses(text));
@@ -137,9 +147,9 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> io::Result<Exit>
         .copied()
         .filter(|text| files.contains(&text.file))
         .collect();
-    let lost = lost | input_errors::of_unclear(&taken, &sources, io);
+    let lost = lost | input_errors::of_unclear(&taken, sources, io);
     for item in asked.iter().filter(|item| !said.contains(&item.file)) {
-        input_errors::of_shape(item, &sources, io);
+        input_errors::of_shape(item, sources, io);
     }
 
     unread.iter().for_each(|why| io.complain(why));
@@ -180,7 +190,7 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> io::Result<Exit>
         }
         return Ok(Exit::Failure);
     }
-    let now = When::or_now(args.now, io.now);
+    let now = loaded.settings.now;
     let catalogs: Vec<Option<Catalog<'_, '_>>> = found
         .iter()
         .map(|profile| {
@@ -201,12 +211,11 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> io::Result<Exit>
         .iter()
         .find(|region| !regions.iter().flatten().any(|known| known == region))
     {
-        io.complain(&unknown_region(unknown, &found));
-        return Ok(Exit::Failure);
+        return Err(CliError::input(unknown_region(unknown, &found)));
     }
     let written: Vec<CloudProfile<'_>> = found
         .iter()
-        .map(|profile| profile.written(&parents, &sources))
+        .map(|profile| profile.written(&parents, sources))
         .collect();
     let mut views = Vec::new();
     for (((named, matcher), (profile, written)), (catalog, regions)) in named
@@ -233,15 +242,13 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> io::Result<Exit>
         views.push(ProfileView::new(profile, about, named, asking, file));
     }
     print(args, &query, &views, found.len() > 1, io)?;
-    Ok(
-        if lost || !failures.is_empty() || !orphans.is_empty() || !unread.is_empty() {
-            Exit::Failure
-        } else if views.iter().any(ProfileView::any_fits) {
-            Exit::Success
-        } else {
-            Exit::Findings
-        },
-    )
+    Ok(if lost || !orphans.is_empty() || !unread.is_empty() {
+        Exit::Failure
+    } else if views.iter().any(ProfileView::any_fits) {
+        Exit::Success
+    } else {
+        Exit::Findings
+    })
 }
 
 /// The first part of a profile that decides the question, and that cpcap could not read.
@@ -313,22 +320,22 @@ fn print(
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     let look = Look {
-        color: io.color(io.stdout_terminal, args.color),
+        color: io.color(io.stdout_terminal, args.display.color),
         width: io.columns(),
         expand: args.expand,
         explain: args.explain,
     };
     let text = match args.format {
-        MatchFormat::Human if args.quiet => table::quiet(
+        MatchFormat::Human if args.display.quiet => table::quiet(
             views,
             Columns {
                 profile: several,
                 machine_type: !query.names_one_machine_type(),
             },
         ),
-        MatchFormat::Human => io.page(table::text(views, look), false, args.color),
+        MatchFormat::Human => io.page(table::text(views, look), false, args.display.color),
         MatchFormat::Json => {
-            let now = When::or_now(args.now, io.now);
+            let now = When::or_now(args.clock.now, io.now);
             return io.json(&table::json(views, now, look));
         }
     };

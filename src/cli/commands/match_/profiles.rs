@@ -8,9 +8,10 @@ use crate::analysis::resolution::usable::{NoParent, Usable};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Sources;
-use crate::cli::Io;
 use crate::cli::commands::match_::MATCHED;
 use crate::cli::commands::match_::args::MatchArgs;
+use crate::cli::profile_selection::ProfileSelection;
+use crate::cli::{CliError, CliResult, Io};
 
 /// The variable that names profiles.
 const VARIABLE: &str = "CPCAP_PROFILE";
@@ -24,9 +25,9 @@ pub(super) struct Chosen {
 
 /// The paths to read: the flag, else the variable, else the current directory.
 pub(super) fn chosen(args: &MatchArgs, io: &Io<'_>) -> Chosen {
-    if !args.profiles.is_empty() {
+    if !args.profile.profiles.is_empty() || !args.paths.is_empty() {
         return Chosen {
-            paths: args.profiles.clone(),
+            paths: args.paths.clone(),
             searched: false,
         };
     }
@@ -64,7 +65,8 @@ impl Chosen {
         landscape: &'l Landscape<'l>,
         parents: &Parents<'l>,
         sources: &Sources,
-    ) -> Result<(Vec<Usable<'l>>, Vec<NoParent<'l>>), String> {
+        selection: &ProfileSelection,
+    ) -> CliResult<(Vec<Usable<'l>>, Vec<NoParent<'l>>)> {
         // Without a named file, templates and objects without a name do not count.
         let counts = |item: &&Item<'_>| {
             !item.object.meta.name.is_empty()
@@ -76,10 +78,9 @@ impl Chosen {
         let any = |item: &Item<'_>| item.object.kind == ObjectKind::CloudProfile && counts(&item);
         let choose = self.searched && landscape.items.iter().any(any);
         let of_kind = |kind: ObjectKind| {
-            landscape
-                .items
-                .iter()
-                .filter(move |item| item.object.kind == kind && (!choose || counts(item)))
+            landscape.items.iter().filter(move |item| {
+                item.object.kind == kind && selection.includes(item) && (!choose || counts(item))
+            })
         };
         // Without named files, the only CloudProfile counts, however many objects adjust it.
         let children = (!self.searched || of_kind(ObjectKind::CloudProfile).next().is_none())
@@ -95,7 +96,7 @@ impl Chosen {
         // As in the files.
         found.sort_by_key(|profile| (profile.item.file, profile.item.document.index));
         match found.len() {
-            0 if orphans.is_empty() => Err(self.none(landscape)),
+            0 if orphans.is_empty() => Err(CliError::input(self.none(landscape))),
             2.. if self.searched => Err(too_many(&found, sources)),
             _ => Ok((found, orphans)),
         }
@@ -124,21 +125,19 @@ impl Chosen {
     }
 }
 
-fn too_many(found: &[Usable<'_>], sources: &Sources) -> String {
-    let line = |profile: &Usable<'_>| {
+fn too_many(found: &[Usable<'_>], sources: &Sources) -> CliError {
+    let candidate = |profile: &Usable<'_>| {
         format!(
-            "\n  {}  --profile {}",
+            "{}  --profile {}",
             profile.name().qualified(),
             sources.get(profile.item.file).name()
         )
     };
-    let list: String = found.iter().map(line).collect();
-    let kind = found
-        .first()
-        .map_or("profile", |profile| profile.item.object.kind.as_str());
-    format!(
-        "there are {} {kind}s below the current directory; choose with --profile or \
-         {VARIABLE}:{list}",
-        found.len()
-    )
+    CliError::Ambiguous {
+        message: format!(
+            "found {} profiles below the current directory; select one with --profile or {VARIABLE}:",
+            found.len()
+        ),
+        candidates: found.iter().map(candidate).collect(),
+    }
 }

@@ -4,10 +4,10 @@ use std::path::PathBuf;
 
 use clap::{ArgAction, Args, ValueEnum};
 
-use crate::cli::flags::{InputArgs, ProviderArgs};
-use crate::cli::io::ColorChoice;
+use crate::cli::flags::{
+    ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs, ProviderArgs,
+};
 use crate::cli::settings::args::GateArgs;
-use crate::cli::values::{self, When};
 use crate::ops::migrate::{Axis, Given, Step};
 
 /// Rewrite legacy CloudProfiles into the format of capabilities, with proof.
@@ -27,11 +27,15 @@ use crate::ops::migrate::{Axis, Given, Step};
 /// update that the server accepts on top of the stage before it.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
+#[command(mut_arg("quiet", |arg| arg.help("Print the verification only if it fails")))]
 pub(in crate::cli) struct MigrateArgs {
     /// Files, directories or globs with CloudProfiles and NamespacedCloudProfiles, or `-` for
     /// standard input.
-    #[arg(value_name = "PROFILE", required = true)]
+    #[arg(value_name = "PROFILE", required_unless_present = "profiles")]
     pub paths: Vec<PathBuf>,
+    #[command(flatten)]
+    pub profile: ProfileArgs,
+
     /// A further capability, its preferred value first. Repeatable.
     #[arg(long, value_name = "NAME=VALUE,VALUE", value_parser = Axis::parse, help_heading = "Migration")]
     pub capability: Vec<Axis>,
@@ -64,30 +68,19 @@ pub(in crate::cli) struct MigrateArgs {
     /// Print or write profiles even if their proof fails.
     #[arg(long, help_heading = "Migration")]
     pub force: bool,
-    /// Files, directories or globs with the parents of NamespacedCloudProfiles, and with Shoots;
-    /// they do not change. Repeatable.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
-    /// How inputs are collected.
+    #[command(flatten)]
+    pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
-    /// Which feature gates the server has.
     #[command(flatten)]
     pub gates: GateArgs,
-    /// Which extensions the landscape runs.
     #[command(flatten)]
     pub provider: ProviderArgs,
-    /// The clock: a day, an RFC 3339 time, or a span from now such as 90d. Ask today about
-    /// tomorrow, or repeat a run. [default: now]
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Input")]
-    pub now: Option<When>,
+    #[command(flatten)]
+    pub clock: ClockArgs,
 
-    /// Print the changes as a unified diff.
-    #[arg(long, help_heading = "Output")]
-    pub diff: bool,
-    /// Change the files.
-    #[arg(long, conflicts_with_all = ["diff", "format"], help_heading = "Output")]
-    pub write: bool,
+    #[command(flatten)]
+    pub edit: EditArgs,
     /// Form of the output.
     #[arg(
         long,
@@ -98,12 +91,8 @@ pub(in crate::cli) struct MigrateArgs {
         help_heading = "Output"
     )]
     pub format: MigrateFormat,
-    /// When to use colours. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
-    /// Show the proof only where it fails.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 }
 
 /// A step of a migration.

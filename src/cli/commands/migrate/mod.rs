@@ -3,46 +3,41 @@
 pub(in crate::cli) mod args;
 
 use std::collections::BTreeSet;
-use std::io;
 
 use crate::analysis::landscape::{Input, ReadFile, read};
-use crate::base::source::Sources;
 use crate::cli::fixes::Change;
-use crate::cli::reader::Reader;
-use crate::cli::values::When;
-use crate::cli::{Exit, Io, fixes, input_errors};
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::{CliError, CliResult, Exit, Io, fixes, input_errors};
 use crate::ops::migrate::{Plan, Request, Step, Suggested, Texts, plan};
 use crate::output::views::migrate as table;
 
 use args::{MigrateArgs, MigrateFormat};
 
-pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        with: &args.context.with,
+        gates: Some(&args.gates),
+        provider: Some(&args.provider),
+        now: args.clock.now,
+        ..InputRequest::new(&args.input, &args.paths)
     };
-    let settings = match reader.server(
-        &args.gates,
-        &args.provider,
-        When::or_now(args.now, io.now),
-        io,
-    ) {
-        Ok(settings) => settings,
-        Err(exit) => return Ok(exit),
-    };
-    let mut sources = Sources::default();
-    let (inputs, context, failures) = reader.read_with(&args.paths, &args.with, &mut sources, io);
-    input_errors::of_failures(&failures, io);
-    let files: Vec<ReadFile<'_>> = [&inputs, &context]
+    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+}
+
+fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+    let sources = &loaded.sources;
+    let (inputs, context, settings) = (&loaded.primary, &loaded.context, &loaded.settings);
+    let files: Vec<ReadFile<'_>> = [&loaded.primary, &loaded.context]
         .into_iter()
-        .flat_map(|inputs| read(&sources, inputs))
+        .flat_map(|inputs| read(sources, inputs))
         .collect();
     // A NamespacedCloudProfile that cannot be read may need more of the vocabulary.
-    let broken = input_errors::of_texts(&files, &sources, io);
+    let broken = input_errors::of_texts(&files, sources, io);
     let texts = Texts {
-        sources: &sources,
-        inputs: &inputs,
-        context: &context,
+        sources,
+        inputs,
+        context,
     };
     let request = Request {
         axes: &args.capability,
@@ -56,13 +51,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> io::Result<Exi
         stage: args.stage.map(Step::from),
         force: args.force,
     };
-    let plan = match plan(texts, request, &settings) {
-        Ok(plan) => plan,
-        Err(reason) => {
-            io.complain(&reason);
-            return Ok(Exit::Failure);
-        }
-    };
+    let plan = plan(texts, request, settings).map_err(CliError::operation)?;
     let name = |input: usize| {
         inputs
             .get(input)
@@ -75,7 +64,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> io::Result<Exi
             .iter()
             .for_each(|line| io.complain(&format!("  {line}")));
     }
-    let failed = !plan.refused.is_empty() || broken || !failures.is_empty();
+    let failed = !plan.refused.is_empty() || broken || !loaded.failures.is_empty();
     if plan.profiles.is_empty() && !failed {
         io.complain("the inputs have no CloudProfile and no NamespacedCloudProfile");
     }
@@ -83,14 +72,18 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> io::Result<Exi
         return Ok(Exit::Failure);
     }
     let holds = plan.holds();
-    for of in plan.profiles.iter().filter(|of| !args.quiet || !of.holds()) {
+    for of in plan
+        .profiles
+        .iter()
+        .filter(|of| !args.display.quiet || !of.holds())
+    {
         io.complain(&format!("{}: {}", name(of.input), of.title));
         table::lines(of)
             .iter()
             .for_each(|line| io.complain(&format!("  {line}")));
     }
     if let Some(pools) = &plan.pools {
-        let lines = if args.quiet && pools.holds() {
+        let lines = if args.display.quiet && pools.holds() {
             // What the proof does not cover is no part of a success.
             table::unjudged_line(pools).into_iter().collect()
         } else {
@@ -102,9 +95,8 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> io::Result<Exi
         io.json(&table::json(&plan, name))?;
     } else if !holds && !args.force {
         io.complain("cpcap writes nothing, because the proof fails; --force writes it anyway");
-    } else if let Err(reason) = hand_out(args, &plan, &inputs, &sources, io)? {
-        io.complain(&reason);
-        return Ok(Exit::Failure);
+    } else {
+        hand_out(args, &plan, loaded, io)?;
     }
     Ok(match (failed || plan.profiles.is_empty(), holds) {
         (true, _) => Exit::Failure,
@@ -117,28 +109,31 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> io::Result<Exi
 fn hand_out(
     args: &MigrateArgs,
     plan: &Plan,
-    inputs: &[Input],
-    sources: &Sources,
+    loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
-) -> io::Result<Result<(), String>> {
+) -> CliResult<()> {
+    let (inputs, sources, stdin) = (&loaded.primary, &loaded.sources, loaded.stdin);
     let inputs_with: BTreeSet<usize> = plan.profiles.iter().map(|of| of.input).collect();
     let texts: Vec<(usize, &str)> = inputs_with
         .into_iter()
         .filter_map(|input| Some((input, plan.texts.get(input)?.as_str())))
         .collect();
     let source = |file: usize| inputs.get(file).map(|input| sources.get(input.file));
-    if !args.diff && !args.write {
+    if !args.edit.diff && !args.edit.write {
         let [(_, text)] = texts[..] else {
-            return Ok(Err(format!(
+            return Err(CliError::Input(format!(
                 "there are {} files with profiles; show the changes with --diff, or make \
                  them with --write",
                 texts.len()
             )));
         };
-        return io.stdout.write_all(text.as_bytes()).map(Ok);
+        return Ok(io.stdout.write_all(text.as_bytes())?);
     }
-    let stdin = fixes::standard_input(&args.paths, inputs, &[]);
-    let show = args.diff.then(|| io.color(io.stdout_terminal, args.color));
+
+    let show = args
+        .edit
+        .diff
+        .then(|| io.color(io.stdout_terminal, args.display.color));
     for (file, text) in texts {
         let Some(source) = source(file).filter(|source| source.text() != text) else {
             continue;
@@ -146,9 +141,7 @@ fn hand_out(
         let is_stdin = inputs.get(file).map(|input| input.file) == stdin;
         let change = Change::new(source, text, is_stdin);
         // A summary names all files.
-        if let Err(reason) = fixes::hand_out(&change, show, true, io)? {
-            return Ok(Err(reason));
-        }
+        fixes::hand_out(&change, show, true, io)?;
     }
-    Ok(Ok(()))
+    Ok(())
 }

@@ -5,11 +5,9 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::analysis::resolution::rendered::Shape;
-use crate::cli::flags::OperationArg;
+use crate::cli::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, ProfileArgs};
 use crate::cli::flags::{InputArgs, ProviderArgs};
-use crate::cli::io::ColorChoice;
 use crate::cli::settings::args::GateArgs;
-use crate::cli::values::{self, When};
 
 /// Print NamespacedCloudProfiles merged into their parents.
 ///
@@ -19,20 +17,20 @@ use crate::cli::values::{self, When};
 /// extension, or leaves it out if it does not know the provider.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
+#[command(mut_arg("quiet", |arg| arg.help("Omit notes on stderr")))]
 pub(in crate::cli) struct RenderArgs {
     /// Files, directories or globs with NamespacedCloudProfiles, or `-` for standard input.
-    #[arg(value_name = "PATH", required = true)]
+    #[arg(value_name = "PATH", required_unless_present = "profiles")]
     pub paths: Vec<PathBuf>,
-    /// Files with the parents, if they are elsewhere: a file, directory or glob.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
-    /// How inputs are collected.
+    #[command(flatten)]
+    pub profile: ProfileArgs,
+
+    #[command(flatten)]
+    pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
-    /// Which feature gates the server has.
     #[command(flatten)]
     pub gates: GateArgs,
-    /// Which extensions the landscape runs.
     #[command(flatten)]
     pub provider: ProviderArgs,
 
@@ -61,13 +59,8 @@ pub(in crate::cli) struct RenderArgs {
     /// Show, for people, what the objects change in their parents, by name.
     #[arg(long, conflicts_with_all = ["format", "shape", "provenance"], help_heading = "Output")]
     pub diff: bool,
-    /// When to use colours, which only --diff has. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are
-    /// honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
-    /// Show errors only on standard error, without notes.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 
     /// Render a create (which first drops inactive versions) or an update.
     #[arg(long, value_enum, default_value_t, help_heading = "Server")]
@@ -81,10 +74,8 @@ pub(in crate::cli) struct RenderArgs {
         help_heading = "Server"
     )]
     pub old: Vec<PathBuf>,
-    /// The clock, which decides which versions are inactive: a day, an RFC 3339 time, or a span
-    /// from now such as 90d. [default: now]
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Server")]
-    pub now: Option<When>,
+    #[command(flatten)]
+    pub clock: ClockArgs,
 }
 
 /// A format of `render`.

@@ -3,7 +3,6 @@
 pub(in crate::cli) mod args;
 
 use std::collections::BTreeMap;
-use std::io;
 
 use crate::analysis::landscape::pairing::Stored;
 use crate::analysis::landscape::{Item, Landscape, ReadFile, read};
@@ -17,44 +16,38 @@ use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::{Outcome, Reading, lint_read};
-use crate::cli::reader::Reader;
-use crate::cli::values::When;
-use crate::cli::{Exit, Io, input_errors, values};
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
 use crate::gardener::merge::Dropped;
 use crate::output::findings::rendered::{self as report, Printed};
 use crate::output::views::changes;
 
 use args::{RenderArgs, RenderFormat};
 
-pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> io::Result<Exit> {
+pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> CliResult {
     if args.provenance && args.format == RenderFormat::Json {
-        io.complain(
+        return Err(CliError::usage(
             "--provenance writes comments, which JSON does not have: remove --format json, or see \
              the changes with --diff",
-        );
-        return Ok(Exit::Failure);
+        ));
     }
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        with: &args.context.with,
+        old: &args.old,
+        gates: Some(&args.gates),
+        provider: Some(&args.provider),
+        now: args.clock.now,
+        ..InputRequest::new(&args.input, &args.paths)
     };
-    let server = match reader.server(
-        &args.gates,
-        &args.provider,
-        When::or_now(args.now, io.now),
-        io,
-    ) {
-        Ok(server) => server,
-        Err(exit) => return Ok(exit),
-    };
-    let mut sources = Sources::default();
-    let (rendered, context, mut failures) =
-        reader.read_with(&args.paths, &args.with, &mut sources, io);
-    let (old, of_old) = reader.read(&args.old, &mut sources, io);
-    failures.extend(of_old);
-    input_errors::of_failures(&failures, io);
+    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+}
+
+fn execute(args: &RenderArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+    let sources = &loaded.sources;
+    let server = loaded.settings.clone();
     let [files, context_files, old_files] =
-        [&rendered, &context, &old].map(|inputs| read(&sources, inputs));
+        [&loaded.primary, &loaded.context, &loaded.old].map(|inputs| read(sources, inputs));
     let [landscape, context, stored] =
         [&files, &context_files, &old_files].map(|files| Landscape::new(files));
     let parents = Parents::new(&landscape, &context, &server.provider_rules);
@@ -66,7 +59,7 @@ pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> io::Result<Exit
     };
     let pairs = Stored::new(&landscape, &stored);
     let outcome = lint_read(
-        &sources,
+        sources,
         texts.each_ref().map(Vec::as_slice),
         &settings,
         &mut |_, _| {},
@@ -76,11 +69,11 @@ pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> io::Result<Exit
         context: &context,
         pairs: &pairs,
         parents: &parents,
-        sources: &sources,
+        sources,
         refused: refused(&outcome),
         settings,
     };
-    let ties = Ties::new(&landscape, &context, &sources);
+    let ties = Ties::new(&landscape, &context, sources);
     let (mut rendered, mut complaints) = (Vec::new(), Vec::new());
     // A text in which nothing could be read may have held an object.
     let mut unreadable: Vec<FileId> = input_errors::broken(&files)
@@ -89,10 +82,11 @@ pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> io::Result<Exit
     for (item, child) in landscape
         .items
         .iter()
+        .filter(|item| loaded.selection.includes(item))
         .filter_map(|item| Some((item, namespaced(item)?)))
     {
         if let Some(tie) = ties.of_user(item) {
-            input_errors::add_tie(&mut complaints, tie, &sources);
+            input_errors::add_tie(&mut complaints, tie, sources);
             continue;
         }
         match job.render(item, child) {
@@ -102,9 +96,11 @@ pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> io::Result<Exit
         }
     }
     let exit = print(args, &rendered, &job, io)?;
-    let ambiguous = input_errors::of_rivals(&outcome.ambiguous, &sources, io);
-    let mut failed =
-        ambiguous || !failures.is_empty() || !complaints.is_empty() || !unreadable.is_empty();
+    let ambiguous = input_errors::of_rivals(&outcome.ambiguous, sources, io);
+    let mut failed = ambiguous
+        || !loaded.failures.is_empty()
+        || !complaints.is_empty()
+        || !unreadable.is_empty();
     // Faults of the surroundings matter only where the command searches there.
     if !complaints.is_empty() {
         unreadable.extend(input_errors::broken(&context_files));
@@ -116,7 +112,7 @@ pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> io::Result<Exit
         parents: &parents,
         settings: &job.settings,
     };
-    input_errors::of_files(reading, &sources, Some(&unreadable), false, io);
+    input_errors::of_files(reading, sources, Some(&unreadable), false, io);
     complaints
         .iter()
         .for_each(|complaint| io.complain(complaint));
@@ -223,7 +219,7 @@ impl<'a> Job<'a> {
     }
 }
 
-fn print(args: &RenderArgs, all: &[Done<'_>], job: &Job<'_>, io: &mut Io<'_>) -> io::Result<Exit> {
+fn print(args: &RenderArgs, all: &[Done<'_>], job: &Job<'_>, io: &mut Io<'_>) -> CliResult {
     let mut exit = Exit::Success;
     for (index, done) in all.iter().enumerate() {
         let printed = Printed {
@@ -234,7 +230,7 @@ fn print(args: &RenderArgs, all: &[Done<'_>], job: &Job<'_>, io: &mut Io<'_>) ->
         };
         let text = match args.format {
             _ if args.diff => changes::document(&done.rendered, job.sources)
-                .text(io.look(io.color(io.stdout_terminal, args.color))),
+                .text(io.look(io.color(io.stdout_terminal, args.display.color))),
             RenderFormat::Yaml => report::yaml(&printed)?,
             RenderFormat::Json => report::json(&printed)?,
         };
@@ -260,7 +256,7 @@ fn print(args: &RenderArgs, all: &[Done<'_>], job: &Job<'_>, io: &mut Io<'_>) ->
 /// The remark on an object beside the printed result.
 fn remark(done: &Done<'_>, job: &Job<'_>, args: &RenderArgs, io: &mut Io<'_>) {
     let (rendered, name) = (&done.rendered, job.name(done.rendered.item));
-    if !args.quiet {
+    if !args.display.quiet {
         note(rendered, &name, job, args.diff, io);
     }
     let objects = [rendered.item, rendered.parent.item];

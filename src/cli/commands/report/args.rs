@@ -4,9 +4,8 @@ use std::path::PathBuf;
 
 use clap::Args;
 
-use crate::cli::flags::{InputArgs, OperationArg};
+use crate::cli::flags::{ClockArgs, InputArgs, OperationArg, ProfileArgs};
 use crate::cli::settings::args::SettingsArgs;
-use crate::cli::values::{self, When};
 
 /// Write a page for each profile, and an index of them, into a directory.
 ///
@@ -20,8 +19,10 @@ use crate::cli::values::{self, When};
 pub(in crate::cli) struct ReportArgs {
     /// Files, directories (searched for *.yaml, *.yml and *.json), globs, or `-` for standard
     /// input.
-    #[arg(value_name = "PATH", default_value = ".")]
+    #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
+    #[command(flatten)]
+    pub profile: ProfileArgs,
 
     /// The directory for the pages.
     #[arg(
@@ -39,13 +40,10 @@ pub(in crate::cli) struct ReportArgs {
     /// How the API server gets the objects.
     #[arg(long, value_enum, default_value_t, help_heading = "Server")]
     pub operation: OperationArg,
-    /// The clock: a day, an RFC 3339 time, or a span from now such as 90d. [default: now]
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Time")]
-    pub now: Option<When>,
-    /// What counts, and for how much.
+    #[command(flatten)]
+    pub clock: ClockArgs,
     #[command(flatten)]
     pub settings: SettingsArgs,
-    /// How inputs are collected.
     #[command(flatten)]
     pub input: InputArgs,
 }

@@ -4,21 +4,16 @@ pub(in crate::cli) mod args;
 mod site;
 mod unknown;
 
-use std::io;
-
-use crate::analysis::landscape::{Input, Landscape, read};
+use crate::analysis::landscape::{Landscape, read};
 use crate::analysis::messages::count;
 use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::usable::{ProfileName, Usable};
 use crate::analysis::uses::collect_in_full;
 use crate::base::config::Settings;
-use crate::base::config::baseline::is_baseline;
 use crate::base::model::time::Time;
-use crate::base::source::Sources;
 use crate::check::lint::lint_read;
-use crate::cli::reader::Reader;
-use crate::cli::values::When;
-use crate::cli::{Exit, Io, baseline, input_errors, settings};
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors, settings};
 use crate::ops::maintain::calendar;
 use crate::output::findings::summary;
 use crate::output::pages::{self, Entry, Options, ProfilePage, Told};
@@ -27,48 +22,32 @@ use crate::output::views::table::{self, Filters, Kind, Subject};
 use args::ReportArgs;
 use unknown::unknown;
 
-pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> io::Result<Exit> {
+pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> CliResult {
     if args.output.as_os_str() == "-" {
-        io.complain("a report is several files; name a directory for -o, such as `site/`");
-        return Ok(Exit::Failure);
+        return Err(CliError::usage(
+            "a report is several files; name a directory for -o, such as `site/`",
+        ));
     }
-    let chosen = &args.settings;
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        now: args.clock.now,
+        ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
-    let now = When::or_now(args.now, io.now);
-    let server = match reader.server(&chosen.gates, &chosen.provider, now, io) {
-        Ok(server) => server,
-        Err(exit) => return Ok(exit),
-    };
-    let mut sources = Sources::default();
-    let (mut judged, context, failures) =
-        reader.read_with(&args.paths, &chosen.with, &mut sources, io);
-    judged.retain(|input| !is_baseline(sources.get(input.file).text()));
-    let all: Vec<Input> = judged.iter().chain(&context).copied().collect();
-    let found = reader.found();
-    let accepted = match baseline::path(chosen, found, &io.cwd) {
-        Some(path) => {
-            match baseline::load(&path, &all, args.input.max_file_size, &mut sources, io) {
-                Ok(accepted) => Some(accepted),
-                Err(()) => return Ok(Exit::Failure),
-            }
-        }
-        None => None,
-    };
+    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+}
+
+fn execute(args: &ReportArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+    let sources = &loaded.sources;
+    let now = loaded.settings.now;
     let settings = Settings {
         operation: args.operation.into(),
-        choice: settings::choice(chosen, found, &all, &sources, &io.cwd),
-        level: settings::level(chosen, found),
-        silences: true,
-        baseline: accepted,
         answers: true,
-        ..server
+        ..loaded.settings.clone()
     };
-    let [files, context_files] = [&judged, &context].map(|inputs| read(&sources, inputs));
+    let [files, context_files] =
+        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
     let [texts, around] = [&files, &context_files].map(|files| files.iter().collect::<Vec<_>>());
-    let outcome = lint_read(&sources, [&texts, &around, &[]], &settings, &mut |_, _| {});
+    let outcome = lint_read(sources, [&texts, &around, &[]], &settings, &mut |_, _| {});
     let (landscape, around) = (Landscape::new(&files), Landscape::new(&context_files));
     let parents = Parents::new(&landscape, &around, &settings.provider_rules);
     let filters = Filters::default();
@@ -87,12 +66,13 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> io::Result<Exit
     let profiles: Vec<_> = landscape
         .items
         .iter()
-        .filter_map(|item| Some((item, Usable::new(item, &parents, &sources)?)))
+        .filter(|item| loaded.selection.includes(item))
+        .filter_map(|item| Some((item, Usable::new(item, &parents, sources)?)))
         .collect();
-    let uses = collect_in_full(&landscape, &around, &sources, now);
+    let uses = collect_in_full(&landscape, &around, sources, now);
     let mut entries = Vec::new();
     for (item, profile) in &profiles {
-        let unknown = unknown(item, profile.as_ref(), &parents, &sources);
+        let unknown = unknown(item, profile.as_ref(), &parents, sources);
         let subject = |name| Subject {
             file: sources.get(item.file).name(),
             document: item.document.index,
@@ -101,10 +81,10 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> io::Result<Exit
         let (page, calendar) = match (unknown.untold(), profile) {
             (None, Ok(profile)) => {
                 let subject = subject(profile.name());
-                let written = profile.written(&parents, &sources);
+                let written = profile.written(&parents, sources);
                 let first = table::of_profile(profile, subject, &filters, first);
                 let page = ProfilePage::new(profile, &written, subject, first, options);
-                let calendar = calendar(profile, now, (Time::MIN, Time::MAX), &sources);
+                let calendar = calendar(profile, now, (Time::MIN, Time::MAX), sources);
                 (page, Some(calendar))
             }
             (why, _) => {
@@ -126,11 +106,10 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> io::Result<Exit
         });
     }
     let pages = entries.len();
-    input_errors::of_failures(&failures, io);
-    let mut unread = input_errors::unreadable(&files, &landscape, &sources);
-    unread.extend(input_errors::unreadable(&context_files, &around, &sources));
+    let mut unread = input_errors::unreadable(&files, &landscape, sources);
+    unread.extend(input_errors::unreadable(&context_files, &around, sources));
     if pages == 0 {
-        if unread.is_empty() && failures.is_empty() {
+        if unread.is_empty() && loaded.failures.is_empty() {
             io.complain(
                 "the inputs have no CloudProfile; `cpcap lint --verbose` names skipped documents",
             );
@@ -138,20 +117,17 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> io::Result<Exit
         unread.iter().for_each(|why| io.complain(why));
         return Ok(Exit::Failure);
     }
-    unread.splice(0..0, failures.iter().map(input_errors::of_failure));
+    unread.splice(0..0, loaded.failures.iter().map(input_errors::of_failure));
     let told = Told {
         entries,
         outcome: &outcome,
         uses: &uses,
         unread: &unread,
     };
-    let files = pages::report(told, &sources, options);
+    let files = pages::report(told, sources, options);
     let name = args.output.display().to_string();
     let name = name.trim_end_matches('/');
-    if let Err(reason) = site::write(&io.cwd.join(&args.output), name, &files) {
-        io.complain(&reason);
-        return Ok(Exit::Failure);
-    }
+    site::write(&io.cwd.join(&args.output), name, &files)?;
     if !args.quiet {
         let pages = count(pages, "profile");
         drop(writeln!(io.stderr, "{}", summary(&outcome.summary)));
@@ -160,10 +136,8 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> io::Result<Exit
             "wrote the pages of {pages}: {name}/index.html"
         ));
     }
-    let deny = settings::deny(chosen, found);
-    Ok(if !failures.is_empty() {
-        Exit::Failure
-    } else if outcome.findings.iter().any(|of| of.severity >= deny) {
+    let deny = settings::deny(&args.settings, loaded.reader.found());
+    Ok(if outcome.findings.iter().any(|of| of.severity >= deny) {
         Exit::Findings
     } else {
         Exit::Success

@@ -8,6 +8,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::cli::disk::{self, is_half, reason};
+use crate::cli::{CliError, CliResult};
 
 /// The file that names the files of a report.
 const LIST: &str = ".cpcap-report";
@@ -18,59 +19,54 @@ const HEAD: &str = "# cpcap report wrote these files, and the next one replaces 
 ///
 /// # Errors
 /// Why it could not, as a sentence.
-pub(super) fn write(
-    dir: &Path,
-    name: &str,
-    files: &BTreeMap<String, String>,
-) -> Result<(), String> {
-    let failed = |what: &str, error: &io::Error| format!("cannot write {what}: {}", reason(error));
+pub(super) fn write(dir: &Path, name: &str, files: &BTreeMap<String, String>) -> CliResult<()> {
     if fs::symlink_metadata(dir).is_ok()
         && fs::metadata(dir).is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
     {
-        return Err(format!(
+        return Err(CliError::usage(format!(
             "{name} is a link to nothing; make what it leads to, or name another directory"
-        ));
+        )));
     }
     if dir.exists() && !dir.is_dir() {
-        return Err(format!(
+        return Err(CliError::usage(format!(
             "cannot write {name}: it is a file; name a directory"
-        ));
+        )));
     }
-    fs::create_dir_all(dir).map_err(|error| failed(name, &error))?;
-    let own = own(dir).map_err(|error| failed(name, &error))?;
+    fs::create_dir_all(dir).map_err(|error| CliError::write(name, error))?;
+    let own = own(dir).map_err(|error| CliError::write(name, error))?;
     let Some(own) = own else {
-        return Err(format!(
+        return Err(CliError::usage(format!(
             "{name} is not empty, and no report of cpcap; name a new or an empty directory"
-        ));
+        )));
     };
     if let Some(foreign) = files
         .keys()
         .find(|file| !own.contains(*file) && fs::symlink_metadata(dir.join(file)).is_ok())
     {
-        return Err(format!(
+        return Err(CliError::usage(format!(
             "{name} has a file {foreign} that cpcap did not write; move it, or name another \
              directory"
-        ));
+        )));
     }
     // The list comes first: what is written from here on is known to be of cpcap.
     let all: BTreeSet<&String> = own.iter().chain(files.keys()).collect();
-    put(dir, LIST, &list(&all)).map_err(|error| failed(name, &error))?;
+    put(dir, LIST, &list(&all)).map_err(|error| CliError::write(name, error))?;
     for (file, text) in files {
-        put(dir, file, text).map_err(|error| failed(&format!("{name}/{file}"), &error))?;
+        put(dir, file, text).map_err(|error| CliError::write(format!("{name}/{file}"), error))?;
     }
     for old in own.iter().filter(|file| !files.contains_key(*file)) {
         match fs::remove_file(dir.join(old)) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
-                return Err(format!(
+                return Err(CliError::usage(format!(
                     "cannot remove {name}/{old} of the last report: {}",
                     reason(&error)
-                ));
+                )));
             }
             _ => {}
         }
     }
-    put(dir, LIST, &list(&files.keys().collect())).map_err(|error| failed(name, &error))?;
-    remove_halves(dir).map_err(|error| failed(name, &error))
+    put(dir, LIST, &list(&files.keys().collect())).map_err(|error| CliError::write(name, error))?;
+    remove_halves(dir).map_err(|error| CliError::write(name, error))
 }
 
 /// How long ago the run must have ended that left a file in the middle: another one may be at work,

@@ -4,10 +4,11 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::{InputArgs, OperationArg, PreviewArgs, ProviderArgs};
-use crate::cli::io::ColorChoice;
+use crate::cli::flags::{
+    ClockArgs, ContextArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
+    ProviderArgs,
+};
 use crate::cli::settings::args::GateArgs;
-use crate::cli::values::{self, When};
 
 /// Show what the server makes of Shoots: version, image and flavor of every worker pool.
 ///
@@ -22,40 +23,27 @@ use crate::cli::values::{self, When};
 /// changes no file.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
+#[command(mut_arg("quiet", |arg| arg.help("Omit defaulting rules and the legend")))]
 pub(in crate::cli) struct ResolveArgs {
     /// Files, directories (searched for *.yaml, *.yml and *.json), globs, or `-` for standard
     /// input, with Shoots and maybe their profiles.
     #[arg(value_name = "SHOOT", default_value = ".")]
     pub paths: Vec<PathBuf>,
 
-    /// Files with profiles: a file, directory or glob. Repeatable.
-    #[arg(
-        long = "profile",
-        short = 'p',
-        value_name = "FILE",
-        help_heading = "Input"
-    )]
-    pub profiles: Vec<PathBuf>,
-    /// Files that cpcap reads but does not list, such as profiles and their parents: a file,
-    /// directory or glob.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
-    /// How inputs are collected.
+    #[command(flatten)]
+    pub profile: ProfileArgs,
+    #[command(flatten)]
+    pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
-    /// Which feature gates the server has.
     #[command(flatten)]
     pub gates: GateArgs,
-    /// Which extensions the landscape runs.
     #[command(flatten)]
     pub provider: ProviderArgs,
-    /// The previews to take as part of Gardener.
     #[command(flatten)]
     pub preview: PreviewArgs,
-    /// The clock: a day, an RFC 3339 time, or a span from now such as 90d. Ask today about
-    /// tomorrow, or repeat a run. [default: now]
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Input")]
-    pub now: Option<When>,
+    #[command(flatten)]
+    pub clock: ClockArgs,
     /// Check the Shoots as new or as existing objects.
     #[arg(long, value_enum, default_value_t, help_heading = "Input")]
     pub operation: OperationArg,
@@ -73,12 +61,8 @@ pub(in crate::cli) struct ResolveArgs {
     /// change.
     #[arg(long, conflicts_with = "format", help_heading = "Output")]
     pub write: bool,
-    /// When to use colours. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
-    /// Show pools and refusals only: no rules of the server, no legend.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 }
 
 const EXAMPLES: &str = "cpcap finds the profile of a Shoot by name among all files; if there are several, it takes the one in the nearest directory. It merges a NamespacedCloudProfile into its parent.
@@ -96,6 +80,7 @@ Examples:
 pub(in crate::cli) enum ResolveFormat {
     /// Tables and sentences, for people.
     #[default]
+    #[value(alias = "human")]
     Table,
     /// Markdown tables.
     Markdown,

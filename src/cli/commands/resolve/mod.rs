@@ -3,46 +3,47 @@
 pub(in crate::cli) mod args;
 
 use std::io;
-use std::path::PathBuf;
 
 use crate::analysis::landscape::{ReadFile, read};
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::cli::reader::Reader;
-use crate::cli::values::When;
-use crate::cli::{Exit, Io, input_errors, shoots};
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors, shoots};
 use crate::ops::resolve::{Admitted, Resolved, ShootView, resolve};
 use crate::output::views::resolve as table;
 
 use args::{ResolveArgs, ResolveFormat};
 
-pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        with: &args.context.with,
+        gates: Some(&args.gates),
+        provider: Some(&args.provider),
+        now: args.clock.now,
+        profiles_are_context: true,
+        ..InputRequest::new(&args.input, &args.paths)
     };
-    let now = When::or_now(args.now, io.now);
-    let settings = match reader.server(&args.gates, &args.provider, now, io) {
-        Ok(server) => Settings {
-            operation: args.operation.into(),
-            preview: args.preview.chosen(),
-            ..server
-        },
-        Err(exit) => return Ok(exit),
+    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+}
+
+fn execute(args: &ResolveArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+    let sources = &loaded.sources;
+    let settings = Settings {
+        operation: args.operation.into(),
+        preview: args.preview.chosen(),
+        ..loaded.settings.clone()
     };
-    let mut sources = Sources::default();
-    let around: Vec<PathBuf> = args.profiles.iter().chain(&args.with).cloned().collect();
-    let (asked, context, failures) = reader.read_with(&args.paths, &around, &mut sources, io);
-    input_errors::of_failures(&failures, io);
-    let [files, context_files] = [&asked, &context].map(|inputs| read(&sources, inputs));
+    let [files, context_files] =
+        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
     let read: Vec<&ReadFile<'_>> = files.iter().chain(&context_files).collect();
-    input_errors::of_broken(&read, input_errors::UNREADABLE, &sources, io);
-    let lost = input_errors::of_lost(&read, &sources, io);
-    let unclear = input_errors::of_unclear(&read, &sources, io);
-    let whole = failures.is_empty() && !lost && !unclear;
-    resolve(&sources, [&files, &context_files], &settings, |resolved| {
-        tell(resolved, args, (&sources, now), whole, io)
+    input_errors::of_broken(&read, input_errors::UNREADABLE, sources, io);
+    let lost = input_errors::of_lost(&read, sources, io);
+    let unclear = input_errors::of_unclear(&read, sources, io);
+    let whole = !lost && !unclear;
+    resolve(sources, [&files, &context_files], &settings, |resolved| {
+        tell(resolved, args, (sources, settings.now), whole, io)
     })
 }
 
@@ -53,10 +54,9 @@ fn tell(
     (sources, now): (&Sources, Time),
     mut whole: bool,
     io: &mut Io<'_>,
-) -> io::Result<Exit> {
+) -> CliResult {
     if resolved.shoots.is_empty() && resolved.unanswered.is_empty() {
-        io.complain("the inputs have no Shoot");
-        return Ok(Exit::Failure);
+        return Err(CliError::input("the inputs have no Shoot"));
     }
     shoots::complain_of_shapes(&resolved.profiles, sources, io);
     // A Shoot that is written out has everything filled in.
@@ -109,8 +109,8 @@ fn print(
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     let text = match args.format {
-        ResolveFormat::Table => io.page(table::text(views), args.quiet, args.color),
-        ResolveFormat::Markdown => table::markdown(views).quiet(args.quiet).markdown(),
+        ResolveFormat::Table => io.page(table::text(views), args.display.quiet, args.display.color),
+        ResolveFormat::Markdown => table::markdown(views).quiet(args.display.quiet).markdown(),
         ResolveFormat::Csv => table::csv(views),
         ResolveFormat::Json => return io.json(&table::json(views, now)),
     };

@@ -1,11 +1,10 @@
 //! The arguments of `cpcap retire`.
 
-use std::path::PathBuf;
-
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::{InputArgs, ProviderArgs};
-use crate::cli::io::ColorChoice;
+use crate::cli::flags::{
+    ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs, ProviderArgs,
+};
 use crate::cli::settings::args::GateArgs;
 use crate::cli::values::{self, When};
 
@@ -18,38 +17,27 @@ use crate::cli::values::{self, When};
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap retire [OPTIONS] -p <FILE> <WHAT> <NAME>...")]
+#[command(mut_arg("quiet", |arg| arg.help("Omit other versions and summaries")))]
 pub(in crate::cli) struct RetireArgs {
     /// The list that has the entry.
     #[arg(value_enum, value_name = "WHAT")]
     pub what: WhatArg,
     /// The version for `kubernetes`, the image and the version for `image`, the machine type for
     /// `machine-type`.
-    #[arg(value_name = "NAME", required = true, num_args = 1..=2)]
+    #[arg(value_name = "NAME", required = true, num_args = 1..)]
     pub names: Vec<String>,
 
-    /// Files, directories or globs with the CloudProfile, or `-` for standard input. Repeatable.
-    #[arg(
-        long = "profile",
-        short = 'p',
-        value_name = "FILE",
-        required = true,
-        help_heading = "Input"
-    )]
-    pub profiles: Vec<PathBuf>,
+    #[command(flatten)]
+    pub profile: ProfileArgs,
     /// The name of the CloudProfile, where several in the files list the entry.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub profile_name: Option<String>,
-    /// Files, directories or globs with the NamespacedCloudProfiles and Shoots of the landscape.
-    /// Repeatable.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
-    /// How inputs are collected.
+    #[command(flatten)]
+    pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
-    /// Which feature gates the server has.
     #[command(flatten)]
     pub gates: GateArgs,
-    /// Which extensions the landscape runs.
     #[command(flatten)]
     pub provider: ProviderArgs,
 
@@ -57,19 +45,11 @@ pub(in crate::cli) struct RetireArgs {
     /// date in the profile stays unless you give --notice. [default: 90d]
     #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Time")]
     pub notice: Option<When>,
-    /// The clock: a day, an RFC 3339 time, or a span from now such as 90d. Ask today about
-    /// tomorrow, or repeat a run. [default: now]
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Time")]
-    pub now: Option<When>,
+    #[command(flatten)]
+    pub clock: ClockArgs,
 
-    /// Make the edit that is due: the first one, or the removal if nobody uses the entry. The removal
-    /// from NamespacedCloudProfiles changes their files, also those of --with. Removes no entry without
-    /// which maintenance fails for others. Names each changed file on standard error.
-    #[arg(long, conflicts_with_all = ["format", "diff"], help_heading = "Output")]
-    pub write: bool,
-    /// Print the edit that is due as a unified diff.
-    #[arg(long, conflicts_with = "format", help_heading = "Output")]
-    pub diff: bool,
+    #[command(flatten)]
+    pub edit: EditArgs,
     /// Form of the output.
     #[arg(
         long,
@@ -79,13 +59,8 @@ pub(in crate::cli) struct RetireArgs {
         help_heading = "Output"
     )]
     pub format: RetireFormat,
-    /// When to use colours. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
-    /// Show the steps and the table only, without the other versions. With --write, do not name the
-    /// changed files.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 }
 
 /// The list that has an entry.
@@ -104,6 +79,7 @@ pub(in crate::cli) enum WhatArg {
 pub(in crate::cli) enum RetireFormat {
     /// Steps and a table for people.
     #[default]
+    #[value(alias = "human")]
     Table,
     /// The same as Markdown.
     Markdown,

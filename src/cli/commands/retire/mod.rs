@@ -3,15 +3,16 @@
 pub(in crate::cli) mod args;
 
 use std::io;
+use std::path::PathBuf;
 
 use crate::analysis::landscape::{Input, Landscape, read};
 use crate::analysis::uses::{Key, What};
 use crate::base::model::time::Time;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::FileId;
 use crate::cli::fixes::Change;
-use crate::cli::reader::Reader;
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values::{self, When};
-use crate::cli::{Exit, Io, fixes, input_errors};
+use crate::cli::{CliError, CliResult, Exit, Io, fixes, input_errors};
 use crate::ops::retire::{NOTICE, Request, Retirement, Texts, next_midnight, retire};
 use crate::output::json;
 use crate::output::views::diff::Changes;
@@ -42,62 +43,71 @@ struct Answer {
     is_whole: bool,
 }
 
-pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let entry = match entry(args) {
-        Ok(entry) => entry,
-        Err(reason) => {
-            io.complain(&reason);
-            return Ok(Exit::Failure);
-        }
-    };
-    let now = When::or_now(args.now, io.now);
+pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
+    let (entry, paths) = entry(args)?;
+    let now = When::or_now(args.clock.now, io.now);
     let notice = args.notice.unwrap_or(When::In(NOTICE)).from(now);
     if notice < now {
-        io.complain(&format!("--notice {} is in the past", notice.date()));
-        return Ok(Exit::Failure);
+        return Err(CliError::usage(format!(
+            "--notice {} is in the past",
+            notice.date()
+        )));
     }
     if notice > Time::from_unix(LATEST) {
-        io.complain(&format!(
+        return Err(CliError::usage(format!(
             "--notice {} is too late: times end with the year 9999",
             notice.date()
-        ));
-        return Ok(Exit::Failure);
+        )));
     }
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        with: &args.context.with,
+        gates: Some(&args.gates),
+        provider: Some(&args.provider),
+        now: args.clock.now,
+        ..InputRequest::new(&args.input, &paths)
     };
-    let settings = match reader.server(&args.gates, &args.provider, now, io) {
-        Ok(settings) => settings,
-        Err(exit) => return Ok(exit),
-    };
-    let mut sources = Sources::default();
-    let (asked, context, failures) = reader.read_with(&args.profiles, &args.with, &mut sources, io);
-    input_errors::of_failures(&failures, io);
-    let inputs: Vec<Input> = asked.iter().chain(&context).copied().collect();
-    let files = read(&sources, &inputs);
-    let broken = input_errors::of_texts(&files, &sources, io);
-    input_errors::of_unknown(&files.iter().collect::<Vec<_>>(), &sources, io);
+    runner::run(&request, io, |loaded, io| {
+        execute(args, entry, notice, loaded, io)
+    })
+}
+
+fn execute(
+    args: &RetireArgs,
+    entry: Key<'_>,
+    notice: Time,
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
+    let sources = &loaded.sources;
+
+    let inputs = loaded.all();
+    let files = read(sources, &inputs);
+    let broken = input_errors::of_texts(&files, sources, io);
+    input_errors::of_unknown(&files.iter().collect::<Vec<_>>(), sources, io);
     input_errors::of_references(&Landscape::new(&files).items, io);
     let texts = Texts {
-        sources: &sources,
+        sources,
         inputs: &inputs,
-        asked: asked.len(),
+        asked: loaded.primary.len(),
     };
     let request = Request {
         entry,
-        profile: args.profile_name.as_deref(),
+        profile: args
+            .profile_name
+            .as_deref()
+            .or(loaded.selection.single_name()),
         notice: next_midnight(notice),
         replaces: args.notice.is_some(),
     };
-    let stdin = fixes::standard_input(&args.profiles, &asked, &failures);
-    let told = retire(texts, request, &settings, |of| {
+    let stdin = loaded.stdin;
+    let told = retire(texts, request, &loaded.settings, |of| {
         let changes = of.diff.map(|diff| Changes::new(diff, of.sources));
-        let report = RetireReport::new(of, changes.as_ref(), now);
+        let report = RetireReport::new(of, changes.as_ref(), loaded.settings.now);
         let document = || report.document(of, changes.as_ref());
         let text = match args.format {
-            RetireFormat::Table => io.page(document(), args.quiet, args.color),
-            RetireFormat::Markdown => document().quiet(args.quiet).markdown(),
+            RetireFormat::Table => io.page(document(), args.display.quiet, args.display.color),
+            RetireFormat::Markdown => document().quiet(args.display.quiet).markdown(),
             RetireFormat::Json => json::text(&report)?,
         };
         io::Result::Ok(Answer {
@@ -115,20 +125,13 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> io::Result<Exit
             is_whole: of.unjudged.is_empty() && of.is_editable,
         })
     });
-    let answer = match told {
-        Ok(answer) => answer?,
-        Err(reason) => {
-            io.complain(&reason);
-            return Ok(Exit::Failure);
-        }
-    };
-    if !(args.write || args.diff) {
+    let answer = told.map_err(CliError::operation)??;
+    if !(args.edit.write || args.edit.diff) {
         io.stdout.write_all(answer.text.as_bytes())?;
-    } else if let Err(reason) = hand_out(args, &answer, io)? {
-        io.complain(&reason);
-        return Ok(Exit::Failure);
+    } else {
+        hand_out(args, &answer, io)?;
     }
-    let is_whole = answer.is_whole && failures.is_empty() && !broken;
+    let is_whole = answer.is_whole && !broken;
     let is_refused = answer.is_refused || answer.refused_already.is_some();
     Ok(match (is_whole, is_refused || answer.is_stuck) {
         (false, _) => Exit::Failure,
@@ -138,7 +141,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> io::Result<Exit
 }
 
 /// The entry that is meant.
-fn entry(args: &RetireArgs) -> Result<Key<'_>, String> {
+fn entry(args: &RetireArgs) -> CliResult<(Key<'_>, Vec<PathBuf>)> {
     let what = match args.what {
         WhatArg::Kubernetes => What::KubernetesVersion,
         WhatArg::Image => What::ImageVersion,
@@ -158,9 +161,9 @@ fn edits(of: &Retirement<'_>, stdin: Option<FileId>) -> Vec<Change> {
 }
 
 /// Prints or makes the edit that is due.
-fn hand_out(args: &RetireArgs, answer: &Answer, io: &mut Io<'_>) -> io::Result<Result<(), String>> {
+fn hand_out(args: &RetireArgs, answer: &Answer, io: &mut Io<'_>) -> CliResult<()> {
     if !answer.is_editable {
-        return Ok(Err(
+        return Err(CliError::Input(
             "the text of the profile cannot be edited without changing something else, most \
              likely through an anchor; edit it by hand"
                 .to_owned(),
@@ -168,7 +171,7 @@ fn hand_out(args: &RetireArgs, answer: &Answer, io: &mut Io<'_>) -> io::Result<R
     }
     if answer.edits.is_empty() {
         io.complain(&format!("nothing changes: {}", answer.why_nothing));
-        return Ok(Ok(()));
+        return Ok(());
     }
     if answer.is_refused {
         io.complain(
@@ -181,25 +184,26 @@ fn hand_out(args: &RetireArgs, answer: &Answer, io: &mut Io<'_>) -> io::Result<R
     for comment in &answer.lost {
         io.complain(&format!("not kept: the comment `{comment}`"));
     }
-    if !args.diff && answer.is_refused {
-        return Ok(Ok(()));
+    if !args.edit.diff && answer.is_refused {
+        return Ok(());
     }
-    if let (false, Some(reason)) = (args.diff, &answer.held) {
+    if let (false, Some(reason)) = (args.edit.diff, &answer.held) {
         io.complain(&format!(
             "nothing changes: {reason}; first {ADD_VERSION}, or make the edit that --diff prints"
         ));
-        return Ok(Ok(()));
+        return Ok(());
     }
-    if !args.diff && answer.is_stuck {
+    if !args.edit.diff && answer.is_stuck {
         io.complain(
             "maintenance then fails for some users; run the command without --write to see for whom",
         );
     }
-    let show = args.diff.then(|| io.color(io.stdout_terminal, args.color));
+    let show = args
+        .edit
+        .diff
+        .then(|| io.color(io.stdout_terminal, args.display.color));
     for change in &answer.edits {
-        if let Err(reason) = fixes::hand_out(change, show, args.quiet, io)? {
-            return Ok(Err(reason));
-        }
+        fixes::hand_out(change, show, args.display.quiet, io)?;
     }
-    Ok(Ok(()))
+    Ok(())
 }

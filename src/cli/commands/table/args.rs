@@ -6,9 +6,10 @@ use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueEnum};
 
 use crate::base::model::lifecycle::Classification;
-use crate::cli::flags::{InputArgs, ProviderArgs};
-use crate::cli::io::ColorChoice;
-use crate::cli::values::{self, When};
+use crate::cli::flags::{
+    ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs,
+};
+use crate::cli::values;
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::output::views::table::{Filters, Kind};
@@ -20,11 +21,14 @@ use crate::output::views::table::{Filters, Kind};
 /// image with the same flavors and classification share a column. --expand shows each one.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
+#[command(mut_arg("quiet", |arg| arg.help("Omit legends")))]
 pub(in crate::cli) struct TableArgs {
     /// Files, directories (searched for *.yaml, *.yml and *.json), globs, or `-` for standard
     /// input.
-    #[arg(value_name = "PATH", default_value = ".")]
+    #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
+    #[command(flatten)]
+    pub profile: ProfileArgs,
 
     /// What the columns are.
     #[arg(long, value_enum, default_value_t, help_heading = "Table")]
@@ -48,10 +52,8 @@ pub(in crate::cli) struct TableArgs {
     /// One row and one column for each name, even if several are equal; csv always has these.
     #[arg(long, help_heading = "Table")]
     pub expand: bool,
-    /// The clock for life cycles and default versions: a day, an RFC 3339 time, or a span from now
-    /// such as 90d. [default: now]
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Table")]
-    pub now: Option<When>,
+    #[command(flatten)]
+    pub clock: ClockArgs,
 
     /// Only this machine type, or a glob over machine types (in quotes). Repeatable, or with
     /// commas.
@@ -87,21 +89,13 @@ pub(in crate::cli) struct TableArgs {
     /// Symbols and lines in ASCII.
     #[arg(long, help_heading = "Output")]
     pub ascii: bool,
-    /// When to use colours. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
-    /// Show tables only, without their legends.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 
-    /// Files that cpcap reads but does not show, such as the parent of a NamespacedCloudProfile: a
-    /// file, directory or glob.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
-    /// How inputs are collected.
+    #[command(flatten)]
+    pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
-    /// Which extensions the landscape runs.
     #[command(flatten)]
     pub provider: ProviderArgs,
 }
@@ -142,6 +136,7 @@ pub(in crate::cli) enum Availability {
 pub(in crate::cli) enum MatrixFormat {
     /// A table that fits the terminal.
     #[default]
+    #[value(alias = "human")]
     Table,
     /// A Markdown table.
     Markdown,

@@ -10,27 +10,27 @@ use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::tied::Ties;
 use crate::analysis::resolution::usable::Usable;
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::source::Sources;
-use crate::cli::args::{MatrixFormat, TableArgs};
-use crate::cli::reader::Reader;
-use crate::cli::values::When;
-use crate::cli::{Exit, Io, input_errors};
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
 use crate::output::pages::{self, ProfilePage, Start};
 use crate::output::views::table::{self, Filters, Look, Sheet, Subject};
 
-pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> io::Result<Exit> {
+use args::{MatrixFormat, TableArgs};
+
+pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
     let filters = args.filters();
     if let Some((flag, why)) = filters.out_of_place(args.kind()) {
-        io.complain(&format!("{flag} has no effect here: {why}"));
-        return Ok(Exit::Failure);
+        return Err(CliError::usage(format!("{flag} has no effect here: {why}")));
     }
     if args.ascii && args.format == MatrixFormat::Html {
-        io.complain("--ascii has no effect here: browsers show all signs of a page");
-        return Ok(Exit::Failure);
+        return Err(CliError::usage(
+            "--ascii has no effect here: browsers show all signs of a page",
+        ));
     }
     if args.expand && args.format == MatrixFormat::Html {
-        io.complain("--expand has no effect here: `Each name` on the page gives each its own row");
-        return Ok(Exit::Failure);
+        return Err(CliError::usage(
+            "--expand has no effect here: `Each name` on the page gives each its own row",
+        ));
     }
     // Without `=` the word reads as a path.
     if args.availability.is_some()
@@ -41,39 +41,46 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> io::Result<Exit>
             .filter(|word| matches!(*word, "machines" | "volumes"))
         && !io.cwd.join(word).exists()
     {
-        io.complain(&format!(
+        return Err(CliError::usage(format!(
             "there is no file `{word}`; did you mean `--availability={word}`?"
-        ));
-        return Ok(Exit::Failure);
+        )));
     }
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        with: &args.context.with,
+        provider: Some(&args.provider),
+        now: args.clock.now,
+        ..InputRequest::new(&args.input, &args.paths)
     };
-    let mut sources = Sources::default();
-    let (inputs, context, failures) = reader.read_with(&args.paths, &args.with, &mut sources, io);
-    let [files, context_files] = [&inputs, &context].map(|inputs| read(&sources, inputs));
+    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+}
+
+fn execute(args: &TableArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+    let (sources, filters) = (&loaded.sources, args.filters());
+
+    let [files, context_files] =
+        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
     let (landscape, context) = (Landscape::new(&files), Landscape::new(&context_files));
     let texts: Vec<_> = files.iter().chain(&context_files).collect();
-    let lost = input_errors::of_lost(&texts, &sources, io)
-        | input_errors::of_unclear(&texts, &sources, io);
-    let mut complaints = input_errors::unreadable(&files, &landscape, &sources);
-    complaints.extend(input_errors::unreadable(&context_files, &context, &sources));
-    let parents = Parents::new(&landscape, &context, &reader.provider_rules(&args.provider));
-    let ties = Ties::new(&landscape, &context, &sources);
+    let lost =
+        input_errors::of_lost(&texts, sources, io) | input_errors::of_unclear(&texts, sources, io);
+    let mut complaints = input_errors::unreadable(&files, &landscape, sources);
+    complaints.extend(input_errors::unreadable(&context_files, &context, sources));
+    let parents = Parents::new(&landscape, &context, &loaded.settings.provider_rules);
+    let ties = Ties::new(&landscape, &context, sources);
     let (mut profiles, mut is_clear) = (Vec::new(), true);
     for item in landscape
         .items
         .iter()
-        .filter(|item| item.document.readable())
+        .filter(|item| item.document.readable() && loaded.selection.includes(item))
     {
         if let Some(tie) = ties.of_user(item).filter(|_| item.body.profile().is_some()) {
-            input_errors::add_tie(&mut complaints, tie, &sources);
+            input_errors::add_tie(&mut complaints, tie, sources);
             is_clear = false;
             continue;
         }
-        match Usable::new(item, &parents, &sources) {
-            Some(Ok(profile)) => match input_errors::of_undecodable(&profile, &sources)
+        match Usable::new(item, &parents, sources) {
+            Some(Ok(profile)) => match input_errors::of_undecodable(&profile, sources)
                 .or_else(|| input_errors::of_unread(&profile))
             {
                 Some(why) => complaints.push(why),
@@ -83,7 +90,7 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> io::Result<Exit>
             None => {}
         }
     }
-    let none = profiles.is_empty() && complaints.is_empty() && failures.is_empty();
+    let none = profiles.is_empty() && complaints.is_empty() && loaded.failures.is_empty();
     if none {
         complaints.push(
             "the inputs have no CloudProfile; `cpcap lint --verbose` names skipped documents"
@@ -92,7 +99,7 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> io::Result<Exit>
     }
     let written: Vec<CloudProfile<'_>> = profiles
         .iter()
-        .map(|profile| profile.written(&parents, &sources))
+        .map(|profile| profile.written(&parents, sources))
         .collect();
     let written: Vec<&CloudProfile<'_>> = written.iter().collect();
     let unmatched = table::unmatched(&filters, &written);
@@ -105,7 +112,7 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> io::Result<Exit>
             MatrixFormat::Html => false,
             _ => args.expand,
         },
-        now: When::or_now(args.now, io.now),
+        now: loaded.settings.now,
     };
     let mut sheets = Vec::new();
     for (profile, written) in profiles.iter().zip(&written) {
@@ -135,9 +142,8 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> io::Result<Exit>
     for complaint in complaints.iter().chain(&unmatched) {
         io.complain(complaint);
     }
-    input_errors::of_failures(&failures, io);
     Ok(
-        if shown == 0 || lost || !is_clear || !unmatched.is_empty() || !failures.is_empty() {
+        if shown == 0 || lost || !is_clear || !unmatched.is_empty() {
             Exit::Failure
         } else {
             Exit::Success
@@ -163,11 +169,11 @@ fn print<'t>(
         MatrixFormat::Table => {
             let width = io.look(false).width;
             let document = table::text(&sheets(all), Look { width, ascii });
-            io.page(document, args.quiet, args.color)
+            io.page(document, args.display.quiet, args.display.color)
         }
         MatrixFormat::Markdown => {
             let document = table::markdown(&sheets(all), ascii);
-            document.quiet(args.quiet).markdown()
+            document.quiet(args.display.quiet).markdown()
         }
         MatrixFormat::Csv => return table::write_csv(&sheets(all), io.stdout),
         MatrixFormat::Json => return io.json(&table::json(&sheets(all), options.now)),
@@ -176,7 +182,7 @@ fn print<'t>(
                 kind: options.kind,
                 filters,
                 now: options.now,
-                quiet: args.quiet,
+                quiet: args.display.quiet,
             };
             let page = |(profile, written, first): (&Usable<'t>, &CloudProfile<'t>, Sheet<'t>)| {
                 let subject = first.subject;

@@ -4,8 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::InputArgs;
-use crate::cli::io::ColorChoice;
+use crate::cli::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
 use crate::output::views::uses::Filter;
 
 /// List who uses what of a profile, and what nobody uses.
@@ -16,11 +15,16 @@ use crate::output::views::uses::Filter;
 /// cpcap knows only the given files: objects elsewhere may use more.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
+#[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
 pub(in crate::cli) struct UsesArgs {
     /// Files, directories (searched for *.yaml, *.yml and *.json), globs, or `-` for standard
     /// input.
-    #[arg(value_name = "PATH", default_value = ".")]
+    #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
+    #[command(flatten)]
+    pub profile: ProfileArgs,
+    #[command(flatten)]
+    pub clock: ClockArgs,
 
     /// Only entries in use.
     #[arg(long, conflicts_with = "unused", help_heading = "Filters")]
@@ -41,17 +45,11 @@ pub(in crate::cli) struct UsesArgs {
     /// Name every user and entry; csv and json always do.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
-    /// When to use colours. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
-    /// Show the list only, without the closing sentence.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 
-    /// More users and parents: files, directories or globs whose own profiles cpcap does not list.
-    #[arg(long, value_name = "PATH", help_heading = "Input")]
-    pub with: Vec<PathBuf>,
-    /// How inputs are collected.
+    #[command(flatten)]
+    pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
 }
@@ -70,6 +68,7 @@ Examples:
 pub(in crate::cli) enum UsesFormat {
     /// A table that fits the terminal.
     #[default]
+    #[value(alias = "human")]
     Table,
     /// A Markdown table.
     Markdown,

@@ -14,31 +14,42 @@ use crate::analysis::uses::{ProfileUses, Uses, collect_in_full};
 use crate::base::config::ProviderRules;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Sources;
-use crate::cli::args::{UsesArgs, UsesFormat};
-use crate::cli::reader::Reader;
-use crate::cli::{Exit, Io, input_errors};
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::{CliResult, Exit, Io, input_errors};
 use crate::output::views::uses::{self, View};
 
-pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+use args::{UsesArgs, UsesFormat};
+
+pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        with: &args.context.with,
+        now: args.clock.now,
+        ..InputRequest::new(&args.input, &args.paths)
     };
-    let mut sources = Sources::default();
-    let (asked, context, failures) = reader.read_with(&args.paths, &args.with, &mut sources, io);
-    let [files, context_files] = [&asked, &context].map(|inputs| read(&sources, inputs));
+    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+}
+
+fn execute(args: &UsesArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+    let sources = &loaded.sources;
+
+    let [files, context_files] =
+        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
     let (landscape, context) = (Landscape::new(&files), Landscape::new(&context_files));
-    let mut uses = collect_in_full(&landscape, &context, &sources, io.now);
-    uses.mark_strays(&sources);
+    let mut uses = collect_in_full(&landscape, &context, sources, loaded.settings.now);
+    for profile in &mut uses.profiles {
+        profile.asked &= loaded.selection.includes(profile.item);
+    }
+    uses.mark_strays(sources);
     let what = "cpcap cannot read all of this document, so its uses may be missing";
     let texts: Vec<_> = files.iter().chain(&context_files).collect();
-    input_errors::of_broken(&texts, what, &sources, io);
-    let lost = input_errors::of_lost(&texts, &sources, io);
-    let unclear = input_errors::of_unclear(&texts, &sources, io);
-    input_errors::of_unknown(&texts, &sources, io);
+    input_errors::of_broken(&texts, what, sources, io);
+    let lost = input_errors::of_lost(&texts, sources, io);
+    let unclear = input_errors::of_unclear(&texts, sources, io);
+    input_errors::of_unknown(&texts, sources, io);
     let items: Vec<&Item<'_>> = landscape.items.iter().chain(&context.items).collect();
-    let ties = Ties::new(&landscape, &context, &sources);
-    let is_clear = tell_doubts(&uses, &ties, &items, &sources, io);
+    let ties = Ties::new(&landscape, &context, sources);
+    let is_clear = tell_doubts(&uses, &ties, &items, sources, io);
     input_errors::of_references(items.iter().copied(), io);
     // Another message reports Shoots that cpcap cannot read at all.
     let is_told = |item: &&Item<'_>| item.document.readable() || item.body.profile().is_some();
@@ -50,7 +61,7 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> io::Result<Exit> 
         .for_each(|why| io.complain(&why));
     let asked = uses.profiles.iter().any(|profile| profile.asked);
     if items.iter().any(|item| first_unread(item).is_some()) {
-        leave_out_unread(&mut uses, [&landscape, &context], &sources);
+        leave_out_unread(&mut uses, [&landscape, &context], sources);
     }
     let found = uses.profiles.iter().any(|profile| profile.asked);
     if found {
@@ -58,26 +69,23 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> io::Result<Exit> 
             args,
             View {
                 uses: &uses,
-                sources: &sources,
+                sources,
                 filter: args.filter(),
                 expand: args.expand,
             },
             io,
         )?;
-    } else if failures.is_empty() && !asked {
+    } else if loaded.failures.is_empty() && !asked {
         io.complain(
             "the inputs have no CloudProfile and no NamespacedCloudProfile; name one, or a \
              directory with some",
         );
     }
-    input_errors::of_failures(&failures, io);
-    Ok(
-        if found && !lost && !unclear && is_clear && failures.is_empty() {
-            Exit::Success
-        } else {
-            Exit::Failure
-        },
-    )
+    Ok(if found && !lost && !unclear && is_clear {
+        Exit::Success
+    } else {
+        Exit::Failure
+    })
 }
 
 /// Says which users of the profiles that were asked for may mean others. Gives back whether there are
@@ -139,8 +147,8 @@ fn leave_out_unread<'a>(
 
 fn print(args: &UsesArgs, view: View<'_>, io: &mut Io<'_>) -> io::Result<()> {
     let text = match args.format {
-        UsesFormat::Table => io.page(view.text(), args.quiet, args.color),
-        UsesFormat::Markdown => view.markdown().quiet(args.quiet).markdown(),
+        UsesFormat::Table => io.page(view.text(), args.display.quiet, args.display.color),
+        UsesFormat::Markdown => view.markdown().quiet(args.display.quiet).markdown(),
         UsesFormat::Csv => uses::csv(view),
         UsesFormat::Json => return io.json(&uses::json(view)),
     };

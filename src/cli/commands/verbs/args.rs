@@ -4,8 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::InputArgs;
-use crate::cli::io::ColorChoice;
+use crate::cli::flags::{DisplayArgs, InputArgs, ProfileArgs};
 use crate::cli::values;
 use crate::output::views::verbs::Subject;
 
@@ -16,15 +15,18 @@ use crate::output::views::verbs::Subject;
 /// them.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
+#[command(mut_arg("quiet", |arg| arg.help("Omit the note about spelling")))]
 pub(in crate::cli) struct VerbsArgs {
     /// Files, directories or globs with NamespacedCloudProfiles, or `-` for standard input.
-    #[arg(value_name = "PATH", required = true)]
+    #[arg(value_name = "PATH", required_unless_present = "profiles")]
     pub paths: Vec<PathBuf>,
+    #[command(flatten)]
+    pub profile: ProfileArgs,
+
     /// The stored objects that the inputs replace: only changes need a verb. An object without a
     /// stored one is new.
     #[arg(long, value_name = "PATH", help_heading = "Input")]
     pub old: Vec<PathBuf>,
-    /// How inputs are collected.
     #[command(flatten)]
     pub input: InputArgs,
 
@@ -37,12 +39,8 @@ pub(in crate::cli) struct VerbsArgs {
         help_heading = "Output"
     )]
     pub format: VerbsFormat,
-    /// When to use colours. NO_COLOR, CLICOLOR_FORCE and CLICOLOR are honoured.
-    #[arg(long, value_enum, value_name = "WHEN", help_heading = "Output")]
-    pub color: Option<ColorChoice>,
-    /// Show the verbs only, without the note on their spelling.
-    #[arg(long, short = 'q', help_heading = "Output")]
-    pub quiet: bool,
+    #[command(flatten)]
+    pub display: DisplayArgs,
 
     /// Print a Role and a RoleBinding for each namespace that grant the verbs, as YAML.
     #[arg(long, conflicts_with = "format", help_heading = "RBAC")]
@@ -79,6 +77,7 @@ pub(in crate::cli) struct VerbsArgs {
 pub(in crate::cli) enum VerbsFormat {
     /// A table for people.
     #[default]
+    #[value(alias = "human")]
     Table,
     /// JSON; its schema is printed by `cpcap schema verbs`.
     Json,

@@ -2,42 +2,40 @@
 
 pub(in crate::cli) mod args;
 
-use std::io;
-
 use crate::analysis::landscape::pairing::{Rivals, Stored};
 use crate::analysis::landscape::{Landscape, ReadFile, read};
 use crate::analysis::resolution::parents::{Parents, namespaced};
 use crate::base::config::{ProviderRules, Settings};
-use crate::base::source::Sources;
 use crate::check::lint::Reading;
-use crate::cli::reader::Reader;
-use crate::cli::{Exit, Io, input_errors};
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
+use crate::cli::{CliResult, Exit, Io, input_errors};
 use crate::gardener::merge;
 use crate::output::json;
 use crate::output::views::verbs::{self as table, Needs, Subject};
 
 use args::{VerbsArgs, VerbsFormat};
 
-pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> CliResult {
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        old: &args.old,
+        ..InputRequest::new(&args.input, &args.paths)
     };
-    let mut sources = Sources::default();
-    let (inputs, mut failures) = reader.read(&args.paths, &mut sources, io);
-    let (old_inputs, old_failures) = reader.read(&args.old, &mut sources, io);
-    failures.extend(old_failures);
-    input_errors::of_failures(&failures, io);
-    let [files, old_files] = [&inputs, &old_inputs].map(|inputs| read(&sources, inputs));
+    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+}
+
+fn execute(args: &VerbsArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+    let sources = &loaded.sources;
+
+    let [files, old_files] = [&loaded.primary, &loaded.old].map(|inputs| read(sources, inputs));
     let [landscape, stored] = [&files, &old_files].map(|files| Landscape::new(files));
     let pairs = Stored::new(&landscape, &stored);
     let broken = input_errors::broken(&files)
         .chain(input_errors::broken(&old_files))
         .collect::<Vec<_>>();
-    let objects = landscape
-        .items
-        .iter()
-        .filter(|item| namespaced(item).is_some() && item.document.readable());
+    let objects = landscape.items.iter().filter(|item| {
+        namespaced(item).is_some() && item.document.readable() && loaded.selection.includes(item)
+    });
     let needs: Vec<Needs<'_>> = objects
         .map(|item| {
             let old = pairs.of(item);
@@ -60,7 +58,11 @@ pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> io::Result<Exit>
         table::rbac(&needs, &args.role_name, &subjects)?
     } else {
         match args.format {
-            VerbsFormat::Table => io.page(table::document(&needs), args.quiet, args.color),
+            VerbsFormat::Table => io.page(
+                table::document(&needs),
+                args.display.quiet,
+                args.display.color,
+            ),
             VerbsFormat::Json => json::text(&table::json(&needs))?,
         }
     };
@@ -77,19 +79,17 @@ pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> io::Result<Exit>
         parents: &parents,
         settings: &settings,
     };
-    input_errors::of_files(reading, &sources, Some(&broken), false, io);
+    input_errors::of_files(reading, sources, Some(&broken), false, io);
     let rivals: Vec<Rivals> = pairs.ambiguous.iter().map(Rivals::new).collect();
-    let ambiguous = input_errors::of_rivals(&rivals, &sources, io);
-    if needs.is_empty() && failures.is_empty() && broken.is_empty() {
+    let ambiguous = input_errors::of_rivals(&rivals, sources, io);
+    if needs.is_empty() && loaded.failures.is_empty() && broken.is_empty() {
         input_errors::of_nothing(&landscape, io);
     } else if args.rbac && !needs.is_empty() && text.is_empty() {
         io.complain("the objects need no custom verb: there is nothing to grant");
     }
-    Ok(
-        if ambiguous || !failures.is_empty() || !broken.is_empty() || needs.is_empty() {
-            Exit::Failure
-        } else {
-            Exit::Success
-        },
-    )
+    Ok(if ambiguous || !broken.is_empty() || needs.is_empty() {
+        Exit::Failure
+    } else {
+        Exit::Success
+    })
 }

@@ -1,6 +1,6 @@
-//! `cpcap rules` and `cpcap schema`: what cpcap checks and what it prints, for people and programs.
+//! `cpcap schema`: prints a JSON Schema.
 
-use std::io;
+pub(in crate::cli) mod args;
 
 use clap::ValueEnum;
 use schemars::generate::SchemaSettings;
@@ -8,42 +8,16 @@ use schemars::transform::{RecursiveTransform, Transform};
 
 use crate::base::config::baseline::Written;
 use crate::base::config::file::Schema;
-use crate::check::rules::{self, Rule};
-use crate::cli::args::{RulesArgs, SchemaArgs, SchemaOf, TableFormat};
-use crate::cli::{Exit, Io};
+use crate::check::rules;
+use crate::cli::{CliResult, Exit, Io};
 use crate::ops::maintain::MaintainReport;
-use crate::output::Look;
 use crate::output::findings::JsonReport;
 use crate::output::schemas;
 use crate::output::views;
 
-pub(in crate::cli) fn run(args: &RulesArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let wanted = |rule: &&'static Rule| {
-        args.rules.is_empty()
-            || args
-                .rules
-                .iter()
-                .any(|selector| crate::base::config::matches(selector, rule.name).is_some())
-    };
-    let rules: Vec<&'static Rule> = rules::all().filter(wanted).collect();
-    let color = io.color(io.stdout_terminal, args.color);
-    let text = match args.format {
-        TableFormat::Table if args.quiet => views::rules::names(&rules),
-        TableFormat::Table => views::rules::document(&rules).text(Look {
-            width: io.width.unwrap_or(140),
-            color,
-        }),
-        TableFormat::Markdown => views::rules::markdown(&rules),
-        TableFormat::Json => {
-            io.json(&views::rules::json(&rules))?;
-            return Ok(Exit::Success);
-        }
-    };
-    io.stdout.write_all(text.as_bytes())?;
-    Ok(Exit::Success)
-}
+use args::{SchemaArgs, SchemaOf};
 
-pub(in crate::cli) fn schema(args: &SchemaArgs, io: &mut Io<'_>) -> io::Result<Exit> {
+pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
     let name = args.of.to_lowercase();
     let Ok(output) = SchemaOf::from_str(&name, true) else {
         serde_json::to_writer_pretty(&mut *io.stdout, &schemas::find(&name))?;

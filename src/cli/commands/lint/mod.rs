@@ -1,100 +1,77 @@
 //! `cpcap lint`: from arguments to findings on a stream.
 
+pub(in crate::cli) mod args;
+
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::Input;
 use crate::analysis::messages;
 use crate::base::config::Settings;
-use crate::base::config::baseline::is_baseline;
 use crate::base::finding::Severity;
 use crate::base::source::Sources;
 use crate::check::fix::Job;
 use crate::check::lint::{Outcome, lint_watched};
-use crate::cli::args::LintArgs;
 use crate::cli::destination::{Destination, destinations};
 use crate::cli::inputs::{self, Failure};
 use crate::cli::progress::Progress;
-use crate::cli::reader::Reader;
+use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::settings::Found;
-use crate::cli::values::When;
-use crate::cli::{Exit, Io, baseline, disk, fixes, input_errors, settings};
+use crate::cli::{CliError, CliResult, Exit, Io, baseline, disk, fixes, input_errors, settings};
 use crate::output::findings::{self, Checkout, Format, Look};
 
-pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let chosen = &args.settings;
-    let mut progress = Progress::new(io, args.quiet);
-    let reader = match Reader::new(&args.input, io) {
-        Ok(reader) => reader,
-        Err(exit) => return Ok(exit),
+use args::LintArgs;
+
+pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
+    let destinations = destinations(&args.format, args.output.clone(), &io.cwd)?;
+    counts_somewhere(args, &destinations)?;
+    let request = InputRequest {
+        profiles: &args.profile.profiles,
+        old: &args.old,
+        now: args.clock.now,
+        skip_baseline: args.write_baseline,
+        ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
-    let found = reader.found();
-    let prepared = settings::gates(&chosen.gates, found)
-        .and_then(|gates| {
-            Ok((
-                gates,
-                destinations(&args.format, args.output.clone(), &io.cwd)?,
-            ))
-        })
-        .and_then(|(gates, destinations)| {
-            counts_somewhere(args, &destinations).map(|()| (gates, destinations))
-        })
-        .and_then(|(gates, destinations)| {
-            overwrites_nothing(args, found, &destinations, &io.cwd).map(|()| (gates, destinations))
-        });
-    let (gates, destinations) = match prepared {
-        Ok(prepared) => prepared,
-        Err(reason) => {
-            io.complain(&reason);
-            return Ok(Exit::Failure);
-        }
-    };
-    settings::beyond(&chosen.gates, found, io);
-    let mut sources = Sources::default();
-    let (mut judged, context, mut failures) =
-        reader.read_with(&args.paths, &chosen.with, &mut sources, io);
-    let stdin = fixes::standard_input(&args.paths, &judged, &failures);
-    // Baselines may lie among the files that they are for.
-    judged
-        .retain(|input| Some(input.file) == stdin || !is_baseline(sources.get(input.file).text()));
-    let (old, old_failures) = reader.read(&args.old, &mut sources, io);
-    failures.extend(old_failures);
-    let all: Vec<Input> = judged.iter().chain(&context).chain(&old).copied().collect();
-    let baseline = baseline::path(chosen, found, &io.cwd);
-    let accepted = match &baseline {
-        Some(path) if !args.write_baseline => {
-            match baseline::load(path, &all, args.input.max_file_size, &mut sources, io) {
-                Ok(accepted) => Some(accepted),
-                Err(()) => return Ok(Exit::Failure),
-            }
-        }
-        _ => None,
-    };
-    let now = When::or_now(args.now, io.now);
+    runner::run(&request, io, |loaded, io| {
+        execute(args, &destinations, loaded, io)
+    })
+}
+
+fn execute(
+    args: &LintArgs,
+    destinations: &[Destination],
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
+    let sources = &loaded.sources;
+    let (chosen, found) = (&args.settings, loaded.reader.found());
+    overwrites_nothing(args, found, destinations, &io.cwd)?;
+    let (judged, context, old, stdin) =
+        (&loaded.primary, &loaded.context, &loaded.old, loaded.stdin);
     let settings = Settings {
         operation: args.operation.into(),
         preview: args.preview.chosen(),
-        baseline: accepted,
-        ..settings::settings(chosen, found, gates, (&all, &sources), (&io.cwd, now))
+        ..loaded.settings.clone()
     };
+    let mut progress = Progress::new(io, args.display.quiet);
     let deny = settings::deny(chosen, found);
     let stderr = &mut *io.stderr;
     let outcome = lint_watched(
-        &sources,
-        &judged,
-        &context,
-        &old,
+        sources,
+        judged,
+        context,
+        old,
         &settings,
         &mut |done, all| progress.tick(done, all, stderr),
     );
     progress.end(io.stderr);
     if args.write_baseline {
         return write_baseline(
-            baseline.as_deref(),
+            baseline::path(chosen, found, &io.cwd).as_deref(),
             &outcome,
-            (&all, &sources),
-            &failures,
-            args.quiet,
+            (&loaded.all(), sources),
+            &loaded.failures,
+            args.display.quiet,
             io,
         );
     }
@@ -104,41 +81,40 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> io::Result<Exit> 
             .iter()
             .any(|finding| finding.severity >= deny)
     };
-    input_errors::of_unread_users(&outcome.unread_users, &sources, io);
-    let ambiguous = input_errors::of_rivals(&outcome.ambiguous, &sources, io);
+    input_errors::of_unread_users(&outcome.unread_users, sources, io);
+    let ambiguous = input_errors::of_rivals(&outcome.ambiguous, sources, io);
     let mut end = End {
-        failed: ambiguous || !failures.is_empty(),
+        failed: ambiguous,
         found: fails(&outcome),
     };
     if args.fix || args.diff {
-        let files = fixes::changeable(&judged, &old, &sources);
+        let files = fixes::changeable(judged, old, sources);
         let job = Job {
-            judged: &judged,
-            context: &context,
-            old: &old,
+            judged,
+            context,
+            old,
             files: &files,
             settings: &settings,
             with_unsafe: args.unsafe_fixes,
         };
-        let mut done = fixes::run(&sources, outcome, job);
+        let mut done = fixes::run(sources, outcome, job);
         if args.diff {
             end.found |= fixes::diff(
-                &sources,
+                sources,
                 &done,
-                io.color(io.stdout_terminal, args.color),
+                io.color(io.stdout_terminal, args.display.color),
                 io,
             )?;
-            if !args.quiet {
+            if !args.display.quiet {
                 drop(writeln!(
                     io.stderr,
                     "{}",
                     findings::would_fix(&done.outcome.summary)
                 ));
             }
-            input_errors::of_failures(&failures, io);
             return Ok(end.exit());
         }
-        end.failed |= !fixes::write(&sources, &mut done, stdin, job, io)?;
+        end.failed |= !fixes::write(sources, &mut done, stdin, job, io)?;
         end.found = fails(&done.outcome);
         let stream = if stdin.is_some() {
             Stream::Error
@@ -148,26 +124,24 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> io::Result<Exit> 
         end.failed |= !print(
             args,
             deny,
-            &destinations,
+            destinations,
             (&done.outcome, &done.sources),
             stream,
             io,
         )?;
-        input_errors::of_failures(&failures, io);
         return Ok(end.exit());
     }
     match print(
         args,
         deny,
-        &destinations,
-        (&outcome, &sources),
+        destinations,
+        (&outcome, sources),
         Stream::Output,
         io,
     ) {
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => {}
         printed => end.failed |= !printed?,
     }
-    input_errors::of_failures(&failures, io);
     Ok(end.exit())
 }
 
@@ -204,22 +178,23 @@ fn write_baseline(
     failures: &[Failure],
     quiet: bool,
     io: &mut Io<'_>,
-) -> io::Result<Exit> {
-    input_errors::of_failures(failures, io);
+) -> CliResult {
     let Some(path) = path else {
-        io.complain(
+        return Err(CliError::input(
             "--write-baseline needs a file: name one with --baseline, or set `baseline` in \
              .cpcap.yaml",
-        );
-        return Ok(Exit::Failure);
+        ));
     };
     if !failures.is_empty() {
         return Ok(Exit::Failure);
     }
     if let Err(error) = baseline::save(path, &outcome.findings, inputs, sources, &io.cwd) {
         let name = path.display().to_string();
-        io.complain(&disk::unwritable(&name, &io.cwd.join(path), &error));
-        return Ok(Exit::Failure);
+        return Err(CliError::input(disk::unwritable(
+            &name,
+            &io.cwd.join(path),
+            &error,
+        )));
     }
     if !quiet {
         drop(writeln!(
@@ -233,10 +208,12 @@ fn write_baseline(
 }
 
 /// Counts of `--statistics` have no place in the other forms.
-fn counts_somewhere(args: &LintArgs, destinations: &[Destination]) -> Result<(), String> {
+fn counts_somewhere(args: &LintArgs, destinations: &[Destination]) -> CliResult<()> {
     let counts = |of: &Destination| matches!(of.format, Format::Human | Format::Json);
     if args.statistics && !destinations.iter().all(counts) {
-        return Err("--statistics needs the form human or json".to_owned());
+        return Err(CliError::Usage(
+            "--statistics needs the form human or json".to_owned(),
+        ));
     }
     Ok(())
 }
@@ -247,7 +224,7 @@ fn overwrites_nothing(
     found: Option<&Found>,
     destinations: &[Destination],
     cwd: &Path,
-) -> Result<(), String> {
+) -> CliResult<()> {
     let chosen = &args.settings;
     let baseline = baseline::path(chosen, found, cwd);
     let config = found.map(|found| PathBuf::from(found.name()));
@@ -255,7 +232,8 @@ fn overwrites_nothing(
         .paths
         .iter()
         .chain(&args.old)
-        .chain(&chosen.with)
+        .chain(&args.profile.profiles)
+        .chain(&chosen.context.with)
         .chain(&config)
         .collect();
     let accepted = baseline
@@ -282,10 +260,10 @@ fn overwrites_nothing(
             .chain(more)
             .any(|input| is_same(cwd, input, file))
         {
-            return Err(format!(
+            return Err(CliError::Usage(format!(
                 "{flag} would overwrite {}, which is an input",
                 file.display()
-            ));
+            )));
         }
     }
     Ok(())
@@ -312,7 +290,10 @@ fn print(
     } else {
         io.stderr_terminal
     };
-    let (color, color_elsewhere) = (io.color(terminal, args.color), io.color(false, args.color));
+    let (color, color_elsewhere) = (
+        io.color(terminal, args.display.color),
+        io.color(false, args.display.color),
+    );
     let width = io.columns();
     let checkout = checkout(&io.cwd);
     let look = |terminal: bool, color: bool| Look {
@@ -326,7 +307,7 @@ fn print(
         links: terminal,
         folded: args.summary,
         statistics: args.statistics,
-        quiet: args.quiet,
+        quiet: args.display.quiet,
         failing: deny,
         checkout: checkout.as_ref(),
     };
@@ -381,7 +362,7 @@ fn print(
         drop(findings::details(outcome, sources, io.stderr));
     }
     // Machine formats keep standard output to themselves.
-    if !args.quiet
+    if !args.display.quiet
         && destinations
             .iter()
             .all(|destination| destination.format != Format::Human || destination.file.is_some())

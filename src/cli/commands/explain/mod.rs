@@ -1,19 +1,21 @@
 //! `cpcap explain`: the page of a rule, rendered on a terminal and as Markdown elsewhere; of a group
 //! the list of its rules.
 
-use std::io;
+pub(in crate::cli) mod args;
 
 use crate::check::rules;
 use crate::check::rules::meant::did_you_mean;
-use crate::cli::args::{ExplainArgs, RulesArgs, TableFormat};
-use crate::cli::{Exit, Io};
+use crate::cli::commands::rules::args::{RulesArgs, TableFormat};
+use crate::cli::{CliError, CliResult, Exit, Io};
 use crate::output::wrap::{Long, wrap};
 use crate::output::{Color, Document, Look, Span, Style};
+
+use args::ExplainArgs;
 
 /// Text wider than this is tiring to read.
 const MAX_WIDTH: usize = 100;
 
-pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> io::Result<Exit> {
+pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
     let Some(rule) = rules::find(&args.rule) else {
         let name = args.rule.as_str();
         if rules::all().any(|rule| rule.group() == name) {
@@ -21,19 +23,19 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> io::Result<Exi
             let group = RulesArgs {
                 rules: vec![name.to_owned()],
                 format: TableFormat::default(),
-                color: args.color,
-                quiet: args.quiet,
+                display: args.display,
             };
             return super::rules::run(&group, io);
         }
         let names = rules::all().flat_map(|rule| [rule.name, rule.group()]);
         let hint = did_you_mean(name, names);
         let hint = hint.unwrap_or_else(|| "`cpcap rules` lists them".to_owned());
-        io.complain(&format!("there is no rule or group `{name}`; {hint}"));
-        return Ok(Exit::Failure);
+        return Err(CliError::usage(format!(
+            "there is no rule or group `{name}`; {hint}"
+        )));
     };
-    let color = io.color(io.stdout_terminal, args.color);
-    if args.quiet {
+    let color = io.color(io.stdout_terminal, args.display.color);
+    if args.display.quiet {
         let summary = Document::of_line([rule.summary]).text(io.look(color));
         io.stdout.write_all(summary.as_bytes())?;
         return Ok(Exit::Success);

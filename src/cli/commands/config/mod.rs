@@ -1,7 +1,7 @@
 //! `cpcap config` and `cpcap init`: the settings that hold, with where each comes from, and a file
 //! to begin with.
 
-use std::io;
+pub(in crate::cli) mod args;
 
 use serde_json::{Map, Value as Json, json};
 
@@ -12,48 +12,17 @@ use crate::base::model::cursor::Spanned;
 use crate::base::sanitize;
 use crate::base::source::Span;
 use crate::base::yaml::{self, Step};
-use crate::cli::args::{ConfigArgs, ConfigFormat, InitArgs};
-use crate::cli::disk;
 use crate::cli::settings::{self, Found};
-use crate::cli::{Exit, Io};
+use crate::cli::{CliResult, Exit, Io};
 use crate::output::views::config::{self as table, Origin};
 
-const TEMPLATE: &str = include_str!("config/template.yaml");
+use args::{ConfigArgs, ConfigFormat};
 
-pub(in crate::cli) fn init(args: &InitArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    match disk::create(&io.cwd.join(NAME), TEMPLATE.as_bytes()) {
-        Ok(()) => {}
-        Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
-            io.complain(&format!(
-                "{NAME} exists already, so cpcap does not change it; `cpcap config` prints its \
-                 settings"
-            ));
-            return Ok(Exit::Failure);
-        }
-        Err(error) => {
-            io.complain(&format!("cannot write {NAME}: {}", disk::reason(&error)));
-            return Ok(Exit::Failure);
-        }
-    }
-    if !args.quiet {
-        writeln!(io.stdout, "wrote {NAME}")?;
-    }
-    Ok(Exit::Success)
-}
-
-pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> io::Result<Exit> {
+pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     let (args, file, format, quiet) = (&args.settings, &args.file, args.format, args.quiet);
-    let Ok(found) = settings::find(file, io) else {
-        return Ok(Exit::Failure);
-    };
+    let found = settings::find(file, io)?;
     let found = found.as_ref();
-    let gates = match settings::gates(&args.gates, found) {
-        Ok(gates) => gates,
-        Err(reason) => {
-            io.complain(&reason);
-            return Ok(Exit::Failure);
-        }
-    };
+    let gates = settings::gates(&args.gates, found)?;
     let mut page = Page {
         found,
         map: Map::new(),
@@ -128,6 +97,7 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> io::Result<Exit
         span,
     );
     let with: Vec<(String, String)> = args
+        .context
         .with
         .iter()
         .map(|path| (path.display().to_string(), "--with".to_owned()))
@@ -165,7 +135,7 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> io::Result<Exit
     }
 }
 
-fn print(page: &Page<'_>, quiet: bool, io: &mut Io<'_>) -> io::Result<Exit> {
+fn print(page: &Page<'_>, quiet: bool, io: &mut Io<'_>) -> CliResult {
     let settings = yaml::write(&Json::Object(page.map.clone()))?;
     if quiet {
         io.stdout.write_all(settings.as_bytes())?;

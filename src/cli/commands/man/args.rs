@@ -1,0 +1,19 @@
+//! The arguments of `cpcap man`.
+
+use clap::Args;
+
+use crate::cli::flags::SilentArgs;
+
+/// Print the manual page of cpcap or of one of its commands, for `man`.
+#[derive(Debug, Args)]
+#[command(
+    after_help = "Examples:\n  cpcap man lint | man -l -\n  cpcap man lint > \
+        /usr/local/share/man/man1/cpcap-lint.1"
+)]
+pub(in crate::cli) struct ManArgs {
+    /// The command; without one, the page of cpcap itself.
+    #[arg(value_name = "COMMAND")]
+    pub command: Option<String>,
+    #[command(flatten)]
+    pub silent: SilentArgs,
+}

@@ -1,0 +1,36 @@
+//! `cpcap man`: prints a man page.
+
+pub(in crate::cli) mod args;
+
+use clap::Command;
+
+use crate::cli::{CliError, CliResult, Exit, Io, values};
+
+use args::ManArgs;
+
+/// Prints the manual page of a command.
+pub(in crate::cli) fn run(args: &ManArgs, mut command: Command, io: &mut Io<'_>) -> CliResult {
+    command.build();
+    let page = match &args.command {
+        None => Some(command.clone()),
+        Some(name) => command.find_subcommand(name).cloned(),
+    };
+    let Some(page) = page else {
+        let name = args.command.as_deref().unwrap_or_default();
+        let names = command.get_subcommands().map(Command::get_name);
+        let hint = values::near(name, names).map_or_else(
+            || "`cpcap --help` lists them".to_owned(),
+            |near| format!("did you mean `{near}`?"),
+        );
+        return Err(CliError::usage(format!(
+            "there is no command `{name}`; {hint}"
+        )));
+    };
+    let mut text = Vec::new();
+    clap_mangen::Man::new(page)
+        .source(concat!("cpcap ", env!("CARGO_PKG_VERSION")))
+        .manual("cpcap")
+        .render(&mut text)?;
+    io.stdout.write_all(&text)?;
+    Ok(Exit::Success)
+}

@@ -1,0 +1,185 @@
+//! Resolves `--profile`, whose value is either a path or the name of a profile.
+//!
+//! An existing path always wins. A name is looked up in the positional paths or, if there are none,
+//! below the current directory.
+
+use std::path::{Path, PathBuf};
+
+use crate::analysis::landscape::{Body, Input, Item, Landscape, read};
+use crate::base::source::Sources;
+use crate::cli::reader::Reader;
+use crate::cli::{CliError, CliResult, Io, inputs, values};
+
+/// The profiles that `--profile` selects.
+pub(super) struct ProfileSelection {
+    values: Vec<PathBuf>,
+    /// Whether the profiles are only used to resolve the references of Shoots.
+    is_context: bool,
+    /// The values that are names, as `NAME` or `NAMESPACE/NAME`.
+    names: Vec<String>,
+    /// The absolute paths of the other values.
+    paths: Vec<PathBuf>,
+}
+
+impl ProfileSelection {
+    pub fn new(values: &[PathBuf], is_context: bool) -> Self {
+        Self {
+            values: values.to_vec(),
+            is_context,
+            names: Vec::new(),
+            paths: Vec::new(),
+        }
+    }
+
+    /// Whether a profile in the primary files is selected. Without names, all of them are.
+    pub fn includes(&self, item: &Item<'_>) -> bool {
+        let file = Path::new(item.source.path());
+        let contains_file = |path: &PathBuf| {
+            file.starts_with(path)
+                || glob::Pattern::new(&path.to_string_lossy())
+                    .is_ok_and(|glob| glob.matches_path(file))
+        };
+        self.names.is_empty()
+            || self.names.iter().any(|name| has_name(item, name))
+            || self.paths.iter().any(contains_file)
+    }
+
+    /// Returns the profile name, if exactly one was given.
+    pub fn single_name(&self) -> Option<&str> {
+        match &self.names[..] {
+            [name] => Some(name),
+            _ => None,
+        }
+    }
+
+    /// Adds the files of the profiles to the primary `paths` or to the context paths `with`.
+    pub fn add_paths(
+        &mut self,
+        paths: &mut Vec<PathBuf>,
+        with: &mut Vec<PathBuf>,
+        reader: &Reader<'_>,
+        io: &mut Io<'_>,
+    ) -> CliResult<()> {
+        let (mut files, names): (Vec<PathBuf>, Vec<PathBuf>) = self
+            .values
+            .iter()
+            .cloned()
+            .partition(|value| is_path(value, &io.cwd));
+        let names: Vec<String> = names
+            .iter()
+            .map(|name| name.display().to_string())
+            .collect();
+        self.paths = files
+            .iter()
+            .map(|path| inputs::full_name(&io.cwd.join(path)).into())
+            .collect();
+        if !names.is_empty() && (self.is_context || paths.is_empty()) {
+            let mut sources = Sources::default();
+            let scope: Vec<PathBuf> = with
+                .iter()
+                .filter(|path| path.as_os_str() != "-")
+                .cloned()
+                .collect();
+            let (mut found, context, _) = reader.read_with(&[".".into()], &scope, &mut sources, io);
+            found.extend(context);
+            let parsed = read(&sources, &found);
+            let landscape = Landscape::new(&parsed);
+            for name in &names {
+                let profile = find_by_name(&landscape.items, name)?;
+                files.push(profile.source.name().into());
+                if let Body::NamespacedCloudProfile(child) = &profile.body {
+                    let parents = landscape
+                        .items
+                        .iter()
+                        .filter(|item| has_name(item, *child.parent.name));
+                    with.extend(parents.map(|parent| PathBuf::from(parent.source.name())));
+                }
+            }
+        }
+        if self.is_context {
+            with.extend(files);
+        } else {
+            paths.extend(files);
+            self.names = names;
+        }
+        Ok(())
+    }
+
+    /// Turns the primary files that contain no selected profile into context.
+    pub fn narrow(
+        &self,
+        primary: &mut Vec<Input>,
+        context: &mut Vec<Input>,
+        sources: &Sources,
+    ) -> CliResult<()> {
+        if self.names.is_empty() || primary.is_empty() {
+            return Ok(());
+        }
+        let all = std::mem::take(primary);
+        let parsed = read(sources, &all);
+        let landscape = Landscape::new(&parsed);
+        for name in &self.names {
+            find_by_name(&landscape.items, name)?;
+        }
+        let selected = landscape.items.iter().filter(|item| self.includes(item));
+        let files: std::collections::BTreeSet<_> = selected.map(|item| item.file).collect();
+        for input in &all {
+            if files.contains(&input.file) {
+                primary.push(*input);
+            } else {
+                context.push(*input);
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Whether `value` exists on disk or cannot be a profile name.
+fn is_path(value: &Path, cwd: &Path) -> bool {
+    let is_name = |part: &str| {
+        part.starts_with(|c: char| c.is_ascii_alphanumeric())
+            && part
+                .chars()
+                .all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '.'))
+    };
+    cwd.join(value).symlink_metadata().is_ok()
+        || inputs::has_manifest_extension(value)
+        || !value.to_string_lossy().splitn(2, '/').all(is_name)
+}
+
+/// Whether `item` is a profile called `NAME` or `NAMESPACE/NAME`.
+fn has_name(item: &Item<'_>, name: &str) -> bool {
+    let object = &item.object;
+    item.body.profile().is_some()
+        && match name.split_once('/') {
+            Some((namespace, name)) => {
+                *object.meta.namespace == namespace && *object.meta.name == name
+            }
+            None => *object.meta.name == name,
+        }
+}
+
+/// Finds the profile called `name`. Fails unless exactly one file defines it.
+fn find_by_name<'a>(items: &'a [Item<'a>], name: &str) -> CliResult<&'a Item<'a>> {
+    let found: Vec<&Item<'_>> = items.iter().filter(|item| has_name(item, name)).collect();
+    let Some(first) = found.first().copied() else {
+        let profiles = items.iter().filter(|item| item.body.profile().is_some());
+        let hint = values::suggestion(name, profiles.map(|item| *item.object.meta.name));
+        return Err(CliError::input(format!(
+            "no file or profile named `{name}`{hint}"
+        )));
+    };
+    if found.iter().all(|item| item.file == first.file) {
+        return Ok(first);
+    }
+    Err(CliError::Ambiguous {
+        message: format!(
+            "{} profiles are named `{name}`; select one by path:",
+            found.len()
+        ),
+        candidates: found
+            .iter()
+            .map(|item| format!("--profile {}", item.source.name()))
+            .collect(),
+    })
+}

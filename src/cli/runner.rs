@@ -1,0 +1,171 @@
+//! Runs a command that reads manifests: loads the configuration and the input files, calls the
+//! command, and reports the files that could not be read.
+
+use std::path::PathBuf;
+
+use crate::analysis::landscape::Input;
+use crate::base::config::Settings;
+use crate::base::config::baseline::is_baseline;
+use crate::base::source::{FileId, Sources};
+use crate::cli::flags::{InputArgs, ProviderArgs};
+use crate::cli::inputs::Failure;
+use crate::cli::profile_selection::ProfileSelection;
+use crate::cli::reader::Reader;
+use crate::cli::settings::args::{GateArgs, SettingsArgs};
+use crate::cli::values::When;
+use crate::cli::{CliResult, Exit, Io, baseline, fixes, input_errors, settings};
+
+/// The files and settings that a command needs.
+#[derive(Clone, Copy)]
+pub(super) struct InputRequest<'a> {
+    pub options: &'a InputArgs,
+    /// The positional paths. Defaults to the current directory.
+    pub paths: &'a [PathBuf],
+    /// The values of `--profile`: paths or profile names.
+    pub profiles: &'a [PathBuf],
+    /// Set by commands about Shoots, which only use `profiles` to resolve references.
+    pub profiles_are_context: bool,
+    pub with: &'a [PathBuf],
+    pub old: &'a [PathBuf],
+    pub gates: Option<&'a GateArgs>,
+    pub provider: Option<&'a ProviderArgs>,
+    pub now: Option<When>,
+    /// Set by commands that report findings. Enables rule selection, suppressions and the baseline.
+    pub rules: Option<&'a SettingsArgs>,
+    pub skip_baseline: bool,
+}
+
+impl<'a> InputRequest<'a> {
+    pub fn new(options: &'a InputArgs, paths: &'a [PathBuf]) -> Self {
+        Self {
+            options,
+            paths,
+            profiles: &[],
+            profiles_are_context: false,
+            with: &[],
+            old: &[],
+            gates: None,
+            provider: None,
+            now: None,
+            rules: None,
+            skip_baseline: false,
+        }
+    }
+
+    /// Adds the settings of a command that reports findings.
+    pub fn with_rules(self, rules: &'a SettingsArgs) -> Self {
+        Self {
+            with: &rules.context.with,
+            gates: Some(&rules.gates),
+            provider: Some(&rules.provider),
+            rules: Some(rules),
+            ..self
+        }
+    }
+}
+
+/// The files and settings that were loaded for an [`InputRequest`].
+pub(super) struct LoadedInputs<'a> {
+    /// Gives access to the configuration file.
+    pub reader: Reader<'a>,
+    pub sources: Sources,
+    /// The files that the command operates on.
+    pub primary: Vec<Input>,
+    /// The files that are only used to resolve references.
+    pub context: Vec<Input>,
+    /// The currently deployed objects, from `--old`.
+    pub old: Vec<Input>,
+    /// The primary file that was read from stdin, if any.
+    pub stdin: Option<FileId>,
+    /// The profiles that `--profile` selects by name.
+    pub selection: ProfileSelection,
+    /// The paths that could not be read. [`run`] reports them.
+    pub failures: Vec<Failure>,
+    pub settings: Settings,
+}
+
+impl LoadedInputs<'_> {
+    /// Returns the primary, context and old files, in that order.
+    pub fn all(&self) -> Vec<Input> {
+        [&self.primary[..], &self.context[..], &self.old[..]].concat()
+    }
+
+    /// Applies rule selection and the baseline to the settings.
+    fn configure_rules(&mut self, request: &InputRequest<'_>, io: &mut Io<'_>) -> CliResult<()> {
+        let Some(rules) = request.rules else {
+            return Ok(());
+        };
+        // A directory search also finds baselines, which are not manifests.
+        self.primary.retain(|input| {
+            Some(input.file) == self.stdin || !is_baseline(self.sources.get(input.file).text())
+        });
+        let (all, config) = (self.all(), self.reader.found());
+        self.settings.choice = settings::choice(rules, config, &all, &self.sources, &io.cwd);
+        self.settings.level = settings::level(rules, config);
+        self.settings.silences = true;
+        if let Some(path) =
+            baseline::path(rules, config, &io.cwd).filter(|_| !request.skip_baseline)
+        {
+            let limit = request.options.max_file_size;
+            self.settings.baseline =
+                Some(baseline::load(&path, &all, limit, &mut self.sources, io)?);
+        }
+        Ok(())
+    }
+}
+
+/// Loads the inputs and runs `command` on them. An unreadable file does not stop the command, but
+/// sets the exit code to 2.
+pub(super) fn run(
+    request: &InputRequest<'_>,
+    io: &mut Io<'_>,
+    mut command: impl FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,
+) -> CliResult {
+    let inputs = load(request, io)?;
+    let result = command(&inputs, io);
+    if inputs.failures.is_empty() {
+        return result;
+    }
+    // Report these last, so that long output does not scroll them out of view. If the flush fails,
+    // the final flush fails too and reports it.
+    drop(io.stdout.flush());
+    input_errors::of_failures(&inputs.failures, io);
+    result.map(|_| Exit::Failure)
+}
+
+/// Reads the configuration file and all requested files.
+pub(super) fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<LoadedInputs<'a>> {
+    let reader = Reader::new(request.options, io)?;
+    let settings = reader.server(
+        request.gates.unwrap_or(&GateArgs::default()),
+        request.provider.unwrap_or(&ProviderArgs::default()),
+        When::or_now(request.now, io.now),
+        io,
+    )?;
+    let (mut paths, mut with) = (request.paths.to_vec(), request.with.to_vec());
+    let mut selection = ProfileSelection::new(request.profiles, request.profiles_are_context);
+    selection.add_paths(&mut paths, &mut with, &reader, io)?;
+    if paths.is_empty() {
+        paths.push(PathBuf::from("."));
+    }
+    let mut sources = Sources::default();
+    let (mut primary, mut context, mut failures) =
+        reader.read_with(&paths, &with, &mut sources, io);
+    let stdin = fixes::standard_input(&paths, &primary, &failures);
+    selection.narrow(&mut primary, &mut context, &sources)?;
+    let (old, old_failures) = reader.read(request.old, &mut sources, io);
+    failures.extend(old_failures);
+    let mut inputs = LoadedInputs {
+        reader,
+        sources,
+        primary,
+        context,
+        old,
+        stdin,
+        selection,
+        failures,
+        settings,
+    };
+    inputs.configure_rules(request, io)?;
+    Ok(inputs)
+}
