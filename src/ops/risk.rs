@@ -4,9 +4,8 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::impact::{Cause, Entry, Impact, Kind, List, Moved, PoolUse, Refusal, What};
+use crate::analysis::impact::{Cause, Impact, Kind, List, Moved, PoolUse, Refusal, What};
 use crate::analysis::messages::codes::codes;
-use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
@@ -78,18 +77,17 @@ impl Risk {
         self.date.is_none_or(|date| date <= deadline)
     }
 
-    fn after(kind: RiskKind, date: Time, now: Time) -> Self {
-        let date = (date >= now).then_some(date);
+    fn after(kind: RiskKind, date: Time) -> Self {
+        let date = (date > Time::MIN).then_some(date);
         Self { kind, date }
     }
 }
 
 impl<'a> ChangedObject<'a> {
-    /// Pairs each impact with its risk, for a change that is applied at `now`. An impact that harms
-    /// no Shoot in the input has none.
+    /// Pairs each impact with its risk. An impact that harms no Shoot in the input has none.
     #[must_use]
-    pub fn classify_impacts(&self, now: Time) -> Vec<(&Impact<'a>, Option<Risk>)> {
-        let classifier = RiskClassifier::new(self, now);
+    pub fn classify_impacts(&self) -> Vec<(&Impact<'a>, Option<Risk>)> {
+        let classifier = RiskClassifier::new(self);
         let impacts = self.impacts.iter();
         impacts
             .map(|impact| (impact, classifier.classify(impact)))
@@ -116,8 +114,6 @@ fn running_versions<'a>(impact: &'a Impact<'a>) -> impl Iterator<Item = RunningV
 
 /// Holds what the impacts of one object imply for each other.
 struct RiskClassifier<'a> {
-    object: &'a ChangedObject<'a>,
-    now: Time,
     /// Versions that the change expires immediately, removes or makes unusable for a pool.
     withdrawn: HashSet<RunningVersion<'a>>,
     /// Pools whose image version is no longer compatible with their machine type.
@@ -129,10 +125,8 @@ struct RiskClassifier<'a> {
 }
 
 impl<'a> RiskClassifier<'a> {
-    fn new(object: &'a ChangedObject<'a>, now: Time) -> Self {
+    fn new(object: &'a ChangedObject<'a>) -> Self {
         let mut classifier = Self {
-            object,
-            now,
             withdrawn: HashSet::new(),
             incompatible: HashSet::new(),
             maintained: HashSet::new(),
@@ -149,11 +143,7 @@ impl<'a> RiskClassifier<'a> {
                 (Kind::Impossible | Kind::Removed, _) => {
                     classifier.withdrawn.extend(running_versions(impact));
                 }
-                (Kind::Classification, _)
-                    if classifier
-                        .earlier_expiration(impact)
-                        .is_some_and(|date| date < now) =>
-                {
+                (Kind::Classification, _) if earlier_expiration(impact) == Some(Time::MIN) => {
                     classifier.withdrawn.extend(running_versions(impact));
                 }
                 (Kind::Maintenance, _) if impact.after.is_some() => {
@@ -196,7 +186,7 @@ impl<'a> RiskClassifier<'a> {
                 RiskKind::MaintenanceFails
             }
             What::Maintenance(None) if self.is_forced(impact) => RiskKind::ForcedUpgrade,
-            What::Stuck(_) => return self.missing_upgrade_path(impact),
+            What::Stuck(_) => return Self::missing_upgrade_path(impact),
             What::Classification => return self.forced_by_expiration(impact),
             What::Artifact(_)
             | What::Maintenance(None)
@@ -217,7 +207,7 @@ impl<'a> RiskClassifier<'a> {
             })
     }
 
-    fn missing_upgrade_path(&self, impact: &Impact<'_>) -> Option<Risk> {
+    fn missing_upgrade_path(impact: &Impact<'_>) -> Option<Risk> {
         // The value is a timestamp, or `now` for a version that has already expired.
         let parse = |date: &str| Time::parse(date).unwrap_or(Time::MIN);
         let date = parse(impact.after.as_deref()?);
@@ -225,47 +215,34 @@ impl<'a> RiskClassifier<'a> {
             .before
             .as_deref()
             .is_some_and(|before| parse(before) < date);
-        (!postponed).then(|| Risk::after(RiskKind::NoUpgradePath, date, self.now))
+        (!postponed).then(|| Risk::after(RiskKind::NoUpgradePath, date))
     }
 
     fn forced_by_expiration(&self, impact: &'a Impact<'a>) -> Option<Risk> {
-        let date = self.earlier_expiration(impact)?;
+        let date = earlier_expiration(impact)?;
         // A maintenance impact is more specific, because it has the target version.
-        let covered = date < self.now
+        let covered = date == Time::MIN
             && running_versions(impact).all(|running| self.maintained.contains(&running));
-        (!covered).then(|| Risk::after(RiskKind::ForcedUpgrade, date, self.now))
-    }
-
-    /// Returns the new expiration date of a version if the change adds it or brings it forward.
-    fn earlier_expiration(&self, impact: &Impact<'_>) -> Option<Time> {
-        let entry = impact.entry.as_ref()?;
-        let [old, new] = self
-            .object
-            .profiles?
-            .map(|side| expiration(&side.profile, entry, self.now));
-        new.filter(|new| old.is_none_or(|old| *new < old))
+        (!covered).then(|| Risk::after(RiskKind::ForcedUpgrade, date))
     }
 }
 
-/// Returns when a version expires, or [`Time::MIN`] if it already has.
-fn expiration(profile: &CloudProfile<'_>, entry: &Entry<'_>, now: Time) -> Option<Time> {
-    let version = if entry.list == List::KubernetesVersion {
-        let mut versions = profile.kubernetes_versions.iter();
-        versions.find(|listed| *listed.version == entry.name)?
-    } else {
-        let images = profile
-            .machine_images
-            .iter()
-            .filter(|image| *image.name == entry.of);
-        let mut versions = images.flat_map(|image| image.versions.iter());
-        &versions
-            .find(|listed| *listed.version() == entry.name)?
-            .expirable
-    };
-    if version.classification_at(now) == Classification::Expired {
-        return Some(Time::MIN);
-    }
-    crate::analysis::messages::maintenance::end(version, now)
+/// Returns the new expiration date of a version if the change adds it or brings it forward.
+fn earlier_expiration(classification: &Impact<'_>) -> Option<Time> {
+    let old = classification.before.as_deref().and_then(expiration);
+    let new = expiration(classification.after.as_deref()?)?;
+    old.is_none_or(|old| new < old).then_some(new)
+}
+
+/// Reads the expiration date from the lifecycle notation of impacts, such as
+/// `deprecated; expired after 2030-01-01T00:00:00Z`. Returns [`Time::MIN`] if it has passed.
+fn expiration(stages: &str) -> Option<Time> {
+    stages.split("; ").find_map(|stage| {
+        match stage.strip_prefix(Classification::Expired.as_str())? {
+            "" => Some(Time::MIN),
+            start => Time::parse(start.strip_prefix(" after ")?).ok(),
+        }
+    })
 }
 
 /// Returns whether a type becomes unusable or a setting is turned off.

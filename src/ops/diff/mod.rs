@@ -8,6 +8,7 @@ mod objects;
 mod removed;
 mod shadows;
 mod shoots;
+mod unanalyzed;
 mod unknown;
 mod unreadable;
 mod verdict;

@@ -22,6 +22,7 @@ use crate::ops::diff::{ChangedObject, Lost, State};
 
 use crate::ops::diff::families;
 use crate::ops::diff::shoots::{self, OneSide};
+use crate::ops::diff::unanalyzed::unanalyzed_profile_fields;
 use crate::ops::diff::unreadable::Hidden;
 
 /// An object of both sides, or of one.
@@ -322,8 +323,9 @@ fn view<'m>(
         profiles: job.profiles.as_ref().map(|(before, after)| [before, after]),
         has_namesake: job.has_namesake,
         other,
-        not_judged: match (job.pair.old, job.pair.new) {
-            (Some(before), Some(after)) => shoots::not_judged(before, after),
+        not_judged: match (&job.profiles, job.pair.old, job.pair.new) {
+            (Some((before, after)), ..) => unanalyzed_profile_fields(before, after),
+            (_, Some(before), Some(after)) => shoots::not_judged(before, after),
             _ => Vec::new(),
         },
         lost: job.lost.clone(),

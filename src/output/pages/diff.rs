@@ -1,66 +1,65 @@
-//! The page of `cpcap diff`: what is refused first, then what changes for whom.
+//! The HTML page of `cpcap diff`: the report, a compatibility table and version calendars.
 
 use maud::{Markup, html};
 use serde::Serialize;
 
 use crate::analysis::impact::Kind;
-use crate::analysis::messages::{all, count, quoted};
+use crate::analysis::messages::{all, quoted};
 use crate::base::model::time::Time;
 use crate::base::sanitize::{line, named, prose};
 use crate::ops::maintain::Calendar;
 use crate::output::html::prose as text;
 use crate::output::pages::{Section, calendar, page};
-use crate::output::views::diff::{Difference, Pairs, Told, ToldFinding, ToldImpact, ToldObject};
+use crate::output::views::diff::{
+    CellChange, ChangeMatrix, ChangeReport, ReportEntry, ReportSection, Status,
+};
 use crate::output::views::maintain::changes;
 
-/// Maximum number of versions in the drawings of a page: more would make it slow to open.
-const MOST_DRAWN: usize = 400;
+/// The maximum number of versions in all calendars. More would make the page slow to open.
+const MAX_DRAWN_VERSIONS: usize = 400;
 
-/// The two sides of a change.
+/// The compared inputs, as given on the command line.
 pub(crate) enum Sides {
-    /// Revisions of git, as the user names them, and the part of the repository that is compared;
-    /// empty: all of it.
+    /// A git revision range and the paths within it. No paths means the whole repository.
     Git(String, Vec<String>),
     Paths(Vec<String>),
 }
 
-/// What is compared, and when.
+/// The inputs and the reference time of a comparison.
 pub(crate) struct Compared {
     pub sides: Sides,
     pub now: Time,
-    /// Whether the user names that time.
+    /// Whether the time was set on the command line.
     pub is_named: bool,
 }
 
 impl Compared {
-    /// `Compares `old.yaml` with `new.yaml`. The change is applied at ….`
-    fn sentence(&self) -> String {
-        let list = |of: &[String]| all(of.iter().map(String::as_str));
-        let text = match &self.sides {
-            Sides::Git(range, parts) if parts.is_empty() => {
-                format!("Compares git {}", quoted(range))
-            }
-            Sides::Git(range, parts) => {
-                format!("Compares {} of git {}", list(parts), quoted(range))
-            }
+    fn subtitle(&self) -> String {
+        let inputs = match &self.sides {
+            Sides::Git(range, paths) if paths.is_empty() => format!("git {}", quoted(range)),
+            Sides::Git(range, paths) => format!(
+                "{} in git {}",
+                all(paths.iter().map(String::as_str)),
+                quoted(range)
+            ),
             Sides::Paths(paths) => {
                 let paths: Vec<String> = paths.iter().map(|path| quoted(path)).collect();
-                format!("Compares {}", paths.join(" with "))
+                paths.join(" with ")
             }
         };
-        let how = if self.is_named {
-            "--against-now"
+        let origin = if self.is_named {
+            "--now"
         } else {
-            "now"
+            "current time"
         };
-        text + &format!(". The change is applied at {} ({how}).", self.now)
+        format!("Compares {inputs} as of {} ({origin}).", self.now)
     }
 }
 
-/// The page of a change. `calendars`: both revisions of the profiles whose versions or dates change;
-/// `data`: what JSON says; `quiet`: without the verdict and remarks.
+/// Renders the page. `calendars` has both revisions of each profile whose versions or dates change,
+/// `data` is embedded as JSON, and `quiet` omits the verdict and explanations.
 pub(crate) fn diff(
-    told: &Told,
+    report: &ChangeReport,
     compared: &Compared,
     calendars: Vec<[Calendar<'_>; 2]>,
     data: &impl Serialize,
@@ -68,172 +67,137 @@ pub(crate) fn diff(
 ) -> String {
     let mut sections = Vec::new();
     if !quiet {
-        sections.push(Section::new("verdict", "Verdict", verdict(told)));
+        sections.push(Section::new("verdict", "Verdict", verdict_banner(report)));
     }
-    for (number, (heading, findings)) in told.findings.iter().enumerate() {
-        let id = format!("findings-{}", number + 1);
-        sections.push(Section::new(id, heading, self::findings(findings)));
+    for (section, entries) in report.sections() {
+        sections.push(report_section(section, &entries));
     }
-    let (heading, open) = &told.open;
-    if !open.is_empty() {
-        let body = html! { ul { @for of in open { li { (text(&prose(of))) } } } };
-        sections.push(Section::new("open", heading, body));
+    if !report.matrices.is_empty() {
+        let body = html! { @for matrix in &report.matrices { (matrix_table(matrix)) } };
+        sections.push(Section::new(
+            "combinations",
+            "Affected machine types and images",
+            body,
+        ));
     }
-    if !told.objects.is_empty() {
-        let body = html! { @for object in &told.objects { (self::object(object)) } };
-        sections.push(Section::new("objects", "Effects", body));
-    }
-    sections.extend(self::calendars(calendars, quiet));
-    if !told.notes.is_empty() {
-        sections.push(Section::new("notes", "Notes", findings(&told.notes)));
-    }
-    let title = match &told.objects[..] {
-        [one] => one.title.clone(),
-        several => format!("Change of {}", count(several.len(), "object")),
-    };
-    page(&title, &compared.sentence(), &sections, data)
+    sections.extend(calendar_sections(calendars, quiet));
+    page(&report.title, &compared.subtitle(), &sections, data)
 }
 
-/// The calendars before and after. Where there are too many versions to draw, only those that differ
-/// are drawn, and then only as many as there is room for.
-fn calendars(mut all: Vec<[Calendar<'_>; 2]>, quiet: bool) -> Vec<Section> {
-    let versions = |[old, new]: &[Calendar<'_>; 2]| old.lives.len() + new.lives.len();
-    let whole = all.iter().map(versions).sum::<usize>() <= MOST_DRAWN;
-    for of in all.iter_mut().flatten().filter(|_| !whole) {
-        of.keep(|life| life.fate.is_some());
+/// Draws each calendar before and after the change. Above the size limit, unchanged versions are
+/// dropped first, then whole calendars.
+fn calendar_sections(mut calendars: Vec<[Calendar<'_>; 2]>, quiet: bool) -> Vec<Section> {
+    let size = |[old, new]: &[Calendar<'_>; 2]| old.lives.len() + new.lives.len();
+    let complete = calendars.iter().map(size).sum::<usize>() <= MAX_DRAWN_VERSIONS;
+    for calendar in calendars.iter_mut().flatten().filter(|_| !complete) {
+        calendar.keep(|life| life.fate.is_some());
     }
-    let (mut left, mut drawn) = (MOST_DRAWN, 0);
-    let several = all.len() > 1;
+    let (mut budget, mut drawn) = (MAX_DRAWN_VERSIONS, 0);
     let mut sections = Vec::new();
-    for (number, of) in all.iter().enumerate() {
-        let fits = versions(of) <= left;
+    for (index, revisions) in calendars.iter().enumerate() {
+        let is_drawn = size(revisions) <= budget;
         let body = html! {
-            @if fits {
-                @if !whole {
-                    p.remark { "Only the versions that differ: there are too many to draw all." }
+            @if is_drawn {
+                @if !complete {
+                    p.remark { "There are too many versions to draw, so only changed ones are shown." }
                 } @else if !quiet {
-                    p.remark { "Lists in which a version or a date differs." }
+                    p.remark { "Only components with a changed version or date are shown." }
                 }
-                (calendar::before_and_after(of, drawn))
+                (calendar::before_and_after(revisions, drawn))
             } @else {
-                p.remark { "There are too many versions that differ to draw them." }
+                p.remark { "There are too many changed versions to draw." }
             }
-            h3 { "Versions that differ" }
-            (changes(of).html())
+            h3 { "Changed versions" }
+            (changes(revisions).html())
         };
-        if fits {
-            left -= versions(of);
+        if is_drawn {
+            budget -= size(revisions);
             drawn += 1;
         }
-        let (id, heading) = match several {
-            false => (
-                "calendar".to_owned(),
-                "Calendar before and after".to_owned(),
-            ),
-            true => (
-                format!("calendar-{}", number + 1),
-                format!(
-                    "Calendar of {} before and after",
-                    named(&of[1].profile.name.to_string())
-                ),
-            ),
-        };
-        sections.push(Section::new(id, heading, body));
+        sections.push(if calendars.len() == 1 {
+            Section::new("calendar", "Calendar before and after", body)
+        } else {
+            let name = revisions[1].profile.name.to_string();
+            let heading = format!("Calendar of {} before and after", named(&name));
+            Section::new(format!("calendar-{}", index + 1), heading, body)
+        });
     }
     sections
 }
 
-fn verdict(told: &Told) -> Markup {
-    let (class, sign) = match told.good {
-        Some(true) => ("yes", "✓"),
-        Some(false) => ("wrong", "✗"),
-        None => ("mixed", "?"),
+fn verdict_banner(report: &ChangeReport) -> Markup {
+    let class = match report.status {
+        Status::Passed => "yes",
+        Status::Risky | Status::Unknown => "mixed",
+        Status::Failed => "wrong",
     };
-    html! { p.verdict.(class) { b { (sign) } " " (text(&prose(&told.summary))) } }
-}
-
-fn findings(of: &[ToldFinding]) -> Markup {
-    html! { @for finding in of { (self::finding(finding)) } }
-}
-
-fn finding(of: &ToldFinding) -> Markup {
     html! {
-        div.card {
-            p { b { (of.rule) } " " (place(&of.place)) }
-            p { (text(&prose(&of.text))) }
-            @if !of.related.is_empty() {
-                ul {
-                    @for (at, what) in &of.related { li { (place(at)) " " (text(&prose(what))) } }
-                }
-            }
-            @if let Some(help) = &of.help { p { b { "help" } " " (text(&prose(help))) } }
-            @if !of.others.is_empty() {
-                details {
-                    summary { (of.others.len()) " more like this" }
-                    (findings(&of.others))
-                }
-            }
-        }
+        p.verdict.(class) { b { (report.status.symbol()) } " " (text(&prose(&report.headline))) }
+        @if !report.summary.is_empty() { p { (text(&prose(&report.summary))) } }
     }
 }
 
-fn place(at: &str) -> Markup {
-    html! { span.place { (line(at)) } }
-}
-
-fn object(of: &ToldObject) -> Markup {
-    html! {
-        h3 { (line(&of.title)) }
-        @if let Some(fields) = &of.not_judged { p.remark { "Not looked at: " (text(&prose(fields))) } }
-        @for (heading, impacts) in &of.causes {
-            h4 { (text(heading)) }
+fn report_section(section: ReportSection, entries: &[&ReportEntry]) -> Section {
+    let (id, class) = match section {
+        ReportSection::Rejected => ("errors", "wrong"),
+        ReportSection::Risk => ("risks", "mixed"),
+        ReportSection::Denied => ("denied", "wrong"),
+        ReportSection::Unknown => ("open", "mixed"),
+        ReportSection::Advice => ("advice", "plain"),
+        ReportSection::Unanalyzed => ("unanalyzed", "plain"),
+        ReportSection::Routine => ("objects", "plain"),
+        ReportSection::Note => ("notes", "plain"),
+    };
+    let body = html! {
+        @for (object, entries) in ReportEntry::group_by_object(entries) {
+            @if !object.is_empty() { h3 { (line(object)) } }
             ul.impacts {
-                @for of in impacts {
-                    @let (label, sentence) = labelled(of);
-                    li.(class(of.kind)) {
-                        b.kind { (line(label)) } " " (text(&prose(sentence)))
-                        @if !of.places.is_empty() { " " (place(&of.places)) }
+                @for similar in entries.chunk_by(|previous, next| next.repeats(previous)) {
+                    li.(if similar[0].symbol == "✗" { "wrong" } else { class }) {
+                        (entry_body(similar[0]))
+                        @if similar.len() > 1 {
+                            details {
+                                summary { (similar.len() - 1) " more like this" }
+                                @for entry in &similar[1..] { div { (entry_body(entry)) } }
+                            }
+                        }
                     }
                 }
             }
         }
-        @if !of.pairs.rows.is_empty() { (pairs(&of.pairs)) }
-    }
+    };
+    Section::new(id, section.heading(), body)
 }
 
-/// The label of an impact and its sentence, which does not repeat the label: `removed` before
-/// `removed: image version linux 1.0.0`.
-fn labelled(of: &ToldImpact) -> (&str, &str) {
-    let code = of.kind.code();
-    let says_kind = |head: &str| head.replace(' ', "").eq_ignore_ascii_case(code);
-    match of.text.split_once(": ") {
-        Some((head, rest)) if says_kind(head) || head.split(' ').any(says_kind) => (head, rest),
-        _ => (code, &of.text),
-    }
-}
-
-/// What differs, machine types by image versions.
-fn pairs(of: &Pairs) -> Markup {
+fn entry_body(entry: &ReportEntry) -> Markup {
     html! {
-        h4 { "Machine types by image version, where they differ" }
+        b.kind { (entry.symbol) } " " (text(&prose(&entry.text)))
+        @if !entry.location.is_empty() { " " span.place { "(" (line(&entry.location)) ")" } }
+        @for detail in &entry.details { div.impact-detail { (text(&prose(detail))) } }
+    }
+}
+
+fn matrix_table(matrix: &ChangeMatrix) -> Markup {
+    html! {
+        h3 { (line(&matrix.object)) }
         div.scroll.sheet-box tabindex="0" role="group" aria-label="Machine types by image version" {
             table.sheet.changes {
                 thead {
                     tr {
                         th.corner scope="col" { "Machine type" }
-                        @for column in &of.columns { th scope="col" { (named(column)) } }
+                        @for column in &matrix.columns { th scope="col" { (named(column)) } }
                     }
                 }
                 tbody {
-                    @for (machines, cells) in &of.rows {
+                    @for (machines, cells) in matrix.rows() {
                         tr {
                             th scope="row" {
-                                @for (at, machine) in machines.iter().enumerate() {
-                                    @if at > 0 { ", " }
+                                @for (index, machine) in machines.iter().enumerate() {
+                                    @if index > 0 { ", " }
                                     (named(machine))
                                 }
                             }
-                            @for cell in cells { (self::cell(cell)) }
+                            @for cell in &cells { (matrix_cell(cell)) }
                         }
                     }
                 }
@@ -242,27 +206,18 @@ fn pairs(of: &Pairs) -> Markup {
     }
 }
 
-fn cell(of: &[Difference]) -> Markup {
-    let worst = of.iter().map(|one| one.kind).min();
+fn matrix_cell(changes: &[&CellChange]) -> Markup {
+    let class = match changes.iter().map(|change| change.kind).min() {
+        None => "no",
+        Some(Kind::Compatible) => "yes",
+        Some(Kind::Flavor | Kind::Artifact) => "mixed",
+        Some(_) => "wrong",
+    };
     html! {
-        td class=(worst.map_or("no", class)) {
-            @for one in of {
-                div { (one.what) @for value in &one.values { br; small { (line(value)) } } }
+        td class=(class) {
+            @for change in changes {
+                div { (change.label) @for value in &change.values { br; small { (line(value)) } } }
             }
         }
-    }
-}
-
-/// How bad a kind of impact is.
-fn class(kind: Kind) -> &'static str {
-    match kind {
-        Kind::Impossible | Kind::NoArtifact | Kind::Incompatible | Kind::Removed | Kind::Stuck => {
-            "wrong"
-        }
-        Kind::Flavor | Kind::Artifact | Kind::Default | Kind::Changed | Kind::Maintenance => {
-            "mixed"
-        }
-        Kind::Classification | Kind::Format | Kind::Vocabulary => "plain",
-        Kind::Compatible | Kind::Added => "yes",
     }
 }

@@ -1,6 +1,7 @@
-//! Tables out: one file a table or a form of it. Nothing here decides anything.
+//! Renders command results as text, Markdown, CSV and JSON, with one module per command.
 
 pub mod add;
+mod artifact_name;
 pub mod changes;
 pub mod config;
 pub mod diff;
@@ -13,3 +14,5 @@ pub mod rules;
 pub mod table;
 pub mod uses;
 pub mod verbs;
+
+pub(crate) use artifact_name::short_artifact_name;

@@ -15,7 +15,8 @@ use crate::base::source::{Place, Sources};
 use crate::gardener::maintenance::Fault;
 use crate::gardener::provider::lookup::NoArtifact;
 use crate::ops::diff::{ChangedObject, Open, State, Verdict, Why};
-use crate::output::views::diff::{End, View, words};
+use crate::ops::risk::{Risk, RiskKind};
+use crate::output::views::diff::{End, View, messages};
 
 /// The version of the contract. It rises when a part changes its meaning or goes; parts may come
 /// without it.
@@ -181,6 +182,13 @@ struct JsonImpact<'a> {
     /// What becomes different.
     #[schemars(with = "String", extend("enum" = Kind::CODES))]
     kind: Kind,
+    /// The harm to the Shoots in `pools`. Omitted if the impact harms no Shoot in the input.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>", extend("enum" = RiskKind::CODES))]
+    risk: Option<RiskKind>,
+    /// The expiration date after which the harm occurs. Omitted if it is immediate.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    risk_date: Option<String>,
     /// Why; the first is the most likely.
     #[schemars(with = "Vec<String>")]
     causes: &'a [Cause],
@@ -285,7 +293,7 @@ struct JsonPool<'a> {
 /// The answer as JSON.
 #[must_use]
 pub fn json(view: View<'_>) -> DiffReport<'_> {
-    let concerned = view.concerned();
+    let concerned = view.count_affected();
     DiffReport {
         schema_version: SCHEMA_VERSION,
         exit_code: match view.end {
@@ -310,7 +318,7 @@ pub fn json(view: View<'_>) -> DiffReport<'_> {
             .map(|one| object(one, view.sources))
             .collect(),
         counts: view
-            .counts()
+            .count_by_kind()
             .into_iter()
             .map(|(kind, number): (Kind, usize)| (kind.code(), number))
             .collect(),
@@ -328,7 +336,7 @@ fn not_known<'v>(open: &'v Open, sources: &'v Sources) -> NotKnown<'v> {
         reason: &open.why,
         object: name(&open.subject),
         places: places.map(|at| place(*at, sources)).collect(),
-        message: words::open(open, sources),
+        message: messages::uncertainty(open, sources),
     }
 }
 
@@ -389,14 +397,20 @@ fn object<'v>(of: &'v ChangedObject<'v>, sources: &'v Sources) -> JsonObject<'v>
         compared_with: of.other.map(name_with_file),
         in_use: of.lost.all().map(|item| name_with_file(item)).collect(),
         not_judged: &of.not_judged,
-        impacts: of.impacts.iter().map(|one| impact(one, sources)).collect(),
+        impacts: of
+            .classify_impacts()
+            .into_iter()
+            .map(|(one, risk)| impact(one, risk, sources))
+            .collect(),
     }
 }
 
-fn impact<'v>(of: &'v Impact<'v>, sources: &'v Sources) -> JsonImpact<'v> {
+fn impact<'v>(of: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) -> JsonImpact<'v> {
     let stuck = of.stuck();
     JsonImpact {
         kind: of.kind(),
+        risk: risk.map(|risk| risk.kind),
+        risk_date: risk.and_then(|risk| risk.date).map(|date| date.to_string()),
         causes: &of.causes,
         list: of.list(),
         name: of.entry.as_ref().map(ToString::to_string),

@@ -1,225 +1,112 @@
-//! The change as a comment for a pull request: short, details folded, and never longer than a
-//! comment may be. Where it is cut, the worst is kept.
+//! Renders the report as a pull request comment. Only routine changes and notes are collapsed.
 
-use std::collections::BTreeMap;
+use std::collections::HashSet;
 
-use crate::analysis::impact::Cause;
-use crate::analysis::messages::count;
-use crate::base::finding::Finding;
-use crate::ops::diff::{ChangedObject, Verdict};
-use crate::output::findings::markdown as comment;
-use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape, escape_html};
-use crate::output::views::diff::words::{self, Pen};
-use crate::output::views::diff::{End, Findings, View, left_out};
+use super::{ChangeReport, ReportEntry, ReportSection, Status, View};
+use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape};
 
-/// No comment has more bytes.
+/// The maximum size of the comment in bytes.
 pub const LIMIT: usize = COMMENT_LIMIT;
-/// The most bytes of the sentence where the output is cut.
-const RESERVE: usize = 1_000;
-/// The most bytes of the refusals; the same for their places, and for the notes.
-const FINDINGS: usize = 7_000;
-/// The end of what is folded.
-const UNFOLD: &str = "\n</details>\n\n";
+/// The bytes reserved for the heading and truncation notice of a section.
+const SECTION_OVERHEAD: usize = 300;
 
+/// Renders the result of a comparison as Markdown.
 #[must_use]
 pub fn markdown(view: View<'_>) -> String {
-    let verdict = match (view.end, view.verdict) {
-        (End::Denied | End::Unpaired | End::Failed, _) | (_, Verdict::Refused) => "❌",
-        (End::Fine, Verdict::Accepted) => "✅",
-        (End::Fine, Verdict::NotKnown) => "⚠️",
-    };
-    let mut out = format!(
-        "### {verdict} cpcap diff\n\n{}\n\n",
-        escape(&words::summary(&view))
-    );
-    let Findings {
-        unreadable,
-        refused,
-        unchecked,
-        open,
-        notes,
-    } = view.findings;
-    for (title, findings) in [
-        (words::UNREADABLE, unreadable),
-        ("Refused by the server", refused),
-        (words::UNCHECKED, unchecked),
-    ] {
-        if !findings.is_empty() {
-            out += &format!("**{title}**\n\n");
-            some(findings.iter().map(|finding| told(finding, view)), &mut out);
-            out += &fold("Where, and what to do");
-            some(
-                findings.iter().map(|finding| places(finding, view)),
-                &mut out,
-            );
-            out += UNFOLD;
-        }
-    }
-    if !open.is_empty() {
-        out += &format!("**{}**\n\n", words::OPEN);
-        some(
-            open.iter()
-                .map(|open| format!("- {}\n", escape(&words::open(open, view.sources)))),
-            &mut out,
-        );
-    }
-    if !notes.is_empty() {
-        out += &fold("Notes");
-        some(
-            notes
-                .iter()
-                .map(|finding| told(finding, view) + &details(finding, view)),
-            &mut out,
-        );
-        out += UNFOLD;
-    }
-    let cut = objects(view, &mut out);
-    if !cut.is_empty() {
-        out += &format!(
-            "\n_Cut at {LIMIT} bytes, the worst first. Left out: {cut}. `cpcap diff \
-             --expand` shows them._\n"
-        );
-    }
-    out
+    ChangeReport::new(view, false).markdown()
 }
 
-/// The first texts, as many as there is room for.
-fn some(texts: impl ExactSizeIterator<Item = String>, out: &mut String) {
-    let (all, mut room) = (texts.len(), FINDINGS);
-    for (number, text) in texts.enumerate() {
-        if text.len() > room {
-            *out += &format!("- and {} more\n", all - number);
-            break;
-        }
-        room -= text.len();
-        *out += &text;
-    }
-    out.push('\n');
-}
-
-fn told(finding: &Finding, view: View<'_>) -> String {
-    let at = view.sources.place_of(finding.place);
-    comment::finding(finding, &at, &format!("`{}`", finding.rule))
-}
-
-/// The places of a finding under its own.
-fn places(finding: &Finding, view: View<'_>) -> String {
-    let at = escape(&view.sources.place_of(finding.place));
-    format!("- {at}\n{}", details(finding, view))
-}
-
-fn details(finding: &Finding, view: View<'_>) -> String {
-    comment::details(finding, |at| view.sources.place_of(at))
-}
-
-/// Writes the objects with as many impacts as there is room for, the worst kinds first. Gives back
-/// what is left out.
-fn objects(view: View<'_>, out: &mut String) -> String {
-    let refused = view.refused_places();
-    let entries = view.entries();
-    let mut room = LIMIT.saturating_sub(out.len() + RESERVE);
-    let mut pens: BTreeMap<usize, Pen<'_>> = BTreeMap::new();
-    let mut lines: BTreeMap<usize, BTreeMap<Option<Cause>, Vec<String>>> = BTreeMap::new();
-    let mut shown = entries.len();
-    for (number, entry) in entries.iter().enumerate() {
-        let object = &view.objects[entry.object];
-        let (line, cause) = match entry.impact {
-            None => {
-                let more = words::not_judged(object, false)
-                    .map_or_else(String::new, |text| format!("; not looked at: {text}"));
-                (
-                    format!(
-                        "- {}{}\n",
-                        escape(&words::title(object, view)),
-                        escape(&more)
-                    ),
-                    None,
-                )
-            }
-            Some(impact) => {
-                let pen = pens
-                    .entry(entry.object)
-                    .or_insert_with(|| Pen::new(object, &refused, view.sources, false));
-                let places = words::places(impact, view.sources);
-                let places = if places.is_empty() {
-                    String::new()
-                } else {
-                    format!(" ({})", escape(&places))
-                };
-                (
-                    format!("- {}{places}\n", escape(&pen.line(impact))),
-                    impact.causes.first().copied(),
-                )
-            }
+impl ChangeReport {
+    /// Renders the report within [`LIMIT`], keeping the most severe entries of each section.
+    pub(crate) fn markdown(&self) -> String {
+        let icon = match self.status {
+            Status::Passed => "✅",
+            Status::Risky | Status::Unknown => "⚠️",
+            Status::Failed => "❌",
         };
-        let of_object = lines.get(&entry.object);
-        let mut length = line.len();
-        if entry.impact.is_some() && of_object.is_none() {
-            length += title(object, object.impacts.len(), view).len()
-                + title(object, 0, view).len()
-                + UNFOLD.len();
-            length += not_judged(object).len();
+        let mut out = format!(
+            "### {icon} {}\n\n**{}**\n",
+            self.command,
+            escape(&self.headline)
+        );
+        if !self.summary.is_empty() {
+            out += &format!("\n{}\n", escape(&self.summary));
         }
-        if entry.impact.is_some() && of_object.is_none_or(|causes| !causes.contains_key(&cause)) {
-            length += heading(cause, object).len() + 1;
+        let sections = self.sections();
+        for (index, (section, entries)) in sections.iter().enumerate() {
+            // Share the remaining space, so that many errors cannot push out the risks.
+            let share = LIMIT.saturating_sub(out.len()) / (sections.len() - index);
+            out +=
+                &self.markdown_section(*section, entries, share.saturating_sub(SECTION_OVERHEAD));
         }
-        if length > room {
-            shown = number;
-            break;
-        }
-        room -= length;
-        lines
-            .entry(entry.object)
-            .or_default()
-            .entry(cause)
-            .or_default()
-            .push(line);
+        out
     }
-    for (at, causes) in &lines {
-        let object = &view.objects[*at];
-        if object.impacts.is_empty() {
-            causes
-                .values()
-                .flatten()
-                .for_each(|line| out.push_str(line));
-            continue;
+
+    fn markdown_section(
+        &self,
+        section: ReportSection,
+        entries: &[&ReportEntry],
+        budget: usize,
+    ) -> String {
+        let (shown, omitted) = entries.split_at(count_within(entries, budget));
+        let mut body = String::new();
+        for (object, entries) in ReportEntry::group_by_object(shown) {
+            body += &object_heading(object);
+            body.extend(entries.into_iter().map(list_item));
         }
-        out.push_str(&title(object, causes.values().map(Vec::len).sum(), view));
-        out.push_str(&not_judged(object));
-        for (cause, lines) in causes {
-            out.push_str(&heading(*cause, object));
-            lines.iter().for_each(|line| out.push_str(line));
-            out.push('\n');
+        if !omitted.is_empty() {
+            let (number, command) = (omitted.len(), self.command);
+            body += &format!("\n_{number} more not shown. Run `{command} --expand` to see all._\n");
         }
-        out.push_str(UNFOLD);
+        let heading = section.heading();
+        if section.is_collapsible() {
+            format!(
+                "\n<details><summary>{heading} ({})</summary>\n{body}\n</details>\n",
+                entries.len()
+            )
+        } else {
+            format!("\n#### {heading}\n{body}")
+        }
     }
-    left_out(&entries[shown..], |object| lines.contains_key(&object))
 }
 
-fn title(object: &ChangedObject<'_>, shown: usize, view: View<'_>) -> String {
-    let all = object.impacts.len();
-    let of = if shown < all {
-        format!(", {shown} of them shown")
-    } else {
-        String::new()
+/// Returns how many leading entries fit in `budget` bytes, including their object headings.
+fn count_within(entries: &[&ReportEntry], budget: usize) -> usize {
+    let (mut objects, mut size) = (HashSet::new(), 0);
+    for (index, entry) in entries.iter().enumerate() {
+        if objects.insert(entry.object.as_str()) {
+            size += object_heading(&entry.object).len();
+        }
+        size += list_item(entry).len();
+        if size > budget {
+            return index;
+        }
+    }
+    entries.len()
+}
+
+fn object_heading(object: &str) -> String {
+    match object {
+        "" => "\n".to_owned(),
+        object => format!("\n**{}**\n\n", escape(object)),
+    }
+}
+
+fn list_item(entry: &ReportEntry) -> String {
+    let icon = match entry.symbol {
+        "✗" => "❌ ",
+        "!" => "⚠️ ",
+        _ => "",
     };
-    fold(&format!(
-        "{}: {}{of}",
-        words::title(object, view),
-        count(all, "difference")
-    ))
-}
-
-fn not_judged(object: &ChangedObject<'_>) -> String {
-    words::not_judged(object, false).map_or_else(String::new, |text| {
-        format!("Not looked at: {}\n\n", escape(&text))
-    })
-}
-
-fn heading(cause: Option<Cause>, object: &ChangedObject<'_>) -> String {
-    format!("**{}**\n\n", escape(words::cause(cause, object)))
-}
-
-fn fold(title: &str) -> String {
-    format!("<details><summary>{}</summary>\n\n", escape_html(title))
+    let mut item = match entry.location.as_str() {
+        "" => format!("- {icon}{}\n", escape(&entry.text)),
+        location => format!(
+            "- {icon}{}\n",
+            escape(&format!("{} ({location})", entry.text))
+        ),
+    };
+    for detail in &entry.details {
+        item += &format!("  - {}\n", escape(detail));
+    }
+    item
 }

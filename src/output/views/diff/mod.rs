@@ -1,199 +1,125 @@
-//! The effects of a change, as `cpcap diff` prints them. One file for each form; the answers come
-//! from `impact` and from the rules.
+//! Renders the result of `cpcap diff`.
+//!
+//! [`View`] borrows the analysis and is serialized directly as JSON. For people it is first turned
+//! into a [`ChangeReport`], which the text, Markdown and HTML formats share.
 
 mod changes;
+mod entry;
+mod impacts;
 mod json;
 mod markdown;
+mod matrix;
+mod messages;
+mod report;
+mod summary;
 mod text;
-mod told;
-mod words;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::analysis::impact::{Cause, Impact, Kind};
-use crate::analysis::messages::count;
+use crate::analysis::impact::{Impact, Kind};
 use crate::base::finding::Finding;
-use crate::base::source::{Place, Sources};
-use crate::ops::diff::{ChangedObject, Open, State, Verdict};
+use crate::base::source::Sources;
+use crate::ops::diff::{ChangedObject, Open, Verdict};
 use crate::output::Document;
 
 pub use changes::Changes;
+pub(crate) use entry::{ReportEntry, ReportSection, Status};
 pub use json::{DiffReport, SCHEMA_VERSION, json};
 pub use markdown::{LIMIT, markdown};
-pub(crate) use told::{Difference, Pairs, Told, ToldFinding, ToldImpact, ToldObject};
+pub(crate) use matrix::{CellChange, ChangeMatrix};
+pub(crate) use report::ChangeReport as Told;
+pub(crate) use report::ChangeReport;
 
+/// The findings of a comparison, grouped by their effect on the verdict.
 #[derive(Clone, Copy, Debug)]
 pub struct Findings<'v> {
-    /// Documents that cannot be read, so that nothing of them is compared.
+    /// Documents that could not be parsed and were not compared.
     pub unreadable: &'v [&'v Finding],
-    /// The refusals of the server; first those that others must act on first.
+    /// API server rejections. Those that require action from Shoot owners come first.
     pub refused: &'v [&'v Finding],
-    /// The refusals that cpcap could not check.
+    /// Checks that could not be run.
     pub unchecked: &'v [&'v Finding],
-    /// Further reasons why the verdict is open.
+    /// Other reasons why the verdict is unknown.
     pub open: &'v [Open],
-    /// Further findings about the change.
+    /// Findings that do not affect the verdict.
     pub notes: &'v [&'v Finding],
 }
 
+/// The outcome that determines the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
     Fine,
-    /// The server would refuse something, or all later updates of a Shoot, a removed profile is in
-    /// use, or there is impact of a kind that was denied.
+    /// The change is rejected, blocks Shoot updates, deletes a profile in use, or matches a
+    /// `--deny-*` flag.
     Denied,
-    /// Nothing tells which objects belong together.
+    /// Objects with the same name could not be matched between the revisions.
     Unpaired,
-    /// Something could not be read.
+    /// An input could not be read.
     Failed,
 }
 
-/// The extent of the text for a terminal.
+/// How much of the report the text format prints.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Extent {
-    /// Everything that is concerned is named, instead of some.
+    /// Print lists of names in full.
     pub expand: bool,
-    /// Maximum number of impacts shown, and of findings of each sort.
+    /// The maximum number of entries per section.
     pub max_impacts: usize,
-    /// Nothing but the impacts: the rest stands beside them.
+    /// Omit the verdict and findings, for commands that print their own.
     pub only_impacts: bool,
 }
 
+/// The result of a comparison, with the outcome of the run.
 #[derive(Clone, Copy, Debug)]
 pub struct View<'v> {
     pub objects: &'v [ChangedObject<'v>],
     pub findings: Findings<'v>,
-    /// The kinds of impact that there are and that fail the run.
+    /// The impact kinds that occurred and match `--deny-impact`.
     pub denied: &'v BTreeSet<Kind>,
-    /// The answer of the server, as far as it is known.
     pub verdict: Verdict,
     pub end: End,
     pub sources: &'v Sources,
 }
 
 impl<'v> View<'v> {
-    /// The text for a terminal.
+    /// Renders the report for a terminal.
     pub(crate) fn text(self, extent: Extent) -> Document {
-        text::document(self, extent)
+        ChangeReport::new(self, extent.expand).document(extent)
     }
 
-    /// How often there is each kind of impact, over all objects.
-    fn counts(&self) -> BTreeMap<Kind, usize> {
-        counts(self.objects.iter().flat_map(|object| &object.impacts))
+    fn impacts(self) -> impl Iterator<Item = &'v Impact<'v>> {
+        self.objects.iter().flat_map(|object| &object.impacts)
     }
 
-    /// Who is concerned, over all objects.
-    fn concerned(&self) -> Concerned {
-        let pools = || {
-            self.objects
-                .iter()
-                .flat_map(|object| &object.impacts)
-                .flat_map(|impact| &impact.pools)
-        };
-        let shoots: BTreeSet<Place> = pools().map(|of| of.at).collect();
-        let named: BTreeSet<(Place, &str)> = pools()
-            .filter(|of| !of.pool.is_empty())
-            .map(|of| (of.at, of.pool))
-            .collect();
-        let with_pools: BTreeSet<Place> = named.iter().map(|(shoot, _)| *shoot).collect();
-        Concerned {
-            shoots: shoots.len(),
-            shoots_with_pools: with_pools.len(),
-            pools: named.len(),
+    fn count_by_kind(self) -> BTreeMap<Kind, usize> {
+        let mut counts = BTreeMap::new();
+        for impact in self.impacts() {
+            *counts.entry(impact.kind()).or_default() += 1;
         }
+        counts
     }
 
-    /// All entries about the objects, the worst kinds first, for forms that cut it.
-    fn entries(&self) -> Vec<Entry<'v>> {
-        let mut entries: Vec<Entry<'_>> = Vec::new();
-        for (at, object) in self.objects.iter().enumerate() {
-            entries.extend(object.impacts.iter().map(|impact| Entry {
-                object: at,
-                kind: impact.kind(),
-                impact: Some(impact),
-            }));
-            if object.impacts.is_empty() {
-                entries.push(Entry {
-                    object: at,
-                    kind: as_kind(object),
-                    impact: None,
-                });
+    fn count_affected(self) -> AffectedCounts {
+        let (mut shoots, mut pools) = (HashSet::new(), HashSet::new());
+        for pool in self.impacts().flat_map(|impact| &impact.pools) {
+            shoots.insert(pool.at);
+            if !pool.pool.is_empty() {
+                pools.insert((pool.at, pool.pool));
             }
         }
-        entries.sort_by_key(|entry| entry.kind);
-        entries
-    }
-
-    /// The places of the refusals: the removed entry, or the value that is wrong.
-    fn refused_places(&self) -> BTreeSet<Place> {
-        self.findings
-            .refused
-            .iter()
-            .flat_map(|finding| finding.related.first())
-            .map(|label| label.place)
-            .collect()
+        let shoots_with_pools: HashSet<_> = pools.iter().map(|(shoot, _)| *shoot).collect();
+        AffectedCounts {
+            shoots: shoots.len(),
+            shoots_with_pools: shoots_with_pools.len(),
+            pools: pools.len(),
+        }
     }
 }
 
-fn counts<'i>(all: impl Iterator<Item = &'i Impact<'i>>) -> BTreeMap<Kind, usize> {
-    let mut counts = BTreeMap::new();
-    for impact in all {
-        *counts.entry(impact.kind()).or_default() += 1;
-    }
-    counts
-}
-
-/// How many are concerned, each counted once.
-struct Concerned {
-    /// Shoots: as a whole, or some of their worker pools.
+/// The number of distinct Shoots and worker pools that a change affects.
+struct AffectedCounts {
     shoots: usize,
-    /// The Shoots whose worker pools are concerned.
+    /// The Shoots with at least one affected worker pool.
     shoots_with_pools: usize,
     pools: usize,
-}
-
-/// An entry to write about an object, by its position; an object without entries is written itself.
-struct Entry<'v> {
-    object: usize,
-    kind: Kind,
-    impact: Option<&'v Impact<'v>>,
-}
-
-/// How bad it is that an object came, went or changes without impact.
-fn as_kind(object: &ChangedObject<'_>) -> Kind {
-    match object.state {
-        State::Removed => Kind::Removed,
-        State::Changed | State::Renamed | State::Same => Kind::Changed,
-        State::Added => Kind::Added,
-    }
-}
-
-/// The number of entries that a form leaves out. `is_shown`: whether it shows anything of an
-/// object.
-fn left_out(rest: &[Entry<'_>], is_shown: impl Fn(usize) -> bool) -> String {
-    let mut left_out = vec![words::kinds(&counts(
-        rest.iter().filter_map(|entry| entry.impact),
-    ))];
-    let objects: BTreeSet<usize> = rest
-        .iter()
-        .map(|entry| entry.object)
-        .filter(|object| !is_shown(*object))
-        .collect();
-    if !objects.is_empty() {
-        left_out.push(format!("{} whole", count(objects.len(), "object")));
-    }
-    left_out.retain(|part| !part.is_empty());
-    left_out.join("; ")
-}
-
-/// Impacts by their first cause.
-fn by_cause<'o>(impacts: &[&'o Impact<'o>]) -> BTreeMap<Option<Cause>, Vec<&'o Impact<'o>>> {
-    let mut groups: BTreeMap<Option<Cause>, Vec<&'o Impact<'o>>> = BTreeMap::new();
-    for impact in impacts {
-        groups
-            .entry(impact.causes.first().copied())
-            .or_default()
-            .push(impact);
-    }
-    groups
 }

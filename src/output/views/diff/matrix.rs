@@ -1,0 +1,119 @@
+//! Arranges the impacts of an object as a table of machine types by image versions.
+
+use std::collections::HashMap;
+
+use super::messages::{artifact_transition, transition};
+use crate::analysis::impact::{Impact, Kind};
+use crate::analysis::messages::{alike, image_version};
+
+/// The combinations of machine type and image version that a change affects.
+#[derive(Clone, Debug)]
+pub(crate) struct ChangeMatrix {
+    pub object: String,
+    pub columns: Vec<String>,
+    /// For each impact, its changes by column.
+    changes: Vec<Vec<(usize, CellChange)>>,
+    /// Indexes into `changes`, with the machine types that share exactly those impacts.
+    groups: Vec<(Vec<usize>, Vec<String>)>,
+}
+
+/// One change for a machine type and an image version.
+#[derive(Clone, Debug)]
+pub(crate) struct CellChange {
+    pub kind: Kind,
+    pub label: &'static str,
+    /// The old and new values, one line per region.
+    pub values: Vec<String>,
+}
+
+impl ChangeMatrix {
+    /// Returns `None` if no impact applies to a particular combination.
+    pub(super) fn new(object: String, impacts: &[Impact<'_>]) -> Option<Self> {
+        let (mut columns, mut changes, mut machines) = (Vec::new(), Vec::new(), Vec::new());
+        let mut column_indexes = HashMap::new();
+        for impact in impacts
+            .iter()
+            .filter(|impact| !impact.machine_types.is_empty())
+        {
+            let kind = impact.kind();
+            let Some(label) = cell_label(kind) else {
+                continue;
+            };
+            let mut cells = Vec::new();
+            for (&(image, version), values) in impact.images.iter().zip(values_by_image(impact)) {
+                if version.is_empty() {
+                    continue;
+                }
+                let column = *column_indexes.entry((image, version)).or_insert_with(|| {
+                    columns.push(image_version(image, version));
+                    columns.len() - 1
+                });
+                cells.push((
+                    column,
+                    CellChange {
+                        kind,
+                        label,
+                        values,
+                    },
+                ));
+            }
+            if !cells.is_empty() {
+                machines.extend(
+                    impact
+                        .machine_types
+                        .iter()
+                        .map(|name| (*name, changes.len())),
+                );
+                changes.push(cells);
+            }
+        }
+        let by_machine = alike(machines).into_iter();
+        let groups = alike(by_machine.map(|(name, indexes)| (indexes, name.to_owned())));
+        (!groups.is_empty()).then_some(Self {
+            object,
+            columns,
+            changes,
+            groups,
+        })
+    }
+
+    /// Returns the machine types of each row, and its changes by column.
+    pub fn rows(&self) -> impl Iterator<Item = (&[String], Vec<Vec<&CellChange>>)> {
+        self.groups.iter().map(|(indexes, machines)| {
+            let mut cells = vec![Vec::new(); self.columns.len()];
+            for (column, change) in indexes.iter().flat_map(|index| &self.changes[*index]) {
+                cells[*column].push(change);
+            }
+            (machines.as_slice(), cells)
+        })
+    }
+}
+
+fn cell_label(kind: Kind) -> Option<&'static str> {
+    match kind {
+        Kind::Impossible => Some("no longer usable"),
+        Kind::NoArtifact => Some("provider image is missing"),
+        Kind::Incompatible => Some("no longer compatible"),
+        Kind::Compatible => Some("now compatible"),
+        Kind::Flavor => Some("flavor changes"),
+        Kind::Artifact => Some("provider image changes"),
+        _ => None,
+    }
+}
+
+/// Returns the old and new values for each of `impact.images`.
+fn values_by_image(impact: &Impact<'_>) -> Vec<Vec<String>> {
+    let flavors = (impact.kind() == Kind::Flavor)
+        .then(|| transition(impact.before.as_deref(), impact.after.as_deref()));
+    let mut values = vec![Vec::from_iter(flavors); impact.images.len()];
+    for moved in impact.moves() {
+        let change = artifact_transition(moved.before.as_deref(), moved.after.as_deref());
+        if let Some(lines) = values.get_mut(moved.image) {
+            lines.push(match moved.region {
+                "" => change,
+                region => format!("{region}: {change}"),
+            });
+        }
+    }
+    values
+}

@@ -1,0 +1,176 @@
+//! Describes objects and uncertainties, and abbreviates lists of names.
+
+use crate::analysis::landscape::Item;
+use crate::analysis::messages::{self, count};
+use crate::base::source::{Place, Sources};
+use crate::ops::diff::{ChangedObject, Lost, Open, State, Why};
+use crate::output::views::short_artifact_name;
+
+/// Longer lists of names are abbreviated.
+const MAX_NAMES: usize = 4;
+
+/// Explains why the verdict is unknown, and how to resolve that.
+pub(super) fn uncertainty(open: &Open, sources: &Sources) -> String {
+    let subject = format!("{} {}", open.subject.kind(), open.subject.qualified());
+    let (at, users) = (
+        locations(&open.places, sources),
+        locations(&open.users, sources),
+    );
+    let count_users = |noun| count(open.users.len(), noun);
+    match &open.why {
+        Why::Pairing(rivals) => messages::rivals(rivals, sources),
+        Why::NoShoots { removed, elsewhere } => {
+            let reason = if *removed {
+                "The change also removes all Shoots of this landscape; wait until they are deleted \
+                 before you apply the profile"
+            } else if *elsewhere {
+                "The Shoots in the input belong to a closer profile with the same name; pass this \
+                 profile's Shoots with --with, or compare the files in their landscape directory"
+            } else {
+                "The input has no Shoots for this profile; pass them with --with"
+            };
+            format!("{subject} ({at}): the removed entries may still be in use. {reason}")
+        }
+        Why::RemovedUsers => format!(
+            "{subject} ({at}): the removed entries are used by {} that the change also deletes \
+             ({users}). Wait for the deletion to finish before you apply the profile",
+            count_users("object"),
+        ),
+        Why::MissingProfiles(profiles) => {
+            let profiles: Vec<String> = profiles
+                .iter()
+                .map(|name| format!("NamespacedCloudProfile {name}"))
+                .collect();
+            format!(
+                "{subject} ({at}): {} ({users}) may use the removed entries through a profile that \
+                 is not in the input. Pass {} with --with",
+                count_users("Shoot"),
+                name_list(&profiles, "NamespacedCloudProfile", false),
+            )
+        }
+        Why::UnnamedVersions { versions, by_pools } => format!(
+            "{subject}: the change removes {} ({at}), which {} without a full version may be \
+             running ({users}). Specify the full version, or use Shoots exported from the cluster",
+            messages::and(versions),
+            count_users(if *by_pools { "worker pool" } else { "Shoot" }),
+        ),
+        Why::Unreadable(values) => format!(
+            "{subject} ({at}): the result depends on {} ({users}), which cannot be determined. Fix \
+             or render the file, or exclude it",
+            name_list(values, "value", false),
+        ),
+        Why::Reference => format!(
+            "{subject} is defined at {at}, so the reference in {} is ambiguous ({users}). {}",
+            count_users("object"),
+            if open.is_in_one_file() {
+                "Keep only one definition"
+            } else {
+                "Keep each landscape in its own directory"
+            },
+        ),
+    }
+}
+
+fn locations(places: &[Place], sources: &Sources) -> String {
+    let shown = places.iter().take(MAX_NAMES);
+    let mut parts: Vec<String> = shown.map(|place| sources.place_of(*place)).collect();
+    if places.len() > MAX_NAMES {
+        parts.push(format!("{} more", places.len() - MAX_NAMES));
+    }
+    messages::and(&parts)
+}
+
+/// Returns `CloudProfile aws`, followed by the file if another object has the same name.
+pub(super) fn object_title(object: &ChangedObject<'_>, sources: &Sources) -> String {
+    let item = object.item;
+    let mut title = format!("{} {}", item.object.kind.as_str(), item.object.qualified());
+    if object.has_namesake {
+        let file = sources.get(item.file).name();
+        title += &format!(" ({})", messages::place(file, item.document.index));
+    }
+    if object.state == State::Same {
+        title += " (inherited from its parent)";
+    }
+    title
+}
+
+/// Warns that applying an object under a new name does not update the old one.
+pub(super) fn renamed(
+    title: &str,
+    previous: &Item<'_>,
+    referrers: &Lost<'_>,
+    expand: bool,
+) -> String {
+    let previous = previous.object.qualified();
+    let mut text = format!(
+        "{title} was compared with {previous}. The names differ, so applying it creates a second \
+         object and leaves {previous} unchanged"
+    );
+    if !referrers.is_empty() {
+        text += &format!(
+            ". Before you delete {previous}, note that {}",
+            remaining_references(referrers, expand)
+        );
+    }
+    text
+}
+
+/// Lists the objects that still refer to a deleted profile.
+pub(super) fn remaining_references(referrers: &Lost<'_>, expand: bool) -> String {
+    let list = |items: &[&Item<'_>], noun: &str| {
+        let duplicates = messages::of_several_texts(
+            items
+                .iter()
+                .map(|item| (item.object.qualified(), item.file)),
+        );
+        let names = items.iter().map(|item| match item.object.qualified() {
+            name if duplicates.contains(&name) => format!("{name} ({})", item.source.name()),
+            name => name,
+        });
+        abbreviate(names, &count(items.len(), noun), expand)
+    };
+    let mut parts = Vec::new();
+    if !referrers.shoots.is_empty() {
+        let shoots = list(&referrers.shoots, "Shoot");
+        parts.push(format!(
+            "its finalizer blocks the deletion until you move {shoots} to another profile"
+        ));
+    }
+    if !referrers.children.is_empty() {
+        let children = list(&referrers.children, "NamespacedCloudProfile");
+        parts.push(format!("it is still the parent of {children}"));
+    }
+    parts.join("; ")
+}
+
+/// Returns `a, b`, or `7 regions (a, b, c, …)` for a long list.
+pub(super) fn name_list<T: AsRef<str>>(names: &[T], noun: &str, expand: bool) -> String {
+    let owned = names.iter().map(|name| name.as_ref().to_owned());
+    abbreviate(owned, &count(names.len(), noun), expand)
+}
+
+/// Joins all names, or returns `total` followed by the first few.
+pub(super) fn abbreviate(
+    names: impl ExactSizeIterator<Item = String>,
+    total: &str,
+    expand: bool,
+) -> String {
+    if expand || names.len() <= MAX_NAMES {
+        return names.collect::<Vec<_>>().join(", ");
+    }
+    let first: Vec<String> = names.take(MAX_NAMES - 1).collect();
+    format!("{total} ({}, …)", first.join(", "))
+}
+
+/// Returns `old → new`.
+pub(super) fn transition(before: Option<&str>, after: Option<&str>) -> String {
+    format!("{} → {}", before.unwrap_or("none"), after.unwrap_or("none"))
+}
+
+/// Returns `ami-1 → ami-2`.
+pub(super) fn artifact_transition(before: Option<&str>, after: Option<&str>) -> String {
+    transition(
+        before.map(short_artifact_name),
+        after.map(short_artifact_name),
+    )
+}

@@ -1,0 +1,207 @@
+//! The format-independent report: the verdict, then rejections, risks and routine changes.
+
+use std::collections::HashSet;
+
+use super::matrix::ChangeMatrix;
+use super::{ReportEntry, ReportSection, Status, View, impacts, messages, summary};
+use crate::analysis::impact::{Impact, Kind};
+use crate::base::source::{Place, Sources};
+use crate::ops::diff::{ChangedObject, State};
+use crate::ops::risk::{Risk, RiskKind};
+use crate::output::findings::alike;
+
+/// The report on a change. It owns its text, so callers can extend it or combine several.
+#[derive(Clone, Debug)]
+pub(crate) struct ChangeReport {
+    /// The command that produced the report.
+    pub command: &'static str,
+    pub status: Status,
+    /// The verdict as one sentence.
+    pub headline: String,
+    /// Within a section the most severe entry comes first, so that truncation keeps it.
+    pub entries: Vec<ReportEntry>,
+    /// The closing line with the totals. May be empty.
+    pub summary: String,
+    /// The title of the HTML page.
+    pub title: String,
+    /// Tables that only the HTML page shows.
+    pub matrices: Vec<ChangeMatrix>,
+}
+
+impl ChangeReport {
+    /// Builds the report. With `expand`, lists of names are not abbreviated.
+    pub fn new(view: View<'_>, expand: bool) -> Self {
+        Self::with_policy(view, expand, |_, _, _, _| {})
+    }
+
+    /// Builds the report, letting `policy` annotate each risk or move it to another section.
+    pub fn with_policy<'v>(
+        view: View<'v>,
+        expand: bool,
+        mut policy: impl FnMut(&ChangedObject<'v>, &Impact<'v>, Risk, &mut ReportEntry),
+    ) -> Self {
+        let mut entries = finding_entries(view);
+        let mut ranked = Vec::new();
+        let mut matrices = Vec::new();
+        let mut shoots_at_risk: HashSet<Place> = HashSet::new();
+        for object in view.objects {
+            let title = messages::object_title(object, view.sources);
+            ranked.extend(
+                object_entry(object, &title, view.sources, expand)
+                    .map(|(kind, entry)| ((None, kind), entry)),
+            );
+            let unanalyzed = object.not_judged.iter();
+            entries.extend(
+                unanalyzed.map(|field| ReportEntry::new(ReportSection::Unanalyzed, &title, field)),
+            );
+            for (impact, risk) in object.classify_impacts() {
+                let mut entry = impact_entry((object, &title), (impact, risk), view, expand);
+                if let Some(risk) = risk {
+                    policy(object, impact, risk, &mut entry);
+                }
+                if entry.section == ReportSection::Risk {
+                    shoots_at_risk.extend(impact.pools.iter().map(|pool| pool.at));
+                }
+                ranked.push(((risk.map(|risk| risk.kind), impact.kind()), entry));
+            }
+            matrices.extend(ChangeMatrix::new(title, &object.impacts));
+        }
+        ranked.sort_by_key(|(rank, _)| *rank);
+        entries.extend(ranked.into_iter().map(|(_, entry)| entry));
+        let (status, headline) = summary::verdict(view, shoots_at_risk.len());
+        Self {
+            command: "cpcap diff",
+            status,
+            headline,
+            summary: summary::totals(view, &entries),
+            title: summary::page_title(view),
+            entries,
+            matrices,
+        }
+    }
+
+    /// Returns the sections that have entries, in display order.
+    pub fn sections(&self) -> Vec<(ReportSection, Vec<&ReportEntry>)> {
+        let with_entries = |section: ReportSection| {
+            let entries: Vec<_> = self
+                .entries
+                .iter()
+                .filter(|entry| entry.section == section)
+                .collect();
+            (!entries.is_empty()).then_some((section, entries))
+        };
+        ReportSection::ALL
+            .into_iter()
+            .filter_map(with_entries)
+            .collect()
+    }
+}
+
+fn finding_entries(view: View<'_>) -> Vec<ReportEntry> {
+    let mut entries = Vec::new();
+    for (section, findings) in [
+        (ReportSection::Rejected, view.findings.refused),
+        (ReportSection::Unknown, view.findings.unreadable),
+        (ReportSection::Unknown, view.findings.unchecked),
+        (ReportSection::Note, view.findings.notes),
+    ] {
+        for group in alike(findings, |_| false) {
+            let id = entries.len();
+            entries.extend(
+                std::iter::once(group.first)
+                    .chain(group.others)
+                    .map(|finding| ReportEntry {
+                        group: Some(id),
+                        ..ReportEntry::from_finding(section, finding, view.sources)
+                    }),
+            );
+        }
+    }
+    entries.extend(view.findings.open.iter().map(|open| {
+        ReportEntry::new(
+            ReportSection::Unknown,
+            "",
+            messages::uncertainty(open, view.sources),
+        )
+    }));
+    entries
+}
+
+/// Describes what happens to the object itself, unless other entries already do.
+fn object_entry(
+    object: &ChangedObject<'_>,
+    title: &str,
+    sources: &Sources,
+    expand: bool,
+) -> Option<(Kind, ReportEntry)> {
+    let (kind, section, text) = match (object.state, object.other) {
+        (_, Some(previous)) => (
+            Kind::Changed,
+            ReportSection::Advice,
+            messages::renamed(title, previous, &object.lost, expand),
+        ),
+        _ if !object.impacts.is_empty() => return None,
+        (State::Added, _) => (
+            Kind::Added,
+            ReportSection::Routine,
+            format!("added {title}"),
+        ),
+        (State::Removed, _) => (
+            Kind::Removed,
+            ReportSection::Routine,
+            format!("removed {title}"),
+        ),
+        _ if !object.not_judged.is_empty() => return None,
+        _ => (
+            Kind::Changed,
+            ReportSection::Routine,
+            format!(
+                "modified {title}: no effect on versions, image selection or maintenance was found"
+            ),
+        ),
+    };
+    let entry = ReportEntry {
+        symbol: change_symbol(kind),
+        location: sources.place_of(object.item.name_at()),
+        ..ReportEntry::new(section, "", text)
+    };
+    Some((kind, entry))
+}
+
+fn impact_entry(
+    (object, title): (&ChangedObject<'_>, &str),
+    (impact, risk): (&Impact<'_>, Option<Risk>),
+    view: View<'_>,
+    expand: bool,
+) -> ReportEntry {
+    let (section, symbol) = match risk.map(|risk| risk.kind) {
+        _ if object.is_removed_in_use() => (ReportSection::Rejected, "✗"),
+        Some(RiskKind::UpdatesBlocked) => (ReportSection::Risk, "✗"),
+        Some(_) => (ReportSection::Risk, "!"),
+        None if view.denied.contains(&impact.kind()) => (ReportSection::Denied, "✗"),
+        None => (ReportSection::Routine, change_symbol(impact.kind())),
+    };
+    let description = impacts::ImpactDescription {
+        object,
+        impact,
+        risk,
+        expand,
+    };
+    let place = impact.new.or(impact.old);
+    ReportEntry {
+        symbol,
+        location: place
+            .map(|place| view.sources.place_of(place))
+            .unwrap_or_default(),
+        details: description.details(view.sources),
+        ..ReportEntry::new(section, title, description.text())
+    }
+}
+
+fn change_symbol(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Added | Kind::Compatible => "+",
+        Kind::Removed | Kind::Incompatible | Kind::NoArtifact => "-",
+        _ => "~",
+    }
+}

@@ -1,0 +1,206 @@
+//! The first and last lines of the report: the verdict and the totals.
+
+use std::collections::HashSet;
+
+use super::{End, ReportEntry, ReportSection, Status, View, messages};
+use crate::analysis::impact::Kind;
+use crate::analysis::messages::{and, count};
+use crate::base::model::object::ObjectKind;
+use crate::check::rules::{self, Role};
+use crate::ops::diff::{ChangedObject, State, Verdict, Why};
+
+/// Returns the status and the headline.
+pub(super) fn verdict(view: View<'_>, shoots_at_risk: usize) -> (Status, String) {
+    let unknown = unknown_reasons(view);
+    let mut clauses = rejection_reasons(view);
+    let (status, label) = if view.verdict == Verdict::Refused {
+        (Status::Failed, "Rejected")
+    } else if !view.denied.is_empty() {
+        (Status::Failed, "Denied")
+    } else if view.end != End::Fine {
+        (Status::Failed, "Unknown")
+    } else if view.verdict == Verdict::NotKnown {
+        (Status::Unknown, "Unknown")
+    } else if shoots_at_risk > 0 {
+        let shoots = count(shoots_at_risk, "Shoot");
+        return (
+            Status::Risky,
+            format!("Risky: the API server would accept this change, but it puts {shoots} at risk"),
+        );
+    } else {
+        return (Status::Passed, accepted(view));
+    };
+    if !view.denied.is_empty() {
+        let kinds: Vec<&str> = view.denied.iter().map(Kind::code).collect();
+        clauses.push(format!(
+            "the change matches --deny-impact {}",
+            kinds.join(",")
+        ));
+    }
+    if !unknown.is_empty() {
+        clauses.push(format!(
+            "the change could not be fully checked because {}",
+            and(&unknown)
+        ));
+    }
+    if shoots_at_risk > 0 && view.verdict != Verdict::Refused {
+        clauses.push(format!(
+            "it puts {} at risk",
+            count(shoots_at_risk, "Shoot")
+        ));
+    }
+    (status, format!("{label}: {}", clauses.join("; ")))
+}
+
+fn accepted(view: View<'_>) -> String {
+    if view.objects.is_empty() {
+        return "No changes".to_owned();
+    }
+    let mut headline = "Accepted: the API server would accept this change".to_owned();
+    if view
+        .objects
+        .iter()
+        .any(|object| object.item.object.kind == ObjectKind::Shoot)
+    {
+        headline += " (Shoot checks that need a cluster were not run)";
+    }
+    match view
+        .objects
+        .iter()
+        .map(|object| object.not_judged.len())
+        .sum::<usize>()
+    {
+        0 => headline + "; no Shoot in the input is at risk",
+        fields => format!(
+            "{headline}; the effect of {} was not analyzed",
+            count(fields, "changed field")
+        ),
+    }
+}
+
+fn rejection_reasons(view: View<'_>) -> Vec<String> {
+    let mut reasons = Vec::new();
+    if !view.findings.refused.is_empty() {
+        reasons.push("the API server would reject this change".to_owned());
+    }
+    let in_use = view
+        .objects
+        .iter()
+        .filter(|object| object.is_removed_in_use())
+        .count();
+    if in_use > 0 {
+        reasons.push(format!(
+            "the change deletes {} still in use",
+            count(in_use, "profile")
+        ));
+    }
+    let blocked = view.objects.iter().flat_map(ChangedObject::broken);
+    let blocked: HashSet<_> = blocked.map(|(pool, _)| pool.at).collect();
+    if !blocked.is_empty() {
+        reasons.push(format!(
+            "the change blocks all further updates of {}",
+            count(blocked.len(), "Shoot")
+        ));
+    }
+    reasons
+}
+
+fn unknown_reasons(view: View<'_>) -> Vec<String> {
+    let findings = view.findings;
+    let unchecked = findings.unchecked.iter();
+    let without_profile = unchecked
+        .filter(|finding| rules::role(finding.rule) == Some(Role::Unchecked))
+        .count();
+    let unreadable = findings.unreadable.len() + findings.unchecked.len() - without_profile;
+    let mut reasons = Vec::new();
+    if unreadable > 0 {
+        reasons.push(format!(
+            "{} could not be read",
+            count(unreadable, "document")
+        ));
+    } else if view.end == End::Failed {
+        reasons.push("part of the input could not be read".to_owned());
+    }
+    if without_profile > 0 {
+        reasons.push(format!(
+            "the profile of {} is not in the input",
+            count(without_profile, "object")
+        ));
+    }
+    for open in findings.open {
+        let reason = match open.why {
+            Why::Pairing(_) => "several objects have the same name",
+            Why::Reference => "a profile reference is ambiguous",
+            Why::Unreadable(_) => "some values cannot be determined",
+            Why::UnnamedVersions { .. } => "some Shoots do not specify a full version",
+            Why::NoShoots { removed: false, .. } => "the input has no Shoots for the profile",
+            Why::NoShoots { removed: true, .. } => "the removed Shoots may still exist",
+            Why::MissingProfiles(_) => "some NamespacedCloudProfiles are not in the input",
+            Why::RemovedUsers => "other objects must be deleted first",
+        };
+        if !reasons.iter().any(|known| known == reason) {
+            reasons.push(reason.to_owned());
+        }
+    }
+    reasons
+}
+
+/// Returns a line such as `1 object changed; 1 error, 2 risks; 1 Shoot affected`.
+pub(super) fn totals(view: View<'_>, entries: &[ReportEntry]) -> String {
+    let states = [
+        (State::Added, "added"),
+        (State::Removed, "removed"),
+        (State::Changed, "changed"),
+        (State::Renamed, "renamed"),
+    ];
+    let objects = states.into_iter().filter_map(|(state, verb)| {
+        let number = view
+            .objects
+            .iter()
+            .filter(|object| object.state == state)
+            .count();
+        (number > 0).then(|| format!("{} {verb}", count(number, "object")))
+    });
+    let sections = [
+        (ReportSection::Rejected, "error"),
+        (ReportSection::Risk, "risk"),
+    ];
+    let problems = sections.into_iter().filter_map(|(section, noun)| {
+        let number = entries
+            .iter()
+            .filter(|entry| entry.section == section)
+            .count();
+        (number > 0).then(|| count(number, noun))
+    });
+    let mut parts = vec![
+        objects.collect::<Vec<_>>().join(", "),
+        problems.collect::<Vec<_>>().join(", "),
+        affected(view),
+    ];
+    parts.retain(|part| !part.is_empty());
+    parts.join("; ")
+}
+
+fn affected(view: View<'_>) -> String {
+    let affected = view.count_affected();
+    let (shoots, pools) = (
+        count(affected.shoots, "Shoot"),
+        count(affected.pools, "worker pool"),
+    );
+    match affected.shoots_with_pools {
+        _ if affected.shoots == 0 => String::new(),
+        0 => format!("{shoots} affected"),
+        all if all == affected.shoots => format!("{shoots} affected ({pools})"),
+        some => format!("{shoots} affected ({pools} in {some} of them)"),
+    }
+}
+
+pub(super) fn page_title(view: View<'_>) -> String {
+    match view.objects {
+        [object] => format!(
+            "Changes to {}",
+            messages::object_title(object, view.sources)
+        ),
+        objects => format!("Changes to {}", count(objects.len(), "object")),
+    }
+}
