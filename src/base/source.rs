@@ -125,6 +125,7 @@ pub struct Source {
     searched: bool,
     is_escaped: bool,
     patch_of: Option<String>,
+    rendered_from: Option<Arc<[FileId]>>,
     lines: OnceLock<Vec<u32>>,
     /// The number of characters that begin before each block of bytes: very long lines need their
     /// columns often.
@@ -211,6 +212,22 @@ impl Source {
         }
     }
 
+    /// Marks the text as rendered from `inputs`, the first of which is the kustomization or chart.
+    /// A file in which variables were substituted has no inputs.
+    #[must_use]
+    pub fn rendered(self, inputs: Arc<[FileId]>) -> Self {
+        Self {
+            rendered_from: Some(inputs),
+            ..self
+        }
+    }
+
+    /// Returns the inputs of a rendered text. Such a text must never be written to disk.
+    #[must_use]
+    pub fn rendered_from(&self) -> Option<&[FileId]> {
+        self.rendered_from.as_deref()
+    }
+
     /// Another text in the place of this one.
     #[must_use]
     pub fn with_text(&self, text: impl Into<String>) -> Self {
@@ -222,6 +239,7 @@ impl Source {
             searched: self.searched,
             is_escaped: self.is_escaped,
             patch_of: self.patch_of.clone(),
+            rendered_from: self.rendered_from.clone(),
             ..Self::default()
         }
     }
@@ -392,11 +410,28 @@ fn characters(bytes: &[u8]) -> u32 {
     Span::at(bytes.iter().filter(|byte| **byte & 0xC0 != 0x80).count()).start
 }
 
+/// A file that may define or modify Gardener objects, but whose effect is missing from the input.
+#[derive(Clone, Debug)]
+pub(crate) struct InputGap {
+    /// An empty source that has the file's name.
+    pub file: FileId,
+    /// Identifies the kind of gap in reports, like a rule name.
+    pub code: &'static str,
+    pub message: String,
+    pub help: String,
+    /// The gap makes every verdict unknown. Otherwise it matters only if a profile changes in a way
+    /// that can affect its users.
+    pub is_blocking: bool,
+    /// Paths of manifests that were validated against a profile which this file patches.
+    pub unreliable_paths: Vec<String>,
+}
+
 /// All texts of a run. A copy shares them.
 #[derive(Clone, Debug, Default)]
 pub struct Sources {
     files: Vec<Arc<Source>>,
     deployment: Deployment,
+    pub(crate) gaps: Vec<InputGap>,
 }
 
 impl Sources {
@@ -404,8 +439,8 @@ impl Sources {
     #[must_use]
     pub fn for_deployment(deployment: Deployment) -> Self {
         Self {
-            files: Vec::new(),
             deployment,
+            ..Self::default()
         }
     }
 

@@ -2,6 +2,8 @@
 //! wrong with it. It is read like any other text, and leniently: every problem is collected.
 //! Finding the file is the work of `cli`.
 
+mod landscapes;
+mod policy;
 mod read;
 mod schema;
 
@@ -12,6 +14,8 @@ use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
 
+pub use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
+pub use policy::{AcceptedRisk, CheckPolicy, RISK_NAMES};
 pub use read::{KEYS, Words, read, read_configuration};
 pub use schema::Schema;
 
@@ -24,6 +28,10 @@ pub const NAME: &str = ".cpcap.yaml";
 pub struct Configuration {
     /// Rule selection, input paths and feature gates.
     pub general: ConfigFile,
+    /// `landscapes`: the Gardener installations that the repository describes.
+    pub landscapes: Vec<LandscapeConfig>,
+    /// `check`: the policy of `cpcap check`.
+    pub policy: CheckPolicy,
 }
 
 impl std::ops::Deref for Configuration {

@@ -24,6 +24,8 @@ pub const KEYS: [&str; 12] = [
     "baseline",
     "overrides",
 ];
+/// The top-level keys that [`Configuration`] has in addition to [`KEYS`].
+pub(super) const EXTRA_KEYS: &[&str] = &["landscapes", "check"];
 /// The keys of an override.
 pub(super) const OVERRIDE_KEYS: [&str; 4] = ["paths", "select", "ignore", "severity"];
 const NO_KEYS: [&str; 0] = [];
@@ -82,21 +84,21 @@ pub fn read_configuration(
 }
 
 /// An entry of a map.
-struct Entry<'t> {
-    key: &'t str,
-    span: Span,
-    node: NodeId,
+pub(super) struct Entry<'t> {
+    pub key: &'t str,
+    pub span: Span,
+    pub node: NodeId,
 }
 
-struct Reader<'t, 's> {
-    tree: &'t Tree<'s>,
+pub(super) struct Reader<'t, 's> {
+    pub tree: &'t Tree<'s>,
     text: &'t str,
     words: Words,
     problems: Vec<Problem>,
 }
 
 impl<'t> Reader<'t, '_> {
-    fn problem(&mut self, span: Span, field: &str, message: impl Into<String>) {
+    pub(super) fn problem(&mut self, span: Span, field: &str, message: impl Into<String>) {
         self.problems.push(Problem {
             span,
             field: field.to_owned(),
@@ -105,7 +107,7 @@ impl<'t> Reader<'t, '_> {
         });
     }
 
-    fn helped(
+    pub(super) fn helped(
         &mut self,
         span: Span,
         field: &str,
@@ -122,7 +124,7 @@ impl<'t> Reader<'t, '_> {
 
     fn top(&mut self, root: NodeId, configuration: &mut Configuration) {
         let file = &mut configuration.general;
-        for Entry { key, node, .. } in self.entries(root, "", &KEYS) {
+        for Entry { key, node, .. } in self.entries(root, "", &[&KEYS[..], EXTRA_KEYS].concat()) {
             match key {
                 "select" => file.rules.select = self.selectors(node, key),
                 "ignore" => file.rules.ignore = self.selectors(node, key),
@@ -147,6 +149,8 @@ impl<'t> Reader<'t, '_> {
                         .scalar(node, key, "a path")
                         .map(|path| Spanned::new(path.value.to_owned(), path.span));
                 }
+                "landscapes" => configuration.landscapes = self.landscapes(node, key),
+                "check" => configuration.policy = self.policy(node, key),
                 _ => file.overrides = self.overrides(node, key),
             }
         }
@@ -167,7 +171,12 @@ impl<'t> Reader<'t, '_> {
     }
 
     /// The known entries of a map. `known`: the keys that it may have; none: any.
-    fn entries(&mut self, node: NodeId, field: &str, known: &[&'static str]) -> Vec<Entry<'t>> {
+    pub(super) fn entries(
+        &mut self,
+        node: NodeId,
+        field: &str,
+        known: &[&'static str],
+    ) -> Vec<Entry<'t>> {
         let mut found = Vec::new();
         match self.tree.value(node) {
             Value::Mapping => {}
@@ -250,6 +259,31 @@ impl<'t> Reader<'t, '_> {
         Some(Spanned::new(text, span))
     }
 
+    pub(super) fn string(&mut self, node: NodeId, field: &str, expected: &str) -> Option<String> {
+        Some(self.scalar(node, field, expected)?.value.to_owned())
+    }
+
+    /// Returns the items of a list with their field paths.
+    pub(super) fn list_items(&mut self, node: NodeId, field: &str) -> Vec<(NodeId, String)> {
+        if self.tree.value(node) != Value::Sequence {
+            let message = format!("expected a list, found {}", self.raw(node));
+            self.problem(self.tree.span(node), field, message);
+        }
+        let items = self.tree.items(node).iter().enumerate();
+        items
+            .map(|(index, item)| (*item, format!("{field}[{index}]")))
+            .collect()
+    }
+
+    /// Reports each of `keys` that a map lacks.
+    pub(super) fn require(&mut self, map: NodeId, field: &str, keys: &[&str]) {
+        for key in keys {
+            if self.tree.get(map, key).is_none() {
+                self.problem(self.tree.span(map), field, format!("`{key}` is required"));
+            }
+        }
+    }
+
     /// A list of scalars, or one.
     fn scalars(&mut self, node: NodeId, field: &str, expected: &str) -> Vec<Spanned<&'t str>> {
         match self.tree.value(node) {
@@ -266,7 +300,12 @@ impl<'t> Reader<'t, '_> {
         }
     }
 
-    fn texts(&mut self, node: NodeId, field: &str, expected: &str) -> Vec<Spanned<String>> {
+    pub(super) fn texts(
+        &mut self,
+        node: NodeId,
+        field: &str,
+        expected: &str,
+    ) -> Vec<Spanned<String>> {
         self.scalars(node, field, expected)
             .into_iter()
             .map(|text| Spanned::new(text.value.to_owned(), text.span))
@@ -363,7 +402,7 @@ impl<'t> Reader<'t, '_> {
         level.map(|level| Spanned::new(level, word.span))
     }
 
-    fn version(&mut self, node: NodeId, field: &str) -> Option<Spanned<u64>> {
+    pub(super) fn version(&mut self, node: NodeId, field: &str) -> Option<Spanned<u64>> {
         let word = self.scalar(node, field, "a version of Gardener such as \"1.145\"")?;
         match config::gardener_minor(word.value) {
             Ok(minor) => Some(Spanned::new(minor, word.span)),
@@ -388,7 +427,7 @@ impl<'t> Reader<'t, '_> {
             .map(|rules| Spanned::new(rules, word.span))
     }
 
-    fn gates(&mut self, node: NodeId, field: &str) -> Vec<Spanned<(String, bool)>> {
+    pub(super) fn gates(&mut self, node: NodeId, field: &str) -> Vec<Spanned<(String, bool)>> {
         let mut good = Vec::new();
         for Entry {
             key,

@@ -39,7 +39,81 @@ pub struct Schema {
     baseline: Option<String>,
     /// Other choices for some files; later ones win.
     overrides: Option<Vec<OverrideSchema>>,
+    /// The Gardener installations in this repository. References resolve within one landscape.
+    landscapes: Option<Vec<LandscapeSchema>>,
+    /// The policy of `cpcap check`.
+    check: Option<PolicySchema>,
 }
+
+/// A Gardener installation.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "Landscape", rename_all = "kebab-case", deny_unknown_fields)]
+struct LandscapeSchema {
+    /// The name that `--landscape` selects.
+    name: String,
+    /// Where the manifests come from. Paths are relative to this file.
+    sources: Vec<SourceSchema>,
+    /// Values for `${NAME}` and `${NAME:=default}`.
+    variables: Option<serde_json::Map<String, serde_json::Value>>,
+    /// Overrides the top-level `gardener-version`.
+    gardener_version: Option<Version>,
+    /// Applied after the top-level `feature-gates`.
+    feature_gates: Option<BTreeMap<String, bool>>,
+}
+
+/// A source of manifests.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "Source", rename_all = "kebab-case", deny_unknown_fields)]
+enum SourceSchema {
+    /// A plain manifest, or a directory of them.
+    Path(String),
+    /// A directory to build with Kustomize.
+    Kustomize(String),
+    /// A chart to render with Helm.
+    Helm {
+        /// The chart directory or archive.
+        chart: String,
+        /// Values files. Later files take precedence.
+        values: Option<Texts>,
+        /// The release name. Default: `release-name`.
+        release: Option<String>,
+        /// The release namespace. Default: `default`.
+        namespace: Option<String>,
+    },
+}
+
+/// Decides which risks to existing Shoots fail `cpcap check`.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "Policy", rename_all = "kebab-case", deny_unknown_fields)]
+struct PolicySchema {
+    /// The risks that fail the check. Default: all.
+    fail_on: Option<Vec<RiskSchema>>,
+    /// A newly forced upgrade fails if it is due within this number of days. Default: 14.
+    forced_upgrade_days: Option<u16>,
+    /// Intended risks.
+    accept: Option<Vec<AcceptedRiskSchema>>,
+}
+
+/// A risk that is intended.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "AcceptedRisk", deny_unknown_fields)]
+struct AcceptedRiskSchema {
+    /// The risk to accept.
+    risk: RiskSchema,
+    /// The justification, which the report quotes.
+    reason: String,
+    /// Restricts the entry to one landscape.
+    landscape: Option<String>,
+    /// Restricts the entry to Shoots whose `namespace/name` matches a glob.
+    shoots: Option<Vec<String>>,
+    /// The last day on which the entry applies.
+    until: Option<String>,
+}
+
+/// A way in which a change harms an existing Shoot.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "Risk", extend("enum" = super::RISK_NAMES))]
+struct RiskSchema(String);
 
 /// Choices for some files.
 #[derive(Debug, JsonSchema)]
@@ -101,7 +175,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::Schema;
-    use crate::base::config::file::read::{KEYS, OVERRIDE_KEYS};
+    use crate::base::config::file::read::{EXTRA_KEYS, KEYS, OVERRIDE_KEYS};
 
     #[test]
     fn the_schema_has_the_keys_of_the_reader() {
@@ -114,7 +188,13 @@ mod tests {
                 .cloned()
                 .collect::<BTreeSet<_>>()
         };
-        assert_eq!(keys(schema.as_value()), KEYS.map(str::to_owned).into());
+        assert_eq!(
+            keys(schema.as_value()),
+            KEYS.iter()
+                .chain(EXTRA_KEYS)
+                .map(|key| (*key).to_owned())
+                .collect::<BTreeSet<_>>()
+        );
         assert_eq!(
             keys(&schema.as_value()["$defs"]["Override"]),
             OVERRIDE_KEYS.map(str::to_owned).into()

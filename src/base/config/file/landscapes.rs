@@ -1,0 +1,173 @@
+//! The `landscapes` section: the sources that make up each Gardener installation.
+
+use std::collections::HashSet;
+
+use crate::base::config::Gates;
+use crate::base::config::file::read::{Entry, Reader};
+use crate::base::model::cursor::Spanned;
+use crate::base::yaml::{NodeId, Value};
+
+const LANDSCAPE_KEYS: [&str; 5] = [
+    "name",
+    "sources",
+    "variables",
+    "gardener-version",
+    "feature-gates",
+];
+const SOURCE_KEYS: [&str; 3] = ["path", "kustomize", "helm"];
+const HELM_KEYS: [&str; 4] = ["chart", "values", "release", "namespace"];
+
+/// A Gardener installation. References between objects resolve within it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LandscapeConfig {
+    /// The name that `--landscape` selects.
+    pub name: String,
+    /// Where its manifests come from.
+    pub sources: Vec<ManifestSource>,
+    /// Values for `${NAME}`. `None` disables substitution.
+    pub variables: Option<Vec<(String, String)>>,
+    /// Overrides the top-level `gardener-version`.
+    pub gardener_minor: Option<Spanned<u64>>,
+    /// Applied after the top-level `feature-gates`.
+    pub feature_gates: Vec<Spanned<(String, bool)>>,
+}
+
+/// A source of manifests. Paths are relative to the configuration file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ManifestSource {
+    /// A plain manifest, or a directory of them.
+    Path(String),
+    /// A directory to build with Kustomize.
+    Kustomize(String),
+    /// A chart to render with Helm.
+    Helm(HelmRelease),
+}
+
+/// The arguments of `helm template`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct HelmRelease {
+    /// The chart directory or archive.
+    pub chart: String,
+    /// Values files. Later files take precedence.
+    pub values: Vec<String>,
+    /// The release name.
+    pub release: Option<String>,
+    /// The release namespace.
+    pub namespace: Option<String>,
+}
+
+impl Reader<'_, '_> {
+    pub(super) fn landscapes(&mut self, node: NodeId, field: &str) -> Vec<LandscapeConfig> {
+        let mut names = HashSet::new();
+        let mut landscapes = Vec::new();
+        for (item, path) in self.list_items(node, field) {
+            let landscape = self.landscape(item, &path);
+            if !landscape.name.is_empty() && !names.insert(landscape.name.clone()) {
+                let message = format!("duplicate landscape `{}`", landscape.name);
+                self.problem(self.tree.span(item), &path, message);
+            }
+            landscapes.push(landscape);
+        }
+        landscapes
+    }
+
+    fn landscape(&mut self, item: NodeId, field: &str) -> LandscapeConfig {
+        let mut landscape = LandscapeConfig::default();
+        for Entry { key, node, span } in self.entries(item, field, &LANDSCAPE_KEYS) {
+            let path = format!("{field}.{key}");
+            match key {
+                "name" => landscape.name = self.identifier(node, &path).unwrap_or_default(),
+                "sources" => {
+                    let items = self.list_items(node, &path);
+                    if items.is_empty() {
+                        self.problem(span, &path, "a landscape needs at least one source");
+                    }
+                    for (item, path) in items {
+                        landscape.sources.extend(self.manifest_source(item, &path));
+                    }
+                }
+                "variables" => landscape.variables = Some(self.variables(node, &path)),
+                "gardener-version" => landscape.gardener_minor = self.version(node, &path),
+                _ => landscape.feature_gates = self.gates(node, &path),
+            }
+        }
+        self.require(item, field, &["name", "sources"]);
+        let minor = landscape.gardener_minor.map(|minor| minor.value);
+        for gate in &landscape.feature_gates {
+            let (name, enabled) = &gate.value;
+            if let Err(error) = Gates::chosen(minor, std::iter::once((name.as_str(), *enabled))) {
+                self.problem(gate.span, &format!("{field}.feature-gates.{name}"), error);
+            }
+        }
+        landscape
+    }
+
+    fn manifest_source(&mut self, item: NodeId, field: &str) -> Option<ManifestSource> {
+        if self.tree.entries(item).count() != 1 {
+            let message = "a source has exactly one of the keys `path`, `kustomize` and `helm`";
+            self.problem(self.tree.span(item), field, message);
+            return None;
+        }
+        let Entry { key, node, .. } = self.entries(item, field, &SOURCE_KEYS).pop()?;
+        let path = format!("{field}.{key}");
+        match key {
+            "path" => self.string(node, &path, "a path").map(ManifestSource::Path),
+            "kustomize" => self
+                .string(node, &path, "a directory")
+                .map(ManifestSource::Kustomize),
+            _ => Some(ManifestSource::Helm(self.helm_release(node, &path))),
+        }
+    }
+
+    fn helm_release(&mut self, item: NodeId, field: &str) -> HelmRelease {
+        let mut release = HelmRelease::default();
+        for Entry { key, node, .. } in self.entries(item, field, &HELM_KEYS) {
+            let path = format!("{field}.{key}");
+            match key {
+                "chart" => release.chart = self.string(node, &path, "a path").unwrap_or_default(),
+                "values" => {
+                    let files = self.texts(node, &path, "paths");
+                    release.values = files.into_iter().map(|file| file.value).collect();
+                }
+                "release" => release.release = self.identifier(node, &path),
+                _ => release.namespace = self.identifier(node, &path),
+            }
+        }
+        self.require(item, field, &["chart"]);
+        release
+    }
+
+    fn variables(&mut self, map: NodeId, field: &str) -> Vec<(String, String)> {
+        let mut variables = Vec::new();
+        for Entry { key, node, .. } in self.entries(map, field, &[]) {
+            let value = match self.tree.value(node) {
+                Value::String(text) => Some(text.to_owned()),
+                _ => self.string(node, &format!("{field}.{key}"), "a string or a number"),
+            };
+            variables.extend(value.map(|value| (key.to_owned(), value)));
+        }
+        variables
+    }
+
+    /// Reads a name that is safe to use as a command-line argument and as a file name.
+    fn identifier(&mut self, node: NodeId, field: &str) -> Option<String> {
+        let name = self.string(node, field, "a name")?;
+        let is_valid = name.starts_with(|first: char| first.is_ascii_alphanumeric())
+            && name
+                .bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
+        if !is_valid {
+            let help = "use letters, digits, `-`, `_` and `.`, starting with a letter or digit";
+            self.helped(
+                self.tree.span(node),
+                field,
+                format!("invalid name `{name}`"),
+                help,
+            );
+        }
+        is_valid.then_some(name)
+    }
+}

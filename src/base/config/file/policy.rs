@@ -1,0 +1,149 @@
+//! The `check` section: which risks fail `cpcap check`.
+
+use crate::base::config::file::read::{Entry, Reader};
+use crate::base::model::time::Time;
+use crate::base::yaml::NodeId;
+
+const POLICY_KEYS: [&str; 3] = ["fail-on", "forced-upgrade-days", "accept"];
+const ACCEPTANCE_KEYS: [&str; 5] = ["risk", "reason", "landscape", "shoots", "until"];
+
+/// The names of the risks that a policy can refer to.
+pub const RISK_NAMES: &[&str] = &[
+    "updatesBlocked",
+    "unavailable",
+    "noArtifact",
+    "maintenanceFails",
+    "noUpgradePath",
+    "forcedUpgrade",
+    "flavorChanged",
+    "artifactChanged",
+];
+
+/// Decides which risks to existing Shoots fail `cpcap check`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CheckPolicy {
+    /// The risks that fail the check.
+    pub fail_on: Vec<&'static str>,
+    /// A newly forced upgrade fails the check if it is due within this number of days.
+    pub forced_upgrade_days: u16,
+    /// Intended risks.
+    pub accept: Vec<AcceptedRisk>,
+}
+
+impl Default for CheckPolicy {
+    fn default() -> Self {
+        Self {
+            fail_on: RISK_NAMES.to_vec(),
+            forced_upgrade_days: 14,
+            accept: Vec::new(),
+        }
+    }
+}
+
+/// A risk that is intended.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct AcceptedRisk {
+    /// One of [`RISK_NAMES`].
+    pub risk: &'static str,
+    /// The justification, which the report quotes.
+    pub reason: String,
+    /// Restricts the entry to one landscape.
+    pub landscape: Option<String>,
+    /// Restricts the entry to Shoots whose `namespace/name` matches a pattern.
+    pub shoots: Option<Vec<glob::Pattern>>,
+    /// The last day on which the entry applies.
+    pub until: Option<Time>,
+}
+
+impl Reader<'_, '_> {
+    pub(super) fn policy(&mut self, map: NodeId, field: &str) -> CheckPolicy {
+        let mut policy = CheckPolicy::default();
+        for Entry { key, node, .. } in self.entries(map, field, &POLICY_KEYS) {
+            let path = format!("{field}.{key}");
+            match key {
+                "fail-on" => {
+                    let items = self.list_items(node, &path).into_iter();
+                    policy.fail_on = items
+                        .filter_map(|(item, path)| self.risk(item, &path))
+                        .collect();
+                }
+                "forced-upgrade-days" => {
+                    let days =
+                        self.parsed(node, &path, "a number of days", |text| text.parse().ok());
+                    policy.forced_upgrade_days = days.unwrap_or(policy.forced_upgrade_days);
+                }
+                _ => {
+                    let items = self.list_items(node, &path).into_iter();
+                    policy.accept = items
+                        .map(|(item, path)| self.accepted_risk(item, &path))
+                        .collect();
+                }
+            }
+        }
+        policy
+    }
+
+    fn accepted_risk(&mut self, item: NodeId, field: &str) -> AcceptedRisk {
+        let mut accepted = AcceptedRisk::default();
+        for Entry { key, node, .. } in self.entries(item, field, &ACCEPTANCE_KEYS) {
+            let path = format!("{field}.{key}");
+            match key {
+                "risk" => accepted.risk = self.risk(node, &path).unwrap_or_default(),
+                "reason" => {
+                    accepted.reason = self.string(node, &path, "a reason").unwrap_or_default()
+                }
+                "landscape" => accepted.landscape = self.string(node, &path, "a landscape name"),
+                "shoots" => {
+                    let patterns =
+                        self.list_items(node, &path)
+                            .into_iter()
+                            .filter_map(|(item, path)| {
+                                self.parsed(
+                                    item,
+                                    &path,
+                                    "a pattern such as garden-shop/*",
+                                    |text| glob::Pattern::new(text).ok(),
+                                )
+                            });
+                    accepted.shoots = Some(patterns.collect());
+                }
+                _ => {
+                    accepted.until =
+                        self.parsed(node, &path, "a date such as 2027-01-31", |text| {
+                            Time::parse_now(text).ok()
+                        });
+                }
+            }
+        }
+        self.require(item, field, &["risk", "reason"]);
+        accepted
+    }
+
+    fn risk(&mut self, node: NodeId, field: &str) -> Option<&'static str> {
+        let expected = format!("one of {}", RISK_NAMES.join(", "));
+        self.parsed(node, field, &expected, |text| {
+            RISK_NAMES.iter().copied().find(|name| *name == text)
+        })
+    }
+
+    fn parsed<T>(
+        &mut self,
+        node: NodeId,
+        field: &str,
+        expected: &str,
+        parse: fn(&str) -> Option<T>,
+    ) -> Option<T> {
+        let text = self.string(node, field, expected)?;
+        let value = parse(&text);
+        if value.is_none() {
+            self.problem(
+                self.tree.span(node),
+                field,
+                format!("expected {expected}, found `{text}`"),
+            );
+        }
+        value
+    }
+}
