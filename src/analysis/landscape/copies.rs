@@ -1,5 +1,5 @@
-//! Objects of one name in one text. `kubectl apply` sends one after the other, so the last one
-//! stands for the object, and the others count only where each object is judged by itself.
+//! Objects that one file defines several times. `kubectl apply` sends them in order, so the last
+//! definition wins. Earlier ones are only validated individually.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,16 +13,16 @@ use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::{Document, may_be_template};
 
-/// Objects of one name in one text, of which it is not known which one stays.
+/// Several definitions of an object in one file, any of which may take effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Copies {
     /// The kind, namespace and name that they share.
     pub subject: Subject,
-    /// The places of their names.
+    /// The location of each definition's name.
     pub places: Vec<Place>,
 }
 
-/// Those of some texts.
+/// Finds the unresolved duplicates in files that have not been decoded yet.
 #[must_use]
 pub fn unclear<'t>(files: &[&'t ReadFile<'t>]) -> Vec<Copies> {
     let may_repeat = |file: &&&'t ReadFile<'t>| {
@@ -37,13 +37,13 @@ pub fn unclear<'t>(files: &[&'t ReadFile<'t>]) -> Vec<Copies> {
         });
         objects.any(|object| !known.insert(object))
     };
-    let of_text =
+    let in_file =
         |file: &&'t ReadFile<'t>| Landscape::with_preview([*file], Preview::default()).unclear();
-    files.iter().filter(may_repeat).flat_map(of_text).collect()
+    files.iter().filter(may_repeat).flat_map(in_file).collect()
 }
 
 impl<'t> Landscape<'t> {
-    /// The objects of one name in one text, of which it is not known which one stays.
+    /// The duplicates within a file for which the effective definition cannot be determined.
     #[must_use]
     pub fn unclear(&self) -> Vec<Copies> {
         let mut by_key: BTreeMap<(FileId, Key<'_>), Vec<&Item<'t>>> = BTreeMap::new();
@@ -62,19 +62,19 @@ impl<'t> Landscape<'t> {
             .collect()
     }
 
-    /// The same of one object.
+    /// The unresolved duplicates that include `item`, if any.
     #[must_use]
     pub fn unclear_with(&self, item: &Item<'_>) -> Option<Copies> {
         let mut all = self.unclear().into_iter();
         all.find(|copies| copies.places.contains(&item.name_at()))
     }
 
-    /// All objects, those included that the last one of their name replaces, in order.
+    /// All objects in input order, including superseded duplicates.
     #[must_use]
     pub fn all(&self) -> Vec<&Item<'t>> {
         let mut all: Vec<&Item<'t>> = self.items.iter().chain(&self.superseded).collect();
         if !self.superseded.is_empty() {
-            // Texts may come in any order, and each comes once.
+            // File IDs need not follow input order, so rank files by first appearance.
             let texts: Vec<FileId> = self.items.iter().map(|item| item.file).collect();
             let mut order = BTreeMap::new();
             for (at, file) in texts.into_iter().enumerate() {
@@ -85,7 +85,7 @@ impl<'t> Landscape<'t> {
         all
     }
 
-    /// The objects that the last one of their name replaces, each with that one.
+    /// Each superseded duplicate, paired with the definition that replaces it.
     pub(super) fn superseded(&self) -> impl Iterator<Item = (&Item<'t>, &Item<'t>)> {
         let files: BTreeSet<FileId> = self.superseded.iter().map(|item| item.file).collect();
         let here = |item: &&Item<'t>| !files.is_empty() && files.contains(&item.file);
@@ -100,8 +100,8 @@ impl<'t> Landscape<'t> {
             .filter_map(move |item| Some((item, *last.get(&(item.file, item.key()))?)))
     }
 
-    /// The objects that stand in their text once more, each with the last one of its name. Patches
-    /// are none, nor are objects whose name is not known, or of which a template may choose one.
+    /// Each duplicate in a file, paired with the last definition. Excludes patches, objects with an
+    /// unreadable name, and templates, which may render only one of the definitions.
     #[must_use]
     pub fn repeated(&self) -> Vec<(&Item<'t>, &Item<'t>)> {
         let mut found: Vec<_> = self.superseded().collect();
@@ -119,12 +119,11 @@ impl<'t> Landscape<'t> {
         found
     }
 
-    /// Sets the objects of a text aside, from a position on, that the last one of their name
-    /// replaces. Where kubectl may not send one of them, or a template may choose, it is not known
-    /// which one stays: then all of them do.
+    /// Moves the superseded duplicates among `items[from..]` to `superseded`. Keeps them all if the
+    /// file is a template or kubectl might not send one of them.
     pub(super) fn set_copies_aside(&mut self, read: &ReadFile<'t>, from: usize) {
-        let gone = superseded(&self.items[from..]);
-        if gone.is_empty()
+        let duplicates = superseded(&self.items[from..]);
+        if duplicates.is_empty()
             || may_be_template(read.text)
             || !read.documents.iter().all(Document::readable)
         {
@@ -135,7 +134,7 @@ impl<'t> Landscape<'t> {
             .values_mut()
             .for_each(|all| all.retain(|at| *at < from));
         for (at, item) in items.into_iter().enumerate() {
-            if gone.contains(&at) {
+            if duplicates.contains(&at) {
                 self.superseded.push(item);
             } else {
                 self.push(item);
@@ -144,7 +143,7 @@ impl<'t> Landscape<'t> {
     }
 }
 
-/// The positions of those objects of a text of which a later one has the name.
+/// The indices of the objects that are redefined later in the file.
 fn superseded(items: &[Item<'_>]) -> BTreeSet<usize> {
     let mut by_key: BTreeMap<Key<'_>, Vec<usize>> = BTreeMap::new();
     if items.len() > 1 {
@@ -164,7 +163,7 @@ fn superseded(items: &[Item<'_>]) -> BTreeSet<usize> {
 }
 
 impl Item<'_> {
-    /// Whether it has a name, decoding takes name and namespace, and nothing is missing after them.
+    /// Whether the name and namespace are valid and no syntax error could hide part of them.
     fn has_known_key(&self) -> bool {
         let is_refused = |path: &'static str| self.refused.covers(FieldPath::from(path).steps());
         !self.object.meta.name.is_empty()

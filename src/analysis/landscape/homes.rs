@@ -1,5 +1,5 @@
-//! The objects of the context that compared objects replace, and the landscapes of compared files:
-//! two files of a profile may be anywhere, and still mean the profile of one landscape.
+//! Assigns compared files to a landscape. Two revisions of a profile can be anywhere on disk and
+//! still describe a profile in the `--with` context. That file becomes their "home".
 
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,20 +9,20 @@ use crate::analysis::landscape::{Item, Landscape};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Source};
 
-/// The texts where those of others count as standing.
+/// Maps a file to the file whose location is used to resolve its references.
 pub type Homes = BTreeMap<FileId, FileId>;
 
-/// The objects of one name that are compared: the old ones and the new ones.
+/// The old and the new objects with one name.
 type Sides<'l, 't> = [Vec<&'l Item<'t>>; 2];
 
 impl<'t> Landscape<'t> {
-    /// Forgets the objects of this context that are the ones compared, and says where files that
-    /// were named count as standing.
+    /// Removes the compared objects from this context and returns the homes of explicitly listed
+    /// files.
     ///
-    /// Those are the ones of the same name in the same file or, where there is none, in the same
-    /// place below the directories that were searched for both. Where there is none of these, it is the only one
-    /// that says the same as the old or the new one, unless a search that found it would also come
-    /// to these, or others of the context stand nearer to these: then it is another landscape's.
+    /// A context object matches if it has the same name and is in the same file or, failing that,
+    /// at the same relative path. Otherwise it matches if it is the only exact copy of either
+    /// revision. A copy belongs to a different landscape, and is kept, if the same directory search
+    /// also covers the compared files or if other context objects are nearer to them.
     pub fn give_way(&mut self, old: &Landscape<'_>, new: &Landscape<'_>) -> Homes {
         let mut by_key: BTreeMap<Key<'_>, Sides<'_, '_>> = BTreeMap::new();
         for (side, landscape) in [old, new].into_iter().enumerate() {
@@ -30,32 +30,32 @@ impl<'t> Landscape<'t> {
                 by_key.entry(item.key()).or_default()[side].push(item);
             }
         }
-        let mut of_context: BTreeMap<Key<'_>, Vec<usize>> = BTreeMap::new();
+        let mut context_by_key: BTreeMap<Key<'_>, Vec<usize>> = BTreeMap::new();
         for (at, item) in self.items.iter().enumerate() {
             if by_key.contains_key(&item.key()) {
-                of_context.entry(item.key()).or_default().push(at);
+                context_by_key.entry(item.key()).or_default().push(at);
             }
         }
-        // Many users stand in one file.
+        // Deduplicate by file, since one file can contain many Shoots.
         let users: BTreeMap<FileId, &Source> =
             self.users().map(|user| (user.file, user.source)).collect();
-        let (mut gone, mut homes) = (BTreeSet::new(), Homes::new());
-        for (key, at) in &of_context {
+        let (mut replaced, mut homes) = (BTreeSet::new(), Homes::new());
+        for (key, at) in &context_by_key {
             let Some(sides) = by_key.get(key) else {
                 continue;
             };
-            let those = |is: &dyn Fn(&Source) -> bool| -> Vec<usize> {
-                let is = |at: &usize| is(self.items[*at].source);
-                at.iter().copied().filter(is).collect()
+            let matching = |matches: &dyn Fn(&Source) -> bool| -> Vec<usize> {
+                let matches = |at: &usize| matches(self.items[*at].source);
+                at.iter().copied().filter(matches).collect()
             };
-            let mut same = those(&|source| is_their_file(source, sides));
+            let mut same = matching(&|source| is_their_file(source, sides));
             if same.is_empty() {
-                same = those(&|source| is_their_place(source, sides));
+                same = matching(&|source| is_their_place(source, sides));
             }
             if !same.is_empty() {
-                gone.extend(same);
+                replaced.extend(same);
             } else if let Some(only) = self.copy_of(sides, at, &users) {
-                gone.insert(only);
+                replaced.insert(only);
                 let file = self.items[only].file;
                 for item in sides.iter().flatten() {
                     if !item.source.was_searched() {
@@ -69,11 +69,11 @@ impl<'t> Landscape<'t> {
         {
             homes.extend(self.common_home(old, new));
         }
-        self.keep(|at, _| !gone.contains(&at));
+        self.keep(|at, _| !replaced.contains(&at));
         homes
     }
 
-    /// The only one of some objects that is a copy of what is compared.
+    /// The only candidate that is an exact copy of one of the compared objects.
     fn copy_of(
         &self,
         sides: &Sides<'_, '_>,
@@ -84,24 +84,23 @@ impl<'t> Landscape<'t> {
             return None;
         }
         let others = || sides.iter().flatten();
-        let mut alike = among.iter().copied().filter(|at| {
+        let mut copies = among.iter().copied().filter(|at| {
             let item = &self.items[*at];
             others().any(|other| other.says_the_same(item))
         });
-        let only = alike.next().filter(|_| alike.next().is_none())?;
+        let only = copies.next().filter(|_| copies.next().is_none())?;
         let source = self.items[only].source;
-        let apart = others().any(|other| source.is_searched_with(other.source));
+        let is_separate = others().any(|other| source.is_searched_with(other.source));
         let lives_elsewhere = || {
             users.values().any(|user| {
                 let there = user.nearness(source);
                 others().any(|other| user.nearness(other.source) > there)
             })
         };
-        (!apart && !lives_elsewhere()).then_some(only)
+        (!is_separate && !lives_elsewhere()).then_some(only)
     }
 
-    /// Of two versions of a file the one to which more of the context is nearer: there both count
-    /// as standing.
+    /// Maps one revision of a file to the other, choosing the one that more of the context is near.
     fn common_home(
         &self,
         old: (FileId, &Source),
@@ -126,14 +125,14 @@ impl<'t> Landscape<'t> {
             .filter(|item| item.object.kind != ObjectKind::CloudProfile)
     }
 
-    /// The only text, if all objects stand in one that was named.
+    /// The file that contains all objects, if there is one and it was listed explicitly.
     fn named_text(&self) -> Option<(FileId, &Source)> {
         let first = self.items.first()?;
         let all = self.items.iter().all(|item| item.file == first.file);
         (all && !first.source.was_searched()).then_some((first.file, first.source))
     }
 
-    /// Lets objects count as standing elsewhere.
+    /// Sets the home file of each object.
     pub fn settle(&mut self, homes: &Homes) {
         for item in self.items.iter_mut().chain(&mut self.superseded) {
             item.home = homes.get(&item.file).copied().unwrap_or(item.home);
@@ -141,14 +140,14 @@ impl<'t> Landscape<'t> {
     }
 }
 
-/// Whether one of the objects that are compared stands in this file.
+/// Whether `source` contains one of the compared objects.
 fn is_their_file(source: &Source, sides: &Sides<'_, '_>) -> bool {
     let mut others = sides.iter().flatten();
     others.any(|other| other.source.path() == source.path())
 }
 
-/// Whether one of them is in the same place, below another directory that was searched. A file that
-/// somebody named has no such place, however its name is written.
+/// Whether a compared object has the same relative path under a different searched directory.
+/// Explicitly listed files have no relative path.
 fn is_their_place(source: &Source, sides: &Sides<'_, '_>) -> bool {
     let others = || sides.iter().flatten();
     let is_alike = |other: &Source| other.was_searched() && other.place() == source.place();

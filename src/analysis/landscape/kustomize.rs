@@ -1,5 +1,5 @@
-//! Patches of Kustomize: parts of objects, to be laid over others. They are known by what a
-//! `kustomization.yaml` among the files lists, or by directives of a strategic merge.
+//! Recognises Kustomize patches, which are partial objects: either a `kustomization.yaml` in the
+//! input lists them, or they contain a strategic merge directive.
 
 use std::collections::BTreeSet;
 
@@ -10,19 +10,19 @@ use crate::base::model::object::Object;
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::yaml::{Document, Tree, Value};
 
-/// The names of the file that says what Kustomize is to make.
+/// The file names that Kustomize accepts for a kustomization.
 pub const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
-/// How a patch is known as one.
+/// The evidence that an object is a patch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Patch {
-    /// The file of this name lists it.
+    /// This kustomization file lists it.
     Listed(String),
-    /// The object holds this directive of Kustomize.
+    /// The object contains this strategic merge directive.
     Directive(String),
 }
 
-/// The files that a text lists as patches, seen from the directory of its path.
+/// The patch files that a kustomization lists, resolved against its directory.
 #[must_use]
 pub fn listed(path: &str, text: &str, documents: &[Document<'_>]) -> BTreeSet<String> {
     let (directory, base) = split(path);
@@ -55,7 +55,7 @@ pub fn listed(path: &str, text: &str, documents: &[Document<'_>]) -> BTreeSet<St
     files
 }
 
-/// A path seen from a directory, without `.` and `..`.
+/// Joins two paths and removes `.` and `..` components.
 fn joined(directory: &str, path: &str) -> String {
     let root = if directory.starts_with('/') { "/" } else { "" };
     let mut parts: Vec<&str> = Vec::new();
@@ -69,13 +69,13 @@ fn joined(directory: &str, path: &str) -> String {
     format!("{root}{}", parts.join("/"))
 }
 
-/// The path of a file as lists of patches would have it.
+/// Normalises a path for comparison with the listed patches.
 pub(super) fn plain(path: &str) -> String {
     let (directory, base) = split(path);
     joined(directory, base)
 }
 
-/// The directory of a path, and the name in it.
+/// Splits a path into directory and file name.
 fn split(path: &str) -> (&str, &str) {
     match path.rsplit_once('/') {
         Some(("", base)) => ("/", base),
@@ -84,7 +84,7 @@ fn split(path: &str) -> (&str, &str) {
     }
 }
 
-/// Whether a key is a directive of Kustomize, and not a field.
+/// Whether a key is a strategic merge directive rather than a field.
 fn is_directive(key: &str) -> bool {
     matches!(key, "$patch" | "$retainKeys")
         || key.starts_with("$setElementOrder/")
@@ -93,13 +93,13 @@ fn is_directive(key: &str) -> bool {
 
 /// The first directive in an object.
 pub(super) fn directive(tree: &Tree<'_>, text: &str, object: &Object<'_>) -> Option<String> {
-    // Nearly every object has none.
+    // Fast path: most objects contain no `$`.
     let bytes = text.as_bytes().get(tree.span(object.node).range());
     memmem::find(bytes.unwrap_or(text.as_bytes()), b"$")?;
-    let mut open = vec![object.node];
-    let mut met = BTreeSet::new();
-    while let Some(node) = open.pop() {
-        if !met.insert(tree.target(node)) {
+    let mut pending = vec![object.node];
+    let mut visited = BTreeSet::new();
+    while let Some(node) = pending.pop() {
+        if !visited.insert(tree.target(node)) {
             continue;
         }
         match tree.value(node) {
@@ -108,17 +108,17 @@ pub(super) fn directive(tree: &Tree<'_>, text: &str, object: &Object<'_>) -> Opt
                     if is_directive(tree.key(entry.key)) {
                         return Some(tree.key(entry.key).to_owned());
                     }
-                    open.push(entry.value);
+                    pending.push(entry.value);
                 }
             }
-            Value::Sequence => open.extend(tree.items(node)),
+            Value::Sequence => pending.extend(tree.items(node)),
             _ => {}
         }
     }
     None
 }
 
-/// Leaves out the directives, which no object has as fields.
+/// Drops the unknown-field errors that directives cause.
 pub(super) fn without_directives(problems: &mut Vec<ShapeProblem>) {
     problems.retain(|problem| !matches!(&problem.kind, ShapeKind::UnknownField { name, .. } if is_directive(name)));
 }
@@ -128,7 +128,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn patches_are_found_from_the_directory_of_their_list() {
+    fn patch_paths_are_relative_to_the_kustomization() {
         let text = "patches:\n- path: ./a.yaml\n- patch: |-\n    b: c\n- \
             {path: ../base/../b.yaml}\npatchesStrategicMerge:\n- c/d.yaml\n- |\n  e: \
             f\npatchesJson6902:\n- path: g.json\n  target: {kind: Shoot}\nresources:\n- ../base\n";
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_and_its_patch_meet_in_every_directory() {
+    fn patch_paths_match_in_any_directory() {
         let text = "patches: [{path: ./a.yaml}, {path: ../b/a.yaml}]\n";
         for directory in [
             "",

@@ -1,20 +1,19 @@
-//! Recognises several manifests in one document, because a separator is missing: `apiVersion` and
-//! `kind` stand there more than once, or another manifest follows where the document ends or its
-//! text breaks off.
+//! Detects a missing `---` between manifests: `apiVersion` and `kind` are repeated, or another
+//! manifest follows the point where parsing stopped.
 
 use crate::base::source::Span;
 use crate::base::yaml::{Document, Kind, NodeId, ProblemKind};
 
-/// Where one of two manifests in a document is lost.
+/// A missing separator that makes kubectl read only one of two manifests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lost {
-    /// The first key of the second one.
+    /// The first key of the second manifest.
     pub key: Span,
-    /// Whether the second one is lost. Else it takes the place of the first.
+    /// Whether the second manifest is ignored. Otherwise it overwrites the first.
     pub is_second: bool,
 }
 
-/// The first manifest that is lost in a document, or takes the place of another.
+/// Finds the first missing separator in a document.
 pub fn lost(document: &Document<'_>, text: &str) -> Option<Lost> {
     if let Some(manifest) = starts(document, text).into_iter().next() {
         return Some(Lost {
@@ -22,10 +21,10 @@ pub fn lost(document: &Document<'_>, text: &str) -> Option<Lost> {
             is_second: false,
         });
     }
-    let behind = document.problems.iter().find_map(|problem| {
+    let trailing = document.problems.iter().find_map(|problem| {
         let from = problem.span.start as usize;
         match problem.kind {
-            // A nested `kind` is further in than what is dropped.
+            // A `kind` that is indented further than the ignored content is a nested field.
             ProblemKind::IgnoredContent => {
                 begins(text, from, problem.span.end as usize, column(text, from))
             }
@@ -35,13 +34,13 @@ pub fn lost(document: &Document<'_>, text: &str) -> Option<Lost> {
             _ => None,
         }
     });
-    behind.map(|key| Lost {
+    trailing.map(|key| Lost {
         key,
         is_second: true,
     })
 }
 
-/// The first key between two offsets that a manifest begins with, no further in than a column.
+/// Finds the first `apiVersion` or `kind` key in a range, up to a maximum indentation.
 fn begins(text: &str, from: usize, to: usize, column_at_most: usize) -> Option<Span> {
     let mut start = from - column(text, from);
     for line in text.get(start..to)?.split_inclusive(['\n', '\r']) {
@@ -68,7 +67,7 @@ fn column(text: &str, at: usize) -> usize {
     at - before.rfind(['\n', '\r']).map_or(0, |end| end + 1)
 }
 
-/// A manifest that begins inside the document of another.
+/// A manifest that starts in the middle of a document.
 #[derive(Debug)]
 pub struct Manifest {
     /// Where a separator belongs: the start of its first line.
@@ -77,11 +76,11 @@ pub struct Manifest {
     pub key: Span,
     /// The first key of the manifest before it.
     pub earlier: Span,
-    /// Its keys at the top.
+    /// Its top-level keys.
     pub repeats: Vec<Span>,
 }
 
-/// The manifests of a document but the first, which has no separator to miss.
+/// The manifests in a document after the first one.
 pub fn starts(document: &Document<'_>, text: &str) -> Vec<Manifest> {
     let tree = &document.tree;
     let Some(Kind::Mapping(pairs)) = tree.root().map(|root| tree.node(root).kind) else {
@@ -122,7 +121,7 @@ pub fn starts(document: &Document<'_>, text: &str) -> Vec<Manifest> {
             manifest.repeats.push(span);
         }
     }
-    // Only where each begins a line of its own can a separator stand.
+    // A separator can only be inserted if each manifest starts a line.
     let begins_line = |at: usize| {
         at == 0
             || text

@@ -1,5 +1,4 @@
-//! All documents of a run: what was read from each text, and the objects in it. Nothing here
-//! judges.
+//! Parses input files and decodes the CloudProfiles, NamespacedCloudProfiles and Shoots in them.
 
 pub mod copies;
 pub mod homes;
@@ -37,46 +36,46 @@ use crate::gardener::merge::Raw;
 
 pub use templates::Unrendered;
 
-/// A text that is judged, or gives context.
+/// A file to parse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Input {
-    /// The text, as `Sources` knows it.
+    /// The file's ID in `Sources`.
     pub file: FileId,
-    /// The reason why its bytes are not text, if so; then the text is the readable rest.
+    /// The encoding error, if any. The source then contains only the decodable text.
     pub fault: Option<TextError>,
 }
 
-/// A text and its documents.
+/// A parsed file.
 #[derive(Debug)]
 pub struct ReadFile<'s> {
-    /// The text, as `Sources` knows it.
+    /// The file's ID in `Sources`.
     pub file: FileId,
-    /// The text where its objects count as standing: that of the objects that they replace.
+    /// The file whose location is used to resolve references; see [`homes`].
     pub home: FileId,
-    /// The text with its name and its lines.
+    /// The file's name and line index.
     pub source: &'s Source,
-    /// The text as it was read.
+    /// The file's contents.
     pub text: &'s str,
-    /// The YAML documents of the text, in order.
+    /// The YAML documents, in order.
     pub documents: Vec<Document<'s>>,
-    /// An unrendered template, where the text holds one.
+    /// Set if the file contains unrendered template syntax.
     pub template: Option<Unrendered>,
-    /// The documents of other kinds, by index: their text gets no findings.
+    /// The indices of documents that belong to other tools. Their syntax is not checked.
     pub strangers: BTreeSet<usize>,
-    /// The file that lists this one as a patch of Kustomize.
+    /// The kustomization file that lists this file as a patch.
     pub patch_of: Option<String>,
 }
 
-/// An object of one of the three kinds, with what reading it found.
+/// A decoded CloudProfile, NamespacedCloudProfile or Shoot, with its decoding problems.
 #[derive(Debug)]
 pub struct Item<'t> {
-    /// The text that it stands in.
+    /// The file that contains the object.
     pub file: FileId,
-    /// The text where it counts as standing, by which cpcap finds the nearest profile.
+    /// The file whose location is used to find the nearest profile; see [`homes`].
     pub home: FileId,
-    /// The text with its name and its lines.
+    /// The file's name and line index.
     pub source: &'t Source,
-    /// The text as it was read.
+    /// The file's contents.
     pub text: &'t str,
     /// The YAML document that holds the object.
     pub document: &'t Document<'t>,
@@ -84,35 +83,34 @@ pub struct Item<'t> {
     pub object: Object<'t>,
     /// The problems that strict decoding reports.
     pub shape: Vec<ShapeProblem>,
-    /// The paths that strict decoding refuses.
+    /// The fields that strict decoding rejects.
     pub refused: Refused,
-    /// The values that cpcap could not read, whoever refuses them.
+    /// The fields whose value cannot be determined.
     pub unread: Unread,
-    /// The object by its kind, read leniently.
+    /// The typed spec, decoded leniently.
     pub body: Body<'t>,
-    /// It is a patch of Kustomize, and how it is known as one.
+    /// Set if the object is a Kustomize patch.
     pub patch: Option<Patch>,
     subject: OnceLock<Arc<Subject>>,
     sizes: OnceLock<Sizes>,
 }
 
-/// A landscape has tens of thousands of them.
+/// Keep objects small: a landscape can have tens of thousands.
 const _: () = assert!(size_of::<Item<'static>>() <= 392);
 
-/// The typed part of an object.
+/// The typed spec of an object.
 #[derive(Debug)]
 pub enum Body<'t> {
-    /// `spec` of a CloudProfile, typed.
+    /// The spec of a CloudProfile.
     CloudProfile(Box<CloudProfile<'t>>),
-    /// `spec` of a NamespacedCloudProfile, typed.
+    /// The spec of a NamespacedCloudProfile.
     NamespacedCloudProfile(Box<NamespacedCloudProfile<'t>>),
-    /// A Shoot: the profile that it refers to. A landscape has tens of thousands of them, so the
-    /// rest is typed only where somebody asks for it: [`Item::shoot`].
+    /// A Shoot's profile reference. To save memory, [`Item::shoot`] decodes the rest on demand.
     Shoot(Option<ProfileReference<'t>>),
 }
 
 impl<'t> Body<'t> {
-    /// The entries of a profile, as they are written: of a NamespacedCloudProfile, its own.
+    /// The spec of a profile as written, without anything inherited from a parent.
     #[must_use]
     pub fn profile(&self) -> Option<&CloudProfile<'t>> {
         match self {
@@ -123,35 +121,34 @@ impl<'t> Body<'t> {
     }
 }
 
-/// A document that is not an object of the three kinds.
+/// A document that is not a CloudProfile, NamespacedCloudProfile or Shoot.
 #[derive(Debug)]
 pub struct Other<'t> {
-    /// The text that it stands in.
+    /// The file that contains the document.
     pub file: FileId,
-    /// The text as it was read.
+    /// The file's contents.
     pub text: &'t str,
     /// The YAML document that holds the object.
     pub document: &'t Document<'t>,
-    /// Why cpcap does not judge it.
+    /// Why it is not validated.
     pub what: OtherKind<'t>,
-    /// It is set aside, or a patch: what it does not say is no fault.
+    /// Whether it is a patch or belongs to another tool, so that missing fields are expected.
     pub is_stranger: bool,
 }
 
-/// The kind of a document that is not an object of the three kinds.
+/// The reason why a document is not validated.
 #[derive(Debug)]
 pub enum OtherKind<'t> {
-    /// An object of Gardener's group that cpcap cannot read.
+    /// An unsupported kind or version in Gardener's API group.
     Unknown(Unknown<'t>),
-    /// An object of a kind that cpcap does not know.
+    /// A document outside Gardener's API group.
     Foreign(Foreign<'t>),
-    /// A list of objects without a kind around it; the objects are read.
+    /// A bare sequence of objects. The objects themselves are decoded.
     List(Span),
 }
 
 impl OtherKind<'_> {
-    /// Whether a mistake in `apiVersion` or `kind` may be all that keeps the document from being
-    /// judged.
+    /// Whether this may be a Shoot or a profile with a mistake in `apiVersion` or `kind`.
     #[must_use]
     pub fn may_be_ours(&self) -> bool {
         match self {
@@ -162,38 +159,37 @@ impl OtherKind<'_> {
     }
 }
 
-/// Everything that a run has read.
+/// The decoded contents of a set of files.
 #[derive(Debug, Default)]
 pub struct Landscape<'t> {
-    /// The objects, in the order of texts, documents and list items.
+    /// The objects, in input order.
     pub items: Vec<Item<'t>>,
-    /// The objects that the last one of their name in the same text replaces, in the same order.
+    /// The objects that are redefined later in the same file, in input order.
     superseded: Vec<Item<'t>>,
     /// The other documents, in the same order.
     pub others: Vec<Other<'t>>,
-    /// The lists of objects without a kind around them.
+    /// Bare sequences of objects that are not wrapped in a `List`.
     pub lists: Vec<Other<'t>>,
-    /// Patches of Kustomize: parts of objects, which nothing refers to.
+    /// Kustomize patches. They are partial objects and cannot be referenced.
     pub patches: Vec<Item<'t>>,
-    /// An object may stand in what could not be read, or its name is not known.
+    /// Whether an unreadable document may contain an object, or an object's name is unreadable.
     pub hides_objects: bool,
-    /// Some document could not be read at all, or is a marker of a template, so that anything may
-    /// stand in it.
+    /// Whether a document is so broken or heavily templated that even its kind is unknown.
     hides_texts: bool,
-    /// The objects of each kind, by position.
+    /// Indices into `items`, by kind.
     of_kind: BTreeMap<ObjectKind, Vec<usize>>,
     files: Vec<&'t ReadFile<'t>>,
 }
 
 impl Other<'_> {
-    /// Whether it may be one of the three kinds, were it not for a mistake.
+    /// Whether this may be a Shoot or a profile with a mistake in `apiVersion` or `kind`.
     #[must_use]
     pub fn may_be_ours(&self) -> bool {
         !self.is_stranger && self.what.may_be_ours()
     }
 
-    /// Whether a document in a text with objects of the group may be a part of one: cpcap could
-    /// read it, and it does not state its kind.
+    /// Marks a readable document without `apiVersion` or `kind` as a possible fragment of another
+    /// Gardener object in the same file.
     fn mark_fragment(&mut self) {
         let is_read = self.document.readable() && !self.is_stranger;
         if let OtherKind::Foreign(foreign) = &mut self.what {
@@ -204,19 +200,19 @@ impl Other<'_> {
 }
 
 impl<'t> Item<'t> {
-    /// The Shoot that it is, as far as that depends on its profile; read anew each time.
+    /// Decodes the Shoot fields that depend on the profile. The result is not cached.
     #[must_use]
     pub fn shoot(&self) -> Option<Shoot<'t>> {
         (self.object.kind == ObjectKind::Shoot).then(|| Shoot::read(self.cursor()))
     }
 
-    /// The object as it is written.
+    /// A cursor at the root of the object.
     #[must_use]
     pub fn cursor(&self) -> Cursor<'t> {
         Cursor::new(&self.document.tree, self.text, self.object.node)
     }
 
-    /// The object as findings name it.
+    /// The identity of the object in findings.
     #[must_use]
     pub fn subject(&self) -> &Arc<Subject> {
         let named = |text: &str| (!text.is_empty()).then(|| text.to_owned());
@@ -230,13 +226,13 @@ impl<'t> Item<'t> {
         })
     }
 
-    /// The same; none where nothing has asked for it, so that no finding can be about the object.
+    /// The subject, if it has been created. If not, no finding refers to this object.
     #[must_use]
     pub fn known_subject(&self) -> Option<&Arc<Subject>> {
         self.subject.get()
     }
 
-    /// The object in its file, for merging and printing.
+    /// The object's YAML tree, for merging and printing.
     #[must_use]
     pub fn raw(&self) -> Raw<'_> {
         Raw {
@@ -245,29 +241,29 @@ impl<'t> Item<'t> {
         }
     }
 
-    /// Whether strict decoding takes the object and its document whole.
+    /// Whether the document parses and the object passes strict decoding.
     #[must_use]
     pub fn is_decoded(&self) -> bool {
         self.document.readable() && self.shape.is_empty() && self.unread.is_settled()
     }
 
-    /// Whether a name on the command line means it: `name`, or `namespace/name`.
+    /// Whether a `name` or `namespace/name` argument selects this object.
     #[must_use]
     pub fn is_called(&self, text: &str) -> bool {
         let (_, namespace, name) = self.key();
         match text.split_once('/') {
-            Some(of) => of == (namespace, name),
+            Some(qualified) => qualified == (namespace, name),
             None => text == name,
         }
     }
 
-    /// The bytes of the object as compact JSON, measured once.
+    /// The size of the object as compact JSON, in bytes. Cached.
     #[must_use]
     pub fn size(&self) -> u64 {
         self.sizes().whole()
     }
 
-    /// The bytes of a value in the object.
+    /// The size of one node as compact JSON, in bytes.
     #[must_use]
     pub fn size_of(&self, node: NodeId) -> u64 {
         self.sizes().of(&self.document.tree, node)
@@ -279,12 +275,12 @@ impl<'t> Item<'t> {
     }
 }
 
-/// The least bytes of text for which another thread pays off.
+/// The minimum amount of input that justifies an additional thread.
 const BYTES_A_THREAD: usize = 256 * 1024;
-/// Number of texts that a thread decodes at a time.
+/// The number of files that a thread decodes per batch.
 const FILES: usize = 4;
 
-/// Reads texts into documents, in the order of the inputs. Many bytes are read by several threads.
+/// Parses files into YAML documents, preserving their order. Large inputs are parsed in parallel.
 #[must_use]
 pub fn read<'s>(sources: &'s Sources, inputs: &[Input]) -> Vec<ReadFile<'s>> {
     let bytes: usize = inputs
@@ -347,7 +343,7 @@ fn read_one(sources: &Sources, input: Input) -> ReadFile<'_> {
 }
 
 impl ReadFile<'_> {
-    /// The beginning of another manifest in a document, where one of the two is lost.
+    /// Finds a second manifest in a document, which means that a `---` is missing.
     #[must_use]
     pub fn lost_manifest(&self, document: &Document<'_>) -> Option<Lost> {
         if self.strangers.contains(&document.index) {
@@ -357,7 +353,7 @@ impl ReadFile<'_> {
         (!self.is_broken_template(document)).then_some(lost)
     }
 
-    /// Whether a document is broken because it is a template: then nothing in it can be judged.
+    /// Whether unrendered template syntax makes a document impossible to validate.
     #[must_use]
     pub fn is_broken_template(&self, document: &Document<'_>) -> bool {
         self.template.is_some_and(|template| template.broken)
@@ -374,7 +370,7 @@ impl<'t> Landscape<'t> {
         Self::with_preview(files, Preview::default())
     }
 
-    /// The same, with the fields of previews.
+    /// Like [`Self::new`], but also accepts the fields of enabled preview features.
     #[must_use]
     pub fn with_preview(
         files: impl IntoIterator<Item = &'t ReadFile<'t>>,
@@ -415,7 +411,7 @@ impl<'t> Landscape<'t> {
         &self.files
     }
 
-    /// The parts of a landscape, in their order, as one.
+    /// Concatenates the results of parallel decoding.
     fn united(parts: Vec<Self>) -> Self {
         let mut all = Self::default();
         all.items
@@ -457,8 +453,8 @@ impl<'t> Landscape<'t> {
         }
     }
 
-    /// Whether some Shoot or NamespacedCloudProfile may stand in what is not known: in what could
-    /// not be read, or in a document that only a mistake may keep from being one.
+    /// Whether a Shoot or NamespacedCloudProfile may have been missed because of a syntax error or
+    /// a misspelled kind.
     #[must_use]
     pub fn hides_users(&self) -> bool {
         self.hides_objects || self.hides_texts || self.others.iter().any(Other::may_be_ours)
@@ -521,7 +517,7 @@ impl<'t> Landscape<'t> {
         self.items.push(item);
     }
 
-    /// Keeps some objects, by position.
+    /// Retains the objects for which `is_kept(index, object)` is true.
     fn keep(&mut self, is_kept: impl Fn(usize, &Item<'t>) -> bool) {
         let items = std::mem::take(&mut self.items);
         self.of_kind.clear();
@@ -532,7 +528,7 @@ impl<'t> Landscape<'t> {
             .for_each(|(_, item)| self.push(item));
     }
 
-    /// The only object of a kind, if all objects stand in one text.
+    /// The only object of a kind, provided that all objects come from one file.
     #[must_use]
     pub fn only(&self, kind: ObjectKind) -> Option<&Item<'t>> {
         let [only] = self.of_kind.get(&kind)?.as_slice() else {
@@ -544,21 +540,22 @@ impl<'t> Landscape<'t> {
     }
 }
 
-/// Whether anything may stand in a document: nobody knows its kind.
+/// Whether a document is unreadable and has no kind, so that it may contain anything.
 fn hides_text(document: &Document<'_>, read: &ReadFile<'_>, units: &[Unit<'_>]) -> bool {
-    let says_nothing = |unit: &Unit<'_>| matches!(unit, Unit::Foreign(of) if of.kind.is_none());
+    let has_no_kind =
+        |unit: &Unit<'_>| matches!(unit, Unit::Foreign(foreign) if foreign.kind.is_none());
     let is_marker = || yaml::template(&read.text[document.span.range()]).is_some();
     !read.strangers.contains(&document.index)
-        && units.iter().all(says_nothing)
+        && units.iter().all(has_no_kind)
         && (!document.readable() || is_broken(document) && is_marker())
 }
 
-/// Whether a document is none of the three kinds for the only reason that it could not be read.
+/// Whether a document mentions Gardener but is too broken to yield an object.
 fn hides_object(document: &Document<'_>, read: &ReadFile<'_>, units: &[Unit<'_>]) -> bool {
     let is_patch = read.patch_of.is_some() && document.readable();
-    let is_aside = is_patch || read.strangers.contains(&document.index);
+    let is_ignored = is_patch || read.strangers.contains(&document.index);
     let text = &read.text[document.span.range()];
-    let names = |word: &str| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some();
+    let mentions = |word: &str| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some();
     let is_ours = |unit: &Unit<'_>| match unit {
         Unit::Object(_) | Unit::List(_) => false,
         Unit::Unknown(unknown) => unknown.kind.is_empty(),
@@ -566,10 +563,12 @@ fn hides_object(document: &Document<'_>, read: &ReadFile<'_>, units: &[Unit<'_>]
     };
     let is_other = |unit: &Unit<'_>| matches!(unit, Unit::Unknown(_) | Unit::Foreign(_));
     let is_unread = || !document.readable() || yaml::template(text).is_some();
-    // In a list each item counts: the others may be objects.
-    let unlike =
+    // One suspicious list item is enough, even if the others decode.
+    let is_suspicious =
         units.is_empty() || units.iter().any(is_ours) || units.iter().all(is_other) && is_unread();
-    !is_aside && unlike && (names(object::GROUP) || names(ObjectKind::CloudProfile.as_str()))
+    !is_ignored
+        && is_suspicious
+        && (mentions(object::GROUP) || mentions(ObjectKind::CloudProfile.as_str()))
 }
 
 fn item<'t>(

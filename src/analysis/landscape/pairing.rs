@@ -1,5 +1,5 @@
-//! Pairs of objects of two landscapes: those of one kind, namespace and name, by their place. Two
-//! landscapes may use the same names.
+//! Matches the objects of two revisions by kind, namespace and name. File paths break ties, because
+//! different landscapes often use the same names.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -11,17 +11,18 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Place};
 
-/// The key of an object in its landscape.
+/// The kind, namespace and name of an object.
 pub type Key<'a> = (ObjectKind, &'a str, &'a str);
 
 /// The fields of the key.
 pub(super) const KEY: [&str; 2] = ["metadata.name", "metadata.namespace"];
 
-/// Where an object stands: file, document, path in a list.
+/// Identifies an object by file, document index and path within a `List`.
 pub type Standing<'a> = (FileId, usize, &'a FieldPath);
 
 impl Item<'_> {
-    /// Its kind, namespace and name. A CloudProfile has no namespace, whatever its file says.
+    /// The kind, namespace and name. CloudProfiles are cluster-scoped, so their namespace is
+    /// ignored.
     #[must_use]
     pub fn key(&self) -> Key<'_> {
         let object = &self.object;
@@ -35,13 +36,13 @@ impl Item<'_> {
             .any(|path| self.unread.hides(&FieldPath::from(*path)))
     }
 
-    /// The file and the document of the object.
+    /// The ID of the object, which is unique even if names are not.
     #[must_use]
     pub fn standing(&self) -> Standing<'_> {
         (self.file, self.document.index, &self.object.prefix)
     }
 
-    /// The place of the object's name.
+    /// The location of `metadata.name`.
     #[must_use]
     pub fn name_at(&self) -> Place {
         Place {
@@ -50,18 +51,20 @@ impl Item<'_> {
         }
     }
 
-    /// Whether it says the same as another, whatever the comments and the order of maps.
+    /// Whether two objects are equal, ignoring comments and key order.
     #[must_use]
     pub fn says_the_same(&self, other: &Item<'_>) -> bool {
-        let [of_a, of_b] = [self, other].map(|item| item.text.get(item.document.span.range()));
-        let whole = self.object.prefix.is_root() && other.object.prefix.is_root() && of_a == of_b;
-        whole || self.is(other) || {
+        let [own_text, other_text] =
+            [self, other].map(|item| item.text.get(item.document.span.range()));
+        let matched =
+            self.object.prefix.is_root() && other.object.prefix.is_root() && own_text == other_text;
+        matched || self.is(other) || {
             let json = |item: &Item<'_>| item.document.tree.to_json(item.object.node);
             json(self) == json(other)
         }
     }
 
-    /// Whether its `spec` says the same as that of another.
+    /// Whether two objects have equal specs.
     #[must_use]
     pub fn has_the_spec_of(&self, other: &Item<'_>) -> bool {
         let spec = |item: &Item<'_>| {
@@ -71,7 +74,7 @@ impl Item<'_> {
         self.says_the_same(other) || spec(self) == spec(other)
     }
 
-    /// Whether a finding is about it.
+    /// Whether a finding refers to this object.
     #[must_use]
     pub fn is_meant_by(&self, finding: &Finding) -> bool {
         (finding.place.file, finding.subject.document) == (self.file, self.document.index)
@@ -83,33 +86,33 @@ impl Item<'_> {
     }
 }
 
-/// Objects whose pairs are unknown.
+/// Objects with the same name that cannot be matched between two revisions.
 #[derive(Clone, Debug, Default)]
 pub struct Ambiguous<'a> {
-    /// Those of the old side.
+    /// The candidates in the old revision.
     pub old: Vec<&'a Item<'a>>,
-    /// Those of the new side.
+    /// The candidates in the new revision.
     pub new: Vec<&'a Item<'a>>,
-    /// One that has a pair and stands in the directory of these, which are all of its side: they
-    /// cannot come or go where it stays.
+    /// A matched object with the same name in the same directory. While it exists, the candidates
+    /// cannot be plain additions or removals.
     pub beside: Option<&'a Item<'a>>,
 }
 
-/// The same as plain values.
+/// The locations of objects that cannot be matched between two revisions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rivals {
     /// The kind, namespace and name that they share.
     pub subject: Subject,
-    /// The places of the old ones.
+    /// The locations of the old candidates.
     pub old: Vec<Place>,
-    /// The places of the new ones.
+    /// The locations of the new candidates.
     pub new: Vec<Place>,
-    /// The place of the one with a pair beside them.
+    /// The location of a matched object in the same directory.
     pub beside: Option<Place>,
 }
 
 impl Rivals {
-    /// Whether several of one side stand in one file, so that no path can tell them apart.
+    /// Whether one file contains several candidates, so that paths cannot distinguish them.
     #[must_use]
     pub fn share_a_file(&self) -> bool {
         [&self.old, &self.new].into_iter().any(|places| {
@@ -118,38 +121,37 @@ impl Rivals {
         })
     }
 
-    /// The places of the names of these objects.
+    /// Records the locations of the candidates.
     #[must_use]
-    pub fn new(of: &Ambiguous<'_>) -> Self {
+    pub fn new(group: &Ambiguous<'_>) -> Self {
         let places = |items: &[&Item<'_>]| items.iter().map(|item| item.name_at()).collect();
-        let subject = of
+        let subject = group
             .new
             .first()
-            .or(of.old.first())
+            .or(group.old.first())
             .map(|item| (**item.subject()).clone())
             .unwrap_or_default();
         Self {
             subject,
-            old: places(&of.old),
-            new: places(&of.new),
-            beside: of.beside.map(Item::name_at),
+            old: places(&group.old),
+            new: places(&group.new),
+            beside: group.beside.map(Item::name_at),
         }
     }
 }
 
-/// The objects of two landscapes in pairs.
+/// The result of matching two revisions.
 #[derive(Debug, Default)]
 pub struct Pairing<'a> {
-    /// The pairs, and what only one side has, in the order of names and places.
+    /// The matched, added and removed objects, sorted by name and path.
     pub pairs: Vec<Two<'a>>,
-    /// The objects without a pair, as several could be meant.
+    /// The objects with several possible matches.
     pub ambiguous: Vec<Ambiguous<'a>>,
 }
 
 impl<'a> Pairing<'a> {
-    /// Pairs what has the same name, and of several of one name what stands in the same place below
-    /// the directories that were searched. What was moved is known by what it says, or by being the
-    /// only one left on each side.
+    /// Matches objects by name, then by relative path. A moved object is recognised by its content,
+    /// or by being the only one left in both revisions.
     #[must_use]
     pub fn new(old: &'a Landscape<'a>, new: &'a Landscape<'a>) -> Self {
         let mut groups: BTreeMap<Key<'a>, Ambiguous<'a>> = BTreeMap::new();
@@ -210,26 +212,26 @@ impl<'a> Pairing<'a> {
     }
 }
 
-/// One object of the old side and one of the new side, as far as they are there.
+/// The old and the new revision of an object. Either may be absent.
 pub type Two<'a> = (Option<&'a Item<'a>>, Option<&'a Item<'a>>);
 
 impl<'a> Pairing<'a> {
-    /// Takes out what is left on one side and stands in the directory of an object with a pair: a
-    /// landscape has one object of a name, so these did not come or go. What says the same as that
-    /// object makes no difference, and of others it is unclear which one counts.
+    /// Handles unmatched objects that share a directory with a matched one. Names are unique within
+    /// a landscape, so they are not additions or removals: exact copies are harmless, and the rest
+    /// are ambiguous.
     fn take_copies(&mut self, group: &mut Ambiguous<'a>, pairs: &mut Vec<Two<'a>>) {
-        let whole: Vec<(&'a Item<'a>, &'a Item<'a>)> = pairs
+        let matched: Vec<(&'a Item<'a>, &'a Item<'a>)> = pairs
             .iter()
             .filter_map(|(old, new)| (*old).zip(*new))
             .collect();
         let mut unclear: BTreeMap<Standing<'a>, Ambiguous<'a>> = BTreeMap::new();
         let mut take = |items: &mut Vec<&'a Item<'a>>, is_new: bool| {
             items.retain(|item| {
-                let of_side = |pair: &(&'a Item<'a>, &'a Item<'a>)| match is_new {
+                let oriented = |pair: &(&'a Item<'a>, &'a Item<'a>)| match is_new {
                     true => (pair.1, pair.0),
                     false => (pair.0, pair.1),
                 };
-                let mut beside = whole.iter().map(of_side);
+                let mut beside = matched.iter().map(oriented);
                 let Some((beside, other)) =
                     beside.find(|(beside, _)| beside.source.is_beside(item.source))
                 else {
@@ -255,26 +257,26 @@ impl<'a> Pairing<'a> {
 }
 
 impl<'a> Ambiguous<'a> {
-    /// Pairs what says the same, as far as it is the same number on both sides.
+    /// Matches identical objects if both revisions have the same number of them.
     fn pair_equal(&mut self, pairs: &mut Vec<Two<'a>>) {
         if self.old.is_empty() || self.new.is_empty() {
             return;
         }
-        // Objects of one key may be many, and each says what it says once.
+        // Group by content to avoid comparing every pair.
         let mut numbers: HashMap<Json, usize> = HashMap::new();
-        let mut alike: Vec<[Vec<&'a Item<'a>>; 2]> = Vec::new();
+        let mut by_content: Vec<[Vec<&'a Item<'a>>; 2]> = Vec::new();
         for (side, items) in [&self.old, &self.new].into_iter().enumerate() {
             for item in items {
                 let number = *numbers
                     .entry(item.document.tree.to_json(item.object.node))
-                    .or_insert(alike.len());
-                if number == alike.len() {
-                    alike.push(<[Vec<_>; 2]>::default());
+                    .or_insert(by_content.len());
+                if number == by_content.len() {
+                    by_content.push(<[Vec<_>; 2]>::default());
                 }
-                alike[number][side].push(item);
+                by_content[number][side].push(item);
             }
         }
-        let (equal, other): (Vec<_>, Vec<_>) = alike
+        let (equal, other): (Vec<_>, Vec<_>) = by_content
             .into_iter()
             .partition(|[old, new]| old.len() == new.len());
         for [old, new] in equal {
@@ -291,7 +293,7 @@ impl<'a> Ambiguous<'a> {
             .for_each(|items| items.retain(|item| left.contains(&item.standing())));
     }
 
-    /// Pairs the only two that are left.
+    /// Matches the remaining objects if each revision has exactly one.
     fn pair_last(&mut self, pairs: &mut Vec<Two<'a>>) {
         if let ([old], [new]) = (&self.old[..], &self.new[..]) {
             pairs.push((Some(*old), Some(*new)));
@@ -301,52 +303,56 @@ impl<'a> Ambiguous<'a> {
     }
 }
 
-/// The pairs that a caller who knows more has already made.
+/// A pairing that the caller has already computed.
 #[derive(Debug, Default)]
 pub struct Known<'a> {
-    /// The places of stored objects, by the places of their replacements.
+    /// Maps each new object to the stored object it replaces.
     pub stored: BTreeMap<Standing<'a>, Standing<'a>>,
-    /// The place of the object of the context that counts.
+    /// The context objects to keep.
     pub context: BTreeSet<Standing<'a>>,
 }
 
-/// The stored objects that those of a landscape replace.
+/// Maps input objects to the stored objects they update.
 #[derive(Debug, Default)]
 pub struct Stored<'a> {
-    of: BTreeMap<Standing<'a>, &'a Item<'a>>,
-    /// The objects that replace one of several stored objects, and nothing decides which.
+    by_new_object: BTreeMap<Standing<'a>, &'a Item<'a>>,
+    /// The objects that could update any of several stored objects.
     pub ambiguous: Vec<Ambiguous<'a>>,
 }
 
 impl<'a> Stored<'a> {
-    /// Finds them. Where each side is one text with exactly one object of a kind, these two are
-    /// meant, whatever their names: directories hold what comes and goes.
+    /// Matches input objects with stored ones. When two single files each contain exactly one
+    /// object of a kind, those match even if their names differ. In directories, that is an
+    /// addition and a removal.
     #[must_use]
     pub fn new(landscape: &'a Landscape<'a>, stored: &'a Landscape<'a>) -> Self {
         if stored.items.is_empty() {
             return Self::default();
         }
         let Pairing { pairs, ambiguous } = Pairing::new(stored, landscape);
-        let mut of: BTreeMap<_, _> = pairs
+        let mut by_new_object: BTreeMap<_, _> = pairs
             .into_iter()
             .filter_map(|(old, new)| Some((new?.standing(), old?)))
             .collect();
         for kind in ObjectKind::ALL {
             if let (Some(new), Some(old)) = (landscape.only(kind), stored.only(kind)) {
-                of.entry(new.standing()).or_insert(old);
+                by_new_object.entry(new.standing()).or_insert(old);
             }
         }
-        // An object that a later one of its text replaces is no change of its own.
+        // Pair a superseded duplicate with itself, so that it does not count as a change.
         let replaces: Vec<_> = landscape
             .superseded()
-            .filter(|(_, last)| of.contains_key(&last.standing()))
+            .filter(|(_, last)| by_new_object.contains_key(&last.standing()))
             .map(|(item, _)| (item.standing(), item))
             .collect();
-        of.extend(replaces);
-        Self { of, ambiguous }
+        by_new_object.extend(replaces);
+        Self {
+            by_new_object,
+            ambiguous,
+        }
     }
 
-    /// Those that are known already.
+    /// Uses a precomputed pairing.
     #[must_use]
     pub fn known(
         landscape: &'a Landscape<'a>,
@@ -359,26 +365,26 @@ impl<'a> Stored<'a> {
             .map(|item| (item.standing(), item))
             .collect();
         let old = |item: &Item<'_>| stored.get(known.stored.get(&item.standing())?).copied();
-        let of = landscape
+        let by_new_object = landscape
             .items
             .iter()
             .filter_map(|item| Some((item.standing(), old(item)?)))
             .collect();
         Self {
-            of,
+            by_new_object,
             ambiguous: Vec::new(),
         }
     }
 
-    /// The stored object that one of the landscape replaces.
+    /// The stored object that `item` updates.
     #[must_use]
     pub fn of(&self, item: &Item<'_>) -> Option<&'a Item<'a>> {
-        self.of.get(&item.standing()).copied()
+        self.by_new_object.get(&item.standing()).copied()
     }
 }
 
 impl Landscape<'_> {
-    /// Forgets all objects but those that stand in these places.
+    /// Retains only the objects with the given IDs.
     pub fn keep_only(&mut self, known: &BTreeSet<Standing<'_>>) {
         self.keep(|_, item| known.contains(&item.standing()));
     }

@@ -1,11 +1,11 @@
-//! Where the bytes of a text stand, as a path.
+//! Maps byte offsets to documents and field paths.
 
 use super::ReadFile;
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::{Document, Turn};
 
 impl<'s> ReadFile<'s> {
-    /// The document that holds a byte, or the last one before it.
+    /// The document that contains an offset, or else the preceding document.
     #[must_use]
     pub fn document_at(&self, at: u32) -> Option<&Document<'s>> {
         let behind = self
@@ -14,7 +14,7 @@ impl<'s> ReadFile<'s> {
         self.documents.get(behind.checked_sub(1)?)
     }
 
-    /// The path from the root of its document to a byte.
+    /// The path of the field at an offset, relative to the document root.
     #[must_use]
     pub fn path_at(&self, at: u32) -> FieldPath {
         let Some(document) = self.document_at(at) else {

@@ -1,5 +1,4 @@
-//! The paths of an object that strict decoding refuses. Decoding reports them; consequences are not
-//! reported.
+//! The fields that strict decoding rejects. They are tracked to avoid reporting follow-up errors.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
@@ -8,12 +7,12 @@ use crate::base::model::path::{FieldPath, Path, PathStep};
 use crate::base::model::shape::ShapeProblem;
 use crate::gardener::merge::{Dropped, version_list};
 
-/// Paths from the object's root.
+/// A set of field paths, relative to the object's root.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Refused(BTreeSet<FieldPath>);
 
 impl Refused {
-    /// The empty set: nothing is refused.
+    /// The empty set.
     pub const NOTHING: Self = Self(BTreeSet::new());
 
     pub(super) fn of<'p>(problems: impl IntoIterator<Item = &'p ShapeProblem>) -> Self {
@@ -26,31 +25,31 @@ impl Refused {
         self.0.iter()
     }
 
-    /// Whether the set has no path.
+    /// Whether the set is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// These paths and some more.
+    /// Returns a copy with additional paths.
     #[must_use]
     pub fn and(&self, more: impl Iterator<Item = FieldPath>) -> Self {
         Self(self.0.iter().cloned().chain(more).collect())
     }
 
-    /// Whether the value at this very path is refused: then it is there, only unreadable.
+    /// Whether exactly this field is rejected. If so, it is present but unreadable.
     #[must_use]
     pub fn has(&self, path: &Path<'_>) -> bool {
         !self.0.is_empty() && self.0.contains(&FieldPath::from(path))
     }
 
-    /// Whether the value at the path, or something in it, is refused.
+    /// Whether this field or a descendant is rejected.
     #[must_use]
     pub fn touches(&self, path: &Path<'_>) -> bool {
         !self.0.is_empty() && self.has_below(FieldPath::from(path).steps())
     }
 
-    /// The same of the steps of a path.
+    /// Whether the field at `steps` or a descendant is rejected.
     #[must_use]
     pub fn has_below(&self, steps: &[PathStep]) -> bool {
         let from_here = (Bound::Included(steps), Bound::Unbounded);
@@ -60,35 +59,36 @@ impl Refused {
             .is_some_and(|next| next.steps().starts_with(steps))
     }
 
-    /// Whether the value at the path of these steps, or one that it lies in, is refused.
+    /// Whether the field at `steps` or an ancestor is rejected.
     #[must_use]
     pub fn covers(&self, steps: &[PathStep]) -> bool {
         !self.0.is_empty() && (1..=steps.len()).any(|count| self.0.contains(&steps[..count]))
     }
 
-    /// The paths as they are once a create has dropped versions: those after move up.
+    /// Adjusts list indices for the versions that the API server drops on create.
     #[must_use]
     pub fn without(&self, dropped: &Dropped) -> Self {
-        let mut gone: BTreeMap<FieldPath, Vec<usize>> = BTreeMap::new();
+        let mut removed: BTreeMap<FieldPath, Vec<usize>> = BTreeMap::new();
         for (image, index) in dropped.positions() {
-            gone.entry(version_list(image)).or_default().push(index);
+            removed.entry(version_list(image)).or_default().push(index);
         }
-        let moved = self.0.iter().filter_map(|path| moved(path, &gone));
+        let moved = self.0.iter().filter_map(|path| moved(path, &removed));
         Self(moved.collect())
     }
 }
 
-/// The path after versions are gone, by their lists, in order; none if it is in one of them.
-fn moved(path: &FieldPath, gone: &BTreeMap<FieldPath, Vec<usize>>) -> Option<FieldPath> {
-    let in_list = gone
+/// Reindexes a path, given the sorted indices removed from each list. `None` if its entry was
+/// removed.
+fn moved(path: &FieldPath, removed: &BTreeMap<FieldPath, Vec<usize>>) -> Option<FieldPath> {
+    let in_list = removed
         .iter()
-        .find_map(|(list, gone)| Some((list, gone, path.below(list)?.split_first()?)));
-    let Some((list, gone, (PathStep::Index(index), rest))) = in_list else {
+        .find_map(|(list, removed)| Some((list, removed, path.below(list)?.split_first()?)));
+    let Some((list, removed, (PathStep::Index(index), rest))) = in_list else {
         return Some(path.clone());
     };
-    let before = gone.partition_point(|position| position < index);
-    let stays = gone.get(before) != Some(index);
-    stays.then(|| {
+    let before = removed.partition_point(|position| position < index);
+    let is_kept = removed.get(before) != Some(index);
+    is_kept.then(|| {
         list.clone()
             .index(index - before)
             .join(&FieldPath::of(rest))
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn paths_move_up_where_versions_are_dropped() {
+    fn paths_are_reindexed_after_dropped_versions() {
         let paths = refused(&[
             "spec.kubernetes.versions[0].version",
             "spec.kubernetes.versions[2].version",

@@ -1,10 +1,10 @@
-//! The values that repeated keys hide: kubectl sends the last value, and values of the earlier ones
-//! do not count as missing.
+//! Fields that a duplicate key overwrites. kubectl sends only the last value; the overwritten
+//! fields should not also be reported as missing.
 
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::yaml::{Document, NodeId, ProblemKind, Tree, Value};
 
-/// The paths of an object that stand in a value which another one under the same key replaces.
+/// The fields that appear only in an overwritten value.
 #[must_use]
 pub fn replaced(document: &Document<'_>, object: NodeId) -> Vec<FieldPath> {
     let mut found = Vec::new();
@@ -18,7 +18,7 @@ pub fn replaced(document: &Document<'_>, object: NodeId) -> Vec<FieldPath> {
     found
 }
 
-/// Whether a node is an alias: its value stands elsewhere too, and is checked there.
+/// Aliases are skipped because their value is checked at the anchor.
 fn is_alias(tree: &Tree<'_>, node: NodeId) -> bool {
     tree.target(node) != node
 }
@@ -30,13 +30,13 @@ fn visit(tree: &Tree<'_>, node: NodeId, path: &Path<'_>, found: &mut Vec<FieldPa
     for (index, item) in tree.items(node).iter().enumerate() {
         visit(tree, *item, &path.index(index), found);
     }
-    for gone in tree.replaced(node) {
-        if let Some(kept) = tree.get(node, tree.key(gone.key)) {
+    for overwritten in tree.replaced(node) {
+        if let Some(kept) = tree.get(node, tree.key(overwritten.key)) {
             lost(
                 tree,
-                gone.value,
+                overwritten.value,
                 kept.value,
-                &path.field(tree.key(gone.key)),
+                &path.field(tree.key(overwritten.key)),
                 found,
             );
         }
@@ -46,13 +46,19 @@ fn visit(tree: &Tree<'_>, node: NodeId, path: &Path<'_>, found: &mut Vec<FieldPa
     }
 }
 
-/// The paths that a value has and its replacement lacks.
-fn lost(tree: &Tree<'_>, gone: NodeId, kept: NodeId, path: &Path<'_>, found: &mut Vec<FieldPath>) {
+/// Collects the fields that an overwritten value has and its replacement lacks.
+fn lost(
+    tree: &Tree<'_>,
+    overwritten: NodeId,
+    kept: NodeId,
+    path: &Path<'_>,
+    found: &mut Vec<FieldPath>,
+) {
     let is_empty = tree.value(kept) == Value::Null
         || tree.value(kept) == Value::Sequence && tree.items(kept).is_empty();
-    match tree.value(gone) {
-        Value::Mapping if !is_alias(tree, gone) => {
-            for entry in tree.entries(gone) {
+    match tree.value(overwritten) {
+        Value::Mapping if !is_alias(tree, overwritten) => {
+            for entry in tree.entries(overwritten) {
                 let path = path.field(tree.key(entry.key));
                 match tree.get(kept, tree.key(entry.key)) {
                     Some(kept) => lost(tree, entry.value, kept.value, &path, found),

@@ -1,6 +1,5 @@
-//! Documents of other kinds, in files that nobody named: charts, other tools' templates and
-//! settings. A search of a directory is for profiles and Shoots, so it skips such documents
-//! whatever their text.
+//! Recognises documents that belong to other tools, such as charts and configuration files. A
+//! directory search skips them even if they are not valid YAML.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +8,7 @@ use memchr::memmem;
 use crate::base::model::object::{self, GROUP, OTHER_KINDS, ObjectKind, Unit};
 use crate::base::yaml::{Document, ProblemKind};
 
-/// Forgets what is wrong with documents that are none of our business. Gives back which they are.
+/// Clears the syntax errors of unrelated documents and returns their indices.
 pub(super) fn set_aside(text: &str, documents: &mut [Document<'_>]) -> BTreeSet<usize> {
     let mut strangers = BTreeSet::new();
     for document in documents
@@ -25,7 +24,7 @@ pub(super) fn set_aside(text: &str, documents: &mut [Document<'_>]) -> BTreeSet<
     strangers
 }
 
-/// Directives of a template may read as one long text, without a problem.
+/// Detects template directives that happen to parse as one long plain scalar.
 fn has_marker(text: &str, document: &Document<'_>) -> bool {
     let is_map = document
         .tree
@@ -37,7 +36,7 @@ fn has_marker(text: &str, document: &Document<'_>) -> bool {
             .is_some_and(|text| crate::base::yaml::template(text).is_some())
 }
 
-/// Whether a document holds an object of the three kinds or of their group, or may hold one.
+/// Whether a document is, or may be, a Gardener manifest that cpcap validates.
 fn is_ours(text: &str, document: &Document<'_>) -> bool {
     let units = object::units(&document.tree, text);
     if units.iter().any(Unit::is_ours) {
@@ -54,8 +53,7 @@ fn is_ours(text: &str, document: &Document<'_>) -> bool {
             .unwrap_or_default()
             .to_owned()
     };
-    // A document that was read to its end says at its top what it is; else the name may stand
-    // anywhere.
+    // In a complete document only top-level keys count. In a broken one the kind can be anywhere.
     let whole = !document.incomplete
         && document
             .tree
@@ -64,7 +62,7 @@ fn is_ours(text: &str, document: &Document<'_>) -> bool {
     if names_kind(&text, whole, is_one_of_three) {
         return true;
     }
-    // Another kind of the group names it, too. What follows without a line `---` names its kind.
+    // Other Gardener kinds use the group too, but may be followed by a manifest without `---`.
     let is_other = names_kind(&text, true, |kind| OTHER_KINDS.contains(&kind));
     if is_other {
         return names_kind(&text, false, is_one_of_three);
@@ -72,7 +70,8 @@ fn is_ours(text: &str, document: &Document<'_>) -> bool {
     names_group(&text, whole)
 }
 
-/// Whether the text names a version of the API group; at the beginning of a line, if `top` says so.
+/// Whether the text mentions a version of the API group. With `top`, only in a top-level
+/// `apiVersion`.
 fn names_group(text: &str, top: bool) -> bool {
     let (mut checked, mut first) = (0, false);
     memmem::find_iter(text.as_bytes(), GROUP).any(|at| {
@@ -82,7 +81,7 @@ fn names_group(text: &str, top: bool) -> bool {
         if !own || !text[at + GROUP.len()..].starts_with("/v") {
             return false;
         }
-        // The line is checked once, however often it names the group.
+        // Check each line once, to stay linear when it mentions the group many times.
         let line = text[checked..at].rfind('\n').map(|end| checked + end + 1);
         if let Some(line) = line.or((checked == 0).then_some(0)) {
             first = text[line..]
@@ -98,8 +97,8 @@ fn is_one_of_three(kind: &str) -> bool {
     ObjectKind::from_name(kind).is_some()
 }
 
-/// Whether the text names one of some kinds, or a list of one, as a kind; at the beginning of a
-/// line, if `top` says so.
+/// Whether the text has a `kind` key with a matching kind or its list. With `top`, only at the top
+/// level.
 fn names_kind(text: &str, top: bool, is_one: impl Fn(&str) -> bool) -> bool {
     memmem::find_iter(text.as_bytes(), "kind").any(|at| {
         let before = text[..at].trim_end_matches(['"', '\'', '{']);
@@ -134,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn documents_that_name_a_kind_or_the_group_are_ours() {
+    fn broken_gardener_manifests_are_recognized() {
         for text in [
             "kind: Shoot\nspec: [\n",
             "apiVersion: core.gardener.cloud/v1beta1\nkind: {{ .Values.kind }}\n",
@@ -150,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn other_documents_are_not() {
+    fn unrelated_documents_are_ignored() {
         for text in [
             "kind: Shoot\n---\na: [\n",
             "{ // settings\n  \"compilerOptions\": {}\n}\n---\n",
@@ -166,9 +165,9 @@ mod tests {
         }
     }
 
-    /// A line of megabytes that names the group again and again is walked once.
+    /// Rescanning this line for each occurrence would take quadratic time.
     #[test]
-    fn the_line_of_the_group_is_found_once() {
+    fn long_lines_are_scanned_once() {
         let long = "core.gardener.cloud/v1beta1 ".repeat(200_000);
         assert!(!names_group(&long, true) && names_group(&long, false));
         assert!(names_group(

@@ -1,4 +1,4 @@
-//! Texts that are templates of other tools, and were not rendered.
+//! Detects unrendered templates.
 
 use std::collections::BTreeSet;
 
@@ -6,23 +6,22 @@ use crate::base::model::object::{self, Unit};
 use crate::base::source::Span;
 use crate::base::yaml::{self, Document};
 
-/// A text that is a template, or holds markers of one.
+/// The template syntax found in a file.
 #[derive(Clone, Copy, Debug)]
 pub struct Unrendered {
-    /// The marker to show: the first in a broken document, else the first in an object of the
-    /// group.
+    /// The expression to report: the first in a broken document, or else in a Gardener object.
     pub marker: yaml::Template,
-    /// The document that it stands in.
+    /// The index of its document.
     pub document: usize,
-    /// The document cannot be read, and the template explains why.
+    /// Whether the template syntax makes the document unparsable.
     pub broken: bool,
-    /// How many more there are: of such documents, or else of lines with markers in objects of the
-    /// group.
+    /// The number of further broken documents or, if none is broken, of further templated lines in
+    /// Gardener objects.
     pub more: usize,
 }
 
-/// Whether nothing of an object can be read. Directives at the top of a template may well read as
-/// one long text.
+/// Whether a document fails to parse as a mapping. Leading template directives can turn it into one
+/// long scalar.
 pub(super) fn is_broken(document: &Document<'_>) -> bool {
     !document.readable()
         || !document
@@ -48,11 +47,11 @@ pub(super) fn unrendered(
     documents: &[Document<'_>],
     strangers: &BTreeSet<usize>,
 ) -> Option<Unrendered> {
-    // A file that is no text has bytes of every kind in it, and markers among them by chance.
+    // Binary files can contain template delimiters by chance.
     if memchr::memchr(0, text.as_bytes()).is_some() {
         return None;
     }
-    // Most texts hold no marker, and then no document does.
+    // Fast path: most files contain no template syntax.
     yaml::template(text)?;
     let marked = |document: &Document<'_>, broken| {
         marker_in(text, document).map(|marker| Unrendered {
@@ -82,8 +81,7 @@ pub(super) fn unrendered(
     Some(Unrendered { more, ..first })
 }
 
-/// Whether a document holds an object of the group, or may: only there does a marker in a value say
-/// that something was not rendered.
+/// Whether a document may be a Gardener object. Other objects may contain templates on purpose.
 fn is_ours(document: &Document<'_>, text: &str) -> bool {
     let mut units = object::units(&document.tree, text).into_iter();
     units.any(|unit| unit.may_be_ours() || !matches!(unit, Unit::Foreign(_)))

@@ -1,5 +1,5 @@
-//! The unreadable parts of an object. An unreadable value is unknown and not absent: no rule
-//! reports it as missing, and nothing follows from it.
+//! Tracks the unreadable fields of an object. Their values are unknown rather than absent, so rules
+//! must not report them as missing or draw conclusions from them.
 
 use std::collections::BTreeSet;
 
@@ -9,17 +9,17 @@ use crate::base::model::shape::{Expected, Found, ShapeKind, ShapeProblem};
 use crate::base::yaml::{Document, NodeId, Tree, Value, template};
 use crate::gardener::merge::Dropped;
 
-/// The paths of an object that could not be read.
+/// The unreadable fields of an object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Unread {
     values: Refused,
-    /// The lists and maps that are still open where the text breaks off.
+    /// The lists and maps that were still open when parsing stopped.
     open: BTreeSet<FieldPath>,
-    /// The text breaks off somewhere in the object.
+    /// Whether parsing stopped inside the object.
     incomplete: bool,
 }
 
-/// An object without known parts.
+/// Marks a whole object as unreadable.
 pub static EVERYTHING: Unread = Unread {
     values: Refused::NOTHING,
     open: BTreeSet::new(),
@@ -27,7 +27,7 @@ pub static EVERYTHING: Unread = Unread {
 };
 
 impl Unread {
-    /// Finds them. `templated`: whether the text holds markers of a template.
+    /// Finds the unreadable fields. `templated` says whether the file contains template syntax.
     pub(super) fn new(
         document: &Document<'_>,
         object: NodeId,
@@ -55,14 +55,14 @@ impl Unread {
             open: BTreeSet::new(),
         };
         walk.visit(object, document.tree.span(object).start, &Path::ROOT);
-        // An unreadable key of an object may be any field.
+        // An unreadable top-level key could be any field.
         found.incomplete = document.incomplete || walk.values.iter().any(FieldPath::is_root);
         found.values = found.values.and(walk.values.into_iter());
         found.open = walk.open;
         found
     }
 
-    /// The same, with more values that are not known.
+    /// Returns a copy with additional unreadable fields.
     #[must_use]
     pub fn and(&self, more: impl Iterator<Item = FieldPath>) -> Self {
         Self {
@@ -71,7 +71,7 @@ impl Unread {
         }
     }
 
-    /// The same, with what decoding refuses of another part of the object.
+    /// Returns a copy that includes further decoding problems, such as those in `providerConfig`.
     #[must_use]
     pub fn with(&self, problems: &[ShapeProblem]) -> Self {
         self.and(
@@ -82,7 +82,7 @@ impl Unread {
         )
     }
 
-    /// The paths as they are once a create has dropped versions.
+    /// Adjusts list indices for the versions that the API server drops on create.
     #[must_use]
     pub fn without(&self, dropped: &Dropped) -> Self {
         Self {
@@ -102,18 +102,18 @@ impl Unread {
         !self.incomplete && self.values.is_empty()
     }
 
-    /// Whether everything could be read on which something else may depend.
+    /// Whether everything except labels and annotations is readable.
     #[must_use]
     pub fn is_settled(&self) -> bool {
-        let is_remark = |path: &FieldPath| {
+        let is_annotation = |path: &FieldPath| {
             ["annotations", "labels"]
                 .into_iter()
                 .any(|name| path.after(["metadata", name]).is_some())
         };
-        !self.incomplete && self.values().all(is_remark)
+        !self.incomplete && self.values().all(is_annotation)
     }
 
-    /// Whether it is not known which worker pools a Shoot has.
+    /// Whether the list of worker pools or a pool name is unreadable.
     #[must_use]
     pub fn hides_pools(&self) -> bool {
         let names = |path: &FieldPath| {
@@ -127,31 +127,30 @@ impl Unread {
         self.covers(&list) || self.values().any(names)
     }
 
-    /// Whether the text breaks off in the object.
+    /// Whether parsing stopped inside the object.
     #[must_use]
     pub fn is_incomplete(&self) -> bool {
         self.incomplete
     }
 
-    /// Whether the value at the path, one that it lies in, or something in it could not be read.
+    /// Whether this field, an ancestor or a descendant is unreadable.
     #[must_use]
     pub fn hides(&self, path: &FieldPath) -> bool {
         let steps = path.steps();
         self.values.covers(steps) || self.values.has_below(steps) || self.open.contains(path)
     }
 
-    /// Whether the value at the path, or one that it lies in, could not be read.
+    /// Whether this field or an ancestor is unreadable.
     #[must_use]
     pub fn covers(&self, path: &FieldPath) -> bool {
         self.incomplete || self.values.covers(path.steps())
     }
 
-    /// Whether the name of what a path leads to, or of something that it lies in, could not be
-    /// read.
+    /// Whether a list entry along the path has an unreadable `name` or `version`.
     #[must_use]
     pub fn hides_name_of(&self, path: &FieldPath) -> bool {
         let steps = path.steps();
-        // Few entries hold anything unread.
+        // Filter first, so that paths are only built for the few affected entries.
         let is_unread = |at: &usize| {
             matches!(steps[*at], PathStep::Index(_))
                 && (self.values.covers(&steps[..=*at])
@@ -167,7 +166,7 @@ impl Unread {
                 .any(|path| self.hides(&path))
     }
 
-    /// The first of these paths that leads to something that could not be read.
+    /// The first of `paths` that is at least partly unreadable.
     #[must_use]
     pub fn first(&self, mut paths: impl Iterator<Item = FieldPath>) -> Option<FieldPath> {
         if self.is_empty() {
@@ -177,15 +176,14 @@ impl Unread {
         }
     }
 
-    /// Whether the values at any of these paths are not known to their end.
+    /// Whether any of `paths` is at least partly unreadable.
     #[must_use]
     pub fn hides_any(&self, paths: impl IntoIterator<Item = FieldPath>) -> bool {
         self.first(paths.into_iter()).is_some()
     }
 }
 
-/// Whether a value that strict decoding refuses is not even understood: a number where text belongs
-/// is.
+/// Whether the intended value is unknown. An unquoted number in a string field is still understood.
 fn is_unread(problem: &ShapeProblem) -> bool {
     match problem.kind {
         ShapeKind::UnknownField { .. } => false,
@@ -201,7 +199,7 @@ fn is_unread(problem: &ShapeProblem) -> bool {
 
 struct Walk<'a> {
     tree: &'a Tree<'a>,
-    /// The beginning of each problem that keeps kubectl from reading the document, in order.
+    /// The sorted offsets of the syntax errors that kubectl rejects.
     problems: Vec<u32>,
     templated: bool,
     values: Vec<FieldPath>,
@@ -209,7 +207,7 @@ struct Walk<'a> {
 }
 
 impl Walk<'_> {
-    /// Visits a value. `from`: where what belongs to it begins, which is right after its key.
+    /// Visits a value. `from` is the offset just after its key.
     fn visit(&mut self, id: NodeId, from: u32, path: &Path<'_>) {
         let tree = self.tree;
         let (target, span) = (tree.target(id), tree.span(id));
@@ -218,7 +216,7 @@ impl Walk<'_> {
             Value::Invalid => true,
             Value::String(text) if self.templated && template(text).is_some() => true,
             Value::Sequence | Value::Mapping => self.children(target, path),
-            // A text that breaks off right after a value hardly means to end there.
+            // A syntax error directly after a scalar probably truncated it.
             _ => self.problems_between(span.start, span.end.max(span.start) + 1) > 0,
         };
         if unread || before {
@@ -229,8 +227,7 @@ impl Walk<'_> {
         }
     }
 
-    /// Visits what a collection holds, and says whether there is a problem in it that is none of
-    /// theirs.
+    /// Visits a collection's children. Returns whether it has an error outside all of them.
     fn children(&mut self, id: NodeId, path: &Path<'_>) -> bool {
         let (tree, span) = (self.tree, self.tree.span(id));
         let mut known = 0;
@@ -242,7 +239,7 @@ impl Walk<'_> {
             from = end;
         }
         for entry in tree.entries(id) {
-            // A merged entry stands elsewhere.
+            // The value of a merged entry is defined elsewhere in the document.
             let (key, value) = (tree.span(entry.key), tree.span(entry.value));
             let from = if key.end <= value.start {
                 key.end
@@ -252,7 +249,7 @@ impl Walk<'_> {
             known += self.problems_between(from, value.end);
             self.visit(entry.value, from, &path.field(tree.key(entry.key)));
         }
-        // The end of a broken-off list or map is open; the values before it stand.
+        // In a truncated collection, the values before the error remain usable.
         !tree.is_open(id) && self.problems_between(span.start, span.end) > known
     }
 
@@ -279,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_there_is_hidden_and_nothing_else() {
+    fn only_the_broken_field_is_unreadable() {
         for (text, hidden, known) in [
             ("a: *b\nc: {d: 1}\n", "a", "c.d"),
             ("a: [1, *b]\nc: 2\n", "a[1]", "a[0]"),
@@ -300,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn the_end_of_a_broken_text_is_open() {
+    fn truncated_collections_are_unreadable() {
         let found = unread("a: [1]\nb:\n  c: 1\n  d: @e\n");
         assert!(
             found.is_incomplete()
@@ -309,7 +306,7 @@ mod tests {
                 && !found.hides(&"a".into()),
             "{found:?}"
         );
-        // The value of the last key is among what is not known, and so is a text that breaks off.
+        // The last key's value is unknown, and so is a truncated scalar.
         assert!(
             found.hides(&"b.d".into()) && unread("a: x: 1\n").hides(&"a".into()),
             "{found:?}"
@@ -317,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn a_readable_text_hides_nothing() {
+    fn valid_yaml_has_no_unreadable_fields() {
         assert!(unread("a: {b: [1, x]}\nc: *c\n").hides(&"c".into()));
         assert!(unread("a: &b {b: [1, x]}\nc: *b\nd: null\n").is_empty());
     }

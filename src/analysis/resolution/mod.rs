@@ -1,6 +1,5 @@
-//! References, resolved among all objects of a run: the parent of a NamespacedCloudProfile and
-//! their merged result, `providerConfig` of a profile, the profile of a Shoot. Everything is
-//! computed once; nothing here judges.
+//! Reference resolution: profile lookup, merging with the parent, and `providerConfig` decoding.
+//! [`Snapshot`](crate::analysis::Snapshot) combines and caches these steps.
 
 pub mod parents;
 pub mod prepared;

@@ -1,4 +1,4 @@
-//! References resolved: the parent of a NamespacedCloudProfile, and what the two become together.
+//! Finds the parent of a NamespacedCloudProfile and merges the two.
 
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,37 +16,35 @@ use crate::gardener::capability::Vocabulary;
 use crate::gardener::effective;
 use crate::gardener::merge::{self, Before, Dropped, Merged};
 
-/// A CloudProfile that is the parent of some NamespacedCloudProfile: as stored, with all its spans
-/// marked as those of another text.
+/// A CloudProfile in its role as a parent. Its spans are marked as belonging to another file.
 #[derive(Debug)]
 pub struct Parent<'a> {
-    /// The CloudProfile as it was read.
+    /// The decoded object.
     pub item: &'a Item<'a>,
-    /// The profile as its file has it.
+    /// The spec as written.
     pub written: CloudProfile<'a>,
-    /// The profile as the server stores it: defaulted and canonicalised.
+    /// The spec as the API server stores it, after defaulting and canonicalisation.
     pub profile: CloudProfile<'a>,
     /// The capabilities that `profile` defines.
     pub vocabulary: Vocabulary<'a>,
-    /// Its `providerConfig`, where an extension looks at it.
+    /// The decoded `providerConfig`, if provider rules apply.
     pub provided: Option<Provided<'a>>,
 }
 
 impl<'a> Parent<'a> {
-    /// The parent that this object is; `None` if it is not a CloudProfile. No extension looks at
-    /// it.
+    /// Prepares a parent without provider rules. `None` if the object is not a CloudProfile.
     #[must_use]
     pub fn new(item: &'a Item<'a>) -> Option<Self> {
         Self::with_provider(item, &ProviderRules::Off)
     }
 
-    /// The paths of the parent that cpcap could not read.
+    /// The parent's unreadable fields.
     #[must_use]
     pub fn unread(&self) -> Unread {
         provided::unread(self.item, self.provided.as_ref())
     }
 
-    /// The parent that this object is; `None` if it is not a CloudProfile.
+    /// Prepares a parent and applies its provider's mutations. `None` if it is not a CloudProfile.
     #[must_use]
     pub fn with_provider(item: &'a Item<'a>, rules: &ProviderRules) -> Option<Self> {
         let Body::CloudProfile(_) = item.body else {
@@ -71,29 +69,29 @@ impl<'a> Parent<'a> {
     }
 }
 
-/// The parents that the NamespacedCloudProfiles of a run name.
+/// The CloudProfiles that are referenced as parents, by name.
 #[derive(Debug, Default)]
 pub struct Parents<'a> {
     by_name: BTreeMap<&'a str, Vec<Parent<'a>>>,
-    /// The first CloudProfile of each name, whether one names it or not.
+    /// The first CloudProfile with each name, including unreferenced ones.
     profiles: BTreeMap<&'a str, &'a Item<'a>>,
-    /// Whose extensions look at the profiles of the run.
+    /// The provider rules to apply.
     pub rules: ProviderRules,
 }
 
-/// The parent that is meant, and how many others have its name.
+/// The result of a parent lookup.
 #[derive(Clone, Copy, Debug)]
 pub struct Found<'p, 'a> {
     /// The parent whose file is nearest.
     pub parent: &'p Parent<'a>,
-    /// Whether another one is as near.
+    /// Whether another candidate is equally near.
     pub tied: bool,
-    /// All of that name, in the order of the inputs.
+    /// All CloudProfiles with that name, in input order.
     pub candidates: &'p [Parent<'a>],
 }
 
 impl<'a> Parents<'a> {
-    /// Finds what the objects of the landscapes name in all of them.
+    /// Prepares every parent that the input or the context references.
     #[must_use]
     pub fn new(
         landscape: &'a Landscape<'a>,
@@ -126,10 +124,11 @@ impl<'a> Parents<'a> {
         }
     }
 
-    /// `providerConfig` of a profile, where cpcap knows its provider, or that of its parent.
+    /// Decodes a profile's `providerConfig` if the provider is supported. A child uses its parent's
+    /// provider.
     #[must_use]
     pub fn provided(&self, item: &'a Item<'a>, sources: &Sources) -> Option<Provided<'a>> {
-        let of = match &item.body {
+        let provider_type = match &item.body {
             Body::CloudProfile(profile) => *profile.provider_type,
             Body::NamespacedCloudProfile(child) => {
                 *self
@@ -140,17 +139,16 @@ impl<'a> Parents<'a> {
             }
             Body::Shoot(_) => return None,
         };
-        Provided::new(item, of, &self.rules)
+        Provided::new(item, provider_type, &self.rules)
     }
 
-    /// All CloudProfiles by name; of several of one name the first.
+    /// The first CloudProfile with each name, for suggesting corrections.
     #[must_use]
     pub fn profiles(&self) -> &BTreeMap<&'a str, &'a Item<'a>> {
         &self.profiles
     }
 
-    /// The parent of a NamespacedCloudProfile by name, whatever kind it says; of several, the one
-    /// whose file is nearest, as `nearest` says.
+    /// Finds the nearest CloudProfile with the parent's name. `spec.parent.kind` is ignored.
     #[must_use]
     pub fn find(
         &self,
@@ -176,16 +174,16 @@ impl<'a> Parents<'a> {
     }
 }
 
-/// The nearest of several objects.
+/// The result of a search for the nearest candidate.
 pub(super) struct Nearest<'c, T> {
     pub found: &'c T,
-    /// The others that are as near.
+    /// The other candidates at the same distance.
     pub as_near: Vec<&'c T>,
 }
 
-/// The nearest of several objects that one of a file may mean: its file has the longest directory
-/// in common, then the longest below the searched one, then the fewest directories between, then is
-/// the same file, then comes first. A landscape has no other mark of its extent.
+/// Picks the candidate nearest to `from`, because directories are the only indication of which
+/// landscape a file belongs to. Ranks by longest common directory, longest common path below the
+/// search root, fewest directories in between, same file, and finally input order.
 pub(super) fn nearest<'c, T>(
     from: FileId,
     candidates: &'c [T],
@@ -220,7 +218,7 @@ pub(super) fn nearest<'c, T>(
     Some(best)
 }
 
-/// The NamespacedCloudProfile that an object is.
+/// The object's spec, if it is a NamespacedCloudProfile.
 #[must_use]
 pub fn namespaced<'i, 't>(item: &'i Item<'t>) -> Option<&'i NamespacedCloudProfile<'t>> {
     match &item.body {
@@ -229,17 +227,17 @@ pub fn namespaced<'i, 't>(item: &'i Item<'t>) -> Option<&'i NamespacedCloudProfi
     }
 }
 
-/// A NamespacedCloudProfile as the server prepares it by itself.
+/// A NamespacedCloudProfile after defaulting, before it is merged into its parent.
 #[derive(Debug)]
 pub struct Prepared<'a> {
     /// The profile after defaulting and preparation.
     pub profile: CloudProfile<'a>,
-    /// The versions that preparation drops.
+    /// The inactive versions that the API server drops.
     pub dropped: Dropped,
 }
 
 impl<'a> Prepared<'a> {
-    /// Prepares a NamespacedCloudProfile, as its mutating webhooks leave it.
+    /// Applies defaults and drops inactive versions. Expects the output of the mutating webhooks.
     #[must_use]
     pub fn new(mut profile: CloudProfile<'a>, before: Before<'_, '_>, now: Time) -> Self {
         merge::default(&mut profile);
@@ -248,7 +246,8 @@ impl<'a> Prepared<'a> {
         Self { profile, dropped }
     }
 
-    /// The same for the operation of a run. `old`: the stored profile, as written.
+    /// Prepares a profile for the configured operation. Also returns the stored spec `old`,
+    /// defaulted.
     #[must_use]
     pub fn for_run(
         profile: CloudProfile<'a>,
@@ -270,24 +269,24 @@ impl<'a> Prepared<'a> {
         (Self::new(profile, before, settings.now), old)
     }
 
-    /// The same in the format of a parent, and merged into it.
+    /// Converts the profile to its parent's format and merges the two.
     #[must_use]
     pub fn merge(&self, parent: &Parent<'a>) -> Together<'a> {
         Together::new(&self.profile, parent)
     }
 }
 
-/// A NamespacedCloudProfile together with its parent.
+/// A NamespacedCloudProfile merged into its parent.
 #[derive(Debug)]
 pub struct Together<'a> {
-    /// The NamespacedCloudProfile, prepared, in the format of the parent.
+    /// The child's spec, converted to the parent's format (legacy or capabilities).
     pub uniform: CloudProfile<'a>,
     /// The parent with the NamespacedCloudProfile merged into it.
     pub merged: Merged<'a>,
 }
 
 impl<'a> Together<'a> {
-    /// Brings a NamespacedCloudProfile into the format of its parent, and merges the two.
+    /// Converts a child to its parent's format and merges the two.
     #[must_use]
     pub fn new(child: &CloudProfile<'a>, parent: &Parent<'a>) -> Self {
         let mut uniform = child.clone();

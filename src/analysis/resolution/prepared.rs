@@ -1,5 +1,5 @@
-//! A profile with everything that questions about Shoots need and that does not depend on a Shoot:
-//! what fits what, how maintenance goes, what the server lets Shoots have, and the artifacts.
+//! Per-profile data that all its Shoots share: image compatibility, maintenance targets, admission
+//! lookups and image references.
 
 use std::collections::BTreeMap;
 
@@ -62,35 +62,35 @@ use crate::gardener::shoot::{Judged, Known, Offer, Request, judge};
 /// ```
 #[derive(Debug)]
 pub struct Prepared<'v> {
-    /// The profile that Shoots can refer to.
+    /// The effective profile.
     pub usable: &'v Usable<'v>,
-    /// The same, prepared for questions about maintenance.
+    /// The lookup tables for maintenance.
     pub maintenance: Maintenance<'v, 'v, 'v>,
-    /// The same, prepared for judging Shoots.
+    /// The lookup tables for Shoot defaulting and admission.
     pub offer: Offer<'v>,
-    /// Its artifacts, where cpcap knows the provider and can read its part.
+    /// The image references, if the provider is supported and `providerConfig` is readable.
     pub catalog: Option<Catalog<'v, 'v>>,
 }
 
-/// Why a question about a Shoot has no answer, or only a part of one.
+/// Why the result for a Shoot is missing or incomplete. Converts into
+/// [`Uncertainty`](crate::analysis::Uncertainty).
 #[derive(Clone, Debug)]
 pub enum Unanswered<'a> {
-    /// cpcap could not read this path of the Shoot, of its profile or of the profile's parent, and
-    /// the answer depends on it.
+    /// A required field of the Shoot, its profile or the profile's parent is unreadable.
     Unread(&'a Item<'a>, FieldPath),
-    /// The parent of its profile is not among the objects.
+    /// The parent of the Shoot's profile is not in the input.
     NoParent(NoParent<'a>),
-    /// It names no profile, or one that is not among the objects.
+    /// The Shoot has no profile reference, or the profile is not in the input.
     NoProfile(&'a Item<'a>),
-    /// It names a profile, or that has a parent, which may be any of these.
+    /// The Shoot's profile or its parent is ambiguous.
     Tied(&'a Tie<'a>),
 }
 
 impl<'v> Prepared<'v> {
-    /// The profile of a Shoot; some of it may be unreadable.
+    /// Looks up a Shoot's profile, which may be partly unreadable.
     ///
     /// # Errors
-    /// When it is not known.
+    /// Fails if the Shoot is unreadable, or its profile is missing or ambiguous.
     pub fn of<'p>(
         item: &'v Item<'v>,
         (referred, ties): (&Referred<'v>, &'v Ties<'v>),
@@ -109,27 +109,27 @@ impl<'v> Prepared<'v> {
         }
     }
 
-    /// The same, where everything of the profile that decides could be read.
+    /// Looks up a Shoot's profile and requires all fields that affect Shoots to be readable.
     ///
     /// # Errors
-    /// When it is not known.
+    /// Fails if the Shoot or profile is unreadable, or the profile is missing or ambiguous.
     pub fn whole_of<'p>(
         item: &'v Item<'v>,
-        of: (&Referred<'v>, &'v Ties<'v>),
+        references: (&Referred<'v>, &'v Ties<'v>),
         prepared: &'p BTreeMap<usize, Self>,
     ) -> Result<&'p Self, Unanswered<'v>> {
-        let profile = Self::of(item, of, prepared)?;
+        let profile = Self::of(item, references, prepared)?;
         profile.unread(DECISIVE).map_or(Ok(profile), Err)
     }
 
-    /// What cpcap could not read of the profile, by the paths that decide.
+    /// The first of `paths` that is unreadable in the profile or its parent.
     #[must_use]
     pub fn unread(&self, paths: &[&'static str]) -> Option<Unanswered<'v>> {
         let (item, path) = self.usable.unread(paths)?;
         Some(Unanswered::Unread(item, path))
     }
 
-    /// Prepares a profile. `matcher`: of it; `now`: when Shoots are judged.
+    /// Prepares a profile, with its `matcher`, for validating Shoots at time `now`.
     #[must_use]
     pub fn new(usable: &'v Usable<'v>, matcher: &'v Matcher<'v, 'v>, now: Time) -> Self {
         let catalog = usable.decoded_catalog();
@@ -141,7 +141,7 @@ impl<'v> Prepared<'v> {
         }
     }
 
-    /// Prepares all that Shoots refer to.
+    /// Prepares every referenced profile.
     #[must_use]
     pub fn all(matchers: &'v Matchers<'v, 'v>, now: Time) -> BTreeMap<usize, Self> {
         matchers
@@ -150,7 +150,7 @@ impl<'v> Prepared<'v> {
             .collect()
     }
 
-    /// A Shoot as the server has it after it stores it anew.
+    /// Applies the defaults that the API server sets when it stores a Shoot.
     #[must_use]
     pub fn stored(&self, shoot: &Shoot<'v>) -> Judged<'v> {
         judge(
@@ -164,8 +164,8 @@ impl<'v> Prepared<'v> {
         )
     }
 
-    /// The judgement of the server on a Shoot. `create`: it is certainly new; `in_deletion`: it is
-    /// stored, and nothing of it is new.
+    /// Runs defaulting and admission on a Shoot. Set `create` if it is known to be new. A Shoot
+    /// `in_deletion` is validated as an unchanged update.
     #[must_use]
     pub fn judged(&self, shoot: &Shoot<'v>, create: bool, in_deletion: bool) -> Judged<'v> {
         let profile = Known::Offer(&self.offer);

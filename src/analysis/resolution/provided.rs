@@ -1,5 +1,5 @@
-//! The extension that looks at a profile, and the changes of its webhooks: `providerConfig` beside
-//! the objects of a run.
+//! Connects a profile to its provider extension: decodes `providerConfig` and applies the mutating
+//! webhooks.
 
 use std::sync::Arc;
 
@@ -18,21 +18,21 @@ use crate::gardener::provider::lookup::{Artifact, Catalog};
 use crate::gardener::provider::part::{Part, Undecodable, Webhook};
 use crate::gardener::provider::{self, Provider, child};
 
-/// A profile that an extension looks at.
+/// A profile's provider extension and decoded `providerConfig`.
 #[derive(Debug)]
 pub struct Provided<'a> {
-    /// The provider whose extension looks at the profile.
+    /// The provider.
     pub provider: &'static Provider,
-    /// `providerConfig`; none where there is none.
+    /// The decoded `providerConfig`, if present.
     pub part: Option<Part<'a>>,
-    /// Whether the object is being deleted: then the webhooks change nothing, and that for
-    /// NamespacedCloudProfiles refuses nothing.
+    /// Whether the object is being deleted. If so, the webhooks mutate nothing and accept any
+    /// NamespacedCloudProfile.
     pub in_deletion: bool,
 }
 
 impl<'a> Provided<'a> {
-    /// `providerConfig` of an object; none where the extension has no webhook for the kind.
-    /// `profile_type`: the type of the CloudProfile, or of the parent.
+    /// Decodes an object's `providerConfig`. `profile_type` is the `spec.type` of the CloudProfile
+    /// or parent. `None` if the extension has no webhook for this kind.
     #[must_use]
     pub fn new(item: &'a Item<'a>, profile_type: &str, rules: &ProviderRules) -> Option<Self> {
         let provided = Self::at(
@@ -44,7 +44,7 @@ impl<'a> Provided<'a> {
         (!child || provided.provider.sees_children()).then_some(provided)
     }
 
-    /// The same of an object at a cursor, whose spans may be marked.
+    /// Decodes the `providerConfig` of the object at a cursor, keeping the cursor's span marks.
     #[must_use]
     pub fn at(object: Cursor<'a>, profile_type: &str, rules: &ProviderRules) -> Option<Self> {
         let provider = provider::find(rules.of(profile_type)?)?;
@@ -56,31 +56,31 @@ impl<'a> Provided<'a> {
         })
     }
 
-    /// The `providerConfig`, where an extension decodes it: none does so for a
-    /// NamespacedCloudProfile in deletion.
+    /// The `providerConfig`, except for a NamespacedCloudProfile being deleted, which extensions
+    /// skip.
     #[must_use]
     pub fn decoded(&self, item: &Item<'_>) -> Option<&Part<'a>> {
         let accepted = self.in_deletion && matches!(item.body, Body::NamespacedCloudProfile(_));
         self.part.as_ref().filter(|_| !accepted)
     }
 
-    /// Why a webhook cannot decode the part; none where it can, or there is none.
+    /// The error that a webhook gets when decoding `providerConfig`, if any.
     #[must_use]
     pub fn undecodable(&self, webhook: Webhook) -> Option<Undecodable> {
         self.part.as_ref()?.undecodable(webhook)
     }
 
-    /// Whether the part is so much another's that nothing in it can be judged.
+    /// Whether `providerConfig` is of a different type altogether and cannot be validated.
     #[must_use]
     pub fn is_foreign(&self) -> bool {
         self.part.as_ref().is_some_and(Part::is_foreign)
     }
 
-    /// Returns the stage that refuses what a webhook cannot decode, if one decodes the part.
-    /// `header`: the fault is in `apiVersion` or `kind`, which only validating webhooks insist on.
+    /// The admission stage that rejects an undecodable `providerConfig`, if any. Set `header` for
+    /// errors in `apiVersion` or `kind`, which only validating webhooks require.
     #[must_use]
     pub fn stage_of_decoding(&self, item: &Item<'_>, header: bool) -> Option<Stage> {
-        // The recorded answers name no NamespacedCloudProfile that a mutating webhook refuses.
+        // No recorded response shows a mutating webhook rejecting a NamespacedCloudProfile.
         let mutates = self.provider.derive.is_some()
             && !self.in_deletion
             && match &item.body {
@@ -97,16 +97,15 @@ impl<'a> Provided<'a> {
         }
     }
 
-    /// Changes a CloudProfile as the mutating webhook does. One that the webhook cannot decode
-    /// stays as it is.
+    /// Applies the mutating webhook to a CloudProfile. Does nothing if decoding fails.
     pub fn mutate(&self, profile: &mut CloudProfile<'a>) {
         if !self.in_deletion {
-            // The request is refused then; what else is wrong is judged on the profile as written.
+            // A failure is reported elsewhere; validation continues with the profile as written.
             drop(self.provider.mutate(profile, self.part.as_ref()));
         }
     }
 
-    /// Changes a NamespacedCloudProfile as the mutating webhook does.
+    /// Applies the mutating webhook to a NamespacedCloudProfile.
     pub fn mutate_child(&self, profile: &mut CloudProfile<'a>, vocabulary: &Vocabulary<'_>) {
         if !self.in_deletion {
             drop(
@@ -116,8 +115,7 @@ impl<'a> Provided<'a> {
         }
     }
 
-    /// A NamespacedCloudProfile as written, or as the mutating webhook leaves it where an extension
-    /// looks at it.
+    /// The spec of a NamespacedCloudProfile after the mutating webhook, if there is one.
     #[must_use]
     pub fn spec_of_child(
         provided: Option<&Self>,
@@ -132,8 +130,7 @@ impl<'a> Provided<'a> {
     }
 }
 
-/// Whether the value at a path of fields is the last one before the place where the text breaks off:
-/// what follows that place may belong to it, even if it seems to end.
+/// Whether a field is the last one before a syntax error, so that it may be truncated.
 #[must_use]
 pub fn may_go_on(item: &Item<'_>, path: &str) -> bool {
     let tree = &item.document.tree;
@@ -148,8 +145,8 @@ pub fn may_go_on(item: &Item<'_>, path: &str) -> bool {
     item.document.incomplete && path.split('.').all(&mut is_last)
 }
 
-/// The paths of a profile that cpcap could not read. Flavors that a webhook takes from a
-/// `providerConfig` are unknown where that is.
+/// The unreadable fields of a profile, including flavors derived from an unreadable
+/// `providerConfig`.
 #[must_use]
 pub fn unread(item: &Item<'_>, provided: Option<&Provided<'_>>) -> Unread {
     let problems = provided
@@ -166,11 +163,11 @@ pub fn unread(item: &Item<'_>, provided: Option<&Provided<'_>>) -> Unread {
             || unread.is_incomplete() && !is_child && written.provider_type.is_empty()
     };
     let derived = provided.map_or_else(no_type, |provided| provided.provider.derive.is_some());
-    // Without a vocabulary it takes none.
+    // The webhook derives no flavors without `machineCapabilities`.
     let legacy = matches!(item.body, Body::CloudProfile(_))
         && written.machine_capabilities.is_empty()
         && !unread.hides_any([FieldPath::from("spec.machineCapabilities")]);
-    // What ends before a text breaks off is known.
+    // A `providerConfig` that ends before the syntax error is complete.
     let may_follow = unread.is_incomplete() && provided.is_none_or(|found| found.part.is_none());
     let is_hidden = may_follow
         || may_go_on(item, "spec.providerConfig")
@@ -179,7 +176,7 @@ pub fn unread(item: &Item<'_>, provided: Option<&Provided<'_>>) -> Unread {
     if unread.is_empty() || !derived || legacy || !is_hidden {
         return unread;
     }
-    let of_image = |(image, versions)| {
+    let flavor_paths = |(image, versions)| {
         (0..versions).map(move |version| {
             let images = FieldPath::from("spec.machineImages");
             let version = images.index(image).field("versions").index(version);
@@ -191,27 +188,27 @@ pub fn unread(item: &Item<'_>, provided: Option<&Provided<'_>>) -> Unread {
         .iter()
         .map(|image| image.versions.len())
         .enumerate()
-        .flat_map(of_image);
+        .flat_map(flavor_paths);
     unread.and(flavors)
 }
 
-/// The artifacts of a profile that Shoots can refer to.
+/// The provider image references (such as AMIs) of an effective profile.
 #[derive(Debug)]
 pub struct Artifacts<'a> {
-    /// The provider whose look-up finds the artifacts.
+    /// The provider, which determines how images are looked up.
     pub provider: &'static Provider,
-    /// `providerConfig`: of a NamespacedCloudProfile the merged one.
+    /// The `providerConfig`, merged with the parent's for a NamespacedCloudProfile.
     pub config: Arc<Config<'a>>,
-    /// `providerConfig` of the CloudProfile, from which all is taken that is not merged.
+    /// The CloudProfile's own `providerConfig`, which supplies the fields that are not merged.
     pub part: Option<Cursor<'a>>,
     /// Whether there is a `providerConfig` at all.
     pub is_there: bool,
-    /// Why the controllers cannot decode it, where they cannot.
+    /// The error that the extension's controllers get when decoding it, if any.
     pub undecodable: Option<Undecodable>,
 }
 
 impl<'a> Artifacts<'a> {
-    /// The artifacts of a CloudProfile.
+    /// The image references of a CloudProfile.
     #[must_use]
     pub fn of_profile(provided: &Provided<'a>, profile: &CloudProfile<'a>) -> Self {
         let config = provided.part.as_ref().map_or_else(
@@ -227,7 +224,7 @@ impl<'a> Artifacts<'a> {
         }
     }
 
-    /// Those of a NamespacedCloudProfile under its parent.
+    /// The image references of a NamespacedCloudProfile, merged with its parent's.
     #[must_use]
     pub fn merged(
         parent: &Provided<'a>,
@@ -235,29 +232,29 @@ impl<'a> Artifacts<'a> {
         profile: &CloudProfile<'a>,
         vocabulary: &Vocabulary<'a>,
     ) -> Self {
-        let of_parent = Self::of_profile(parent, profile);
-        // Without a `providerConfig` on both sides there is nothing to merge: the parent's stays.
+        let inherited = Self::of_profile(parent, profile);
+        // The parent's `providerConfig` applies unchanged unless both have one.
         let (Some(own), Some(_)) = (own.filter(|own| own.part.is_some()), &parent.part) else {
-            return of_parent;
+            return inherited;
         };
         let Some(part) = &own.part else {
-            return of_parent;
+            return inherited;
         };
-        let config = of_parent
+        let config = inherited
             .provider
-            .merged(&of_parent.config, &part.config, vocabulary);
-        let undecodable = of_parent
+            .merged(&inherited.config, &part.config, vocabulary);
+        let undecodable = inherited
             .undecodable
             .or_else(|| own.undecodable(Webhook::Controller));
         Self {
             config: Arc::new(config),
             undecodable,
-            ..of_parent
+            ..inherited
         }
     }
 
-    /// Whether machines of a type get accelerated networking with an artifact, by a profile in the
-    /// form that the server stores.
+    /// Whether a machine type gets accelerated networking with an image. `profile` must be
+    /// defaulted.
     #[must_use]
     pub fn accelerates(
         &self,
@@ -270,7 +267,7 @@ impl<'a> Artifacts<'a> {
             .is_some_and(|accelerates| accelerates(profile, &self.config, machine_type, artifact))
     }
 
-    /// Ready for look-ups in a profile, in the form that the server stores.
+    /// Builds the lookup index. `profile` must be defaulted.
     #[must_use]
     pub fn catalog<'b>(&'b self, profile: &'b CloudProfile<'a>) -> Catalog<'b, 'a> {
         Catalog::new(self.provider, profile, &self.config)

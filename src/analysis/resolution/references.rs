@@ -1,4 +1,4 @@
-//! References resolved: which of the profiles of a run an object means.
+//! Looks up the profile that a Shoot or NamespacedCloudProfile references.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use crate::analysis::resolution::parents::{Nearest, nearest};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 
-/// The profiles of a run by kind, namespace and name.
+/// An index of profiles by kind, namespace and name.
 #[derive(Clone, Debug)]
 pub struct Profiles<'a> {
     sources: &'a Sources,
@@ -22,7 +22,7 @@ struct Candidate {
 }
 
 impl<'a> Profiles<'a> {
-    /// Indexes the profiles among some items.
+    /// Indexes the profiles in `items`. Lookups return positions in that sequence.
     #[must_use]
     pub fn new(items: impl Iterator<Item = &'a Item<'a>>, sources: &'a Sources) -> Self {
         let mut by_name: BTreeMap<_, Vec<Candidate>> = BTreeMap::new();
@@ -53,31 +53,30 @@ impl<'a> Profiles<'a> {
         candidates.map(|candidate| candidate.file).collect()
     }
 
-    /// Whether several profiles have one name.
+    /// Whether any two profiles share a name.
     #[must_use]
     pub fn have_namesakes(&self) -> bool {
         self.by_name.values().any(|all| all.len() > 1)
     }
 
-    /// The position of the profile that an object refers to; of several of the same name, the one
-    /// in the nearest directory.
+    /// The position of the nearest profile that matches an object's reference.
     #[must_use]
     pub fn referred_by(&self, item: &Item<'a>) -> Option<usize> {
         self.nearest(item).map(|nearest| nearest.found.at)
     }
 
-    /// Whether another profile of the name is as near as that one.
+    /// Whether several matching profiles are equally near.
     #[must_use]
     pub fn is_tied(&self, item: &Item<'a>) -> bool {
         let nearest = self.nearest(item);
         nearest.is_some_and(|nearest| !nearest.as_near.is_empty())
     }
 
-    /// The position of that one, then those of the others that are as near.
+    /// The positions of all equally near matches.
     #[must_use]
     pub fn all_nearest(&self, item: &Item<'a>) -> Vec<usize> {
         let nearest = self.nearest(item).into_iter();
-        let all = nearest.flat_map(|of| std::iter::once(of.found).chain(of.as_near));
+        let all = nearest.flat_map(|nearest| std::iter::once(nearest.found).chain(nearest.as_near));
         all.map(|candidate| candidate.at).collect()
     }
 
@@ -90,7 +89,7 @@ impl<'a> Profiles<'a> {
         )
     }
 
-    /// The positions of all profiles that an object may mean, where there are several.
+    /// The positions of all matches at any distance. Empty unless there are several.
     pub fn namesakes(&self, item: &Item<'a>) -> impl Iterator<Item = usize> {
         let candidates = self.candidates(item);
         candidates
@@ -117,16 +116,14 @@ impl<'a> Profiles<'a> {
     }
 }
 
-/// The nearest of several files to another, the first of equally near ones: that is how far a
-/// landscape reaches.
+/// The file in `among` that is nearest to `from`, and so in its landscape. The first wins a tie.
 #[must_use]
 pub fn nearest_file(from: FileId, among: &[FileId], sources: &Sources) -> Option<FileId> {
     nearest(from, among, |file| *file, sources).map(|nearest| *nearest.found)
 }
 
-/// Whether there are Shoots in the landscape of a profile: those that are no nearer to another one of
-/// its name, whatever profile they refer to. A Shoot of a missing profile is no sign that the others
-/// are there.
+/// Whether a profile's landscape has any Shoots, regardless of which profile they use. Shoots with
+/// a missing profile do not count: they suggest that the input is incomplete.
 #[must_use]
 pub fn has_shoots<'a>(
     profile: &Item<'a>,
@@ -138,7 +135,7 @@ pub fn has_shoots<'a>(
     shoots_near(profile, items, sources).any(is_known)
 }
 
-/// The Shoots that are no nearer to another profile of the name.
+/// The Shoots in a profile's landscape: those that are not nearer to another profile with its name.
 pub fn shoots_near<'i, 'a>(
     profile: &'i Item<'a>,
     items: &'i [&'a Item<'a>],
@@ -158,18 +155,18 @@ pub fn shoots_near<'i, 'a>(
 /// Whether a Shoot refers to a profile by its kind and name.
 #[must_use]
 pub fn refers(shoot: &Item<'_>, profile: &Item<'_>) -> bool {
-    let Body::Shoot(of) = &shoot.body else {
+    let Body::Shoot(reference) = &shoot.body else {
         return false;
     };
     let (kind, namespace, name) = profile.key();
-    of.is_some_and(|reference| {
+    reference.is_some_and(|reference| {
         reference.object_kind() == Some(kind)
             && *reference.name == name
             && (!kind.namespaced() || *shoot.object.meta.namespace == namespace)
     })
 }
 
-/// A CloudProfile has no namespace, whatever its file says.
+/// CloudProfiles are cluster-scoped, so their namespace is ignored.
 fn key<'a>(kind: ObjectKind, namespace: &'a str, name: &'a str) -> (ObjectKind, &'a str, &'a str) {
     (kind, if kind.namespaced() { namespace } else { "" }, name)
 }

@@ -1,5 +1,4 @@
-//! The profiles that the Shoots of a run refer to, as the server uses them. Each is worked out
-//! once, whatever the number of Shoots.
+//! The effective profiles that Shoots reference, each computed once.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -13,7 +12,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::gardener::matching::Matcher;
 
-/// The profiles of the Shoots of a run.
+/// Maps Shoots to their effective profiles.
 #[derive(Debug)]
 pub struct Referred<'a> {
     items: Vec<&'a Item<'a>>,
@@ -23,14 +22,14 @@ pub struct Referred<'a> {
     named: BTreeMap<(ObjectKind, &'a str, &'a str), &'a Item<'a>>,
 }
 
-/// Profiles with what fits what in them, by the numbers of the profiles.
+/// Effective profiles and their compatibility matchers, by profile index.
 pub type Matchers<'r, 'a> = BTreeMap<usize, (&'r Usable<'a>, Matcher<'r, 'a>)>;
 
 /// An effective profile that is shared with the snapshot's cache.
 pub(crate) type SharedProfile<'a> = Arc<Result<Usable<'a>, NoParent<'a>>>;
 
 impl<'a> Referred<'a> {
-    /// Finds the profiles of all Shoots that are judged, and of those that they replace (`stored`).
+    /// Resolves the profiles of the Shoots in `landscape` and of the `stored` Shoots they replace.
     #[must_use]
     pub fn new(
         landscape: &'a Landscape<'a>,
@@ -88,7 +87,7 @@ impl<'a> Referred<'a> {
         }
     }
 
-    /// Adds what previews bring to the vocabularies that Shoots are matched by.
+    /// Adds the capability definitions of enabled preview features.
     #[must_use]
     pub fn with(mut self, preview: Preview) -> Self {
         self.profiles
@@ -99,14 +98,14 @@ impl<'a> Referred<'a> {
         self
     }
 
-    /// The profiles, by an arbitrary number.
+    /// The profiles with their indices.
     pub fn profiles(&self) -> impl Iterator<Item = (usize, &Usable<'a>)> {
         self.profiles
             .iter()
             .filter_map(|(at, usable)| Some((*at, Result::as_ref(usable).ok()?)))
     }
 
-    /// The matcher of each of them.
+    /// Builds a matcher for each profile.
     #[must_use]
     pub fn matchers(&self, preview: Preview) -> Matchers<'_, 'a> {
         self.profiles()
@@ -114,15 +113,14 @@ impl<'a> Referred<'a> {
             .collect()
     }
 
-    /// The number of the profile that a Shoot refers to, and the profile; none where it is not
-    /// among the files.
+    /// A Shoot's profile and its index, or `None` if it is not in the input.
     #[must_use]
     pub fn of(&self, shoot: &Item<'a>) -> Option<(usize, &Result<Usable<'a>, NoParent<'a>>)> {
         let at = self.index.referred_by(shoot)?;
         Some((at, &**self.profiles.get(&at)?))
     }
 
-    /// A profile of that kind and name, in whatever namespace.
+    /// Finds a profile by kind and name in any namespace.
     #[must_use]
     pub fn anywhere(&self, kind: ObjectKind, name: &str) -> Option<&'a Item<'a>> {
         self.named
@@ -132,7 +130,7 @@ impl<'a> Referred<'a> {
             .map(|(_, item)| *item)
     }
 
-    /// The first profile of that kind and name that an object in a namespace could refer to.
+    /// The first profile with this kind and name that is visible from `namespace`.
     #[must_use]
     pub fn named(&self, kind: ObjectKind, name: &str, namespace: &str) -> Option<&'a Item<'a>> {
         let all = self
@@ -144,7 +142,7 @@ impl<'a> Referred<'a> {
             .next()
     }
 
-    /// The names of the profiles of a kind that an object in a namespace could refer to.
+    /// The names of the profiles of a kind that are visible from `namespace`.
     pub fn names(&self, kind: ObjectKind, namespace: &str) -> impl Iterator<Item = &'a str> {
         let of_kind = self
             .named
@@ -156,13 +154,13 @@ impl<'a> Referred<'a> {
             .map(|key| key.1)
     }
 
-    /// Whether another profile of the name is as near as the one that a Shoot is taken to mean.
+    /// Whether several profiles that match a Shoot's reference are equally near.
     #[must_use]
     pub fn is_tied(&self, shoot: &Item<'a>) -> bool {
         self.index.is_tied(shoot)
     }
 
-    /// All profiles that a Shoot may mean, where there are several of one name.
+    /// All profiles that match a Shoot's reference. Empty unless there are several.
     pub fn namesakes(&self, shoot: &Item<'a>) -> impl Iterator<Item = &'a Item<'a>> {
         self.index
             .namesakes(shoot)

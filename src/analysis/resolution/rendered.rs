@@ -1,5 +1,4 @@
-//! The controller's result for a NamespacedCloudProfile: the merged spec, in the shapes in which
-//! users need it.
+//! Computes `status.cloudProfileSpec` of a NamespacedCloudProfile, as its controller does.
 
 use serde_json::{Map, Value as Json, json};
 
@@ -15,35 +14,35 @@ use crate::gardener::merge::{self, Changes, Dropped};
 use crate::gardener::provider;
 use crate::gardener::provider::part::Webhook;
 
-/// A NamespacedCloudProfile with what the controller makes of it.
+/// A NamespacedCloudProfile and its merged spec.
 #[derive(Debug)]
 pub struct Rendered<'p, 'a> {
-    /// The NamespacedCloudProfile as it was read.
+    /// The decoded object.
     pub item: &'a Item<'a>,
-    /// The CloudProfile that it names.
+    /// Its parent.
     pub parent: &'p Parent<'a>,
     /// The NamespacedCloudProfile merged into its parent.
     pub together: Together<'a>,
-    /// The versions that preparation drops.
+    /// The inactive versions that the API server drops.
     pub dropped: Dropped,
     /// `status.cloudProfileSpec`, as the controller writes it.
     pub spec: Map<String, Json>,
-    /// The treatment of `providerConfig`.
+    /// How `providerConfig` was merged.
     pub provider_part: ProviderPart,
-    /// How many other CloudProfiles have the name of the parent.
+    /// The number of other CloudProfiles with the parent's name.
     pub namesakes: usize,
 }
 
-/// Why an object is not rendered.
+/// Why a NamespacedCloudProfile cannot be rendered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// The text of the object or of its parent breaks off.
+    /// The object or its parent has a syntax error in this file.
     BreaksOff(FileId),
-    /// Its parent is not among the files.
+    /// The parent is not in the input.
     NoParent,
 }
 
-/// Renders a NamespacedCloudProfile. `stored`: the one that it replaces.
+/// Renders a NamespacedCloudProfile. `stored` is the object that it updates, if any.
 ///
 /// ```
 /// use cpcap::config::{ProviderRules, Settings};
@@ -81,7 +80,7 @@ pub enum Failure {
 /// ```
 ///
 /// # Errors
-/// When the object or its parent is not there to be merged.
+/// Fails if the parent is missing or either object has a syntax error.
 pub fn render<'p, 'a>(
     item: &'a Item<'a>,
     child: &'a NamespacedCloudProfile<'a>,
@@ -90,17 +89,18 @@ pub fn render<'p, 'a>(
     sources: &Sources,
     settings: &Settings,
 ) -> Result<Rendered<'p, 'a>, Failure> {
-    let whole = |item: &Item<'_>| match item.document.incomplete || !item.document.readable() {
-        true => Err(Failure::BreaksOff(item.file)),
-        false => Ok(()),
-    };
-    whole(item)?;
+    let require_parsed =
+        |item: &Item<'_>| match item.document.incomplete || !item.document.readable() {
+            true => Err(Failure::BreaksOff(item.file)),
+            false => Ok(()),
+        };
+    require_parsed(item)?;
     let Found {
         parent, candidates, ..
     } = parents
         .find(item, child, sources)
         .ok_or(Failure::NoParent)?;
-    whole(parent.item)?;
+    require_parsed(parent.item)?;
     let provided = Provided::new(
         item,
         *parent.profile.provider_type,
@@ -114,20 +114,19 @@ pub fn render<'p, 'a>(
     })
 }
 
-/// The treatment of `providerConfig` when a NamespacedCloudProfile and its parent are merged.
+/// How the `providerConfig` of a NamespacedCloudProfile and its parent are combined.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProviderPart {
-    /// There is none in the result.
+    /// The result has no `providerConfig`.
     Absent,
-    /// The parent's, as it is.
+    /// The parent's is used unchanged.
     Parents,
     /// Merged, as the provider's webhook does.
     Merged {
-        /// The versions that the object brings in, as image and version, and whether they replace
-        /// the parent's.
+        /// The child's entries: image name, version, and whether it overrides one of the parent's.
         versions: Vec<(String, String, bool)>,
     },
-    /// Left out, because cpcap does not know how the extension merges it.
+    /// Omitted, because the extension's merge behaviour is unknown.
     Unknown,
 }
 
@@ -156,7 +155,7 @@ impl Shape {
 }
 
 impl<'p, 'a> Rendered<'p, 'a> {
-    /// Merges. `provided`: the object's `providerConfig`, where cpcap knows the provider.
+    /// Merges the child into its parent. `provided` is set if the provider is supported.
     fn new(
         item: &'a Item<'a>,
         provided: Option<&Provided<'a>>,
@@ -181,7 +180,7 @@ impl<'p, 'a> Rendered<'p, 'a> {
         }
     }
 
-    /// The result in some shape.
+    /// The result as JSON.
     #[must_use]
     pub fn value(&self, shape: Shape) -> Json {
         match shape {
@@ -196,8 +195,8 @@ impl<'p, 'a> Rendered<'p, 'a> {
         }
     }
 
-    /// The object as stored, with the new status. One that cannot be decoded is never stored: it
-    /// stays as written.
+    /// The stored object with its new status. An undecodable object is never stored, so it is
+    /// printed as written.
     fn object(&self) -> Json {
         let written = || match self.item.document.tree.to_json(self.item.object.node) {
             Json::Object(map) => map,
@@ -224,7 +223,7 @@ impl<'p, 'a> Rendered<'p, 'a> {
         Json::Object(object)
     }
 
-    /// The changes of the object to its parent.
+    /// The differences between the merged spec and the parent.
     #[must_use]
     pub fn changes(&self) -> Changes {
         let alone =
@@ -249,12 +248,12 @@ fn provider_part(
     provided: Option<&Provided<'_>>,
     parent: &Parent<'_>,
 ) -> (ProviderPart, Option<Json>) {
-    let Some(of_parent) = parent.item.raw().field("providerConfig") else {
+    let Some(inherited) = parent.item.raw().field("providerConfig") else {
         return (ProviderPart::Absent, None);
     };
-    let as_it_is = || Some(parent.item.document.tree.to_json(of_parent));
+    let unchanged = || Some(parent.item.document.tree.to_json(inherited));
     if item.raw().field("providerConfig").is_none() {
-        return (ProviderPart::Parents, as_it_is());
+        return (ProviderPart::Parents, unchanged());
     }
     // Without a webhook for NamespacedCloudProfiles nothing is merged.
     if parent
@@ -262,7 +261,7 @@ fn provider_part(
         .as_ref()
         .is_some_and(|provided| !provided.provider.sees_children())
     {
-        return (ProviderPart::Parents, as_it_is());
+        return (ProviderPart::Parents, unchanged());
     }
     let parts = provided.zip(parent.provided.as_ref());
     let Some((own, parents)) =

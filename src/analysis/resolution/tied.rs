@@ -1,4 +1,5 @@
-//! References that may mean several profiles: these are equally near, and differ.
+//! Detects ambiguous references: those that match several equally near profiles with different
+//! specs.
 
 use std::collections::BTreeMap;
 
@@ -7,26 +8,26 @@ use crate::analysis::landscape::{Item, Landscape};
 use crate::analysis::resolution::references::Profiles;
 use crate::base::source::Sources;
 
-/// Profiles of one name. Some objects may mean each of them.
+/// Different profiles with the same name, and the objects that could reference any of them.
 #[derive(Clone, Debug)]
 pub struct Tie<'a> {
-    /// The profiles.
+    /// The candidates.
     pub profiles: Vec<&'a Item<'a>>,
     /// The Shoots and NamespacedCloudProfiles that refer to one of them.
     pub users: Vec<&'a Item<'a>>,
 }
 
-/// All of a run.
+/// All ambiguous references in a revision.
 #[derive(Debug, Default)]
 pub struct Ties<'a> {
-    /// Those of each name.
+    /// One entry per set of candidates.
     pub all: Vec<Tie<'a>>,
-    /// The positions of the ties of users.
+    /// Indices into `all`, by referencing object.
     of_user: BTreeMap<Standing<'a>, usize>,
 }
 
 impl<'a> Ties<'a> {
-    /// Finds them among objects that may refer to each other.
+    /// Finds the ambiguous references in the input and its context.
     #[must_use]
     pub fn new(
         landscape: &'a Landscape<'a>,
@@ -42,16 +43,16 @@ impl<'a> Ties<'a> {
         if !index.have_namesakes() {
             return Self::default();
         }
-        let says_the_same = |one: usize, other: usize| items[one].has_the_spec_of(items[other]);
+        let same_spec = |one: usize, other: usize| items[one].has_the_spec_of(items[other]);
         let differ = |one: usize, other: usize| {
             let parents = [one, other].map(|at| index.referred_by(items[at]));
-            let have_one = match parents {
-                [Some(one), Some(other)] => one == other || says_the_same(one, other),
+            let same_parent = match parents {
+                [Some(one), Some(other)] => one == other || same_spec(one, other),
                 parents => parents == [None, None],
             };
-            !(have_one && says_the_same(one, other))
+            !(same_parent && same_spec(one, other))
         };
-        // Users are many, and the profiles of a name few.
+        // Many Shoots share a set of candidates, so compare each set only once.
         let mut known: BTreeMap<Vec<usize>, bool> = BTreeMap::new();
         let mut by_profiles: BTreeMap<Vec<usize>, Vec<&'a Item<'a>>> = BTreeMap::new();
         for item in items {
@@ -74,7 +75,7 @@ impl<'a> Ties<'a> {
         if ties.all.is_empty() {
             return ties;
         }
-        // A Shoot of a tied child is tied, too: the parent decides what the child offers.
+        // An ambiguous parent also affects the Shoots that reference the child.
         for item in items {
             let child = index.referred_by(item).map(|at| items[at].standing());
             if let Some(tie) = child.and_then(|child| ties.of_user.get(&child).copied()) {
@@ -84,31 +85,33 @@ impl<'a> Ties<'a> {
         ties
     }
 
-    /// The tie that leaves open which profile an object means, or which parent that profile has.
+    /// The ambiguity about an object's profile or that profile's parent, if any.
     #[must_use]
     pub fn of_user(&self, item: &Item<'_>) -> Option<&Tie<'a>> {
         self.all.get(*self.of_user.get(&item.standing())?)
     }
 
-    /// The one in which a profile is one of several.
+    /// The ambiguity in which `profile` is a candidate, if any.
     #[must_use]
     pub fn of(&self, profile: &Item<'_>) -> Option<&Tie<'a>> {
-        let is_it = |item: &&Item<'_>| item.standing() == profile.standing();
-        self.all.iter().find(|tie| tie.profiles.iter().any(is_it))
+        let is_profile = |item: &&Item<'_>| item.standing() == profile.standing();
+        self.all
+            .iter()
+            .find(|tie| tie.profiles.iter().any(is_profile))
     }
 }
 
 impl Tie<'_> {
-    /// Whether one of the profiles or of those who refer to them is among some objects.
+    /// Whether any candidate or referencing object satisfies the predicate.
     #[must_use]
-    pub fn concerns(&self, is_one: impl Fn(&Item<'_>) -> bool) -> bool {
+    pub fn concerns(&self, predicate: impl Fn(&Item<'_>) -> bool) -> bool {
         self.profiles
             .iter()
             .chain(&self.users)
-            .any(|item| is_one(item))
+            .any(|item| predicate(item))
     }
 
-    /// Whether the profiles stand in one file.
+    /// Whether all candidates are in the same file.
     #[must_use]
     pub fn is_in_one_file(&self) -> bool {
         let mut two = self.profiles.windows(2);

@@ -1,5 +1,5 @@
-//! The profiles that Shoots can refer to, as the server uses them: CloudProfiles as stored,
-//! NamespacedCloudProfiles merged into their parents.
+//! Effective profiles, which Shoots are validated against: a CloudProfile after defaulting, or a
+//! NamespacedCloudProfile merged into its parent.
 
 use std::fmt;
 
@@ -23,20 +23,20 @@ use crate::gardener::merge;
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::shoot::{Identity, Terms};
 
-/// A profile that Shoots can refer to.
+/// A profile after mutation, defaulting and merging.
 #[derive(Debug)]
 pub struct Usable<'a> {
-    /// The CloudProfile or NamespacedCloudProfile as it was read.
+    /// The decoded CloudProfile or NamespacedCloudProfile.
     pub item: &'a Item<'a>,
     /// The CloudProfile that a NamespacedCloudProfile was merged into.
     pub parent: Option<&'a Item<'a>>,
-    /// The profile as the server has it for Shoots: merged with its parent.
+    /// The effective spec.
     pub profile: CloudProfile<'a>,
-    /// Its artifacts, where cpcap knows the provider.
+    /// The image references, if the provider is supported.
     pub artifacts: Option<Artifacts<'a>>,
 }
 
-/// The fields of a profile that decide about its Shoots.
+/// The profile fields that affect Shoots.
 pub const DECISIVE: &[&str] = &[
     "metadata.name",
     "metadata.namespace",
@@ -52,13 +52,13 @@ pub const DECISIVE: &[&str] = &[
     "spec.volumeTypes",
 ];
 
-/// The fields among these that decide which profile it is: without them nothing is known of it.
+/// The fields that identify a profile. If they are unreadable, none of it can be used.
 pub const NAMING: &[&str] = &["metadata.name", "metadata.namespace", "spec.parent"];
 
-/// The fields that decide which artifacts a profile has, and where.
+/// The fields that determine a profile's image references.
 pub const ARTIFACTS: &[&str] = &["spec.type", "spec.regions", "spec.providerConfig"];
 
-/// The fields among these questions that a NamespacedCloudProfile has from its parent alone.
+/// The fields that a NamespacedCloudProfile inherits and cannot override.
 const OF_PARENTS: &[&str] = &[
     "spec.bastion",
     "spec.machineCapabilities",
@@ -66,7 +66,7 @@ const OF_PARENTS: &[&str] = &[
     "spec.type",
 ];
 
-/// The fields of a Shoot that decide what becomes of it.
+/// The Shoot fields that are resolved against the profile.
 pub const OF_SHOOTS: &[&str] = &[
     "spec.cloudProfile",
     "spec.cloudProfileName",
@@ -77,7 +77,7 @@ pub const OF_SHOOTS: &[&str] = &[
     "spec.provider.workers",
 ];
 
-/// The first path of an object that decides about Shoots, and that cpcap could not read.
+/// The first unreadable field of an object that affects Shoot validation.
 #[must_use]
 pub fn first_unread(item: &Item<'_>) -> Option<FieldPath> {
     let decisive = if item.object.kind == ObjectKind::Shoot {
@@ -89,9 +89,8 @@ pub fn first_unread(item: &Item<'_>) -> Option<FieldPath> {
         .first(decisive.iter().copied().map(FieldPath::from))
 }
 
-/// The first of these paths of an object whose value is not known to its end. `unread`: what could
-/// not be read of it. What ends before the place where the text breaks off is known; what is not
-/// there may follow that place.
+/// The first of `paths` that is unreadable or may be truncated. A field that ends before a syntax
+/// error is complete, but an absent field may appear after the error.
 #[must_use]
 pub fn unsettled(item: &Item<'_>, unread: &Unread, paths: &[&'static str]) -> Option<FieldPath> {
     let object = Cursor::new(&item.document.tree, item.text, item.object.node);
@@ -108,16 +107,16 @@ pub fn unsettled(item: &Item<'_>, unread: &Unread, paths: &[&'static str]) -> Op
         .map(|path| FieldPath::from(*path))
 }
 
-/// A NamespacedCloudProfile whose parent is not among the inputs.
+/// A NamespacedCloudProfile whose parent is not in the input.
 #[derive(Clone, Copy, Debug)]
 pub struct NoParent<'a> {
-    /// The NamespacedCloudProfile as it was read.
+    /// The NamespacedCloudProfile.
     pub item: &'a Item<'a>,
-    /// The name of the CloudProfile that is missing.
+    /// The name of the missing CloudProfile.
     pub parent: &'a str,
 }
 
-/// What a profile is called.
+/// Identifies a profile.
 #[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonProfileName")]
 pub struct ProfileName<'t> {
@@ -135,7 +134,7 @@ pub struct ProfileName<'t> {
     pub parent: Option<&'t str>,
 }
 
-/// A CloudProfile after the webhook that changes it.
+/// Applies the provider's mutating webhook to a copy of the spec.
 fn mutated<'a>(written: &CloudProfile<'a>, provided: Option<&Provided<'a>>) -> CloudProfile<'a> {
     let mut mutated = written.clone();
     if let Some(provided) = provided {
@@ -145,10 +144,10 @@ fn mutated<'a>(written: &CloudProfile<'a>, provided: Option<&Provided<'a>>) -> C
 }
 
 impl<'a> Usable<'a> {
-    /// The profile that an object is; none for a Shoot.
+    /// Computes the effective profile. `None` for a Shoot.
     ///
     /// # Errors
-    /// When the parent is not among the inputs.
+    /// Fails if the parent is not in the input.
     pub fn new(
         item: &'a Item<'a>,
         parents: &Parents<'a>,
@@ -177,7 +176,7 @@ impl<'a> Usable<'a> {
                 parent: *child.parent.name,
             }));
         };
-        // Nothing is dropped: the object is taken as it stands.
+        // Inactive versions are kept: the manifest is assumed to describe the stored object.
         let parent = found.parent;
         let provided = Provided::new(item, *parent.profile.provider_type, &parents.rules);
         let mut defaulted = Provided::spec_of_child(provided.as_ref(), child, &parent.vocabulary);
@@ -199,7 +198,7 @@ impl<'a> Usable<'a> {
         }))
     }
 
-    /// The profile entry by entry, before the server filled anything in.
+    /// The merged spec before defaulting.
     #[must_use]
     pub fn written(&self, parents: &Parents<'a>, sources: &Sources) -> CloudProfile<'a> {
         let item = self.item;
@@ -221,21 +220,20 @@ impl<'a> Usable<'a> {
         }
     }
 
-    /// The first of these paths that leads to something that could not be read, in the object or in
-    /// its parent.
+    /// The first of `paths` that is unreadable in the profile or its parent.
     #[must_use]
     pub fn unread(&self, paths: &[&'static str]) -> Option<(&'a Item<'a>, FieldPath)> {
-        let of = |item: &'a Item<'a>| {
+        let first_unreadable = |item: &'a Item<'a>| {
             Some((
                 item,
                 item.unread
                     .first(paths.iter().copied().map(FieldPath::from))?,
             ))
         };
-        of(self.item).or_else(|| of(self.parent?))
+        first_unreadable(self.item).or_else(|| first_unreadable(self.parent?))
     }
 
-    /// The first of these paths whose value is not known to its end, in the object or in its parent.
+    /// The first of `paths` that is unreadable or may be truncated in the profile or its parent.
     #[must_use]
     pub fn unsettled(&self, paths: &[&'static str]) -> Option<(&'a Item<'a>, FieldPath)> {
         std::iter::once(self.item)
@@ -243,7 +241,7 @@ impl<'a> Usable<'a> {
             .find_map(|item| Some((item, unsettled(item, &item.unread, paths)?)))
     }
 
-    /// The names of its regions, each once.
+    /// The distinct region names.
     #[must_use]
     pub fn regions(&self) -> Vec<&'a str> {
         let mut regions = Vec::new();
@@ -255,14 +253,13 @@ impl<'a> Usable<'a> {
         regions
     }
 
-    /// Its artifacts, where cpcap could read all that names them.
+    /// The image references, if all fields that determine them are readable.
     fn read_artifacts(&self) -> Option<&Artifacts<'a>> {
         let artifacts = self.artifacts.as_ref();
         artifacts.filter(|_| self.unsettled(ARTIFACTS).is_none())
     }
 
-    /// Its artifacts ready for look-ups, where cpcap and the extension could read all that names
-    /// them.
+    /// The image lookup index, if `providerConfig` is readable and the extension can decode it.
     #[must_use]
     pub fn decoded_catalog(&self) -> Option<Catalog<'_, 'a>> {
         let decoded = |artifacts: &&Artifacts<'a>| artifacts.undecodable.is_none();
@@ -270,8 +267,8 @@ impl<'a> Usable<'a> {
         Some(known.catalog(&self.profile))
     }
 
-    /// Its artifacts ready for look-ups, where cpcap knows how the extension of the provider finds
-    /// them, and could read all that names them.
+    /// The image lookup index, if `providerConfig` is readable and the provider's lookup is
+    /// modelled.
     #[must_use]
     pub fn catalog(&self) -> Option<Catalog<'_, 'a>> {
         let is_known = |artifacts: &&Artifacts<'a>| artifacts.provider.lookup.is_known();
@@ -279,7 +276,7 @@ impl<'a> Usable<'a> {
         Some(known.catalog(&self.profile))
     }
 
-    /// The profile as the extension's webhook for Shoots sees it, where cpcap knows the provider.
+    /// The input of the provider's Shoot webhook, if the provider is supported.
     #[must_use]
     pub fn terms(&self) -> Option<Terms<'_, 'a>> {
         let artifacts = self.artifacts.as_ref()?;
@@ -294,14 +291,14 @@ impl<'a> Usable<'a> {
         })
     }
 
-    /// Adds what previews bring to the vocabulary that Shoots are matched by.
+    /// Adds the capability definitions of enabled preview features.
     pub fn add(&mut self, preview: Preview) {
         if preview.worker_capabilities {
             worker::add_to(&mut self.profile);
         }
     }
 
-    /// Prepared for questions about what fits what.
+    /// Builds the matcher for image and machine type compatibility.
     #[must_use]
     pub fn matcher(&self, preview: Preview) -> Matcher<'_, 'a> {
         if preview.worker_capabilities {
@@ -311,7 +308,7 @@ impl<'a> Usable<'a> {
         }
     }
 
-    /// How Shoots refer to it, and to those of its family.
+    /// The profile's kind and name, and the CloudProfile that it derives from.
     #[must_use]
     pub fn identity(&self) -> Identity<'a> {
         let name = self.name();

@@ -1,5 +1,4 @@
-//! The entries of an image in the text of a `providerConfig`, for edits: of each its place, and its
-//! artifacts with what they are for.
+//! Locates an image's entries and image references in `providerConfig`, for editing.
 
 use crate::analysis::landscape::Item;
 use crate::base::model::path::FieldPath;
@@ -7,28 +6,28 @@ use crate::base::yaml::{NodeId, Tree, Value};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::{ArchitectureAt, Fields};
 
-/// A value that names an artifact.
+/// A field that contains an image reference, such as an AMI.
 pub(crate) struct Slot<'t> {
     /// The path of the value in the object.
     pub path: FieldPath,
     pub node: NodeId,
     pub value: &'t str,
     pub field: &'static str,
-    /// The region of the artifact; none where it is the same everywhere.
+    /// The region, or `None` for a global image.
     pub region: Option<&'t str>,
-    /// The capabilities of its flavor, or in the legacy format its architecture, if entries state
-    /// it.
+    /// The flavor's capabilities or, in the legacy format, the architecture if the provider has
+    /// that field.
     pub of: Option<String>,
 }
 
-/// A version in a list of `providerConfig`.
+/// An image version in `providerConfig`.
 pub(crate) struct Listed<'t> {
     pub node: NodeId,
     pub version: &'t str,
     pub slots: Vec<Slot<'t>>,
 }
 
-/// The versions of an image in a list of `providerConfig`.
+/// One list of an image's versions in `providerConfig`.
 pub(crate) struct List<'t> {
     /// The path of the list in the object.
     pub path: FieldPath,
@@ -36,7 +35,7 @@ pub(crate) struct List<'t> {
     pub versions: Vec<Listed<'t>>,
 }
 
-/// The lists with versions of an image: that of the `providerConfig`, and those of its regions.
+/// Finds an image's version lists, both top-level and per region.
 pub(crate) fn lists<'t>(item: &'t Item<'_>, fields: &Fields, image: &str) -> Vec<List<'t>> {
     let tree = &item.document.tree;
     let Some(part) = tree
@@ -73,7 +72,7 @@ pub(crate) fn lists<'t>(item: &'t Item<'_>, fields: &Fields, image: &str) -> Vec
     found
 }
 
-/// The artifacts of an entry, in both formats.
+/// The image references of a version, in either the legacy or the capability format.
 fn slots<'t>(
     tree: &'t Tree<'_>,
     fields: &Fields,
@@ -85,33 +84,34 @@ fn slots<'t>(
     let flavors = elements(tree, path, entry, "capabilityFlavors");
     let all = std::iter::once((path.clone(), entry)).chain(flavors);
     for (path, node) in all {
-        let of = tree
+        let flavor = tree
             .get(node, "capabilities")
-            .map(|of| shown(tree, of.value))
+            .map(|entry| shown(tree, entry.value))
             .or_else(|| architecture(tree, fields, ArchitectureAt::Version, node));
-        let mut add = |path: &FieldPath, node, field: &'static str, region, of: Option<String>| {
-            let Some(entry) = tree.get(node, field) else {
-                return;
+        let mut add =
+            |path: &FieldPath, node, field: &'static str, region, flavor: Option<String>| {
+                let Some(entry) = tree.get(node, field) else {
+                    return;
+                };
+                if let Value::String(value) = tree.value(entry.value) {
+                    found.push(Slot {
+                        path: path.clone().field(field),
+                        node: entry.value,
+                        value,
+                        field,
+                        region,
+                        of: flavor,
+                    });
+                }
             };
-            if let Value::String(value) = tree.value(entry.value) {
-                found.push(Slot {
-                    path: path.clone().field(field),
-                    node: entry.value,
-                    value,
-                    field,
-                    region,
-                    of,
-                });
-            }
-        };
         for field in fields.references {
-            add(&path, node, field, region, of.clone());
+            add(&path, node, field, region, flavor.clone());
         }
         let Some(field) = fields.in_region.filter(|_| region.is_none()) else {
             continue;
         };
         for (path, node) in elements(tree, &path, node, "regions") {
-            let own = of
+            let own = flavor
                 .clone()
                 .or_else(|| architecture(tree, fields, ArchitectureAt::Region, node));
             add(&path, node, field, text(tree, node, "name"), own);
@@ -120,7 +120,7 @@ fn slots<'t>(
     found
 }
 
-/// The architecture of an artifact in the legacy format.
+/// The architecture of a legacy image reference.
 fn architecture(
     tree: &Tree<'_>,
     fields: &Fields,
@@ -131,7 +131,7 @@ fn architecture(
     (fields.architecture == at).then(|| written.to_owned())
 }
 
-/// The elements of a list of a map, each with its path.
+/// The items of the list field `name`, with their paths.
 fn elements<'t>(
     tree: &'t Tree<'_>,
     path: &FieldPath,
@@ -157,7 +157,7 @@ fn text<'t>(tree: &'t Tree<'_>, map: NodeId, name: &str) -> Option<&'t str> {
 
 /// Capabilities as one line: `architecture: [amd64]`.
 fn shown(tree: &Tree<'_>, capabilities: NodeId) -> String {
-    let of = |entry: crate::base::yaml::Entry| {
+    let format_entry = |entry: crate::base::yaml::Entry| {
         let values: Vec<&str> = tree
             .items(entry.value)
             .iter()
@@ -168,6 +168,6 @@ fn shown(tree: &Tree<'_>, capabilities: NodeId) -> String {
             .collect();
         format!("{}: [{}]", tree.key(entry.key), values.join(", "))
     };
-    let all: Vec<String> = tree.entries(capabilities).map(of).collect();
+    let all: Vec<String> = tree.entries(capabilities).map(format_entry).collect();
     all.join(", ")
 }

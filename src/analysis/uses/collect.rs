@@ -1,4 +1,4 @@
-//! Collecting the uses of all profiles in one pass over the objects of a run.
+//! Collects the users of all profile entries in one pass.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -23,7 +23,7 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::merge::says_more_than_a_date;
 
-/// Collects who uses what. `context`: objects that were not asked for, but are known.
+/// Collects the users of each profile entry. `context` supplies additional profiles and users.
 ///
 /// ```
 /// use cpcap::landscape::{Input, Landscape, read};
@@ -57,8 +57,7 @@ pub fn collect<'a>(
     Snapshot::new(asked, context, sources, &ProviderRules::default()).uses_as_written()
 }
 
-/// The same; a version that a Shoot names in part counts as the one that the server makes of it by
-/// the profile among the inputs.
+/// Like [`collect`], but resolves version prefixes as the API server would at `now`.
 #[must_use]
 pub fn collect_in_full<'a>(
     asked: &'a Landscape<'a>,
@@ -87,17 +86,16 @@ impl<'a> Snapshot<'a> {
 struct UsageCollector<'s, 'a> {
     snapshot: &'s Snapshot<'a>,
     profiles: Vec<ProfileUses<'a>>,
-    /// The position of the profile for the position of an item.
+    /// Maps an object index to an index into `profiles`.
     profile_at: BTreeMap<usize, usize>,
-    /// The positions of the parents for the position of a profile: several where they are equally
-    /// near.
+    /// Maps a profile index to its parent, or to several equally near candidates.
     parents_of: BTreeMap<usize, Vec<usize>>,
     dangling: Vec<Dangling<'a>>,
     child_count: usize,
     shoot_count: usize,
-    /// The versions that the server stores where Shoots name only their beginning.
+    /// The full versions that prefixes resolve to.
     in_full: InFull<'a>,
-    /// Users may stand in what could not be read.
+    /// Whether an unreadable document may contain more users.
     hides_users: bool,
 }
 
@@ -136,7 +134,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         }
     }
 
-    /// `now`: where it counts how far versions are in their lives.
+    /// `now` is needed only to recognise preview versions.
     fn new(snapshot: &'s Snapshot<'a>, now: Option<Time>) -> Self {
         let (asked, context, items) = (snapshot.input, snapshot.context, snapshot.objects());
         let (mut profiles, mut profile_at) = (Vec::new(), BTreeMap::new());
@@ -163,8 +161,8 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         }
     }
 
-    /// The positions of the profiles that an item refers to: several where it may mean each of
-    /// them.
+    /// The indices of the profiles that an object may reference. Records a dangling reference if
+    /// there is none.
     fn referred_by(&mut self, item: &'a Item<'a>, kind: &'a str, name: &'a str) -> Vec<usize> {
         let found = self.all_nearest(item);
         if found.is_empty() {
@@ -229,8 +227,8 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         });
         let child = own.item;
         for parent in &parents {
-            // A Shoot of one of several children has one parent, and counts once there.
-            let is_new = |of: &ShootOf<'a>| !std::ptr::eq(of.item, item);
+            // Ambiguous children can share a parent; count the Shoot only once there.
+            let is_new = |last: &ShootOf<'a>| !std::ptr::eq(last.item, item);
             if let Some(parent) = self.profiles.get_mut(*parent)
                 && parent.shoots.last().is_none_or(is_new)
             {
@@ -263,8 +261,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 },
                 written,
             };
-            // A child's type replaces the parent's type of the same name: its Shoots do not run on
-            // the parent's.
+            // A child's machine or volume type shadows the parent's, so the parent's is not used.
             let shadowed = in_own && matches!(key.what, What::MachineType | What::VolumeType);
             for parent in in_parents.iter().filter(|_| !shadowed) {
                 self.record(*parent, key, user(true));
@@ -275,7 +272,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         }
     }
 
-    /// Marks the versions of profiles that a Shoot may have without naming them.
+    /// Marks the versions that a Shoot with a partial or omitted version may be running.
     fn leave_open(&mut self, item: &'a Item<'a>, shoot: &Shoot<'a>, profiles: &[usize]) {
         if in_use::names_all(shoot) {
             return;
@@ -290,7 +287,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 let mut all = profiles.iter().filter_map(|at| self.profiles.get(*at));
                 all.any(|profile| lists_version(profile, image, name))
             };
-            // What the server makes of a beginning now counts as used.
+            // The version that a prefix resolves to today already counts as definitely used.
             let is_open = |entry: &Entry<'a>| match entry.key {
                 Key {
                     what: What::KubernetesVersion,
@@ -324,15 +321,18 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             open.extend(entries.map(|(entry, _)| (*at, entry)));
         }
         for (at, entry) in open {
-            let entries = self.profiles.get_mut(at).map(|of| &mut of.entries);
-            if let Some(entry) = entries.and_then(|of| of.get_mut(entry)) {
+            let entries = self
+                .profiles
+                .get_mut(at)
+                .map(|profile| &mut profile.entries);
+            if let Some(entry) = entries.and_then(|entries| entries.get_mut(entry)) {
                 entry.may_be_used = true;
                 entry.first_partial_user = Some(item);
             }
         }
     }
 
-    /// Marks what those may use of whom cpcap could not read it.
+    /// Marks the entries that unreadable documents or fields may refer to.
     fn hide(&mut self) {
         if self.hides_users {
             self.profiles.iter_mut().for_each(ProfileUses::hide);
@@ -360,7 +360,10 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 let parents = own.iter().filter_map(|own| self.parents_of.get(own));
                 let parents: Vec<usize> = parents.flatten().copied().collect();
                 for at in own.into_iter().chain(parents) {
-                    let entries = self.profiles.get_mut(at).map(|of| &mut of.entries);
+                    let entries = self
+                        .profiles
+                        .get_mut(at)
+                        .map(|profile| &mut profile.entries);
                     let entries = entries.into_iter().flatten();
                     entries
                         .filter(|entry| entry.key.what == what)
@@ -370,8 +373,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         }
     }
 
-    /// The version that the server stores for the beginning of one in a Shoot, where a profile
-    /// lists it.
+    /// The profile entry that a Shoot's version prefix resolves to.
     fn whole(
         &self,
         item: &'a Item<'a>,
@@ -403,7 +405,8 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             .get_mut(at)
             .and_then(|profile| profile.entry(key, presence))
         {
-            let is_same = |of: &User<'a>| std::ptr::eq(of.item, user.item) && of.how == user.how;
+            let is_same =
+                |last: &User<'a>| std::ptr::eq(last.item, user.item) && last.how == user.how;
             if !entry.users.last().is_some_and(is_same) {
                 entry.users.push(user);
             }
@@ -411,7 +414,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     }
 }
 
-/// A profile with everything that it lists, and no users yet.
+/// Lists a profile's entries, initially without users.
 fn profile<'a>(
     item: &'a Item<'a>,
     (spec, now): (&'a CloudProfile<'a>, Option<Time>),
@@ -443,7 +446,10 @@ fn profile<'a>(
         .kubernetes_versions
         .iter()
         .map(|version| (of_kubernetes(*version.version), version));
-    for (key, _) in of_kubernetes.chain(of_images).filter(|of| is_preview(of.1)) {
+    for (key, _) in of_kubernetes
+        .chain(of_images)
+        .filter(|entry| is_preview(entry.1))
+    {
         if let Some(at) = profile.by_key.get(&key)
             && let Some(entry) = profile.entries.get_mut(*at)
         {
@@ -461,7 +467,7 @@ fn lists_version<'a>(profile: &ProfileUses<'a>, image: &'a str, name: &'a str) -
     })
 }
 
-/// Writes down what a NamespacedCloudProfile does to the entries of its parent.
+/// Records a NamespacedCloudProfile as a user of the parent entries that it overrides or extends.
 fn adjust<'a>(
     parent: &mut ProfileUses<'a>,
     item: &'a Item<'a>,

@@ -1,5 +1,4 @@
-//! The profiles that Shoots refer to, for judging single profiles. `uses` answers which entries
-//! they use.
+//! Groups Shoots by profile, for rules that check a profile against its Shoots.
 
 use std::collections::BTreeMap;
 
@@ -9,14 +8,14 @@ use crate::analysis::landscape::{Body, Item, Landscape};
 use crate::base::config::ProviderRules;
 use crate::base::source::Sources;
 
-/// The Shoots of a run by the profile that they refer to.
+/// The Shoots that reference each profile.
 #[derive(Debug, Default)]
 pub struct Dependents<'a> {
     shoots: BTreeMap<Standing<'a>, Vec<&'a Item<'a>>>,
 }
 
 impl<'a> Dependents<'a> {
-    /// Finds the profiles of all Shoots. Of `context` only the Shoots matter.
+    /// Groups the Shoots of the input and its context.
     #[must_use]
     pub fn new(
         landscape: &'a Landscape<'a>,
@@ -48,7 +47,7 @@ impl<'a> Dependents<'a> {
         Self { shoots }
     }
 
-    /// The Shoots that refer to a profile itself, in the order of the inputs.
+    /// The Shoots that reference `profile` directly, in input order.
     #[must_use]
     pub fn shoots_of(&self, profile: &'a Item<'a>) -> &[&'a Item<'a>] {
         self.shoots

@@ -1,6 +1,5 @@
-//! What cpcap could not read of an object and decides whether that uses something of a profile. What
-//! decides nothing of the question does not count, such as the zones of a pool where a Kubernetes
-//! version goes.
+//! Finds unreadable fields that leave it unknown whether an object uses a profile entry. Only
+//! relevant fields count: a pool's zones do not matter when a Kubernetes version is removed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -53,12 +52,12 @@ const REFERENCES: [&str; 5] = [
     "spec.parent.name",
 ];
 
-/// What is asked about the users of a profile: the fields that decide, of Shoots and of profiles.
+/// The Shoot and profile fields that must be readable to determine an entry's users.
 #[derive(Clone, Debug, Default)]
 pub struct Asked(BTreeSet<&'static str>);
 
 impl Asked {
-    /// The question who uses an entry of a list.
+    /// The fields needed to find the users of one kind of entry.
     #[must_use]
     pub fn of(what: What) -> Self {
         let (shoots, profiles): (_, &[&str]) = match what {
@@ -71,8 +70,7 @@ impl Asked {
         Self(shoots.iter().chain(profiles).copied().collect())
     }
 
-    /// The question who uses what an update of a profile takes away, or changes such that the server
-    /// refuses what is there.
+    /// The fields needed to find the objects that a profile update could break.
     #[must_use]
     pub fn of_change(old: &Item<'_>, new: &Item<'_>) -> Self {
         let [before, after] = [old, new].map(|item| {
@@ -85,78 +83,82 @@ impl Asked {
         let has = |field: &str| {
             old.get(field)
                 .or(new.get(field))
-                .is_some_and(|of| !of.is_null())
+                .is_some_and(|value| !value.is_null())
         };
         let capabilities = is_child || has("machineCapabilities");
-        let mut asked = Self::default();
+        let mut required = Self::default();
         if !gone(&versions(old), &versions(new)).is_empty() {
-            asked.add(&[KUBERNETES, &[VERSIONS]]);
+            required.add(&[KUBERNETES, &[VERSIONS]]);
         }
         let (images, after) = (images(old), images(new));
         if !gone(&images, &after).is_empty() {
-            asked.add(&[IMAGE_VERSION, &[IMAGES, IMAGE_VERSIONS]]);
+            required.add(&[IMAGE_VERSION, &[IMAGES, IMAGE_VERSIONS]]);
         }
         if change(&images, &after) {
-            asked.add(&[
+            required.add(&[
                 IMAGE_VERSION,
                 MACHINE,
                 KUBERNETES,
                 &[IMAGES, IMAGE_VERSIONS],
             ]);
         }
-        let fits = ["capabilities", "architecture"];
-        let [types, after] = [old, new].map(|side| named(side, "machineTypes", &fits));
+        let compatibility = ["capabilities", "architecture"];
+        let [types, after] = [old, new].map(|side| named(side, "machineTypes", &compatibility));
         if change(&types, &after) || capabilities && !gone(&types, &after).is_empty() {
-            asked.add(&[MACHINE, IMAGE_VERSION, &[TYPES]]);
+            required.add(&[MACHINE, IMAGE_VERSION, &[TYPES]]);
         }
-        for (field, says) in [("machineTypes", "storage"), ("volumeTypes", "minSize")] {
-            if change(&named(old, field, &[says]), &named(new, field, &[says])) {
-                asked.add(&[&MACHINE[..1], VOLUME, &[TYPES, VOLUME_TYPES]]);
+        for (field, properties) in [("machineTypes", "storage"), ("volumeTypes", "minSize")] {
+            if change(
+                &named(old, field, &[properties]),
+                &named(new, field, &[properties]),
+            ) {
+                required.add(&[&MACHINE[..1], VOLUME, &[TYPES, VOLUME_TYPES]]);
             }
         }
         if differs("machineCapabilities") {
-            asked.add(&[
+            required.add(&[
                 MACHINE,
                 IMAGE_VERSION,
                 &[VOCABULARY, IMAGES, IMAGE_VERSIONS],
             ]);
         }
         if differs("limits") {
-            asked.add(&[NODES]);
+            required.add(&[NODES]);
         }
         if differs("type") {
-            asked.add(&[&["spec.provider.type"]]);
+            required.add(&[&["spec.provider.type"]]);
         }
-        asked
+        required
     }
 
     fn add(&mut self, fields: &[&[&'static str]]) {
         self.0.extend(fields.iter().copied().flatten());
     }
 
-    /// Whether nothing goes.
+    /// Whether no field is needed, because the update cannot break any user.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The first of these fields of an object that could not be read.
+    /// The first needed field that is unreadable, malformed or missing in an object.
     #[must_use]
     pub fn first_of(&self, item: &Item<'_>) -> Option<FieldPath> {
-        let asks = |fields: &[&'static str]| fields.last().is_some_and(|of| self.0.contains(of));
+        let needs =
+            |fields: &[&'static str]| fields.last().is_some_and(|field| self.0.contains(field));
         first(item, self.0.iter().copied())
-            .or_else(|| no_version(item, asks(KUBERNETES), asks(IMAGE_VERSION)))
+            .or_else(|| no_version(item, needs(KUBERNETES), needs(IMAGE_VERSION)))
             .or_else(|| {
                 lacks(
                     item,
-                    asks(IMAGE_VERSION) || asks(IMAGE),
-                    asks(&MACHINE[..1]),
+                    needs(IMAGE_VERSION) || needs(IMAGE),
+                    needs(&MACHINE[..1]),
                 )
             })
     }
 }
 
-/// What each stored Shoot has, and this one lacks: the server has another one, which no file tells.
+/// Finds a missing field that every stored Shoot has. The manifest cannot reflect the stored value.
 fn lacks(item: &Item<'_>, images: bool, types: bool) -> Option<FieldPath> {
     if item.object.kind != ObjectKind::Shoot || !(images || types) {
         return None;
@@ -167,25 +169,25 @@ fn lacks(item: &Item<'_>, images: bool, types: bool) -> Option<FieldPath> {
     }
     let workers = provider.field("workers").list(|worker| worker);
     workers.iter().enumerate().find_map(|(at, worker)| {
-        let of = worker.field("machine").field("type");
-        let is_empty = !of.is_set() || *of.optional_string() == Some("");
+        let machine_type = worker.field("machine").field("type");
+        let is_empty = !machine_type.is_set() || *machine_type.optional_string() == Some("");
         let path = FieldPath::from("spec.provider.workers").index(at);
         (types && is_empty).then(|| path.field("machine").field("type"))
     })
 }
 
-/// The first version of a Shoot, of Kubernetes or of images, that is neither a version nor the
-/// beginning of one: what the server has stored is another one, which no file tells.
+/// Finds a Kubernetes or image version that is neither a version nor a prefix, such as a
+/// placeholder.
 fn no_version(item: &Item<'_>, kubernetes: bool, images: bool) -> Option<FieldPath> {
     if item.object.kind != ObjectKind::Shoot {
         return None;
     }
     let spec = item.cursor().field("spec");
-    let is_open = |of: Cursor<'_>, is_none: fn(&str) -> bool| {
-        let written = of.field("version").optional_string();
-        written.is_some_and(is_none)
+    let is_malformed = |parent: Cursor<'_>, is_invalid: fn(&str) -> bool| {
+        let written = parent.field("version").optional_string();
+        written.is_some_and(is_invalid)
     };
-    if kubernetes && is_open(spec.field("kubernetes"), is_no_version) {
+    if kubernetes && is_malformed(spec.field("kubernetes"), is_no_version) {
         return Some(FieldPath::from("spec.kubernetes.version"));
     }
     let workers = spec
@@ -194,16 +196,16 @@ fn no_version(item: &Item<'_>, kubernetes: bool, images: bool) -> Option<FieldPa
         .list(|worker| worker);
     workers.iter().enumerate().find_map(|(at, worker)| {
         let pool = || FieldPath::from("spec.provider.workers").index(at);
-        if kubernetes && is_open(worker.field("kubernetes"), is_no_version) {
+        if kubernetes && is_malformed(worker.field("kubernetes"), is_no_version) {
             return Some(pool().field("kubernetes").field("version"));
         }
         let image = worker.field("machine").field("image");
-        let is_open = images && is_open(image, is_no_image_version);
-        is_open.then(|| pool().field("machine").field("image").field("version"))
+        let is_malformed = images && is_malformed(image, is_no_image_version);
+        is_malformed.then(|| pool().field("machine").field("image").field("version"))
     })
 }
 
-/// The reference of an object to its profile, where that could not be read.
+/// The path of an object's profile reference, if it is unreadable or invalid.
 #[must_use]
 pub fn reference(item: &Item<'_>) -> Option<FieldPath> {
     let fields = match item.object.kind {
@@ -214,8 +216,8 @@ pub fn reference(item: &Item<'_>) -> Option<FieldPath> {
     first(item, fields.iter().copied()).or_else(|| no_reference(item))
 }
 
-/// Where an object names no profile, or one of a kind that does not exist: the server has another
-/// reference stored, which no file tells.
+/// The path of a missing profile reference, or of its invalid kind. The stored object must have a
+/// valid reference, so it could point to any profile.
 #[must_use]
 pub fn no_reference(item: &Item<'_>) -> Option<FieldPath> {
     match &item.body {
@@ -225,13 +227,17 @@ pub fn no_reference(item: &Item<'_>) -> Option<FieldPath> {
             (!is_named).then(|| FieldPath::from(REFERENCES[4]))
         }
         Body::Shoot(None) => Some(FieldPath::from("spec.cloudProfile")),
-        Body::Shoot(Some(of)) if of.object_kind().is_none() => Some(FieldPath::from(REFERENCES[0])),
-        Body::Shoot(Some(of)) => of.name.is_empty().then(|| FieldPath::from(REFERENCES[1])),
+        Body::Shoot(Some(reference)) if reference.object_kind().is_none() => {
+            Some(FieldPath::from(REFERENCES[0]))
+        }
+        Body::Shoot(Some(reference)) => reference
+            .name
+            .is_empty()
+            .then(|| FieldPath::from(REFERENCES[1])),
     }
 }
 
-/// Whether all of an object could be read, the server knows all of its fields, it names a profile,
-/// and a Shoot names no version that is none.
+/// Whether an object is fully readable, decodes strictly, and has a valid reference and versions.
 #[must_use]
 pub fn is_clear(item: &Item<'_>) -> bool {
     item.unread.is_empty()
@@ -241,13 +247,13 @@ pub fn is_clear(item: &Item<'_>) -> bool {
         && lacks(item, true, true).is_none()
 }
 
-/// The unread value by which an object may use what is asked of a profile. `profile_of`: the profile
-/// that an object refers to.
+/// The unreadable field through which `user` may use `profile`, given a reference lookup. Prefer
+/// `Snapshot::unreadable_users`, which also handles several profiles with the same name.
 #[must_use]
 pub fn of_user<'a>(
     user: &Item<'a>,
     profile: &Item<'a>,
-    asked: &Asked,
+    required: &Asked,
     profile_of: impl Fn(&Item<'a>) -> Option<&'a Item<'a>>,
 ) -> Option<FieldPath> {
     let may_refer = match user.object.kind {
@@ -264,17 +270,17 @@ pub fn of_user<'a>(
     let own = profile_of(user)?;
     let is_it = |item: &Item<'a>| item.standing() == profile.standing();
     let uses = is_it(own) || profile_of(own).is_some_and(is_it);
-    uses.then(|| asked.first_of(user)).flatten()
+    uses.then(|| required.first_of(user)).flatten()
 }
 
-/// The first value of an object that decides about it, is not the same in another revision, and could
-/// not be read. A marker that stays is no change.
+/// The first relevant field that is unreadable and differs from the other revision. An unchanged
+/// template expression is not a change.
 #[must_use]
 pub fn changed(item: &Item<'_>, other: Option<&Item<'_>>) -> Option<FieldPath> {
-    let stays: BTreeSet<(FieldPath, &str)> = other.map(unread).into_iter().flatten().collect();
+    let unchanged: BTreeSet<(FieldPath, &str)> = other.map(unread).into_iter().flatten().collect();
     let judged = judged(item);
     let decides = |path: &FieldPath| {
-        let on_its_way = |field: &'static str| {
+        let overlaps = |field: &'static str| {
             let field = FieldPath::from(field);
             path.below(&field).is_some() || field.below(path).is_some()
         };
@@ -282,17 +288,17 @@ pub fn changed(item: &Item<'_>, other: Option<&Item<'_>>) -> Option<FieldPath> {
             .iter()
             .copied()
             .chain(["metadata.name", "metadata.namespace", "spec.providerConfig"])
-            .any(on_its_way)
+            .any(overlaps)
     };
     if item.unread.is_incomplete() && other.is_none_or(|other| !other.unread.is_incomplete()) {
         return Some(FieldPath::from("spec"));
     }
     let values = item.unread.values().filter(|path| decides(path));
-    let mut new = values.filter(|path| !stays.contains(&(path.pattern(), text_at(item, path))));
+    let mut new = values.filter(|path| !unchanged.contains(&(path.pattern(), text_at(item, path))));
     new.next().cloned()
 }
 
-/// The fields of an object that are judged.
+/// The fields that matter for resolving Shoots against profiles.
 fn judged(item: &Item<'_>) -> &'static [&'static str] {
     match item.object.kind {
         ObjectKind::Shoot => OF_SHOOTS,
@@ -300,7 +306,7 @@ fn judged(item: &Item<'_>) -> &'static [&'static str] {
     }
 }
 
-/// Whether two revisions of a Shoot differ in what is judged.
+/// Whether two revisions of a Shoot differ in a field that is resolved against the profile.
 #[must_use]
 pub fn is_judged_anew(old: &Item<'_>, new: &Item<'_>) -> bool {
     judged(new).iter().any(|field| {
@@ -312,7 +318,7 @@ pub fn is_judged_anew(old: &Item<'_>, new: &Item<'_>) -> bool {
     })
 }
 
-/// The values of a Shoot that decide about each of its updates, and that could not be read.
+/// The first unreadable field among those that admission checks on every Shoot update.
 #[must_use]
 pub fn of_update(shoot: &Item<'_>) -> Option<FieldPath> {
     let region = &["spec.region"][..];
@@ -320,7 +326,7 @@ pub fn of_update(shoot: &Item<'_>) -> Option<FieldPath> {
     first(shoot, fields.into_iter())
 }
 
-/// What no file tells of an object, for people: a value, or all where the text breaks off before it.
+/// Names an unreadable field in a message, or returns "all" if parsing stopped before it.
 #[must_use]
 pub fn untold(item: &Item<'_>, path: &FieldPath) -> String {
     match breaks_off(item, path) {
@@ -329,8 +335,7 @@ pub fn untold(item: &Item<'_>, path: &FieldPath) -> String {
     }
 }
 
-/// The place of a value, or of the nearest one around it; where the text breaks off before it, that
-/// place.
+/// The location of a field or its nearest ancestor, or of the syntax error that precedes it.
 #[must_use]
 pub fn place(item: &Item<'_>, path: &FieldPath) -> Place {
     let problems = &item.document.problems;
@@ -345,9 +350,11 @@ pub fn place(item: &Item<'_>, path: &FieldPath) -> Place {
     }
 }
 
-/// Whether a value is not told for the only reason that the text breaks off.
+/// Whether a field is unknown only because parsing stopped early.
 fn breaks_off(item: &Item<'_>, path: &FieldPath) -> bool {
-    let is_it = |of: &FieldPath| of.below(path).is_some() || path.below(of).is_some();
+    let is_it = |unreadable: &FieldPath| {
+        unreadable.below(path).is_some() || path.below(unreadable).is_some()
+    };
     item.unread.is_incomplete() && !item.unread.values().any(is_it)
 }
 
@@ -367,7 +374,7 @@ fn text_at<'t>(item: &Item<'t>, path: &FieldPath) -> &'t str {
     item.text.get(span.range()).unwrap_or_default()
 }
 
-/// The values that could not be read, with their texts.
+/// The unreadable fields and their source text.
 fn unread<'t>(item: &Item<'t>) -> BTreeSet<(FieldPath, &'t str)> {
     let values = item.unread.values();
     values
@@ -400,25 +407,26 @@ fn first(item: &Item<'_>, fields: impl Iterator<Item = &'static str>) -> Option<
 
 struct Search<'i, 't> {
     item: &'i Item<'t>,
-    /// The unknown fields of the object, by the map that they stand in.
+    /// The unknown fields, as parent path and key.
     slips: Vec<(&'i [PathStep], &'i str)>,
 }
 
 impl<'t> Search<'_, 't> {
-    /// The first unread value at a field, of which these parts are left: `workers[]` is each pool.
+    /// Follows the remaining `parts` of a pattern to the first unreadable value. `workers[]`
+    /// matches every pool.
     fn below(&self, at: Cursor<'t>, path: FieldPath, parts: &[&str]) -> Option<FieldPath> {
         let Some((part, rest)) = parts.split_first() else {
             return self.item.unread.hides(&path).then_some(path);
         };
         let name = part.trim_end_matches("[]");
         let value = at.field(name);
-        let is_slip = |(owner, slipped): &(&[PathStep], &str)| {
-            // The field that is meant has another name.
+        let is_typo = |(owner, slipped): &(&[PathStep], &str)| {
+            // The field may be present under a misspelled name.
             *owner == path.steps() && slip(slipped, name)
         };
-        let may_be_meant = self.slips.iter().any(is_slip);
+        let is_misspelled = self.slips.iter().any(is_typo);
         let path = path.field(name);
-        if !value.is_set() && (may_be_meant || self.item.unread.is_incomplete()) {
+        if !value.is_set() && (is_misspelled || self.item.unread.is_incomplete()) {
             return Some(path);
         }
         if name == *part {
@@ -438,38 +446,41 @@ impl<'t> Search<'_, 't> {
     }
 }
 
-/// Entries by their names, with what users depend on: their dates are not among it.
+/// Maps entry names to the properties that users depend on. Dates are excluded.
 type Entries = BTreeMap<String, String>;
 
-/// The names of the entries that go.
+/// The names of removed entries.
 fn gone<'e>(old: &'e Entries, new: &Entries) -> Vec<&'e str> {
     let names = old.keys().map(String::as_str);
     names.filter(|name| !new.contains_key(*name)).collect()
 }
 
-/// Whether an entry of both says something else.
+/// Whether any entry exists in both revisions with different properties.
 fn change(old: &Entries, new: &Entries) -> bool {
     old.iter()
-        .any(|(name, says)| new.get(name).is_some_and(|now| now != says))
+        .any(|(name, properties)| new.get(name).is_some_and(|now| now != properties))
 }
 
-fn list<'j>(of: &'j Json, field: &str) -> &'j [Json] {
-    of.get(field)
+fn list<'j>(object: &'j Json, field: &str) -> &'j [Json] {
+    object
+        .get(field)
         .and_then(Json::as_array)
         .map_or(&[], Vec::as_slice)
 }
 
-fn of<'j>(entry: &'j Json, field: &str) -> &'j Json {
+fn json_field<'j>(entry: &'j Json, field: &str) -> &'j Json {
     entry.get(field).unwrap_or(&Json::Null)
 }
 
 fn said(entry: &Json, fields: &[&str]) -> String {
-    let values = fields.iter().map(|field| of(entry, field).to_string());
+    let values = fields
+        .iter()
+        .map(|field| json_field(entry, field).to_string());
     values.collect::<Vec<_>>().join(" ")
 }
 
 fn versions(spec: &Json) -> Entries {
-    let versions = list(of(spec, "kubernetes"), "versions").iter();
+    let versions = list(json_field(spec, "kubernetes"), "versions").iter();
     versions
         .map(|entry| (said(entry, &["version"]), String::new()))
         .collect()
@@ -496,8 +507,8 @@ fn images(spec: &Json) -> Entries {
         .collect()
 }
 
-/// The entries of a list with a name, and some of what they say.
-fn named(spec: &Json, field: &str, says: &[&str]) -> Entries {
-    let entry = |entry| (said(entry, &["name"]), said(entry, says));
+/// Summarises a list of named entries by the given properties.
+fn named(spec: &Json, field: &str, properties: &[&str]) -> Entries {
+    let entry = |entry| (said(entry, &["name"]), said(entry, properties));
     list(spec, field).iter().map(entry).collect()
 }

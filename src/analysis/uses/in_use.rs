@@ -1,6 +1,5 @@
-//! The entries that an update of a profile removes or claims although others use them: the server
-//! refuses it, and names the first of them (`docs/gardener/changes.md#in-use`). Here every user is
-//! named. Typed reasons only: nothing here reports.
+//! Finds the objects that conflict with a profile update (`docs/gardener/changes.md#in-use`). The
+//! API server reports only the first; this module finds them all.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,27 +16,27 @@ use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::gardener::capability::ARCHITECTURE;
 
-/// Something that an update cannot take away or claim, and the one who uses it.
+/// A conflict between a profile update and one user.
 #[derive(Clone, Debug)]
 pub struct InUse<'a> {
-    /// The change that the server refuses.
+    /// The conflicting change.
     pub what: What<'a>,
-    /// Its bytes: in the stored object for what goes, in the new one for what comes.
+    /// Its location: in the stored object for a removal, otherwise in the new one.
     pub at: Span,
     /// The NamespacedCloudProfile or Shoot that uses it.
     pub user: &'a Item<'a>,
-    /// Where that says so, in its own text.
+    /// The location of the reference in the user's file.
     pub used_at: Span,
-    /// The worker pool of a Shoot, where one is concerned.
+    /// The affected worker pool, if any.
     pub pool: Option<&'a str>,
-    /// The text of the user where it is only the beginning of the version that the server stored.
+    /// The version as written, if it is only a prefix of the stored version.
     pub written: Option<&'a str>,
 }
 
-/// A change that the server refuses in an update.
+/// A profile change that can conflict with a user.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum What<'a> {
-    /// Remove a version of Kubernetes from the profile.
+    /// Remove a Kubernetes version.
     KubernetesVersion(&'a str),
     /// Remove an image with all its versions.
     Image(&'a str),
@@ -57,22 +56,21 @@ pub enum What<'a> {
         /// The values that are used, sorted.
         values: Vec<&'a str>,
     },
-    /// Remove a machine type under a worker pool while the profile has a vocabulary. The server
-    /// takes that, and fails on every update of the Shoot from then on, since admission asks for
-    /// the capabilities of the type (`docs/gardener/shoot.md#admission-of-updates`).
+    /// Remove a machine type from a profile with `machineCapabilities`. The API server accepts
+    /// this, but then fails every update of a Shoot that uses it, because admission looks up its
+    /// capabilities (`docs/gardener/shoot.md#admission-of-updates`).
     MachineType(&'a str),
-    /// Set the limit of nodes below what a Shoot has at least.
+    /// Lower the node limit below a Shoot's minimum node count.
     Limit {
-        /// The limit of nodes that the update sets.
+        /// The new limit.
         limit: i64,
-        /// The sum of the minimums of the pools.
+        /// The sum of `minimum` over the Shoot's worker pools.
         nodes: i64,
     },
 }
 
-/// The changes that the server refuses in an update of a CloudProfile. `uses`: who refers to it, as
-/// far as is known; `in_full`: the versions that the server stores for Shoots that name their
-/// beginning.
+/// The conflicts of a CloudProfile update with its known `uses`. `in_full` resolves version
+/// prefixes.
 #[must_use]
 pub fn of_cloud_profile<'a>(
     old: &CloudProfile<'a>,
@@ -90,24 +88,23 @@ pub fn of_cloud_profile<'a>(
         .collect();
     change.children(&children, &mut found);
     change.capabilities(&children, old, new, &mut found);
-    // A child's own entry stays for its Shoots.
+    // Shoots are unaffected if their NamespacedCloudProfile defines the machine type itself.
     let lacks = |through: Option<&Item<'_>>, name: &str| {
         let types = through
             .and_then(child)
             .map(|child| &child.spec.machine_types);
-        types.is_none_or(|types| !types.iter().any(|of| *of.name == name))
+        types.is_none_or(|types| !types.iter().any(|entry| *entry.name == name))
     };
-    let goes = Goes {
+    let filter = Goes {
         kubernetes: &|_| true,
         image: &|_, _| true,
         machine_type: &lacks,
     };
-    change.shoots(&uses.shoots, in_full, &goes, &mut found);
+    change.shoots(&uses.shoots, in_full, &filter, &mut found);
     found
 }
 
-/// The changes that the server refuses in an update of a NamespacedCloudProfile. `parent`: the spec
-/// of its parent; without one it counts as empty.
+/// The conflicts of a NamespacedCloudProfile update. A missing `parent` is treated as empty.
 #[must_use]
 pub fn of_namespaced<'a>(
     old: &CloudProfile<'a>,
@@ -138,51 +135,50 @@ pub fn of_namespaced<'a>(
         }
     }
     let mut found = Vec::new();
-    // An override may go where the parent's version does without it.
-    let of_kubernetes = |version: &str| kubernetes.get(version) == Some(&true);
-    let of_image =
+    // An override can be removed if the parent's version has not expired.
+    let loses_kubernetes = |version: &str| kubernetes.get(version) == Some(&true);
+    let loses_image =
         |image: &str, version: &str| images.get(&(image, version)).copied().unwrap_or(true);
-    let of_type = |_: Option<&Item<'_>>, name: &str| {
+    let loses_type = |_: Option<&Item<'_>>, name: &str| {
         let types = parent.map(|parent| &parent.machine_types);
-        types.is_none_or(|types| !types.iter().any(|of| *of.name == name))
+        types.is_none_or(|types| !types.iter().any(|entry| *entry.name == name))
     };
-    let asks = parent.is_some_and(|parent| !parent.machine_capabilities.is_empty());
-    let goes = Goes {
-        kubernetes: &of_kubernetes,
-        image: &of_image,
-        machine_type: &of_type,
+    let has_capabilities = parent.is_some_and(|parent| !parent.machine_capabilities.is_empty());
+    let filter = Goes {
+        kubernetes: &loses_kubernetes,
+        image: &loses_image,
+        machine_type: &loses_type,
     };
-    Change::new(old, new, asks).shoots(&uses.shoots, in_full, &goes, &mut found);
+    Change::new(old, new, has_capabilities).shoots(&uses.shoots, in_full, &filter, &mut found);
     found
 }
 
-/// Whether an update depends on what Shoots use: versions go, machine types do while there is a
-/// vocabulary, or there is another limit.
+/// Whether an update must be checked against Shoots: it removes a version, changes the node limit,
+/// or removes a machine type from a profile with capability definitions.
 #[must_use]
 pub fn asks_shoots(old: &CloudProfile<'_>, new: &CloudProfile<'_>, vocabulary: bool) -> bool {
     Change::new(old, new, vocabulary).asks_shoots()
 }
 
-/// Whether something that goes is gone for Shoots, and does not come from elsewhere.
+/// Decides whether Shoots really lose a removed entry, or still get it from a parent or child.
 struct Goes<'g> {
     kubernetes: &'g dyn Fn(&str) -> bool,
     image: &'g dyn Fn(&str, &str) -> bool,
-    /// By the child that the Shoot refers to, and name.
+    /// Takes the Shoot's NamespacedCloudProfile, if any, and the machine type's name.
     machine_type: &'g dyn Fn(Option<&Item<'_>>, &str) -> bool,
 }
 
-/// The versions that an update takes away, and where they stand in the stored object.
+/// The versions that an update removes, with their locations in the stored object.
 #[derive(Debug)]
 pub struct Gone<'a> {
     /// The Kubernetes versions.
     pub kubernetes: BTreeMap<&'a str, Span>,
-    /// The versions of images, by image and version.
+    /// The image versions, by image name and version.
     pub images: BTreeMap<(&'a str, &'a str), Span>,
 }
 
 impl<'a> Gone<'a> {
-    /// Those that one profile has, and another has not. A version in preview has nobody who does not
-    /// name it.
+    /// Finds the removed versions, except previews, which are never selected by default.
     #[must_use]
     pub fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, now: Time) -> Self {
         let change = Change::new(old, new, false);
@@ -190,64 +186,73 @@ impl<'a> Gone<'a> {
         let is_preview = |version: &ExpirableVersion<'_>| {
             version.classification_at(now) == Classification::Preview
         };
-        for version in old.kubernetes_versions.iter().filter(|of| is_preview(of)) {
+        for version in old
+            .kubernetes_versions
+            .iter()
+            .filter(|version| is_preview(version))
+        {
             kubernetes.remove(*version.version);
         }
         for image in old.machine_images.iter() {
-            for of in image.versions.iter().filter(|of| is_preview(&of.expirable)) {
-                images.remove(&(*image.name, *of.version()));
+            for version in image
+                .versions
+                .iter()
+                .filter(|version| is_preview(&version.expirable))
+            {
+                images.remove(&(*image.name, *version.version()));
             }
         }
         Self { kubernetes, images }
     }
 }
 
-/// Whether a pool may have a version of an image stored without naming it: it leaves that open, and
-/// got one when it was created. A version that its profile `lists` is whole, however it looks.
+/// Whether a pool with a partial or omitted image version may have been defaulted to this one. A
+/// version that the profile `lists` verbatim is not a prefix.
 #[must_use]
 pub fn may_have(
     worker: &Worker<'_>,
     (image, version): (&str, &str),
     lists: impl Fn(&str, &str) -> bool,
 ) -> bool {
-    worker.image.is_none_or(|of| {
-        let written = (*of.version).unwrap_or_default();
-        (of.name.is_empty() || *of.name == image)
+    worker.image.is_none_or(|requested| {
+        let written = (*requested.version).unwrap_or_default();
+        (requested.name.is_empty() || *requested.name == image)
             && leaves_open(written, version)
             && !lists(image, written)
     })
 }
 
-/// Whether a Shoot may have a Kubernetes version stored without naming it. Those of its pools do not
-/// count where the server asks who uses one (`docs/gardener/changes.md#in-use`).
+/// Whether a Shoot's control plane may have been defaulted to this version. The API server's in-use
+/// check ignores worker pool versions (`docs/gardener/changes.md#in-use`).
 #[must_use]
 pub fn may_have_kubernetes(shoot: &Shoot<'_>, version: &str) -> bool {
     leaves_open(*shoot.kubernetes_version, version)
 }
 
-/// Whether a Shoot or one of its pools may.
+/// Whether the control plane or a worker pool may have been defaulted to this version.
 #[must_use]
 pub fn may_run(shoot: &Shoot<'_>, version: &str) -> bool {
-    let of_pools = shoot.workers.iter().filter_map(Worker::kubernetes_version);
-    let mut of_pools = of_pools.filter(|written| !written.is_empty());
-    may_have_kubernetes(shoot, version) || of_pools.any(|written| leaves_open(*written, version))
+    let pool_versions = shoot.workers.iter().filter_map(Worker::kubernetes_version);
+    let mut pool_versions = pool_versions.filter(|written| !written.is_empty());
+    may_have_kubernetes(shoot, version)
+        || pool_versions.any(|written| leaves_open(*written, version))
 }
 
-/// Whether somebody who writes one version may have another stored: no version, or one of other than
-/// three parts, is completed when the Shoot is written, and no file shows how. Only the first part
-/// counts then, or both of two (shoot.md, "Defaulting by the mutator").
+/// Whether `written` may have been completed to `version` when the Shoot was stored. Any version
+/// without exactly three components is completed. Both components of `major.minor` must match,
+/// otherwise only the first (shoot.md, "Defaulting by the mutator").
 pub(super) fn leaves_open(written: &str, version: &str) -> bool {
-    let [written, version] = [written, version].map(|of| of.strip_prefix('v').unwrap_or(of));
+    let [written, version] = [written, version].map(|text| text.strip_prefix('v').unwrap_or(text));
     let both_of_two = written.split('.').count() == 2;
-    let looked_at = if both_of_two { 2 } else { 1 };
-    let mut both = written.split('.').zip(version.split('.')).take(looked_at);
-    // Of what is no version, no file tells what is stored: that is said of it alone.
+    let compared = if both_of_two { 2 } else { 1 };
+    let mut both = written.split('.').zip(version.split('.')).take(compared);
+    // Malformed versions are reported separately, as unreadable fields.
     is_completed(written)
         && !is_no_version(written)
-        && both.all(|(part, of)| part.is_empty() || part == of)
+        && both.all(|(part, actual)| part.is_empty() || part == actual)
 }
 
-/// Whether a Shoot and its pools name all of their versions in full. Nearly all Shoots do.
+/// Whether a Shoot and its pools specify all versions in full, which is the common case.
 #[must_use]
 pub fn names_all(shoot: &Shoot<'_>) -> bool {
     let has_image = |worker: &Worker<'_>| {
@@ -267,28 +272,28 @@ struct Change<'a> {
     images: BTreeMap<&'a str, Span>,
     added_images: BTreeMap<&'a str, Span>,
     versions: BTreeMap<(&'a str, &'a str), Span>,
-    /// Those of a profile with a vocabulary.
+    /// Empty unless the profile has capability definitions.
     machine_types: BTreeMap<&'a str, Span>,
     limit: Option<(i64, Span)>,
 }
 
 impl<'a> Change<'a> {
-    /// `vocabulary`: whether admission compares capabilities by the new profile.
+    /// `vocabulary` says whether the new profile has capability definitions.
     fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, vocabulary: bool) -> Self {
-        let kubernetes = |of: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
-            of.kubernetes_versions
+        let kubernetes = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
+            spec.kubernetes_versions
                 .iter()
                 .map(|version| (*version.version, version.version.span))
                 .collect()
         };
-        let images = |of: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
-            of.machine_images
+        let images = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
+            spec.machine_images
                 .iter()
                 .map(|image| (*image.name, image.name.span))
                 .collect()
         };
-        let versions = |of: &CloudProfile<'a>| -> BTreeMap<(&'a str, &'a str), Span> {
-            let versions = of.machine_images.iter().flat_map(|image| {
+        let versions = |spec: &CloudProfile<'a>| -> BTreeMap<(&'a str, &'a str), Span> {
+            let versions = spec.machine_images.iter().flat_map(|image| {
                 let name = *image.name;
                 image
                     .versions
@@ -297,10 +302,10 @@ impl<'a> Change<'a> {
             });
             versions.collect()
         };
-        let machine_types = |of: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
-            of.machine_types
+        let machine_types = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
+            spec.machine_types
                 .iter()
-                .map(|of| (*of.name, of.name.span))
+                .map(|entry| (*entry.name, entry.name.span))
                 .collect()
         };
         let limit = new.max_nodes_total;
@@ -394,7 +399,8 @@ impl<'a> Change<'a> {
         found: &mut Vec<InUse<'a>>,
     ) {
         let removed = removed_values(old, new);
-        // The server only compares where a child names more than architectures.
+        // The API server runs this check only if a child uses a capability other than
+        // `architecture`.
         let beyond = |(_, child): &(_, &'a NamespacedCloudProfile<'a>)| {
             named(child).any(|entry| *entry.name != ARCHITECTURE)
         };
@@ -404,13 +410,13 @@ impl<'a> Change<'a> {
         for (item, child) in children {
             let mut lost: BTreeMap<&'a str, (Span, BTreeSet<&'a str>)> = BTreeMap::new();
             for entry in named(child) {
-                let Some((_, gone)) = removed.get(*entry.name) else {
+                let Some((_, removed_values)) = removed.get(*entry.name) else {
                     continue;
                 };
                 for value in entry
                     .values
                     .iter()
-                    .filter(|value| gone.contains(value.value))
+                    .filter(|value| removed_values.contains(value.value))
                 {
                     lost.entry(*entry.name)
                         .or_insert_with(|| (value.span, BTreeSet::new()))
@@ -436,22 +442,22 @@ impl<'a> Change<'a> {
         }
     }
 
-    /// `kubernetes` and `image`: whether a version that goes is missed.
+    /// Collects the conflicts with Shoots.
     fn shoots(
         &self,
         shoots: &[ShootOf<'a>],
         in_full: &InFull<'a>,
-        goes: &Goes<'_>,
+        filter: &Goes<'_>,
         found: &mut Vec<InUse<'a>>,
     ) {
         if !self.asks_shoots() {
             return;
         }
-        let stays = |item: &Item<'_>| !item.object.meta.is_deleted();
-        // A child in deletion has no users.
+        let is_live = |item: &Item<'_>| !item.object.meta.is_deleted();
+        // Shoots are ignored if they or their NamespacedCloudProfile are being deleted.
         let all = shoots
             .iter()
-            .filter(|shoot| stays(shoot.item) && shoot.through.is_none_or(stays));
+            .filter(|shoot| is_live(shoot.item) && shoot.through.is_none_or(is_live));
         for (item, through) in all.map(|shoot| (shoot.item, shoot.through)) {
             let Some(shoot) = item.shoot() else { continue };
             let mut add = |what, at, used_at, pool, written| {
@@ -474,7 +480,7 @@ impl<'a> Change<'a> {
                 None => self.kubernetes.get_key_value(written),
             };
             if let Some((version, at)) = found
-                && (goes.kubernetes)(version)
+                && (filter.kubernetes)(version)
             {
                 add(
                     What::KubernetesVersion(version),
@@ -487,7 +493,7 @@ impl<'a> Change<'a> {
             for (position, worker) in shoot.workers.iter().enumerate() {
                 let named = *worker.machine_type;
                 if let Some((name, at)) = self.machine_types.get_key_value(named)
-                    && (goes.machine_type)(through, name)
+                    && (filter.machine_type)(through, name)
                 {
                     let (what, used_at) = (What::MachineType(name), worker.machine_type.span);
                     add(what, *at, used_at, Some(*worker.name), None);
@@ -498,11 +504,11 @@ impl<'a> Change<'a> {
                     Some((image, full)) => self
                         .versions
                         .iter()
-                        .find(|(of, _)| **of == (image.as_str(), full.as_str())),
+                        .find(|(key, _)| **key == (image.as_str(), full.as_str())),
                     None => self.versions.get_key_value(&(name, written)),
                 };
                 if let Some(((image_name, version), at)) = found
-                    && (goes.image)(image_name, version)
+                    && (filter.image)(image_name, version)
                 {
                     let what = What::ImageVersion {
                         image: image_name,
@@ -535,12 +541,15 @@ impl<'a> Change<'a> {
     }
 }
 
-fn without<K: Ord>(mut of: BTreeMap<K, Span>, others: &BTreeMap<K, Span>) -> BTreeMap<K, Span> {
-    of.retain(|key, _| !others.contains_key(key));
-    of
+fn without<K: Ord>(
+    mut entries: BTreeMap<K, Span>,
+    others: &BTreeMap<K, Span>,
+) -> BTreeMap<K, Span> {
+    entries.retain(|key, _| !others.contains_key(key));
+    entries
 }
 
-/// The values that go, by capability, with the place of their old definition.
+/// The removed values of each capability, with the location of its old definition.
 fn removed_values<'a>(
     old: &CloudProfile<'a>,
     new: &CloudProfile<'a>,
@@ -565,7 +574,7 @@ fn removed_values<'a>(
     removed
 }
 
-/// The capabilities that a NamespacedCloudProfile names in flavors and machine types, as written.
+/// The capabilities written in a NamespacedCloudProfile's flavors and machine types.
 fn named<'a>(
     child: &'a NamespacedCloudProfile<'a>,
 ) -> impl Iterator<Item = &'a crate::base::model::cloudprofile::Capability<'a>> {

@@ -1,4 +1,4 @@
-//! The names of what profiles list and of what Shoots use.
+//! Extracts entry keys from profiles and Shoots.
 
 use crate::analysis::landscape::Item;
 use crate::analysis::uses::{Key, What};
@@ -6,7 +6,7 @@ use crate::base::model::cloudprofile::{CloudProfile, MachineImage};
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::{Shoot, Worker};
 
-/// Everything that a profile lists.
+/// The keys of all entries in a profile.
 pub(super) fn keys<'a>(spec: &'a CloudProfile<'a>) -> impl Iterator<Item = Key<'a>> {
     let key = |what, name| Key {
         what,
@@ -30,11 +30,11 @@ pub(super) fn keys<'a>(spec: &'a CloudProfile<'a>) -> impl Iterator<Item = Key<'
     let machine_types = spec
         .machine_types
         .iter()
-        .map(move |of| key(What::MachineType, *of.name));
+        .map(move |entry| key(What::MachineType, *entry.name));
     let volume_types = spec
         .volume_types
         .iter()
-        .map(move |of| key(What::VolumeType, *of.name));
+        .map(move |entry| key(What::VolumeType, *entry.name));
     kubernetes
         .chain(images)
         .chain(versions)
@@ -58,8 +58,8 @@ pub(super) fn of_image<'a>(image: &MachineImage<'a>, name: &'a str) -> Key<'a> {
     }
 }
 
-/// The entries that a Shoot and its worker pools use, with the pool and its position. A name that
-/// could not be read, such as a marker of a template, is none.
+/// The entries that a Shoot uses, each with the pool's name and index. Skips unreadable and
+/// templated values.
 pub(super) fn references<'a>(
     item: &Item<'_>,
     shoot: &Shoot<'a>,
@@ -81,7 +81,7 @@ pub(super) fn references<'a>(
     all
 }
 
-/// Where a Shoot names an entry. `pool`: the position of the worker pool.
+/// The Shoot field that references an entry. `pool` is the worker pool's index.
 fn path(what: What, pool: Option<usize>) -> FieldPath {
     let Some(at) = pool else {
         return FieldPath::from("spec.kubernetes.version");

@@ -1,5 +1,4 @@
-//! The users of a profile's entries: NamespacedCloudProfiles that adjust it, and Shoots and worker
-//! pools that run on it. Only the objects of a run are known. Pure: nothing here judges.
+//! Which NamespacedCloudProfiles, Shoots and worker pools in the input use each profile entry.
 
 mod collect;
 pub mod dependents;
@@ -19,59 +18,57 @@ use crate::base::model::path::FieldPath;
 pub use collect::{collect, collect_in_full};
 pub use queries::EntryUsers;
 
-/// The uses of all profiles of a run, as far as they are known.
+/// The known users of all profiles.
 #[derive(Debug, Default)]
 pub struct Uses<'a> {
-    /// The profiles, in the order of the inputs.
+    /// The profiles, in input order.
     pub profiles: Vec<ProfileUses<'a>>,
-    /// The objects that refer to a profile which is not among the inputs.
+    /// The objects whose profile is not in the input.
     pub dangling: Vec<Dangling<'a>>,
-    /// How many NamespacedCloudProfiles are known.
+    /// The number of NamespacedCloudProfiles.
     pub children: usize,
-    /// How many Shoots are known.
+    /// The number of Shoots.
     pub shoots: usize,
-    /// The versions that the server stores where Shoots name only their beginning.
+    /// The full versions that prefixes resolve to.
     pub in_full: stored::InFull<'a>,
 }
 
-/// A CloudProfile or NamespacedCloudProfile, and who uses what of it.
+/// The users of one CloudProfile or NamespacedCloudProfile.
 #[derive(Debug)]
 pub struct ProfileUses<'a> {
-    /// The profile as it was read.
+    /// The profile.
     pub item: &'a Item<'a>,
     /// The name of the parent of a NamespacedCloudProfile.
     pub parent: Option<&'a str>,
-    /// Whether it was asked for, and not only read for context.
+    /// Whether the profile is part of the input rather than the context.
     pub asked: bool,
     /// The NamespacedCloudProfiles of this parent.
     pub children: Vec<&'a Item<'a>>,
     /// The Shoots that refer to it, or to one of its children.
     pub shoots: Vec<ShootOf<'a>>,
-    /// Whether objects may refer to it that cpcap could not read.
+    /// Whether unreadable objects may reference it.
     pub hides_users: bool,
-    /// Whether it may be the parent of a NamespacedCloudProfile that is not among the inputs, and that a
-    /// Shoot refers to: [`Uses::mark_strays`] finds out.
+    /// Whether it may be the parent of a NamespacedCloudProfile that is referenced but missing.
     pub may_have_child: bool,
-    /// The entries that it lists, in the order of its text, then those that it lacks.
+    /// Its entries in source order, followed by those that are used but not defined.
     pub entries: Vec<Entry<'a>>,
-    /// Their positions. Its order reaches no output.
+    /// Indices into `entries`.
     by_key: HashMap<Key<'a>, usize>,
 }
 
-/// A Shoot of a profile.
+/// A Shoot that uses a profile, directly or through a child.
 #[derive(Clone, Copy, Debug)]
 pub struct ShootOf<'a> {
-    /// The Shoot as it was read.
+    /// The Shoot.
     pub item: &'a Item<'a>,
-    /// The child of the profile that the Shoot refers to; none where it refers to the profile
-    /// itself.
+    /// The NamespacedCloudProfile in between, or `None` for a direct reference.
     pub through: Option<&'a Item<'a>>,
 }
 
-/// An object whose profile is not among the inputs.
+/// A reference to a profile that is not in the input.
 #[derive(Clone, Copy, Debug)]
 pub struct Dangling<'a> {
-    /// The Shoot or NamespacedCloudProfile that refers to nothing.
+    /// The referencing Shoot or NamespacedCloudProfile.
     pub item: &'a Item<'a>,
     /// The kind that it refers to, as written.
     pub kind: &'a str,
@@ -79,7 +76,7 @@ pub struct Dangling<'a> {
     pub name: &'a str,
 }
 
-/// The lists of a profile.
+/// The kind of a profile entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum What {
     /// The list at `spec.kubernetes.versions`.
@@ -95,7 +92,7 @@ pub enum What {
 }
 
 impl What {
-    /// All of them, in the order in which they are shown.
+    /// All kinds, in display order.
     pub const ALL: [Self; 5] = [
         Self::KubernetesVersion,
         Self::MachineImage,
@@ -105,49 +102,46 @@ impl What {
     ];
 }
 
-/// The name of an entry.
+/// Identifies an entry within a profile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key<'a> {
-    /// The list that has the entry.
+    /// The kind of entry.
     pub what: What,
-    /// The image of an image version; else empty.
+    /// The image name for an image version, otherwise empty.
     pub image: &'a str,
     /// The name or version of the entry.
     pub name: &'a str,
 }
 
-/// An entry that a profile lists, or that a user has although the profile does not.
+/// A profile entry and its users. The entry may be referenced without being defined.
 #[derive(Debug)]
 pub struct Entry<'a> {
-    /// The list and the name of the entry.
+    /// The entry's kind and name.
     pub key: Key<'a>,
     /// Whether the profile lists it.
     pub presence: Presence,
-    /// The users: NamespacedCloudProfiles, then Shoots, in the order of the inputs.
+    /// The NamespacedCloudProfiles, then the Shoots, in input order.
     pub users: Vec<User<'a>>,
-    /// Shoots or worker pools that name no version, or only its beginning, may have it: no file
-    /// shows what they got.
+    /// Whether a Shoot with a partial or omitted version may have been defaulted to it.
     pub may_be_used: bool,
-    /// A Shoot names it, or may have it, whose NamespacedCloudProfile is not among the inputs: this
-    /// profile may be the parent of that. [`Uses::mark_strays`] finds out.
+    /// Whether a Shoot may use it through a missing NamespacedCloudProfile.
     pub may_be_used_by_child: bool,
-    /// What cpcap could not read may use it.
+    /// Whether an unreadable document or field may refer to it.
     pub is_hidden: bool,
-    /// A version in preview: the server gives it only to those who name it.
+    /// Preview versions are only used when requested explicitly.
     is_preview: bool,
     /// The first Shoot that caused `may_be_used` to be set.
     first_partial_user: Option<&'a Item<'a>>,
 }
 
-/// Whether a profile lists what is used of it.
+/// Whether a profile defines a referenced entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presence {
     /// The profile lists the entry.
     Listed,
     /// The profile does not list it.
     Missing,
-    /// It does not, but the version is only the beginning of one: the server takes a listed one
-    /// when the Shoot is written.
+    /// The reference is a version prefix, which the API server completes when it stores the Shoot.
     Prefix,
 }
 
@@ -158,40 +152,40 @@ pub struct User<'a> {
     pub item: &'a Item<'a>,
     /// How it uses the entry.
     pub how: How<'a>,
-    /// The text of the user where it is only the beginning of the version that the server stores.
+    /// The version as written, if it is only a prefix of the stored version.
     pub written: Option<&'a str>,
 }
 
 /// How a NamespacedCloudProfile or Shoot uses an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum How<'a> {
-    /// By a NamespacedCloudProfile of this parent.
+    /// A NamespacedCloudProfile overrides or extends the entry.
     Child(Relation),
-    /// A Shoot names the entry.
+    /// A Shoot references the entry.
     Shoot {
-        /// The worker pool; none for the Shoot as a whole.
+        /// The worker pool, or `None` for the control plane.
         pool: Option<&'a str>,
         /// Whether the Shoot refers to a child of the profile, not to the profile itself.
         through_child: bool,
     },
 }
 
-/// What uses an entry where a Shoot as a whole does, for people.
+/// The label for a use that does not belong to a worker pool.
 pub const CONTROL_PLANE: &str = "control plane";
 
 /// The relation of a NamespacedCloudProfile to an entry of its parent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Relation {
-    /// It gives it another expiration date or update strategy.
+    /// It overrides the expiration date or update strategy.
     Adjusts,
     /// It adds versions to the image.
     Extends,
-    /// Its own entry wins whole.
+    /// It replaces the whole entry.
     Replaces,
 }
 
 impl<'a> Uses<'a> {
-    /// Who uses a profile.
+    /// The users of one profile.
     #[must_use]
     pub fn of(&self, profile: &Item<'_>) -> Option<&ProfileUses<'a>> {
         let mut all = self.profiles.iter();
@@ -200,13 +194,13 @@ impl<'a> Uses<'a> {
 }
 
 impl Entry<'_> {
-    /// Whether more may use it than is known.
+    /// Whether the list of users may be incomplete.
     #[must_use]
     pub fn is_open(&self) -> bool {
         self.may_be_used || self.may_be_used_by_child || self.is_hidden
     }
 
-    /// How many objects use it: a Shoot counts once, whether its control plane or its pools do.
+    /// The number of distinct objects that use it. A Shoot with several pools counts once.
     #[must_use]
     pub fn objects(&self) -> usize {
         let objects = self.users.iter().map(|user| std::ptr::from_ref(user.item));
@@ -215,7 +209,7 @@ impl Entry<'_> {
 }
 
 impl<'a> ProfileUses<'a> {
-    /// The entry of that name, where the profile lists it.
+    /// Looks up an entry that the profile defines.
     #[must_use]
     pub fn listed(&self, key: Key<'a>) -> Option<&Entry<'a>> {
         self.by_key
@@ -224,7 +218,7 @@ impl<'a> ProfileUses<'a> {
             .filter(|entry| entry.presence == Presence::Listed)
     }
 
-    /// Says of it and of each entry that what cpcap could not read may use it.
+    /// Marks the profile and all its entries as possibly used by unreadable objects.
     fn hide(&mut self) {
         self.hides_users = true;
         self.entries
@@ -236,7 +230,7 @@ impl<'a> ProfileUses<'a> {
         self.listed(key).is_some()
     }
 
-    /// The entry of that name; a new one where there is none.
+    /// Looks up an entry, inserting it if needed.
     fn entry(&mut self, key: Key<'a>, presence: Presence) -> Option<&mut Entry<'a>> {
         let next = self.entries.len();
         let at = *self.by_key.entry(key).or_insert(next);
@@ -256,7 +250,7 @@ impl<'a> ProfileUses<'a> {
     }
 }
 
-/// `Kubernetes version 1.31.4`, the way in which sentences name an entry.
+/// Names an entry in a message, such as ``Kubernetes version `1.31.4` ``.
 #[must_use]
 pub fn title(entry: Key<'_>) -> String {
     match entry.what {
@@ -268,8 +262,7 @@ pub fn title(entry: Key<'_>) -> String {
     }
 }
 
-/// Whether a profile may list an entry that it is not known to list, since cpcap could not read all
-/// of that list.
+/// Whether the list that would contain an entry is partly unreadable.
 #[must_use]
 pub fn may_list(item: &Item<'_>, entry: Key<'_>) -> bool {
     let list = match entry.what {
@@ -281,7 +274,7 @@ pub fn may_list(item: &Item<'_>, entry: Key<'_>) -> bool {
     item.unread.is_incomplete() || item.unread.hides(&FieldPath::from(list))
 }
 
-/// The versions of the list in which an entry stands.
+/// All versions in the same list as an entry.
 #[must_use]
 pub fn versions<'p, 't>(
     spec: &'p CloudProfile<'t>,

@@ -1,5 +1,5 @@
-//! The versions of Shoots that name only the beginning of one (`1.33`, `15`): the versions that the
-//! server stores, by the profile that was there.
+//! Resolves version prefixes in Shoots (`1.33`, `15`) to the full versions that the API server
+//! stores.
 
 use std::collections::BTreeMap;
 
@@ -13,22 +13,21 @@ use crate::base::model::version::Version;
 use crate::gardener::matching::Matcher;
 use crate::gardener::shoot::{self, Known, Offer};
 
-/// The versions of a Shoot that the server completes, in full.
+/// The full versions that one Shoot's prefixes resolve to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Full {
     /// The version of the control plane.
     pub kubernetes: Option<String>,
-    /// The pools' images and their versions, by position: the server chooses the image, too, where a
-    /// pool names none.
+    /// The image name and version by pool index. The name may be a default as well.
     pub images: BTreeMap<usize, (String, String)>,
 }
 
-/// The versions that the server stores for Shoots that name their beginning.
+/// The resolved versions of all Shoots that use a prefix.
 #[derive(Clone, Debug, Default)]
 pub struct InFull<'a>(BTreeMap<Standing<'a>, Full>);
 
 impl<'a> InFull<'a> {
-    /// Adds the Shoots of a profile.
+    /// Resolves the prefixes of Shoots that reference `profile`.
     pub fn add(
         &mut self,
         shoots: impl Iterator<Item = &'a Item<'a>>,
@@ -48,8 +47,8 @@ impl<'a> InFull<'a> {
         }
     }
 
-    /// The entry that the server stores where a Shoot names the beginning of a version. `position`:
-    /// that of the worker pool; none for the Shoot as a whole.
+    /// The entry that a prefix resolves to. `position` is the pool index, or `None` for the control
+    /// plane.
     #[must_use]
     pub fn whole<'s>(
         &'s self,
@@ -74,7 +73,7 @@ impl<'a> InFull<'a> {
         }
     }
 
-    /// The versions that the server stores for a Shoot that names their beginning.
+    /// The resolved versions of a Shoot, if it uses a prefix.
     #[must_use]
     pub fn of(&self, shoot: &'a Item<'a>) -> Option<&Full> {
         self.0.get(&shoot.standing())
@@ -104,25 +103,24 @@ fn full<'o>(written: &Shoot<'o>, offer: &Offer<'o>) -> Full {
     }
 }
 
-/// A Shoot that names versions in part.
+/// Decodes a Shoot only if it uses a version prefix.
 fn partial<'a>(item: &'a Item<'a>) -> Option<Shoot<'a>> {
     let versions = Shoot::versions_of(item.cursor());
     let names_part = versions.into_iter().any(is_partial);
     names_part.then(|| item.shoot()).flatten()
 }
 
-/// Whether the server completes a version: one of other than three parts, also where nothing is named.
+/// Whether the API server completes a version: it is empty or does not have three components.
 pub(super) fn is_completed(version: &str) -> bool {
     version.split('.').count() != 3
 }
 
-/// Whether the server reads a version as the beginning of one. A missing version keeps the stored
-/// one, which no file shows.
+/// Whether a version is a prefix. An omitted version is not: it keeps the unknown stored value.
 fn is_partial(version: &str) -> bool {
     !version.is_empty() && is_completed(version)
 }
 
-/// Whether a name in a list is the beginning of a version.
+/// Whether a name is a well-formed version prefix for this kind of entry.
 fn is_begun(what: What, name: &str) -> bool {
     let is_none = match what {
         What::KubernetesVersion => is_no_version(name),
@@ -132,23 +130,22 @@ fn is_begun(what: What, name: &str) -> bool {
     !is_none && is_partial(name)
 }
 
-/// The same of an entry.
+/// Whether a key is a well-formed version prefix.
 pub(super) fn is_prefix(key: Key<'_>) -> bool {
     is_begun(key.what, key.name)
 }
 
-/// Whether a text is neither a version of Kubernetes nor the beginning of one, such as a marker of
-/// some tool.
+/// Whether a string is neither a Kubernetes version nor a prefix, such as a placeholder.
 pub(super) fn is_no_version(written: &str) -> bool {
-    // An empty part restricts nothing.
+    // An empty component matches anything.
     let is_number = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
     let is_begun = written.split('.').all(is_number);
     let begins = written.starts_with(|first: char| first.is_ascii_digit());
     !(is_begun || begins && Version::parse(written).is_some())
 }
 
-/// The same of a version of an image, where the server reads a leading `v` as nothing, unless what
-/// follows is whole.
+/// Whether a string is neither an image version nor a prefix. A leading `v` is allowed in a prefix
+/// only.
 pub(super) fn is_no_image_version(written: &str) -> bool {
     let rest = written.strip_prefix('v');
     is_no_version(rest.filter(|rest| is_completed(rest)).unwrap_or(written))

@@ -1,5 +1,5 @@
-//! Shoots whose NamespacedCloudProfile is not among the inputs: a CloudProfile may be the parent of
-//! that, and they may use what they name of it.
+//! Shoots whose NamespacedCloudProfile is missing. Its parent is unknown, so they count as possible
+//! users of any nearby CloudProfile.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,8 +11,8 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::Worker;
 use crate::base::source::{FileId, Sources};
 
-/// The Shoots whose missing NamespacedCloudProfile may be one of a profile: near that, of its provider
-/// type, and not in deletion.
+/// The orphaned Shoots in a profile's landscape that have its provider type and are not being
+/// deleted.
 #[must_use]
 pub fn near<'a>(
     profile: &Item<'a>,
@@ -23,23 +23,22 @@ pub fn near<'a>(
     if profile.object.kind != ObjectKind::CloudProfile {
         return Vec::new();
     }
-    let is_stray = |shoot: &&'a Item<'a>| {
-        let Body::Shoot(of) = &shoot.body else {
+    let is_orphan = |shoot: &&'a Item<'a>| {
+        let Body::Shoot(reference) = &shoot.body else {
             return false;
         };
-        let kind = of.and_then(|reference| reference.object_kind());
+        let kind = reference.and_then(|reference| reference.object_kind());
         kind == Some(ObjectKind::NamespacedCloudProfile)
             && !shoot.object.meta.is_deleted()
             && index.referred_by(shoot).is_none()
             && may_have_type(profile, provider_type(shoot))
     };
     shoots_near(profile, items, sources)
-        .filter(is_stray)
+        .filter(is_orphan)
         .collect()
 }
 
-/// Whether a CloudProfile may have this provider type, which is that of its NamespacedCloudProfiles,
-/// too. An empty one is not known.
+/// Whether a CloudProfile, and so its children, may have this provider type. Empty means unknown.
 fn may_have_type(profile: &Item<'_>, provider_type: &str) -> bool {
     let own = profile
         .body
@@ -49,7 +48,7 @@ fn may_have_type(profile: &Item<'_>, provider_type: &str) -> bool {
     !is_known || own == provider_type
 }
 
-/// The provider type of a Shoot; empty where it is not known.
+/// A Shoot's provider type, or an empty string if it is unknown.
 fn provider_type<'a>(shoot: &Item<'a>) -> &'a str {
     let provider = shoot.cursor().field("spec").field("provider");
     match shoot.unread.is_empty() {
@@ -58,13 +57,13 @@ fn provider_type<'a>(shoot: &Item<'a>) -> &'a str {
     }
 }
 
-/// What Shoots use, or may have without naming it. Many Shoots ask for the same.
+/// The distinct entries and partial versions that a group of Shoots requests.
 #[derive(Default)]
 struct Asks<'a> {
     named: BTreeSet<Key<'a>>,
-    /// The written Kubernetes versions of those that leave some open.
+    /// The Kubernetes versions of Shoots with a partial or omitted version.
     kubernetes: BTreeSet<&'a str>,
-    /// The written images and versions of pools that leave some open.
+    /// The image names and versions of those Shoots' pools.
     images: BTreeSet<(&'a str, &'a str)>,
 }
 
@@ -97,13 +96,13 @@ impl<'a> Asks<'a> {
 
     fn concern(&self, entry: &Entry<'a>, profile: &ProfileUses<'a>) -> bool {
         let Key { what, image, name } = entry.key;
-        let may_be_given = |of: &(&'a str, &'a str)| {
-            let (of_image, written) = *of;
+        let may_be_given = |requested: &(&'a str, &'a str)| {
+            let (requested_image, written) = *requested;
             let lists = profile.lists(Key {
                 name: written,
                 ..entry.key
             });
-            (of_image.is_empty() || of_image == image)
+            (requested_image.is_empty() || requested_image == image)
                 && !lists
                 && in_use::leaves_open(written, name)
         };
@@ -121,39 +120,41 @@ impl<'a> Asks<'a> {
 }
 
 impl<'a> Uses<'a> {
-    /// Marks what Shoots may use whose NamespacedCloudProfile is not among the inputs. Only who shows
-    /// it needs to ask.
+    /// Marks the entries that Shoots with a missing NamespacedCloudProfile may use.
     pub fn mark_strays(&mut self, sources: &Sources) {
         let mut groups: BTreeMap<(FileId, &'a str), Asks<'a>> = BTreeMap::new();
         let kind = ObjectKind::NamespacedCloudProfile.as_str();
-        let strays = self.dangling.iter().filter(|of| of.kind == kind);
-        let strays = strays.map(|of| of.item);
-        for shoot in strays.filter(|shoot| !shoot.object.meta.is_deleted()) {
+        let orphans = self
+            .dangling
+            .iter()
+            .filter(|reference| reference.kind == kind);
+        let orphans = orphans.map(|reference| reference.item);
+        for shoot in orphans.filter(|shoot| !shoot.object.meta.is_deleted()) {
             let group = groups.entry((shoot.home, provider_type(shoot)));
             group.or_default().add(shoot);
         }
         if groups.is_empty() {
             return;
         }
-        // A NamespacedCloudProfile, of which there may be thousands, is no parent.
-        let is_parent = |of: &&mut ProfileUses<'a>| of.parent.is_none();
+        // Only CloudProfiles can be parents, so skip the potentially thousands of children.
+        let is_parent = |uses: &&mut ProfileUses<'a>| uses.parent.is_none();
         let mut parents: Vec<_> = self.profiles.iter_mut().filter(is_parent).collect();
-        let all: Vec<&'a Item<'a>> = parents.iter().map(|of| of.item).collect();
+        let all: Vec<&'a Item<'a>> = parents.iter().map(|uses| uses.item).collect();
         for profile in &mut parents {
             let item = profile.item;
-            let namesakes = all.iter().filter(|of| of.key() == item.key());
-            let homes: Vec<FileId> = namesakes.map(|of| of.home).collect();
+            let namesakes = all.iter().filter(|other| other.key() == item.key());
+            let homes: Vec<FileId> = namesakes.map(|other| other.home).collect();
             let is_near = |home| nearest_file(home, &homes, sources) == Some(item.home);
-            let mut asks = Asks::default();
-            for ((home, provider_type), of_group) in &groups {
+            let mut requested = Asks::default();
+            for ((home, provider_type), group) in &groups {
                 if may_have_type(item, provider_type) && is_near(*home) {
                     profile.may_have_child = true;
-                    asks.take(of_group);
+                    requested.take(group);
                 }
             }
             let entries = profile.entries.iter().enumerate();
             let open = entries.filter(|(_, entry)| {
-                entry.presence == Presence::Listed && asks.concern(entry, profile)
+                entry.presence == Presence::Listed && requested.concern(entry, profile)
             });
             let open: Vec<usize> = open.map(|(at, _)| at).collect();
             for at in open {

@@ -1,4 +1,4 @@
-//! How each object stands with the server, whatever of its findings a run shows.
+//! Tracks each object's verdict independently of which findings are displayed.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,76 +8,76 @@ use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
 
-/// What the findings about an object come to, before silences, baselines, levels and the choice of
-/// rules take some away, and with the severities of the rules.
+/// The verdict for an object, based on default severities and before any filtering or suppression.
 #[derive(Clone, Debug)]
 pub struct Answer {
-    /// The text that holds the object.
+    /// The file that contains the object.
     pub file: FileId,
-    /// Position of the document in the text, from 0.
+    /// The zero-based document index.
     pub document: usize,
-    /// The path of the object in the document; empty unless it stands in a list.
+    /// The object's path within a `List`, otherwise empty.
     pub path: FieldPath,
-    /// The server would refuse it.
+    /// Whether the API server would reject it.
     pub refused: bool,
-    /// There are errors or warnings beside what the server would refuse.
+    /// Whether it has any error or warning.
     pub doubtful: bool,
-    /// Findings that are not among those of the outcome.
+    /// The number of its findings that were filtered out.
     pub hidden: Hidden,
-    /// Its findings, by position among those of the outcome.
+    /// The indices of its remaining findings in the outcome.
     pub findings: Vec<usize>,
 }
 
-/// Counts of findings that a run keeps back.
+/// The number of findings that were filtered out.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Hidden {
-    /// Findings that comments, annotations or a baseline accept.
+    /// Findings suppressed by a comment, an annotation or a baseline.
     pub silenced: usize,
-    /// Findings of rules that were not chosen, or below the level that is shown.
+    /// Findings from disabled rules or below the minimum severity.
     pub not_shown: usize,
 }
 
-/// Why a step takes findings away.
+/// The reason why a filter removes findings.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Step {
-    /// They are accepted.
+    /// They are suppressed.
     Silence,
-    /// They are not asked for.
+    /// Their rule or severity is not selected.
     Show,
 }
 
-/// The answers about all objects.
+/// The verdicts for all objects.
 #[derive(Clone, Debug, Default)]
 pub struct Answers {
-    /// The answers, in the order of the objects.
+    /// The verdicts, in input order.
     pub of_objects: Vec<Answer>,
-    /// The counts of all findings, also of those about no object.
+    /// The totals, including findings that belong to no object.
     pub hidden: Hidden,
 }
 
 impl Answers {
-    /// The answer about an object, which may be one of another reading of the same texts.
+    /// The verdict for an object, which may come from a separate decoding of the same files.
     #[must_use]
     pub fn of(&self, item: &Item<'_>) -> Option<&Answer> {
-        let is_same = |of: &&Answer| (of.file, of.document, &of.path) == item.standing();
+        let is_same =
+            |answer: &&Answer| (answer.file, answer.document, &answer.path) == item.standing();
         self.of_objects.iter().find(is_same)
     }
 }
 
-/// Follows findings through a run, which takes some away step by step.
+/// Counts how many findings of each object the successive filters remove.
 pub(super) struct Following {
     is_on: bool,
     answers: Answers,
-    /// The objects by what findings name them with.
+    /// Object indices, by the subject that their findings point to.
     by_subject: BTreeMap<*const Subject, usize>,
-    /// The only object of a document, to which what concerns its text belongs.
+    /// The only object in each document, to which syntax findings are attributed.
     by_document: BTreeMap<(FileId, usize), Option<usize>>,
-    /// How many findings of each object were left after the last step, and of no object.
+    /// The findings left after the last filter: per object, and without an object.
     left: (Vec<usize>, usize),
 }
 
 impl Following {
-    /// Follows the findings of some objects; nothing where there is no question.
+    /// Starts tracking. Pass `None` to disable the tracker.
     pub fn new(items: Option<&[&Item<'_>]>, findings: &[Finding]) -> Self {
         let mut new = Self {
             is_on: items.is_some(),
@@ -118,7 +118,7 @@ impl Following {
 
     fn object_of(&self, finding: &Finding) -> Option<usize> {
         let subject = &finding.subject;
-        let of_text = || {
+        let by_document = || {
             let document = (finding.place.file, subject.document);
             let is_named = subject.kind.is_some() || subject.name.is_some();
             if is_named {
@@ -128,7 +128,7 @@ impl Following {
             }
         };
         let named = self.by_subject.get(&Arc::as_ptr(subject)).copied();
-        named.or_else(of_text)
+        named.or_else(by_document)
     }
 
     fn count(&self, findings: &[Finding]) -> (Vec<usize>, usize) {
@@ -143,35 +143,35 @@ impl Following {
         (of_objects, others)
     }
 
-    /// Counts what a step took away.
+    /// Records the findings that a filter removed.
     pub fn step(&mut self, findings: &[Finding], step: Step) {
         if !self.is_on {
             return;
         }
-        let count = |hidden: &mut Hidden, gone: usize| match step {
-            Step::Silence => hidden.silenced += gone,
-            Step::Show => hidden.not_shown += gone,
+        let count = |hidden: &mut Hidden, removed: usize| match step {
+            Step::Silence => hidden.silenced += removed,
+            Step::Show => hidden.not_shown += removed,
         };
         let left = self.count(findings);
         let (before, others) = &self.left;
         let of_objects = self.answers.of_objects.iter_mut();
         for ((answer, before), left) in of_objects.zip(before).zip(&left.0) {
-            let gone = before.saturating_sub(*left);
-            count(&mut answer.hidden, gone);
-            count(&mut self.answers.hidden, gone);
+            let removed = before.saturating_sub(*left);
+            count(&mut answer.hidden, removed);
+            count(&mut self.answers.hidden, removed);
         }
         count(&mut self.answers.hidden, others.saturating_sub(left.1));
         self.left = left;
     }
 
-    /// Counts anew after a step that is none of the user's choices, or adds findings.
+    /// Recounts after an internal step, without recording anything as filtered out.
     pub fn skip(&mut self, findings: &[Finding]) {
         if self.is_on {
             self.left = self.count(findings);
         }
     }
 
-    /// The answers, with the findings that are left.
+    /// Links the remaining findings to their objects and returns the verdicts.
     pub fn end(mut self, findings: &[Finding]) -> Answers {
         for (position, finding) in findings.iter().enumerate() {
             if let Some(at) = self.object_of(finding) {

@@ -1,4 +1,4 @@
-//! What is wrong with objects beside each other: those of one name.
+//! Checks that involve several objects: duplicates, ambiguous updates and unreadable users.
 
 use crate::analysis::landscape::pairing::Stored;
 use crate::analysis::landscape::{Item, Landscape};
@@ -11,39 +11,41 @@ use crate::base::yaml::Document;
 use crate::check::lint::UnreadUser;
 use crate::check::rules::{self, Check};
 
-/// Judges objects that replace one of several stored ones, where nothing decides which.
+/// Reports objects that could update any of several stored objects.
 pub(super) fn ambiguous(
     [landscape, stored]: [&Landscape<'_>; 2],
     pairs: &Stored<'_>,
     out: &mut Vec<Finding>,
 ) {
-    // Another unreadable object may decide which belong together; what is unreadable is reported.
+    // An unreadable object might resolve the ambiguity, and is reported anyway.
     if landscape.hides_objects || stored.hides_objects {
         return;
     }
-    for of in &pairs.ambiguous {
-        let Some(item) = of.new.first() else { continue };
-        // So may an unknown part of these.
-        let mut all = of.old.iter().chain(&of.new);
+    for group in &pairs.ambiguous {
+        let Some(item) = group.new.first() else {
+            continue;
+        };
+        // So might an unreadable field.
+        let mut all = group.old.iter().chain(&group.new);
         if all.any(|item| !item.unread.is_empty()) {
             continue;
         }
         for rule in rules::all() {
             if let Check::Pairing(check) = rule.check {
-                check(of, &mut rule.reporter_of(item, out));
+                check(group, &mut rule.reporter_of(item, out));
             }
         }
     }
 }
 
-/// Judges objects that stand in their text once more.
+/// Reports objects that a file defines more than once.
 pub(super) fn repeated(
     landscape: &Landscape<'_>,
-    judged: impl Fn(FileId, &Document<'_>) -> bool,
+    is_linted: impl Fn(FileId, &Document<'_>) -> bool,
     out: &mut Vec<Finding>,
 ) {
     for (item, last) in landscape.repeated() {
-        if !judged(item.file, item.document) || !judged(last.file, last.document) {
+        if !is_linted(item.file, item.document) || !is_linted(last.file, last.document) {
             continue;
         }
         for rule in rules::all() {
@@ -54,8 +56,7 @@ pub(super) fn repeated(
     }
 }
 
-/// What may use something that a profile loses against the stored one: it could not be read, or does
-/// not say so.
+/// Finds the unreadable documents and fields that may refer to an entry that an update removes.
 pub(super) fn unread_users<'a>(snapshot: &Snapshot<'a>, pairs: &Stored<'a>) -> Vec<UnreadUser> {
     let landscape = snapshot.input;
     let changes = |item: &&'a Item<'a>| {
@@ -63,16 +64,16 @@ pub(super) fn unread_users<'a>(snapshot: &Snapshot<'a>, pairs: &Stored<'a>) -> V
         let asked = Asked::of_change(pairs.of(item)?, item);
         (!asked.is_empty()).then_some((*item, asked))
     };
-    let lose: Vec<(&Item<'_>, Asked)> = landscape
+    let shrinking: Vec<(&Item<'_>, Asked)> = landscape
         .items
         .iter()
         .filter_map(|item| changes(&item))
         .collect();
-    let Some((first, _)) = lose.first() else {
+    let Some((first, _)) = shrinking.first() else {
         return Vec::new();
     };
     let mut found = Vec::new();
-    for (profile, asked) in &lose {
+    for (profile, asked) in &shrinking {
         for (user, path) in snapshot.unreadable_users(profile, asked) {
             found.push(UnreadUser {
                 place: hidden::place(user, &path),

@@ -1,4 +1,4 @@
-//! The main job: texts in, findings out. Wires the rooms together and decides nothing itself.
+//! The lint pipeline: decodes the input, runs the rules on each object and collects the findings.
 
 mod answer;
 mod beside;
@@ -52,14 +52,14 @@ pub use reading::{Reading, texts, unknown};
 pub use uncertainty::describe_uncertainty;
 pub(crate) use update::{brought, errors_as_update, judged_as_update};
 
-/// The rules about any object: few of all, and a landscape has tens of thousands of objects.
+/// The rules that apply to every kind, selected once rather than for each object.
 static OF_OBJECTS: LazyLock<Vec<&'static Rule>> =
     LazyLock::new(|| rules::by_check(|check| matches!(check, Check::Object(_) | Check::Used(_))));
 
-/// Number of objects that a thread judges at a time.
+/// The number of objects that a thread validates per batch.
 const BATCH: usize = 64;
 
-/// Judges all texts. `old`: the stored objects that some of them replace.
+/// Lints files. Objects that also appear in `old` are validated as updates.
 ///
 /// ```
 /// use cpcap::config::Settings;
@@ -81,7 +81,7 @@ pub fn lint(sources: &Sources, judged: &[Input], old: &[Input], settings: &Setti
     lint_among(sources, judged, &[], old, settings)
 }
 
-/// Judges all texts. `context`: texts that are not judged, but hold what the others refer to.
+/// Like [`lint`], with `context` files that resolve references but are not linted.
 #[must_use]
 pub fn lint_among(
     sources: &Sources,
@@ -93,7 +93,7 @@ pub fn lint_among(
     lint_watched(sources, judged, context, old, settings, &mut |_, _| {})
 }
 
-/// The same with progress: `watch` hears from time to time how many of all objects are judged.
+/// Like [`lint_among`], and periodically calls `watch(done, total)` with object counts.
 #[must_use]
 pub fn lint_watched(
     sources: &Sources,
@@ -110,8 +110,7 @@ pub fn lint_watched(
     lint_read(sources, [&judged, &context, &old], settings, watch)
 }
 
-/// The same for texts that are already read: those to judge, those that give context, and the
-/// stored objects.
+/// Lints parsed files, given as `[input, context, stored]`.
 #[must_use]
 pub fn lint_read<'a>(
     sources: &'a Sources,
@@ -122,7 +121,7 @@ pub fn lint_read<'a>(
     lint_known(sources, files, None, settings, watch)
 }
 
-/// The same for a caller that knows which object replaces which.
+/// Lints parsed files, optionally with a precomputed pairing of new and stored objects.
 #[must_use]
 pub fn lint_known<'a>(
     sources: &'a Sources,
@@ -131,7 +130,7 @@ pub fn lint_known<'a>(
     settings: &'a Settings,
     watch: &mut dyn FnMut(usize, usize),
 ) -> Outcome {
-    // A judged file is not also context.
+    // A file that is given both ways counts as input.
     let paths: BTreeSet<&str> = files.iter().map(|file| file.source.path()).collect();
     let context_files: Vec<_> = context_files
         .iter()
@@ -282,23 +281,23 @@ fn partly_checked_documents(landscape: &Landscape<'_>) -> Vec<(FileId, usize)> {
     broken.chain(patches).chain(unknown).collect()
 }
 
-/// The findings about some objects.
+/// The result of one batch of objects.
 #[derive(Default)]
 struct Judged {
     findings: Vec<Finding>,
-    /// Documents that were not judged to the end.
+    /// The documents that were only partly validated.
     partial: Vec<(FileId, usize)>,
 }
 
-/// The places where an unreadable part may hold an object.
+/// Which sets of files may contain objects that could not be read.
 #[derive(Clone, Copy)]
 struct Hides {
-    /// Among the judged objects and the context.
+    /// The input and its context.
     others: bool,
     stored: bool,
 }
 
-/// The context in which a run judges every object.
+/// The data shared by all objects in a lint run.
 #[derive(Clone, Copy)]
 struct Run<'a> {
     sources: &'a Sources,
@@ -310,7 +309,7 @@ struct Run<'a> {
     settings: &'a Settings,
 }
 
-/// Judges the shape of a patch: what it leaves out is not missing.
+/// Checks the field names and types of a Kustomize patch. Omitted fields are not errors.
 fn patch(item: &Item<'_>, settings: &Settings, out: &mut Vec<Finding>) {
     let view = ObjectView {
         item,
@@ -328,8 +327,7 @@ fn patch(item: &Item<'_>, settings: &Settings, out: &mut Vec<Finding>) {
     out.append(&mut found);
 }
 
-/// Says whether the object was judged to the end, and not only as far as the server would come or
-/// what is at hand reaches.
+/// Lints one object. Returns `false` if a rejection or missing information cut validation short.
 fn object<'a>(
     item: &'a Item<'a>,
     old: Option<&'a Item<'a>>,
@@ -337,7 +335,7 @@ fn object<'a>(
     out: &mut Vec<Finding>,
 ) -> bool {
     let settings = run.settings;
-    let mut whole = true;
+    let mut is_complete = true;
     let incomplete = item.document.incomplete;
     let mut found = Vec::new();
     let parent = match &item.body {
@@ -367,22 +365,24 @@ fn object<'a>(
         }
     }
     run.references.judge(item, &mut found);
-    // A field with a wrong name is not missing.
-    let meant = found
+    // Do not also report a misspelled field as missing.
+    let misspelled = found
         .iter()
         .filter_map(|finding| finding.meant.as_ref())
         .map(|path| own_path(path, item));
-    let of_part = part
+    let provider_fields = part
         .map_or(&[][..], |part| &part.problems)
         .iter()
         .map(|problem| problem.field.clone());
-    // Nor is what a key that stands twice has taken away.
+    // The same goes for a field that a duplicate key overwrites.
     let replaced = repeated::replaced(item.document, item.object.node);
-    let refused = item.refused.and(meant.chain(of_part).chain(replaced));
+    let refused = item
+        .refused
+        .and(misspelled.chain(provider_fields).chain(replaced));
     let unread = provided::unread(item, provided.as_ref());
     let unread_parent = parent.map(|found| found.parent.unread());
     let stored = old.map(|old| &old.unread);
-    let mut sight = Sight {
+    let mut gaps = Sight {
         own: &unread,
         parent: unread_parent.as_ref(),
         stored,
@@ -390,21 +390,21 @@ fn object<'a>(
         item,
     };
     if old.is_none() && run.hides.stored {
-        sight.stored = Some(&hidden::EVERYTHING);
+        gaps.stored = Some(&hidden::EVERYTHING);
     }
-    // Something hidden may be the parent, or any of several.
+    // The parent is unknown if it is ambiguous or may be in an unreadable document.
     let is_open = parent.is_none() && run.hides.others || run.shoots.ties.of_user(item).is_some();
     if is_open && matches!(item.body, Body::NamespacedCloudProfile(_)) {
-        sight.parent = Some(&hidden::EVERYTHING);
+        gaps.parent = Some(&hidden::EVERYTHING);
     }
-    let mut of_profile = Vec::new();
+    let mut profile_findings = Vec::new();
     match &item.body {
         Body::CloudProfile(written) => {
             let old = old.and_then(|item| match &item.body {
                 Body::CloudProfile(profile) => Some(StoredProfile { item, profile }),
                 Body::NamespacedCloudProfile(_) | Body::Shoot(_) => None,
             });
-            of_profile = cloud_profile(item, written, provided.as_ref(), old, sight, settings);
+            profile_findings = cloud_profile(item, written, provided.as_ref(), old, gaps, settings);
         }
         Body::NamespacedCloudProfile(child) => {
             let judged = namespaced::judge(
@@ -415,19 +415,19 @@ fn object<'a>(
                 (parent, run.parents),
                 settings,
             );
-            whole = parent.is_some() && judged.stage.is_none();
+            is_complete = parent.is_some() && judged.stage.is_none();
             let texts = [Some(item), parent.map(|found| found.parent.item)];
             found.append(&mut judged.said_once(texts));
         }
         Body::Shoot(_) => {
             if let Some(written) = item.shoot() {
-                whole = run.shoots.knows(item, &written);
+                is_complete = run.shoots.knows(item, &written);
                 found.append(&mut shoot::judge(item, &written, old, run.shoots, settings));
             }
         }
     }
     drop_repetitions(&mut found, item, &refused);
-    sight.keep_known(&mut found);
+    gaps.keep_known(&mut found);
     for finding in found
         .iter_mut()
         .filter(|finding| reading::is_of_part(finding, item))
@@ -437,9 +437,9 @@ fn object<'a>(
             .as_ref()
             .and_then(|provided| provided.stage_of_decoding(item, false));
     }
-    found.append(&mut of_profile);
+    found.append(&mut profile_findings);
     stages::put_off(found, out);
-    whole && sight.is_whole()
+    is_complete && gaps.is_whole()
 }
 
 fn cloud_profile<'a>(
@@ -447,7 +447,7 @@ fn cloud_profile<'a>(
     written: &CloudProfile<'a>,
     provided: Option<&Provided<'a>>,
     old: Option<StoredProfile<'_>>,
-    sight: Sight<'_>,
+    gaps: Sight<'_>,
     settings: &Settings,
 ) -> Vec<Finding> {
     let mut profile = written.clone();
@@ -460,7 +460,7 @@ fn cloud_profile<'a>(
     let mutated = overwrites.then(|| profile.clone());
     let lacking_flavors =
         Vocabulary::new(&profile.machine_capabilities).lacking(&profile.machine_images);
-    let (mut refused, mut unread) = (Cow::Borrowed(sight.refused), Cow::Borrowed(sight.own));
+    let (mut refused, mut unread) = (Cow::Borrowed(gaps.refused), Cow::Borrowed(gaps.own));
     effective::default(&mut profile);
     if settings.operation == Operation::Create {
         let dropped = Dropped::on_create(&profile, settings.now);
@@ -510,7 +510,7 @@ fn cloud_profile<'a>(
     }
     if let Some(provided) = provided {
         if settings.preview.worker_capabilities {
-            // The vocabulary that extensions get has the worker capabilities.
+            // Extensions also receive the worker capability definitions.
             let mut core = profile.clone();
             worker::add_to(&mut core);
             let vocabulary = Vocabulary::new(&core.machine_capabilities);
@@ -535,15 +535,15 @@ fn cloud_profile<'a>(
     drop_repetitions(&mut found, item, refused);
     Sight {
         own: &unread,
-        ..sight
+        ..gaps
     }
     .keep_known(&mut found);
     found
 }
 
-/// Drops consequences of a value that strict decoding refuses: that it is missing or malformed, and
-/// findings from reading a list or a map as an empty text. A scalar counts as the intended value,
-/// so only its own path is silent.
+/// Drops follow-up errors of values that strict decoding rejects, such as "missing" for a list that
+/// was read as an empty string. A mistyped scalar is read as intended, so only findings on its own
+/// path are dropped.
 fn drop_repetitions(found: &mut Vec<Finding>, item: &Item<'_>, refused: &Refused) {
     let unreadable = |problem: &&ShapeProblem| {
         matches!(
@@ -569,7 +569,7 @@ fn drop_repetitions(found: &mut Vec<Finding>, item: &Item<'_>, refused: &Refused
     found.retain(|finding| finding.origin == Origin::Decode || !follows(finding));
 }
 
-/// A path without the one to its object.
+/// Makes a path relative to its object by removing any `items[n]` prefix.
 fn own_path(path: &FieldPath, item: &Item<'_>) -> FieldPath {
     FieldPath::of(path.below(&item.object.prefix).unwrap_or(path.steps()))
 }

@@ -1,4 +1,4 @@
-//! Judging a NamespacedCloudProfile in the stages of the server: by itself, then against its
+//! Validates a NamespacedCloudProfile in the API server's order: first alone, then against its
 //! parent.
 
 use std::borrow::Cow;
@@ -23,43 +23,42 @@ use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::matching::Matcher;
 use crate::gardener::merge::{Before, Dropped};
 
-/// The step of admission at which the server refuses.
+/// The admission step that rejects a NamespacedCloudProfile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stage {
     /// The parent is not found.
     Parent,
-    /// The server refuses a Kubernetes version.
+    /// A Kubernetes version override is invalid.
     Kubernetes,
-    /// The server refuses a change of the parent's images, or an addition to them.
+    /// A machine image override or addition is invalid.
     Overrides,
-    /// The server refuses the merged result.
+    /// The merged spec is invalid.
     Merged,
 }
 
 /// The findings, by stage.
 #[derive(Debug, Default)]
 pub struct Judged {
-    /// About the object by itself, the stored one included.
+    /// From validating the object alone, including update checks.
     pub own: Vec<Finding>,
-    /// About the object and its parent.
+    /// From validating it against its parent.
     pub admission: Vec<Finding>,
-    /// The findings of later stages, once admission no longer refuses.
+    /// From the stages that the API server reaches only once those errors are fixed.
     pub afterwards: Vec<Finding>,
-    /// Admission refuses; the server only reaches it when the object by itself is valid.
+    /// The failing admission step. It is only reached if the object alone is valid.
     pub stage: Option<Stage>,
 }
 
 impl Judged {
-    /// All findings. A finding about the object by itself is not repeated for the same bytes after
-    /// merging; and where the server refuses the object by itself, it reports the rest only
-    /// afterwards. `texts`: those of the object and its parent.
+    /// Combines the stages and drops findings that recur after merging. If the object alone is
+    /// invalid, admission errors are marked as deferred. `texts` is `[object, parent]`.
     #[must_use]
     pub fn said_once(self, texts: [Option<&Item<'_>>; 2]) -> Vec<Finding> {
-        let said: BTreeSet<_> = self.own.iter().map(about).collect();
+        let reported: BTreeSet<_> = self.own.iter().map(about).collect();
         let new = self
             .admission
             .into_iter()
-            .filter(|finding| !said.contains(&about(finding)));
+            .filter(|finding| !reported.contains(&about(finding)));
         let is_refused = self
             .own
             .iter()
@@ -86,7 +85,7 @@ impl Judged {
         all
     }
 
-    /// Leaves out the errors that a create does not have.
+    /// Keeps only the errors that would also occur on create.
     fn keep_certain(&mut self, created: Self) {
         let refusal = |finding: &Finding| {
             finding.severity == Severity::Error
@@ -101,7 +100,7 @@ impl Judged {
         if self.stage == created.stage {
             keep(&mut self.admission, &created.admission);
         } else {
-            // The end of admission is uncertain, and the findings after it are certain.
+            // Admission stops at different steps, so use the findings of the create.
             self.stage = created.stage;
             self.admission = created.admission;
             self.afterwards = created.afterwards;
@@ -109,14 +108,14 @@ impl Judged {
     }
 }
 
-/// What a finding is about: paths count anew in each stage, and something missing is told at a key
-/// beside it.
+/// Identifies a finding across stages. List indices differ between stages, and a missing field is
+/// reported at a sibling key, so this combines the location with the field name.
 fn about(finding: &Finding) -> (&'static str, Place, String) {
     let name = finding.field.last_name().to_owned();
     (finding.rule, finding.place, name)
 }
 
-/// The values that the server refuses. A fault inside one of them may only follow from that.
+/// The rejected values. Errors nested inside them may be mere consequences.
 struct RefusedValues {
     values: BTreeSet<(Place, String)>,
     inside: Vec<Bytes>,
@@ -125,7 +124,7 @@ struct RefusedValues {
 impl RefusedValues {
     fn new(found: &[Finding], texts: [Option<&Item<'_>>; 2]) -> Self {
         let refused = || found.iter().filter(|finding| finding.error_type.is_some());
-        // Something missing is told at the first key of its entry, and says nothing of that one.
+        // A missing field is reported at the entry's first key, which is not itself invalid.
         let is_entry = |place: Place| {
             let text = texts.into_iter().flatten().find(|item| {
                 let document = item.document.span;
@@ -160,12 +159,11 @@ impl RefusedValues {
     }
 }
 
-/// Judges an object. `provided`: its `providerConfig`, where cpcap knows the parent's provider; `old`:
-/// the stored object that it replaces.
+/// Validates a NamespacedCloudProfile, as an update of `old` if given. `provided` is set if the
+/// parent's provider is supported.
 ///
-/// The server drops versions that are not active, but on an update not those that the stored object
-/// has. Where nothing is known of a stored object, only what is refused with and without them is an
-/// error.
+/// The API server drops inactive versions unless the stored object has them. If the stored object
+/// is unknown, only errors that occur both with and without them are reported.
 #[must_use]
 pub fn judge<'a>(
     item: &'a Item<'a>,
@@ -175,7 +173,7 @@ pub fn judge<'a>(
     parents: (Option<Found<'a, 'a>>, &'a Parents<'a>),
     settings: &'a Settings,
 ) -> Judged {
-    let mut judged = judge_by(item, child, provided, old, parents, settings);
+    let mut result = judge_by(item, child, provided, old, parents, settings);
     let unknown = settings.operation == Operation::Update && old.is_none();
     if unknown && Dropped::of_namespaced(&child.spec, Before::Nothing, settings.now).has_versions()
     {
@@ -183,9 +181,9 @@ pub fn judge<'a>(
             operation: Operation::Create,
             ..settings.clone()
         };
-        judged.keep_certain(judge_by(item, child, provided, None, parents, &create));
+        result.keep_certain(judge_by(item, child, provided, None, parents, &create));
     }
-    judged
+    result
 }
 
 fn judge_by<'a>(
@@ -211,26 +209,26 @@ fn judge_by<'a>(
         rewriting,
         ..NamespacedView::new(item, child, spec.clone(), stored, settings)
     };
-    let mut judged = Judged {
+    let mut result = Judged {
         own: by_itself(&own),
         ..Judged::default()
     };
     let broken = broken(item);
-    judged.own.retain(|finding| !broken.hold(finding.place));
-    // An unfinished object may add anything, and so may a parent or a stored one where cpcap could
-    // not read what decides.
+    result.own.retain(|finding| !broken.hold(finding.place));
+    // Admission cannot be predicted if the object, its parent or the stored object is partly
+    // unreadable.
     let known = parent.is_none_or(|found| first_unread(found.parent.item).is_none())
         && old.is_none_or(|old| old.unread.is_settled() && item.unread.is_settled());
     if known && !item.document.incomplete {
-        // The webhook checks again what the parent's extension has accepted, but not in deletion.
+        // The provider webhook revalidates on every update, except during deletion.
         let provided = provided.filter(|provided| !provided.in_deletion);
         if own.is_unchanged() {
-            judged.admission = unchanged(&own, &spec, provided, parent);
+            result.admission = unchanged(&own, &spec, provided, parent);
         } else {
-            with_parent(&own, &spec, provided, (parent, parents), &mut judged);
+            with_parent(&own, &spec, provided, (parent, parents), &mut result);
         }
     }
-    judged
+    result
 }
 
 fn by_itself(view: &NamespacedView<'_>) -> Vec<Finding> {
@@ -261,7 +259,7 @@ fn with_parent<'a>(
     mutated: &'a CloudProfile<'a>,
     provided: Option<&'a Provided<'a>>,
     (parent, parents): (Option<Found<'a, 'a>>, &'a Parents<'a>),
-    judged: &mut Judged,
+    result: &mut Judged,
 ) {
     let item = own.item;
     let view = AdmissionView {
@@ -270,7 +268,7 @@ fn with_parent<'a>(
     };
     let mut found = admission(&view);
     let Some(family) = &view.family else {
-        (judged.admission, judged.stage) = (found, Some(Stage::Parent));
+        (result.admission, result.stage) = (found, Some(Stage::Parent));
         return;
     };
     let among = Among::new(family.parent.item, own.child.parent.name.span);
@@ -328,10 +326,10 @@ fn with_parent<'a>(
         refused.retain(|finding| !broken.iter().any(|broken| broken.hold(finding.place)));
     }
     found.append(&mut added);
-    (judged.admission, judged.afterwards, judged.stage) = (found, later, stage);
+    (result.admission, result.afterwards, result.stage) = (found, later, stage);
 }
 
-/// The findings of rules about objects and their parents.
+/// Runs the rules that compare a child with its parent.
 fn admission(view: &AdmissionView<'_>) -> Vec<Finding> {
     let (own, item) = (view.own, view.own.item);
     let among = view
@@ -339,8 +337,7 @@ fn admission(view: &AdmissionView<'_>) -> Vec<Finding> {
         .as_ref()
         .map(|family| Among::new(family.parent.item, own.child.parent.name.span));
     let mut found = Vec::new();
-    // Measuring takes longest, and its findings silence no other rule, so it runs only where its
-    // rules count.
+    // Size rules are the slowest and no other rule depends on them, so skip them when disabled.
     let wanted = |rule: &&Rule| {
         let settings = own.settings;
         rule.origin != Origin::Size
@@ -356,9 +353,9 @@ fn admission(view: &AdmissionView<'_>) -> Vec<Finding> {
     found
 }
 
-/// The server lets pass what an update leaves as it was, and then does not convert the spec to the
-/// format of the parent either (`docs/gardener/providers/README.md#namespacedcloudprofiles`); the
-/// webhooks know nothing of that.
+/// Validates an update with an unchanged spec. The API server skips admission and format
+/// conversion, but the provider webhooks still run
+/// (`docs/gardener/providers/README.md#namespacedcloudprofiles`).
 fn unchanged<'a>(
     own: &'a NamespacedView<'a>,
     mutated: &'a CloudProfile<'a>,
@@ -373,8 +370,8 @@ fn unchanged<'a>(
     provider::child(own, mutated, &own.prepared.profile, family, provided, among)
 }
 
-/// Findings about the merged profile that stand in the child: the parent has the others. A child
-/// without entries of these lists has none, and need not be compared: see [`Check::Effective`].
+/// Runs [`Check::Effective`] rules on the merged profile and keeps the findings located in the
+/// child; the rest are reported for the parent. A child without images or types cannot have any.
 fn proofs(own: &NamespacedView<'_>, family: &Family<'_>, among: Among<'_>) -> Vec<Finding> {
     let uniform = &family.new.uniform;
     if uniform.machine_types.is_empty()
@@ -414,7 +411,7 @@ fn proofs(own: &NamespacedView<'_>, family: &Family<'_>, among: Among<'_>) -> Ve
     found
 }
 
-/// Runs the rules for specs on a part.
+/// Runs the spec rules on one part of a profile.
 fn spec<'a>(
     own: &'a NamespacedView<'a>,
     profile: &'a CloudProfile<'a>,
@@ -444,16 +441,15 @@ fn spec<'a>(
     }
 }
 
-/// The bytes of an object that could not be decoded. Decoding reports them; consequences after
-/// merging are not reported.
+/// The spans with decoding errors. Follow-up errors inside them are dropped.
 fn broken(item: &Item<'_>) -> Bytes {
     Bytes::new(item.file, item.shape.iter().map(|problem| problem.span))
 }
 
-/// Spans of a text, to ask whether one of them holds others.
+/// A set of spans in one file that supports containment queries.
 struct Bytes {
     file: FileId,
-    /// By start: where the spans that have begun there, or before, end at the latest.
+    /// Maps each start offset to the largest end of any span that starts there or earlier.
     ends: BTreeMap<u32, u32>,
 }
 
@@ -477,7 +473,7 @@ impl Bytes {
         file == self.file && before.is_some_and(|(_, end)| span.end <= *end)
     }
 
-    /// The same by a span with more bytes.
+    /// Whether a strictly larger span contains this one.
     fn hold_inside(&self, Place { file, span }: Place) -> bool {
         let before = self.ends.range(..span.start).next_back();
         let here = self.ends.get(&span.start);

@@ -1,4 +1,4 @@
-//! The answer of a run: findings, counts, and how cpcap read the texts.
+//! The result of a lint run.
 
 use std::collections::BTreeSet;
 
@@ -10,27 +10,26 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Place};
 use crate::check::lint::Answers;
 
-/// The answer of `lint`: the findings, and how cpcap read the texts.
+/// The findings and statistics of a lint run.
 #[derive(Clone, Debug, Default)]
 pub struct Outcome {
     /// The findings, sorted by file name, document, position and rule.
     pub findings: Vec<Finding>,
     /// How many findings of each severity there are.
     pub summary: Summary,
-    /// The texts that were judged, in the order of the inputs.
+    /// The linted files, in input order.
     pub files: Vec<FileId>,
-    /// Those that hold several objects, so that a path alone does not say which one is meant.
+    /// The files with several objects, in which a field path alone is ambiguous.
     pub crowded: BTreeSet<FileId>,
-    /// The documents that were skipped: the file, what they are, and their document index.
+    /// The documents of unsupported kinds.
     pub skipped: Vec<Skipped>,
-    /// How the texts were read.
+    /// Which parsers were used.
     pub readers: Readers,
-    /// The objects that replace one of several stored objects, where nothing decides which: cpcap
-    /// judges them without a stored one.
+    /// The objects that match several stored objects. They are validated without one.
     pub ambiguous: Vec<Rivals>,
-    /// What may use something that a profile loses: it could not be read, or does not say whether.
+    /// The unreadable objects that may use an entry that an update removes.
     pub unread_users: Vec<UnreadUser>,
-    /// How each object stands, where the settings ask for that.
+    /// The verdict for each object, if `Settings::answers` is set.
     pub answers: Answers,
 }
 
@@ -46,79 +45,82 @@ impl Outcome {
     }
 }
 
-/// How many documents of YAML took which way into their trees (`docs/reading.md#in-one-pass`).
+/// The number of YAML documents that each parser handled.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Readers {
-    /// Documents that `yaml::quick` read in one pass.
+    /// Documents handled by the fast parser.
     pub quick: usize,
-    /// Documents that needed the YAML parser.
+    /// Documents that needed the general parser.
     pub parser: usize,
 }
 
-/// A document of another kind.
+/// A document of an unsupported kind.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Skipped {
-    /// The text that holds the document.
+    /// The file that contains the document.
     pub file: FileId,
-    /// Position of the document in the text, from 0.
+    /// The zero-based document index.
     pub document: usize,
-    /// `apiVersion`, where there is one.
+    /// Its `apiVersion`, if present.
     pub api_version: Option<String>,
-    /// `kind`, where there is one.
+    /// Its `kind`, if present.
     pub kind: Option<String>,
 }
 
-/// The counts of a run.
+/// The totals of a lint run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Summary {
     /// Files read.
     pub files: usize,
-    /// Documents in them; items of lists count each.
+    /// Documents read. Each item of a `List` counts as one.
     pub documents: usize,
-    /// Documents of other kinds.
+    /// Documents skipped because of their kind.
     pub skipped: usize,
-    /// Findings of severity error.
+    /// The number of errors.
     pub errors: usize,
-    /// Findings of severity warning.
+    /// The number of warnings.
     pub warnings: usize,
-    /// Findings of severity note.
+    /// The number of notes.
     pub notes: usize,
-    /// Findings that were silenced.
+    /// Suppressed findings.
     pub ignored: usize,
-    /// Findings below the level that is shown (`--level`).
+    /// Findings hidden by `--level`.
     pub not_shown: NotShown,
     /// Findings that have a fix.
     pub fixable: Fixable,
-    /// What was fixed, on a run with `--fix`; the other counts are of what is left.
+    /// The fixes applied by `--fix`. The other totals describe the remaining findings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fixes: Option<FixCounts>,
 }
 
-/// The counts of findings that are not shown.
+/// The number of findings hidden by `--level`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct NotShown {
-    /// Findings of severity warning.
+    /// Hidden warnings.
     pub warnings: usize,
-    /// Findings of severity note.
+    /// Hidden notes.
     pub notes: usize,
 }
 
-/// The counts of findings that have a fix.
+/// The number of findings that have a fix.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Fixable {
-    /// Those that `--fix` makes.
+    /// Fixes that `--fix` applies.
     pub safe: usize,
-    /// Those that a person should look at, which `--unsafe-fixes` makes as well.
+    /// Fixes that need review and require `--unsafe-fixes`.
     #[serde(rename = "unsafe")]
     pub doubtful: usize,
 }
 
 impl Fixable {
-    /// Counts the fixes of some findings.
+    /// Counts the available fixes.
     pub(crate) fn of<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Self {
         let mut counts = Self::default();
-        for fix in findings.into_iter().filter_map(|of| of.fix.as_ref()) {
+        for fix in findings
+            .into_iter()
+            .filter_map(|finding| finding.fix.as_ref())
+        {
             if fix.safe {
                 counts.safe += 1;
             } else {
@@ -129,7 +131,7 @@ impl Fixable {
     }
 }
 
-/// The counts of a run that fixes.
+/// The totals of a run with `--fix`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "Fixes")]
 pub struct FixCounts {
@@ -137,17 +139,17 @@ pub struct FixCounts {
     pub fixed: usize,
     /// Files that were changed.
     pub files: usize,
-    /// Findings that `--unsafe-fixes` would fix, too.
+    /// Additional findings that `--unsafe-fixes` would fix.
     pub more: usize,
 }
 
-/// What may use something that a profile loses: it could not be read, or does not say whether.
+/// An unreadable document or field that may refer to an entry that an update removes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnreadUser {
-    /// Where it stands.
+    /// Its location.
     pub place: Place,
-    /// Why that is not known: `no file tells spec.kubernetes.version of Shoot garden-a/web`
+    /// The reason, such as `cannot read spec.kubernetes.version of Shoot garden-a/web`.
     pub what: String,
-    /// The profile: `CloudProfile aws`
+    /// The updated profile, such as `CloudProfile aws`.
     pub profile: String,
 }

@@ -1,4 +1,4 @@
-//! What the rules for `providerConfig`s see of a profile, and what a webhook changes of it.
+//! Runs the `providerConfig` rules on a profile.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -17,8 +17,8 @@ use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::part::Webhook;
 
-/// The changes of a webhook to the flavors of a profile. `changed`: a CloudProfile as written, and
-/// as the webhook leaves it.
+/// Describes how the mutating webhook rewrites flavors. `changed` is the CloudProfile before and
+/// after.
 pub(super) fn rewriting(
     provided: &Provided<'_>,
     item: &Item<'_>,
@@ -37,7 +37,7 @@ pub(super) fn rewriting(
     }
 }
 
-/// The lists of flavors that a webhook takes away.
+/// The `capabilityFlavors` lists that the webhook clears.
 fn emptied(written: &CloudProfile<'_>, mutated: &CloudProfile<'_>) -> BTreeSet<FieldPath> {
     let mut emptied = BTreeSet::new();
     for (at, (before, after)) in written
@@ -62,7 +62,7 @@ fn emptied(written: &CloudProfile<'_>, mutated: &CloudProfile<'_>) -> BTreeSet<F
     emptied
 }
 
-/// The rules for `providerConfig`s on a CloudProfile.
+/// Validates the `providerConfig` of a CloudProfile.
 pub(super) fn cloud_profile<'a>(
     view: &ProfileView<'a>,
     provided: &'a Provided<'a>,
@@ -120,10 +120,9 @@ pub(super) fn cloud_profile<'a>(
     run(&view, None)
 }
 
-/// The profile as the webhook gets it: the server fills in the legacy architectures before, on
-/// create and update alike (`docs/gardener/providers/README.md#order`). With a vocabulary, only
-/// extensions that know no flavors look at them. `stored`: the same profile as the server stores
-/// it.
+/// Copies the legacy `architectures` from the defaulted profile `stored`. The API server sets them
+/// before calling the webhook, on both create and update
+/// (`docs/gardener/providers/README.md#order`), and extensions without flavor support rely on them.
 fn with_architectures<'p, 'a>(
     profile: &'p CloudProfile<'a>,
     stored: &CloudProfile<'a>,
@@ -145,8 +144,8 @@ fn with_architectures<'p, 'a>(
     Cow::Owned(shown)
 }
 
-/// The rules for `providerConfig`s on a NamespacedCloudProfile. `spec`: as the mutating webhook leaves
-/// it; `core`: as the validating one sees it.
+/// Validates the `providerConfig` of a NamespacedCloudProfile. `spec` is the mutating webhook's
+/// output, and `core` the validating webhook's input.
 pub(super) fn child(
     own: &NamespacedView<'_>,
     spec: &CloudProfile<'_>,
@@ -156,27 +155,26 @@ pub(super) fn child(
     among: Among<'_>,
 ) -> Vec<Finding> {
     let parent = family.parent;
-    let (mut whole, mut of_parent_core) = (
+    let (mut whole, mut parent_core) = (
         Cow::Borrowed(&family.new.merged.profile),
         Cow::Borrowed(&parent.profile),
     );
     let mut vocabulary = Cow::Borrowed(&parent.vocabulary);
     if own.settings.preview.worker_capabilities {
         worker::add_to(whole.to_mut());
-        worker::add_to(of_parent_core.to_mut());
-        vocabulary = Cow::Owned(Vocabulary::new(&of_parent_core.machine_capabilities));
+        worker::add_to(parent_core.to_mut());
+        vocabulary = Cow::Owned(Vocabulary::new(&parent_core.machine_capabilities));
     }
     let (whole, vocabulary) = (&*whole, &*vocabulary);
-    let of_parent = parent.provided.as_ref().unwrap_or(provided);
-    let artifacts = Artifacts::merged(of_parent, Some(provided), whole, vocabulary);
+    let parent_provider = parent.provided.as_ref().unwrap_or(provided);
+    let artifacts = Artifacts::merged(parent_provider, Some(provided), whole, vocabulary);
     let faults = match provided.is_foreign() {
         true => Vec::new(),
-        false => provided.provider.child_faults(
-            core,
-            &of_parent_core,
-            vocabulary,
-            provided.part.as_ref(),
-        ),
+        false => {
+            provided
+                .provider
+                .child_faults(core, &parent_core, vocabulary, provided.part.as_ref())
+        }
     };
     let matcher = Matcher::new(whole);
     let view = ProvidedView {
@@ -213,7 +211,7 @@ fn run(view: &ProvidedView<'_>, among: Option<Among<'_>>) -> Vec<Finding> {
             check(view, &mut rule.reporter_of(item, &mut found).among(among));
         }
     }
-    // What is refused without a field could not be decoded; no webhook refuses what others judge.
+    // Errors without a type are decoding errors, whose stage depends on the extension's webhooks.
     for finding in found
         .iter_mut()
         .filter(|finding| finding.stage.is_some() && finding.error_type.is_none())

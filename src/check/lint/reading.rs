@@ -1,5 +1,4 @@
-//! The faults that keep kubectl and the server from reading a text. Nothing here judges its
-//! meaning.
+//! Runs the rules for YAML syntax and strict decoding.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
@@ -15,7 +14,7 @@ use crate::check::rules::{self, Check, DocumentView, ObjectView, Rule};
 
 use super::{own_path, sink};
 
-/// The faults of texts as YAML.
+/// Checks the YAML syntax of files.
 #[must_use]
 pub fn texts<'f>(sources: &Sources, files: impl Iterator<Item = &'f ReadFile<'f>>) -> Vec<Finding> {
     let mut found = Vec::new();
@@ -24,7 +23,7 @@ pub fn texts<'f>(sources: &Sources, files: impl Iterator<Item = &'f ReadFile<'f>
     found
 }
 
-/// The faults that keep documents of texts from being one of the three kinds.
+/// Checks documents whose `apiVersion` or `kind` is not recognised.
 #[must_use]
 pub fn unknown<'f>(files: impl Iterator<Item = &'f ReadFile<'f>>) -> Vec<Finding> {
     let mut found = Vec::new();
@@ -40,28 +39,27 @@ pub fn unknown<'f>(files: impl Iterator<Item = &'f ReadFile<'f>>) -> Vec<Finding
     found
 }
 
-/// The texts that a run has read, for a question that does not judge.
+/// Checks only syntax and decoding, for commands other than `lint`.
 #[derive(Clone, Copy, Debug)]
 pub struct Reading<'r, 'a> {
-    /// The texts of the run, each once.
+    /// The parsed files, without duplicates.
     pub files: &'r [&'a ReadFile<'a>],
-    /// The landscapes that the texts hold.
+    /// The objects decoded from them.
     pub landscapes: &'r [&'a Landscape<'a>],
-    /// The CloudProfiles that the NamespacedCloudProfiles name.
+    /// The parents of the NamespacedCloudProfiles.
     pub parents: &'r Parents<'a>,
     /// The settings of the run.
     pub settings: &'r Settings,
 }
 
 impl<'a> Reading<'_, 'a> {
-    /// The findings about values that kubectl does not send or strict decoding refuses. `only`: the
-    /// texts to judge.
+    /// The syntax and decoding errors in the files that `only` selects.
     #[must_use]
     pub fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
         let files = || self.files.iter().copied().filter(|file| only(file.file));
         let mut found = texts(sources, files());
         let templates: BTreeSet<(FileId, usize)> = files().flat_map(broken_templates).collect();
-        let judged = |file: FileId, document: &Document<'_>| {
+        let is_checked = |file: FileId, document: &Document<'_>| {
             only(file) && !templates.contains(&(file, document.index))
         };
         for landscape in self.landscapes {
@@ -69,14 +67,14 @@ impl<'a> Reading<'_, 'a> {
                 .others
                 .iter()
                 .chain(&landscape.lists)
-                .filter(|other| judged(other.file, other.document))
+                .filter(|other| is_checked(other.file, other.document))
             {
                 others(other, &mut found);
             }
             for item in landscape
                 .items
                 .iter()
-                .filter(|item| judged(item.file, item.document))
+                .filter(|item| is_checked(item.file, item.document))
             {
                 self.object(item, sources, &mut found);
             }
@@ -91,8 +89,7 @@ impl<'a> Reading<'_, 'a> {
 
     fn object(&self, item: &'a Item<'a>, sources: &Sources, out: &mut Vec<Finding>) {
         let before = out.len();
-        // The extension refuses parts of `providerConfig`, and the name of the whole depends on the
-        // provider.
+        // The provider determines how `providerConfig` is decoded and what its type is called.
         let provided = if item.shape.is_empty() {
             None
         } else {
@@ -123,8 +120,8 @@ impl<'a> Reading<'_, 'a> {
     }
 }
 
-/// Whether strict decoding refuses something in `providerConfig`. The API server hands that on as
-/// it is: who cannot decode it is the extension.
+/// Whether a decoding error is inside `providerConfig`. The API server passes that field through,
+/// so the extension reports the error.
 pub(super) fn is_of_part(finding: &Finding, item: &Item<'_>) -> bool {
     finding.origin == Origin::Decode
         && own_path(&finding.field, item)

@@ -1,4 +1,4 @@
-//! The updates of a run that other objects keep from being made.
+//! Runs the rules for profile updates that conflict with existing users.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::check::rules::{self, Check, ReferencesView};
 
-/// The entries of stored profiles that go although others use them, by the place of the new object.
+/// The conflicts of all updated profiles.
 #[derive(Default)]
 pub(super) struct References<'a> {
     by_place: ByPlace<'a>,
@@ -81,19 +81,21 @@ impl<'a> References<'a> {
     }
 }
 
-/// What goes from a profile, by the places of the new objects.
+/// The stored profile and the conflicts, by updated profile.
 type ByPlace<'a> = BTreeMap<Standing<'a>, (&'a Item<'a>, Vec<InUse<'a>>)>;
 
-/// Keeps of those who may mean several profiles only what each of these refuses.
+/// Keeps a conflict with an ambiguous reference only if it occurs with every candidate profile.
 fn keep_certain<'a>(by_place: &mut ByPlace<'a>, ties: &Ties<'a>) {
-    let loses = |profile: &'a Item<'a>, of: &InUse<'a>| {
+    let loses = |profile: &'a Item<'a>, conflict: &InUse<'a>| {
         let found = by_place.get(&profile.standing()).map(|(_, found)| found);
-        let is_it = |other: &InUse<'a>| other.what == of.what && std::ptr::eq(other.user, of.user);
+        let is_it = |other: &InUse<'a>| {
+            other.what == conflict.what && std::ptr::eq(other.user, conflict.user)
+        };
         found.is_some_and(|found| found.iter().any(is_it))
     };
-    let is_open = |of: &InUse<'a>| {
-        let tie = ties.of_user(of.user);
-        tie.is_some_and(|tie| !tie.profiles.iter().all(|profile| loses(profile, of)))
+    let is_open = |conflict: &InUse<'a>| {
+        let tie = ties.of_user(conflict.user);
+        tie.is_some_and(|tie| !tie.profiles.iter().all(|profile| loses(profile, conflict)))
     };
     let open: Vec<Vec<bool>> = by_place
         .values()

@@ -1,4 +1,4 @@
-//! Judging a Shoot against its profile, in the stages of the server.
+//! Validates a Shoot against its profile, in the API server's order of stages.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -19,7 +19,7 @@ use crate::gardener::shoot::{self, Artifacts, Fault, Known, Offer, Request};
 static OF_SHOOTS: LazyLock<Vec<&'static Rule>> =
     LazyLock::new(|| rules::by_check(|check| matches!(check, Check::Shoot(_))));
 
-/// The profiles of a run, ready for judging Shoots.
+/// The per-profile data needed to validate Shoots.
 #[derive(Clone, Copy)]
 pub(super) struct Profiles<'a> {
     pub(super) referred: &'a Referred<'a>,
@@ -27,11 +27,11 @@ pub(super) struct Profiles<'a> {
     pub(super) maintenance: &'a BTreeMap<usize, Plans<'a>>,
     pub(super) artifacts: &'a BTreeMap<usize, Artifacts<'a, 'a>>,
     pub(super) ties: &'a Ties<'a>,
-    /// A profile may stand in what could not be read.
+    /// Whether an unreadable document may contain a profile.
     pub(super) hidden: bool,
 }
 
-/// The offer of each profile that a Shoot refers to.
+/// Builds the admission lookup tables of each referenced profile.
 pub(super) fn offers<'a>(matchers: &'a Matchers<'a, 'a>, now: Time) -> BTreeMap<usize, Offer<'a>> {
     matchers
         .iter()
@@ -39,22 +39,22 @@ pub(super) fn offers<'a>(matchers: &'a Matchers<'a, 'a>, now: Time) -> BTreeMap<
         .collect()
 }
 
-/// The same profiles, prepared for questions about maintenance.
+/// Builds the maintenance planner of each referenced profile.
 pub(super) fn maintenance<'a>(
     matchers: &'a Matchers<'a, 'a>,
     now: Time,
 ) -> BTreeMap<usize, Plans<'a>> {
-    let of = |matcher| Plans::new(Maintenance::new(matcher), now);
+    let planner = |matcher| Plans::new(Maintenance::new(matcher), now);
     matchers
         .iter()
-        .map(|(at, (_, matcher))| (*at, of(matcher)))
+        .map(|(at, (_, matcher))| (*at, planner(matcher)))
         .collect()
 }
 
-/// The artifacts of each of these profiles, where cpcap knows how they are looked up. Other
-/// rules report a `providerConfig` that is missing or cannot be decoded.
+/// Builds the image lookup of each profile with a supported provider. Other rules report a missing
+/// or undecodable `providerConfig`.
 pub(super) fn artifacts<'a>(referred: &'a Referred<'a>) -> BTreeMap<usize, Artifacts<'a, 'a>> {
-    let of = |(at, usable): (usize, &'a Usable<'a>)| {
+    let lookup = |(at, usable): (usize, &'a Usable<'a>)| {
         let artifacts = usable.artifacts.as_ref()?;
         let told = artifacts.is_there
             && usable.unread(&["spec.providerConfig"]).is_none()
@@ -62,11 +62,11 @@ pub(super) fn artifacts<'a>(referred: &'a Referred<'a>) -> BTreeMap<usize, Artif
             && artifacts.provider.lookup.is_known();
         told.then(|| (at, Artifacts::new(artifacts.catalog(&usable.profile))))
     };
-    referred.profiles().filter_map(of).collect()
+    referred.profiles().filter_map(lookup).collect()
 }
 
 impl<'a> Profiles<'a> {
-    /// Whether the profile of a Shoot is at hand.
+    /// Whether a Shoot's profile is available and readable.
     pub(super) fn knows(self, item: &'a Item<'a>, shoot: &Shoot<'a>) -> bool {
         matches!(self.of(item, shoot), Profile::Known(..))
     }
@@ -127,7 +127,7 @@ fn known<'a>(profile: Profile<'a>) -> Known<'a, 'a> {
     }
 }
 
-/// Judges a Shoot. `old`: the stored object that it replaces.
+/// Validates a Shoot, as an update of `old` if given.
 pub(super) fn judge<'a>(
     item: &'a Item<'a>,
     written: &Shoot<'a>,
@@ -135,14 +135,14 @@ pub(super) fn judge<'a>(
     profiles: Profiles<'a>,
     settings: &'a Settings,
 ) -> Vec<Finding> {
-    // An unfinished object may still have what seems to be missing.
+    // Fields that look missing may follow the syntax error.
     if item.document.incomplete {
         return Vec::new();
     }
     let before = old.and_then(|item| Some((item, item.shoot()?)));
     let stored = before.as_ref().map(|(item, shoot)| (*item, shoot));
     let create = settings.operation == Operation::Create;
-    // An object in deletion is stored, and nothing of it is new.
+    // A Shoot that is being deleted already exists, so treat it as unchanged.
     let is_going = item.object.meta.is_deleted();
     let stored = stored.or_else(|| (is_going && !create).then_some((item, written)));
     let profile = profiles.of(item, written);
@@ -170,7 +170,7 @@ pub(super) fn judge<'a>(
                 .map_or_else(Vec::new, |terms| shoot::webhook(&judged, terms)),
         );
     }
-    // Admission does not repeat the faults of static validation.
+    // Drop admission errors that static validation already reports.
     let said: BTreeSet<_> = judged
         .statics
         .iter()
@@ -212,13 +212,13 @@ pub(super) fn judge<'a>(
         ..
     } = profile
     {
-        // The stored object is completed by as much, so that equal pools stay equal.
-        let by_rest = |of: Profile<'a>| match of {
+        // Default the stored Shoot the same way, so that unchanged pools still compare equal.
+        let by_rest = |profile: Profile<'a>| match profile {
             Profile::Unread {
                 rest: Some((_, offer)),
                 ..
             } => Known::Offer(offer),
-            _ => known(of),
+            _ => known(profile),
         };
         let request = Request {
             profile: Known::Offer(offer),
@@ -248,7 +248,7 @@ pub(super) fn judge<'a>(
     found
 }
 
-/// The faults of a Shoot in the words of their rules, by stages.
+/// Converts a Shoot's validation errors into findings, stage by stage.
 fn worded<'a>(view: &ShootView<'a>) -> Vec<Finding> {
     let item = view.item;
     let judged = view.judged;

@@ -1,5 +1,5 @@
-//! The one place that chooses, silences, accepts, orders and counts findings. It also judges the
-//! silences themselves, once their effect is known.
+//! Filters, suppresses, sorts and counts findings, then reports unused suppressions and baseline
+//! entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -15,7 +15,7 @@ use crate::base::source::{FileId, Sources};
 use crate::check::rules::{self, BaselineView, Check, Role, Rule, SilenceView};
 use crate::check::suppress::{Reach, Silence, Silences, State, set_anchors};
 
-/// The texts that a run has read and judged.
+/// The files and objects of a lint run.
 #[derive(Clone, Copy)]
 pub(super) struct Read<'a> {
     pub sources: &'a Sources,
@@ -25,7 +25,8 @@ pub(super) struct Read<'a> {
     pub context_files: &'a [&'a ReadFile<'a>],
     pub old_files: &'a [&'a ReadFile<'a>],
     pub provider_rules: &'a ProviderRules,
-    /// The documents that cpcap judges only in part, because something is missing or refused.
+    /// The documents that were only partly validated, because of a rejection or missing
+    /// information.
     pub partial: &'a BTreeSet<(FileId, usize)>,
 }
 
@@ -38,23 +39,17 @@ pub(super) fn finish(read: Read<'_>, mut findings: Vec<Finding>, settings: &Sett
     } = read;
     let choice = &settings.choice;
     let chosen = |finding: &Finding| choice.shows(finding.rule, finding.place.file);
+    let all_files = [files, read.context_files, read.old_files].concat();
     let anchored = |findings: &mut Vec<Finding>| {
-        set_anchors(
-            findings,
-            files
-                .iter()
-                .chain(read.context_files)
-                .chain(read.old_files)
-                .copied(),
-        );
+        set_anchors(findings, all_files.iter().copied());
     };
     let all = landscape.all();
     let followed = settings.answers.then_some(&all[..]);
-    let mut following = Following::new(followed, &findings);
+    let mut tracker = Following::new(followed, &findings);
     findings.retain(chosen);
-    following.step(&findings, Step::Show);
+    tracker.step(&findings, Step::Show);
     drop_refused_shadows(&mut findings);
-    following.skip(&findings);
+    tracker.skip(&findings);
     anchored(&mut findings);
     let items = all
         .iter()
@@ -70,33 +65,33 @@ pub(super) fn finish(read: Read<'_>, mut findings: Vec<Finding>, settings: &Sett
         false => Silences::default(),
     };
     let mut ignored = silences.apply(&mut findings, sources);
-    following.step(&findings, Step::Silence);
-    let judge = Judge {
+    tracker.step(&findings, Step::Silence);
+    let auditor = Judge {
         read,
         choice,
         judged: files.iter().map(|file| file.file).collect(),
     };
-    let mut said = Vec::new();
+    let mut meta_findings = Vec::new();
     for silence in silences
         .all
         .iter_mut()
-        .filter(|silence| judge.judged.contains(&silence.place.file))
+        .filter(|silence| auditor.judged.contains(&silence.place.file))
     {
-        judge.settle(silence);
-        about_silence(silence, sources, &mut said);
+        auditor.settle(silence);
+        about_silence(silence, sources, &mut meta_findings);
     }
-    said.retain(chosen);
-    anchored(&mut said);
-    ignored += silences.apply(&mut said, sources);
-    findings.append(&mut said);
-    following.skip(&findings);
+    meta_findings.retain(chosen);
+    anchored(&mut meta_findings);
+    ignored += silences.apply(&mut meta_findings, sources);
+    findings.append(&mut meta_findings);
+    tracker.skip(&findings);
     if let Some(mut baseline) = settings.baseline.clone() {
         ignored += baseline.apply(&mut findings);
-        following.step(&findings, Step::Silence);
-        judge.outdated(&baseline, &mut said);
-        said.retain(chosen);
-        findings.append(&mut said);
-        following.skip(&findings);
+        tracker.step(&findings, Step::Silence);
+        auditor.outdated(&baseline, &mut meta_findings);
+        meta_findings.retain(chosen);
+        findings.append(&mut meta_findings);
+        tracker.skip(&findings);
     }
     for finding in &mut findings {
         if let Some(severity) = choice.severity(finding.rule, finding.place.file) {
@@ -104,46 +99,19 @@ pub(super) fn finish(read: Read<'_>, mut findings: Vec<Finding>, settings: &Sett
         }
     }
     let not_shown = hide(&mut findings, settings);
-    following.step(&findings, Step::Show);
+    tracker.step(&findings, Step::Show);
     rules::causes::trace(
         &mut findings,
-        files
-            .iter()
-            .chain(read.context_files)
-            .chain(read.old_files)
-            .copied(),
+        all_files.iter().copied(),
         all.iter().copied().chain(&landscape.patches),
     );
     sort(&mut findings, sources);
     let skipped = skipped(landscape);
-    let count = |severity| {
-        findings
-            .iter()
-            .filter(|finding| finding.severity == severity)
-            .count()
-    };
-    // An unreadable document holds no unit, and still counts as one.
-    let unread = |file: &ReadFile<'_>| {
-        let documents = file
-            .documents
-            .iter()
-            .filter(|document| !file.strangers.contains(&document.index));
-        documents
-            .filter(|document| document.tree.root().is_none())
-            .count()
-    };
-    let empty: usize = files.iter().map(|file| unread(file)).sum();
     let summary = Summary {
-        files: files.len(),
-        documents: all.len() + landscape.patches.len() + landscape.others.len() + empty,
         skipped: skipped.len(),
-        errors: count(Severity::Error),
-        warnings: count(Severity::Warning),
-        notes: count(Severity::Note),
         ignored,
         not_shown,
-        fixable: Fixable::of(&findings),
-        fixes: None,
+        ..count_totals(landscape, &findings)
     };
     let (mut known, mut crowded) = (BTreeSet::new(), BTreeSet::new());
     for item in &all {
@@ -153,7 +121,7 @@ pub(super) fn finish(read: Read<'_>, mut findings: Vec<Finding>, settings: &Sett
     }
     Outcome {
         crowded,
-        answers: following.end(&findings),
+        answers: tracker.end(&findings),
         findings,
         summary,
         files: files.iter().map(|file| file.file).collect(),
@@ -164,8 +132,7 @@ pub(super) fn finish(read: Read<'_>, mut findings: Vec<Finding>, settings: &Sett
     }
 }
 
-/// An entry that admission refuses beside its parent's replaces nothing: its replacement is not
-/// reported as well.
+/// Drops "shadows the parent's entry" findings for entries that admission rejects anyway.
 fn drop_refused_shadows(findings: &mut Vec<Finding>) {
     let shadows = |finding: &Finding| rules::role(finding.rule) == Some(Role::Shadow);
     let entry = |finding: &Finding| {
@@ -187,7 +154,7 @@ fn drop_refused_shadows(findings: &mut Vec<Finding>) {
     }
 }
 
-/// Takes out what is below the level that is shown, and counts it.
+/// Removes and counts the findings below the minimum severity.
 fn hide(findings: &mut Vec<Finding>, settings: &Settings) -> NotShown {
     let mut count = NotShown::default();
     findings.retain(|finding| {
@@ -205,8 +172,7 @@ fn hide(findings: &mut Vec<Finding>, settings: &Settings) -> NotShown {
     count
 }
 
-/// Sorts by file name, document, position and rule; what follows from something else stands after
-/// it.
+/// Sorts by file name, document, position and rule. Consequences come after their cause.
 pub(super) fn sort(findings: &mut [Finding], sources: &Sources) {
     findings.sort_by(|a, b| {
         let key = |finding: &Finding| {
@@ -222,7 +188,7 @@ pub(super) fn sort(findings: &mut [Finding], sources: &Sources) {
     });
 }
 
-/// The documents that needed the parser; JSON has a reader of its own.
+/// Counts the documents per YAML parser. JSON has its own parser and is not counted.
 fn readers(files: &[&ReadFile<'_>]) -> Readers {
     let mut readers = Readers::default();
     for document in files.iter().flat_map(|file| &file.documents) {
@@ -275,17 +241,17 @@ fn about_silence(silence: &Silence, sources: &Sources, out: &mut Vec<Finding>) {
     }
 }
 
-/// Knows the rules for which a run can say that they found nothing.
+/// Finds suppressions and baseline entries that are certainly unused.
 struct Judge<'a> {
     read: Read<'a>,
     choice: &'a Choice,
-    /// The texts that were judged, not only read.
+    /// The linted files, excluding the context.
     judged: BTreeSet<FileId>,
 }
 
 impl Judge<'_> {
-    /// Whether a rule can be asked on any run: not what needs the stored object, where there is
-    /// none, nor what needs all Shoots.
+    /// Whether a rule's lack of findings is conclusive. It is not if the rule needs all Shoots, or
+    /// stored objects that were not given.
     fn can_ask(&self, rule: &Rule) -> bool {
         let off = self.read.provider_rules == &ProviderRules::Off;
         if off && matches!(rule.check, Check::Provided(_) | Check::ProviderFault) {
@@ -310,7 +276,7 @@ impl Judge<'_> {
         }
     }
 
-    /// Says of the selectors that silenced nothing what that means.
+    /// Classifies each selector that suppressed nothing as unknown, unused or not checked.
     fn settle(&self, silence: &mut Silence) {
         let file = silence.place.file;
         let document = (!matches!(silence.reach, Reach::File)).then_some(silence.document);
@@ -374,5 +340,35 @@ impl Judge<'_> {
                 finding.anchor = format!("{} {} {}", entry.file, entry.rule, entry.at);
             }
         }
+    }
+}
+
+fn count_totals(landscape: &Landscape<'_>, findings: &[Finding]) -> Summary {
+    let files = landscape.files();
+    let count = |severity| {
+        findings
+            .iter()
+            .filter(|finding| finding.severity == severity)
+            .count()
+    };
+    // An unparsable document yields no object but still counts as a document.
+    let unread = |file: &ReadFile<'_>| {
+        let documents = file
+            .documents
+            .iter()
+            .filter(|document| !file.strangers.contains(&document.index));
+        documents
+            .filter(|document| document.tree.root().is_none())
+            .count()
+    };
+    let empty: usize = files.iter().map(|file| unread(file)).sum();
+    Summary {
+        files: files.len(),
+        documents: landscape.all().len() + landscape.patches.len() + landscape.others.len() + empty,
+        errors: count(Severity::Error),
+        warnings: count(Severity::Warning),
+        notes: count(Severity::Note),
+        fixable: Fixable::of(findings),
+        ..Summary::default()
     }
 }

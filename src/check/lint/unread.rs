@@ -1,5 +1,4 @@
-//! Drops findings about values that cpcap could not read: that they are missing, or that something
-//! follows from them.
+//! Drops findings that depend on unreadable values.
 
 use super::own_path;
 use crate::analysis::landscape::Item;
@@ -10,15 +9,15 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::check::rules::{self, Rule, Scope};
 
-/// The unreadable values of an object, and of those that cpcap judges it with.
+/// The unreadable fields of an object, its parent and its stored revision.
 #[derive(Clone, Copy)]
 pub(super) struct Sight<'a> {
     pub own: &'a Unread,
-    /// The parent, where it has one.
+    /// Set if the object has a parent.
     pub parent: Option<&'a Unread>,
-    /// The stored object, where one was given.
+    /// Set if the object is validated as an update.
     pub stored: Option<&'a Unread>,
-    /// The paths of the object that strict decoding refuses, which says what is wrong there.
+    /// The fields that strict decoding already reports.
     pub refused: &'a Refused,
     pub item: &'a Item<'a>,
 }
@@ -31,19 +30,18 @@ impl Sight<'_> {
             .all(Unread::is_empty)
     }
 
-    /// Drops the findings that only hold if something is not there that could not be read.
+    /// Drops the findings that an unreadable value could invalidate.
     pub(super) fn keep_known(self, found: &mut Vec<Finding>) {
         if !self.is_whole() {
             found.retain(|finding| finding.origin == Origin::Decode || self.holds(finding));
         }
     }
 
-    /// Whether it matters to a rule what the entry is called: it may be one that a parent or the
-    /// stored object has, or another entry may have the name.
+    /// Whether a rule matches entries by name, against a parent, the stored object or each other.
     fn depends_on_names(self, rule: &Rule) -> bool {
         match self.item.object.kind {
             ObjectKind::NamespacedCloudProfile => true,
-            // Flavors may come from the entry of the name in `providerConfig`.
+            // Flavors may be derived from the `providerConfig` entry with the same name.
             ObjectKind::CloudProfile => {
                 rule.scope == Scope::Whole
                     || rule.needs_stored()
@@ -58,7 +56,7 @@ impl Sight<'_> {
             return true;
         };
         let path = own_path(&finding.field, self.item);
-        // The specs of both objects make the merged result.
+        // Map a path in the merged result back to the specs that it comes from.
         let path = match path.after(["status", "cloudProfileSpec"]) {
             Some(below) => FieldPath::ROOT.field("spec").join(&FieldPath::of(below)),
             None => path,
@@ -70,7 +68,7 @@ impl Sight<'_> {
         {
             return false;
         }
-        // An extension compares whole `providerConfig`s, and names its fields in its own way.
+        // Extensions compare the whole `providerConfig` and report their own field paths.
         let compared = match rule.group() {
             "provider" => Some(FieldPath::from("spec.providerConfig")),
             _ => rule.needs_stored().then(|| path.clone()),

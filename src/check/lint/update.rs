@@ -1,4 +1,4 @@
-//! The errors that a change of one object brings.
+//! Finds the errors that an edit introduces.
 
 use std::collections::BTreeMap;
 
@@ -10,8 +10,8 @@ use crate::check::suppress::set_anchors;
 
 use super::{Outcome, lint_read};
 
-/// Judges texts as an update of the stored ones for which they stand, among all texts as stored.
-/// The findings have anchors.
+/// Lints `new` as an update of the `files` that `is_replaced` selects, with the others as context.
+/// Sets the findings' anchors.
 pub(crate) fn judged_as_update(
     sources: &Sources,
     files: &[ReadFile<'_>],
@@ -32,8 +32,7 @@ pub(crate) fn judged_as_update(
     outcome
 }
 
-/// The errors of an object in a text as an update of what is stored. `files`: all texts as stored;
-/// `item`: the stored object, in one of them.
+/// The errors of updating the stored `item`, which is in `files`, to its revision in `new`.
 pub(crate) fn errors_as_update(
     sources: &Sources,
     files: &[ReadFile<'_>],
@@ -45,10 +44,9 @@ pub(crate) fn errors_as_update(
         .errors_of(new.file, item.document.index)
 }
 
-/// The errors that a change brings, beside those of the same rules that there are already at the
-/// same anchors. Both come from [`judged_as_update`].
+/// The errors in `after` that have no counterpart with the same rule and anchor in `before`.
 pub(crate) fn brought(before: &[Finding], after: Vec<Finding>) -> Vec<Finding> {
-    let key = |of: &Finding| (of.rule, of.anchor.clone());
+    let key = |finding: &Finding| (finding.rule, finding.anchor.clone());
     let mut known: BTreeMap<(&str, String), usize> = BTreeMap::new();
     for error in before {
         *known.entry(key(error)).or_default() += 1;

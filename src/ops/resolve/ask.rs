@@ -1,4 +1,4 @@
-//! The question.
+//! Resolves each Shoot against its profile.
 
 use std::collections::BTreeMap;
 
@@ -19,20 +19,19 @@ use crate::gardener::shoot::{OF_IMAGES, filled, take_back};
 use crate::ops::maintain::{Place, artifact};
 use crate::ops::resolve::{Admitted, KUBERNETES, PoolView, Refusal, Rules, ShootView, Unknown};
 
-/// The answer of [`resolve`].
+/// The result of [`resolve`].
 #[derive(Debug)]
 pub struct Resolved<'v> {
     /// The profiles of the Shoots.
     pub profiles: Vec<&'v Usable<'v>>,
-    /// The Shoots, in the order of the texts.
+    /// The resolved Shoots, in input order.
     pub shoots: Vec<ShootView<'v>>,
-    /// The Shoots that have no answer.
+    /// The reasons why other Shoots could not be resolved.
     pub unanswered: Vec<Unanswered<'v>>,
 }
 
-/// Works out what the server makes of the Shoots of texts that were read, and whether it admits
-/// them. `files`: the texts that are asked about, and those that they may refer to. The answer
-/// borrows what is prepared in between, so it is handed to `tell`, whose result outlives it.
+/// Applies defaulting and admission to Shoots. `files` is `[input, context]`. The result borrows
+/// intermediate data, so it is passed to a callback instead of being returned.
 ///
 /// ```
 /// use cpcap::config::Settings;
@@ -68,13 +67,13 @@ pub fn resolve<T>(
     sources: &Sources,
     files: [&[ReadFile<'_>]; 2],
     settings: &Settings,
-    tell: impl FnOnce(&Resolved<'_>) -> T,
+    consume: impl FnOnce(&Resolved<'_>) -> T,
 ) -> T {
     let manifests = Manifests::with_preview(files[0], files[1], settings.preview);
     resolve_snapshot(
         &manifests.snapshot(sources, &settings.provider_rules),
         settings,
-        tell,
+        consume,
     )
 }
 
@@ -82,7 +81,7 @@ pub fn resolve<T>(
 pub fn resolve_snapshot<T>(
     snapshot: &Snapshot<'_>,
     settings: &Settings,
-    tell: impl FnOnce(&Resolved<'_>) -> T,
+    consume: impl FnOnce(&Resolved<'_>) -> T,
 ) -> T {
     let (landscape, sources) = (snapshot.input, snapshot.sources);
     let (referred, ties) = (snapshot.referred(), snapshot.ties());
@@ -112,10 +111,10 @@ pub fn resolve_snapshot<T>(
         let found = Prepared::of(item, (referred, ties), &prepared);
         match found.and_then(|profile| profile.unread(NAMING).map_or(Ok(profile), Err)) {
             Ok(profile) => {
-                let refused = refusals.remove(&place_of(item)).unwrap_or_default();
-                let mut view = view(item, &shoot, profile, refused, sources, settings);
-                let of_profile = std::iter::once(profile.usable.item).chain(profile.usable.parent);
-                let mut all = of_profile.chain([item]);
+                let errors = refusals.remove(&place_of(item)).unwrap_or_default();
+                let mut view = view(item, &shoot, profile, errors, sources, settings);
+                let profiles = std::iter::once(profile.usable.item).chain(profile.usable.parent);
+                let mut all = profiles.chain([item]);
                 if all.any(|item| unclear.contains(&item.name_at())) {
                     doubt(&mut view, Unknown::Copies);
                 }
@@ -128,22 +127,22 @@ pub fn resolve_snapshot<T>(
             Err(why) => unanswered.push(why),
         }
     }
-    tell(&Resolved {
+    consume(&Resolved {
         profiles: referred.profiles().map(|(_, usable)| usable).collect(),
         shoots,
         unanswered,
     })
 }
 
-/// The same for one Shoot, by the profile that it refers to. `files`: its text, and those that it
-/// may refer to; none: whether the server admits it is not asked.
+/// Resolves one Shoot. `files` is `[input, context]`; pass `None` to skip collecting admission
+/// errors.
 pub(crate) fn resolve_one<'v, T>(
     item: &'v Item<'v>,
     usable: &'v Usable<'v>,
     sources: &'v Sources,
     files: Option<[&[&ReadFile<'_>]; 2]>,
     settings: &Settings,
-    tell: impl FnOnce(&ShootView<'_>) -> T,
+    consume: impl FnOnce(&ShootView<'_>) -> T,
 ) -> Option<T> {
     let shoot = item.shoot()?;
     let matcher = usable.matcher(settings.preview);
@@ -151,14 +150,14 @@ pub(crate) fn resolve_one<'v, T>(
     if first_unread(item).is_some() || profile.unread(NAMING).is_some() {
         return None;
     }
-    let refused = files.and_then(|[input, context]| {
+    let errors = files.and_then(|[input, context]| {
         let outcome = lint_read(sources, [input, context, &[]], settings, &mut |_, _| {});
         let mut all = refusals(&outcome.findings);
         all.remove(&place_of(item))
     });
-    let refused = refused.unwrap_or_default();
-    Some(tell(&view(
-        item, &shoot, &profile, refused, sources, settings,
+    let errors = errors.unwrap_or_default();
+    Some(consume(&view(
+        item, &shoot, &profile, errors, sources, settings,
     )))
 }
 
@@ -224,7 +223,7 @@ fn view<'v>(
     }
 }
 
-/// Takes back that the server admits what is only one of several, or has a name that is not known.
+/// Downgrades "admitted" to "unknown" for a Shoot and its pools.
 fn doubt(view: &mut ShootView<'_>, why: Unknown) {
     let unknown = Admitted::Unknown(why);
     let pools = view.pools.iter_mut().map(|pool| &mut pool.admitted);
@@ -234,7 +233,7 @@ fn doubt(view: &mut ShootView<'_>, why: Unknown) {
         .for_each(|admitted| *admitted = unknown);
 }
 
-/// The positions of refusals by the pool that they concern.
+/// Groups the indices of admission errors by worker pool.
 fn by_pool(refusals: &[Refusal]) -> BTreeMap<Option<usize>, Vec<usize>> {
     let mut by_pool: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (at, refusal) in refusals.iter().enumerate() {
@@ -243,16 +242,16 @@ fn by_pool(refusals: &[Refusal]) -> BTreeMap<Option<usize>, Vec<usize>> {
     by_pool
 }
 
-/// The place of an object: its file, its document, and its path in a list.
+/// Identifies an object by file, document index and path within a `List`.
 type Whereabouts<'v> = (FileId, usize, FieldPath);
 
 fn place_of<'v>(item: &Item<'_>) -> Whereabouts<'v> {
     (item.file, item.document.index, item.object.prefix.clone())
 }
 
-/// The refusals of the server, object by object, in the words of `lint`.
+/// Groups the API server errors among lint findings by object.
 fn refusals(findings: &[Finding]) -> BTreeMap<Whereabouts<'static>, Vec<Refusal>> {
-    let refuses = |finding: &&Finding| {
+    let is_rejection = |finding: &&Finding| {
         finding.severity == Severity::Error
             && matches!(
                 finding.origin,
@@ -260,7 +259,7 @@ fn refusals(findings: &[Finding]) -> BTreeMap<Whereabouts<'static>, Vec<Refusal>
             )
     };
     let mut all: BTreeMap<_, Vec<Refusal>> = BTreeMap::new();
-    for finding in findings.iter().filter(refuses) {
+    for finding in findings.iter().filter(is_rejection) {
         let prefix = listed(&finding.field);
         let refusal = Refusal::new(finding, &prefix);
         all.entry((finding.place.file, finding.subject.document, prefix))

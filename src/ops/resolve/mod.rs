@@ -1,5 +1,5 @@
-//! What the server makes of Shoots: the values that it fills in, the version, flavor and artifact of
-//! each worker pool, and whether it admits them. Reads no files and prints nothing.
+//! Shoot defaulting and admission: the default values, and each worker pool's version, flavor and
+//! image reference.
 
 mod ask;
 mod write;
@@ -27,61 +27,63 @@ pub(crate) use ask::resolve_one;
 pub use ask::{Resolved, resolve, resolve_snapshot};
 pub use write::NotWritten;
 
-/// A Shoot, as the server makes it.
+/// A Shoot after defaulting.
 #[derive(Debug)]
 pub struct ShootView<'v> {
-    /// The Shoot as it was read.
+    /// The decoded object.
     pub item: &'v Item<'v>,
-    /// What cpcap could not read of its profile, so that the answer is not whole.
+    /// Set if the result is incomplete because part of the profile is unreadable.
     pub unread: Option<Unanswered<'v>>,
     /// Its namespace.
     pub namespace: &'v str,
     /// Its name.
     pub name: &'v str,
-    /// Where it stands.
+    /// Its location.
     pub place: Place<'v>,
     /// Its profile.
     pub profile: ProfileName<'v>,
-    /// Where its profile stands.
+    /// The location of its profile.
     pub profile_place: Place<'v>,
-    /// The time that decides which versions are active.
+    /// The time at which version classifications are evaluated.
     pub now: Time,
     /// The Kubernetes version of the control plane.
     pub kubernetes: Value<'v>,
-    /// Its worker pools, in their order.
+    /// Its worker pools, in source order.
     pub pools: Vec<PoolView<'v>>,
-    /// The values that the server fills in.
+    /// The defaults that the API server sets.
     pub filled: Vec<Filled<'v>>,
-    /// Whether the server admits the Shoot.
+    /// Whether the API server admits the Shoot.
     pub admitted: Admitted,
-    /// Why the server refuses the Shoot.
+    /// The admission errors.
     pub refusals: Vec<Refusal>,
-    /// Their positions by pool.
+    /// Indices into `refusals`, by pool.
     by_pool: BTreeMap<Option<usize>, Vec<usize>>,
 }
 
-/// A value, and the rule by which the server filled it in.
+/// A value and, if it is a default, the rule that selected it.
 #[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonValue")]
 pub struct Value<'v> {
     /// The value.
     pub value: &'v str,
-    /// The rule; left out where the value stands in the Shoot.
+    /// The defaulting rule. Omitted if the Shoot specifies the value.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = FillRule::CODES))]
     pub rule: Option<FillRule>,
 }
 
-/// The rules by which values of worker pools and of the Shoot were filled in, by field.
+/// The defaulting rules that applied, by pool index and field.
 struct Rules(BTreeMap<(Option<usize>, String), FillRule>);
 
 impl Rules {
     fn new(filled: &[Filled<'_>]) -> Self {
-        let rules = filled.iter().map(|of| ((of.worker, path(of)), of.rule));
+        let rules = filled
+            .iter()
+            .map(|default| ((default.worker, path(default)), default.rule));
         Self(rules.collect())
     }
 
-    /// A value of a worker pool, or of the Shoot. `field`: the path after the pool, or after `spec`.
+    /// Attaches the defaulting rule to a value. `field` is relative to the pool, or to `spec`.
     fn of<'v>(&self, pool: Option<usize>, field: &str, value: &'v str) -> Value<'v> {
         let rule = self.0.get(&(pool, field.to_owned())).copied();
         Value { value, rule }
@@ -91,14 +93,14 @@ impl Rules {
 /// The path of the Kubernetes version of a Shoot or a worker pool.
 const KUBERNETES: &str = "kubernetes.version";
 
-/// A worker pool, as the server makes it.
+/// A worker pool after defaulting.
 #[derive(Debug)]
 pub struct PoolView<'v> {
     /// Its name.
     pub name: &'v str,
     /// Its Kubernetes version: its own, or the control plane's.
     pub kubernetes: Value<'v>,
-    /// Whether it is its own.
+    /// Whether the pool specifies its own Kubernetes version.
     pub own_kubernetes: bool,
     /// Its machine type.
     pub machine_type: &'v str,
@@ -108,45 +110,45 @@ pub struct PoolView<'v> {
     pub image: Value<'v>,
     /// The version of its image.
     pub version: Value<'v>,
-    /// How the version is classified now; none where the profile does not list it.
+    /// The image version's current classification, if the profile defines the version.
     pub classification: Option<Current<'v>>,
-    /// The flavor that the pool gets; none where flavors play no part.
+    /// The selected flavor, if the image version has flavors.
     pub flavor: Option<&'v Selected>,
-    /// The provider's artifact, or the reason why there is none; nothing where that is unknown.
+    /// The provider's image reference or the lookup error. `None` if it cannot be determined.
     pub artifact: Option<Result<String, Missing>>,
-    /// Whether the server admits it.
+    /// Whether the API server admits the pool.
     pub admitted: Admitted,
 }
 
-/// Whether the server admits a worker pool, or a Shoot as far as that depends on its profile.
+/// Whether the API server admits a Shoot or worker pool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Admitted {
-    /// It was judged, and nothing of it is refused.
+    /// It passed validation.
     Yes,
-    /// Something of it is refused.
+    /// It is rejected.
     No,
-    /// It is not known.
+    /// The result cannot be determined.
     Unknown(Unknown),
 }
 
-/// Why it is not known whether the server admits something.
+/// Why the admission result cannot be determined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unknown {
-    /// Judging ends before worker pools.
+    /// Validation stopped before reaching the worker pools.
     Unjudged(Unjudged),
-    /// A fault without a finding, because cpcap could not read something else, or a comment
-    /// silences it.
+    /// An error was found but not reported, because it is suppressed or depends on an unreadable
+    /// field.
     Unsaid,
-    /// Some worker pools are not known.
+    /// The result is unknown for some worker pools.
     Pools,
-    /// cpcap could not read everything of the profile.
+    /// Part of the profile is unreadable.
     Unread,
-    /// The Shoot or its profile is one of several in a file, and it is not known which one stays.
+    /// The file defines the Shoot or its profile several times, and any definition may take effect.
     Copies,
 }
 
 impl Admitted {
-    /// The answer for a worker pool; refusals of the Shoot as a whole do not count.
+    /// The result for one pool, ignoring errors elsewhere in the Shoot.
     fn of_pool(at: usize, judged: &Judged<'_>, refusals: &[Refusal]) -> Self {
         if refusals.iter().any(|refusal| refusal.pool == Some(at)) {
             Self::No
@@ -172,23 +174,23 @@ impl Admitted {
     }
 }
 
-/// Why the server refuses a Shoot.
+/// An admission error of a Shoot.
 #[derive(Clone, Debug)]
 pub struct Refusal {
-    /// The worker pool concerned, by position.
+    /// The index of the affected worker pool, if any.
     pub pool: Option<usize>,
-    /// The rule that says so.
+    /// The name of the lint rule.
     pub rule: &'static str,
     /// The path as the API server prints it.
     pub field: FieldPath,
-    /// The type of the server's error.
+    /// The API server's error type.
     pub error_type: Option<ErrorType>,
-    /// The fault, and why it matters.
+    /// The error message.
     pub message: String,
 }
 
 impl Refusal {
-    /// The message of a finding; `prefix`: the path to the object in its list.
+    /// Converts a finding. `prefix` is the object's path within a `List`.
     fn new(finding: &Finding, prefix: &FieldPath) -> Self {
         let own = FieldPath::of(finding.field.below(prefix).unwrap_or_default());
         let pool = own
@@ -209,7 +211,7 @@ impl Refusal {
 }
 
 impl<'v> PoolView<'v> {
-    /// The pools of a Shoot as the server stores it.
+    /// Resolves all pools of a defaulted Shoot.
     fn all(
         stored: &Shoot<'v>,
         offer: &Offer<'v>,
@@ -243,21 +245,21 @@ impl<'v> PoolView<'v> {
                                 .selected
                         })
                     });
-            let of = |field, value| rules.of(Some(position), field, value);
+            let pool_value = |field, value| rules.of(Some(position), field, value);
             Self {
                 name: *worker.name,
                 kubernetes: own.map_or_else(
                     || rules.of(None, KUBERNETES, *stored.kubernetes_version),
-                    |own| of(KUBERNETES, *own),
+                    |own| pool_value(KUBERNETES, *own),
                 ),
                 own_kubernetes: own.is_some(),
                 machine_type: *worker.machine_type,
-                architecture: of(
+                architecture: pool_value(
                     "machine.architecture",
                     worker.architecture.unwrap_or_default(),
                 ),
-                image: of("machine.image.name", image),
-                version: of("machine.image.version", version),
+                image: pool_value("machine.image.name", image),
+                version: pool_value("machine.image.version", version),
                 classification: at.map(|at| offer.matcher.current(at, offer.now)),
                 flavor,
                 artifact: artifact
@@ -271,7 +273,7 @@ impl<'v> PoolView<'v> {
 }
 
 impl<'v> ShootView<'v> {
-    /// The refusals that concern a pool, or the Shoot as a whole.
+    /// The errors of one pool or, for `None`, those outside any pool.
     pub(crate) fn refusals(&self, pool: Option<usize>) -> impl Iterator<Item = &Refusal> {
         self.by_pool
             .get(&pool)
@@ -281,7 +283,7 @@ impl<'v> ShootView<'v> {
     }
 }
 
-/// The path of a filled field after its pool, or after `spec`.
+/// The path of a defaulted field, relative to its pool or to `spec`.
 fn path(filled: &Filled<'_>) -> String {
     let skipped = if filled.worker.is_some() { 4 } else { 1 };
     let name = |step: &Step| match step {

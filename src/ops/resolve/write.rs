@@ -1,4 +1,4 @@
-//! The text of a Shoot with everything filled in.
+//! Writes the defaults into a Shoot's manifest.
 
 use std::fmt;
 
@@ -8,12 +8,12 @@ use crate::base::yaml::{self, Step};
 use crate::gardener::shoot::{Filled, FilledValue};
 use crate::ops::resolve::ShootView;
 
-/// Why a Shoot is not written out.
+/// Why the defaults cannot be written into a manifest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NotWritten {
-    /// It is an item of a list.
+    /// The Shoot is an item of a `List`.
     InList,
-    /// Other text would change too.
+    /// The edit would also change other values.
     Entangled,
 }
 
@@ -31,10 +31,10 @@ impl fmt::Display for NotWritten {
 }
 
 impl ShootView<'_> {
-    /// The text of the Shoot with everything filled in; the rest of it stays as it is.
+    /// The Shoot's manifest with the defaults added and its formatting preserved.
     ///
     /// # Errors
-    /// When the text cannot say it.
+    /// Fails if the Shoot is in a `List` or the edit would affect other values.
     pub fn written(&self) -> Result<String, NotWritten> {
         let item = self.item;
         if !item.object.prefix.is_root() {
