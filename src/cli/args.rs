@@ -1,4 +1,4 @@
-//! The arguments, as clap reads them; their help is the manual.
+//! The top-level command and its subcommands.
 
 use clap::builder::styling::{AnsiColor, Styles};
 use clap::{Parser, Subcommand};
@@ -31,10 +31,10 @@ const STYLES: Styles = Styles::styled()
     .literal(AnsiColor::Cyan.on_default().bold())
     .placeholder(AnsiColor::Cyan.on_default());
 
-/// Checks Gardener CloudProfiles, NamespacedCloudProfiles and Shoots offline.
+/// Validate Gardener CloudProfiles, NamespacedCloudProfiles and Shoots offline.
 ///
-/// cpcap reports what the API server would report, with field and exact position, and then what it
-/// would not report.
+/// Reports API server validation errors with field path and line, plus problems that the API server
+/// does not catch.
 #[derive(Debug, Parser)]
 #[command(name = "cpcap", version, styles = STYLES, propagate_version = true, max_term_width = 100)]
 #[command(after_help = EXAMPLES)]
@@ -43,14 +43,15 @@ pub struct Cli {
     pub(super) command: Command,
 }
 
-const EXAMPLES: &str = "Exit codes: 0 no findings, 1 findings, 2 cpcap could not do its work.
+const EXAMPLES: &str = "\
+Exit codes: 0 success, 1 problems found, 2 invalid usage or unreadable input.
 
 Examples:
-  cpcap lint profile.yaml                            what is wrong with it?
-  cpcap match --machine-type m5.large                which images fit?
-  cpcap resolve shoot.yaml --profile profile.yaml    what does a cluster get?
-  cpcap explain capability/unregistered-name         what does a rule find, and why?
-  cpcap lint --help                                  all options of a command";
+  cpcap lint profile.yaml                     # Validate a profile
+  cpcap match --machine-type m5.large         # List compatible images
+  cpcap resolve shoot.yaml -p profile.yaml    # Show a Shoot after defaulting
+  cpcap explain capability/unregistered-name  # Read about a lint rule
+  cpcap lint --help                           # Show all options of a command";
 
 #[derive(Debug, Subcommand)]
 pub(super) enum Command {

@@ -1,4 +1,4 @@
-//! Flags that several commands share.
+//! Argument groups that several commands share.
 
 use std::path::PathBuf;
 
@@ -8,64 +8,65 @@ use crate::base::config::{Operation, Preview, ProviderRules};
 use crate::cli::io::ColorChoice;
 use crate::cli::values::{self, When};
 
-/// The name of standard input, unless another is given.
+/// The default file name for stdin.
 pub(super) const STDIN: &str = "<stdin>";
 
-/// How inputs are collected.
+/// Controls how input files are found and read.
 #[derive(Clone, Debug, Args)]
 pub(super) struct InputArgs {
-    /// Name to show for standard input.
+    /// File name to report for stdin.
     #[arg(long, value_name = "NAME", default_value = STDIN, help_heading = "Input")]
     pub stdin_filename: String,
-    /// Also read hidden folders and files that git ignores.
+    /// Also read hidden and git-ignored files.
     #[arg(long, help_heading = "Input")]
     pub no_ignore: bool,
-    /// Maximum size of a file.
+    /// Reject files larger than SIZE.
     #[arg(long, value_name = "SIZE", default_value = "64MiB", value_parser = values::size, help_heading = "Input")]
     pub max_file_size: u64,
-    /// Where further settings come from.
+    /// Selects the configuration file.
     #[command(flatten)]
     pub file: FileArgs,
 }
 
-/// Where further settings come from.
+/// Selects the configuration file.
 #[derive(Clone, Debug, Default, Args)]
 pub(super) struct FileArgs {
-    /// The configuration file. [default: the nearest .cpcap.yaml upwards from the working
-    /// directory]
+    /// Configuration file to use.
+    ///
+    /// Defaults to the nearest .cpcap.yaml in the current directory or its parents.
     #[arg(
         long,
         value_name = "FILE",
         conflicts_with = "no_config",
-        help_heading = "Configuration"
+        help_heading = "Input"
     )]
     pub config: Option<PathBuf>,
-    /// Read no configuration file.
-    #[arg(long, help_heading = "Configuration")]
+    /// Ignore the configuration file.
+    #[arg(long, help_heading = "Input")]
     pub no_config: bool,
 }
 
-/// Which extensions the landscape runs.
+/// Selects the provider extension whose validation applies.
 #[derive(Clone, Debug, Default, Args)]
 pub(super) struct ProviderArgs {
-    /// The provider whose rules check `providerConfig`, instead of `spec.type`; `off` checks
-    /// nothing. [default: by `spec.type`]
+    /// Validate providerConfig as this provider type.
+    ///
+    /// Defaults to the profile's `spec.type`. `off` disables provider validation.
     #[arg(long, value_name = "off|TYPE", value_parser = values::provider_rules, help_heading = "Server")]
     provider_rules: Option<ProviderRules>,
 }
 
 impl ProviderArgs {
-    /// The value of the flag, if the user gives it.
+    /// Returns the value of `--provider-rules`, if given.
     pub fn chosen(&self) -> Option<ProviderRules> {
         self.provider_rules.clone()
     }
 }
 
-/// The previews to take as part of Gardener.
+/// Enables proposed Gardener features.
 #[derive(Debug, Args)]
 pub(super) struct PreviewArgs {
-    /// Enable a preview: what worker pools ask of their images in addition to machine types
-    /// (GEP-54).
+    /// Enable a proposed Gardener feature.
     #[arg(
         long,
         value_enum,
@@ -76,15 +77,15 @@ pub(super) struct PreviewArgs {
     preview: Vec<PreviewName>,
 }
 
-/// A preview.
+/// A proposed Gardener feature.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(super) enum PreviewName {
-    /// Worker capabilities (GEP-54): secure boot, the kind of updates, GPUs.
+    /// Worker pool capabilities (GEP-54): secure boot, in-place updates and GPUs.
     WorkerCapabilities,
 }
 
 impl PreviewArgs {
-    /// The previews that are on.
+    /// Returns the enabled previews.
     pub fn chosen(&self) -> Preview {
         Preview {
             worker_capabilities: self.preview.contains(&PreviewName::WorkerCapabilities),
@@ -92,12 +93,12 @@ impl PreviewArgs {
     }
 }
 
-/// How the API server gets the objects.
+/// The API operation to simulate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(super) enum OperationArg {
-    /// The objects are new.
+    /// Create the objects. The API server drops expired and unavailable versions first.
     Create,
-    /// The objects exist; Shoots are new without --old.
+    /// Update existing objects. Shoots are treated as new unless their old version is given.
     #[default]
     Update,
 }
@@ -111,10 +112,10 @@ impl From<OperationArg> for Operation {
     }
 }
 
-/// The flag that every command has, for commands that print nothing but their answer.
+/// Accepts `--quiet` in commands that have no optional output.
 #[derive(Debug, Args)]
 pub(super) struct SilentArgs {
-    /// Has no effect: the command prints its answer and no more.
+    /// No effect; accepted for consistency.
     #[arg(long, short = 'q')]
     quiet: bool,
 }

@@ -1,38 +1,142 @@
-//! Help as wide as the terminal: examples and what they are for stand side by side where there is
-//! room, and below each other where there is none.
+//! Lays out the help: groups the commands by task, shortens `-h`, and wraps examples to the
+//! terminal width.
 
 use std::borrow::Cow;
 
-use clap::Command;
+use clap::{Arg, Command};
 
 use crate::output::wrap::width;
 
-/// Text wider than this is tiring to read.
-pub(super) const WIDEST: usize = 100;
-const NARROWEST: usize = 40;
-/// The blanks before an example, and before each further line of it.
+/// Longer lines are hard to read.
+pub(super) const MAX_WIDTH: usize = 100;
+const MIN_WIDTH: usize = 40;
+/// The space that `-h` has for an option's description at [`MAX_WIDTH`].
+const DESCRIPTION_WIDTH: usize = 62;
+/// The number of examples in `-h`.
+const SHORT_EXAMPLES: usize = 2;
+/// The indentation of an example's first line and of its continuation lines.
 const INDENTS: [&str; 2] = ["  ", "      "];
-/// Behind this, a shell reads the next line as part of the command.
-const GOES_ON: &str = " \\";
+const LINE_CONTINUATION: &str = " \\";
 
-/// The command and those below it with help for a terminal of some width.
-pub(super) fn fitted(command: Command, columns: usize) -> Command {
-    let columns = columns.clamp(NARROWEST, WIDEST);
-    of_command(command.term_width(columns), columns)
+/// The headings of `cpcap --help`. Commands that are not listed here appear under "Set up".
+const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
+    ("Get started", &["lint", "match"]),
+    ("Review changes", &["check", "diff"]),
+    (
+        "Inspect profiles and Shoots",
+        &[
+            "table", "uses", "resolve", "maintain", "render", "verbs", "report",
+        ],
+    ),
+    ("Edit profiles", &["add", "retire", "migrate"]),
+    ("Reference", &["rules", "explain", "schema", "man"]),
+];
+
+/// Prepares the help of `cli` and its subcommands. `short` selects the layout of `-h`.
+pub(super) fn lay_out(cli: Command, columns: usize, short: bool) -> Command {
+    let columns = columns.clamp(MIN_WIDTH, MAX_WIDTH);
+    let header = *cli.get_styles().get_header();
+    let commands = list_commands(&cli, columns);
+    let template = format!(
+        "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n\
+         {commands}{header}Options:{header:#}\n{{options}}{{after-help}}"
+    );
+    wrap_footer(cli.term_width(columns).help_template(template), columns).mut_subcommands(
+        |command| wrap_footer(if short { shorten(command) } else { command }, columns),
+    )
 }
 
-fn of_command(command: Command, columns: usize) -> Command {
-    let after = command.get_after_help().map(ToString::to_string);
-    let command = match after {
-        Some(text) => command.after_help(examples(&text, columns).into_owned()),
+fn list_commands(cli: &Command, columns: usize) -> String {
+    let (header, literal) = (
+        cli.get_styles().get_header(),
+        cli.get_styles().get_literal(),
+    );
+    let mut ungrouped: Vec<&str> = cli.get_subcommands().map(Command::get_name).collect();
+    let name_width = ungrouped
+        .iter()
+        .map(|name| name.len())
+        .max()
+        .unwrap_or_default();
+    ungrouped.retain(|name| !COMMAND_GROUPS.iter().any(|(_, names)| names.contains(name)));
+    let mut groups: Vec<(&str, &[&str])> = COMMAND_GROUPS.to_vec();
+    groups.push(("Set up", &ungrouped[..]));
+    let indent = " ".repeat(name_width + 4);
+    let mut list = String::new();
+    for (heading, names) in groups {
+        list += &format!("{header}{heading}:{header:#}\n");
+        for command in names.iter().filter_map(|name| cli.find_subcommand(name)) {
+            let about = command
+                .get_about()
+                .map(ToString::to_string)
+                .unwrap_or_default();
+            let mut description = String::new();
+            wrap_line(&about, [&indent, &indent], "", columns, &mut description);
+            let name = command.get_name();
+            list += &format!(
+                "  {literal}{name:name_width$}{literal:#}  {}",
+                description.trim_start()
+            );
+        }
+        list.push('\n');
+    }
+    list
+}
+
+/// Reduces the help to one line per option and the first few examples.
+fn shorten(command: Command) -> Command {
+    let footer = command
+        .get_after_help()
+        .map(ToString::to_string)
+        .unwrap_or_default();
+    let examples = footer.lines().skip_while(|line| *line != "Examples:");
+    let examples: Vec<&str> = examples.take(1 + SHORT_EXAMPLES).collect();
+    command
+        .after_help(examples.join("\n"))
+        .mut_args(shorten_option)
+}
+
+/// Hides the default value, and lists as many possible values as fit on the line.
+fn shorten_option(option: Arg) -> Arg {
+    if !option.get_action().takes_values() {
+        return option;
+    }
+    let mut help = option
+        .get_help()
+        .map(ToString::to_string)
+        .unwrap_or_default();
+    let values = option.get_possible_values();
+    for (index, value) in values.iter().enumerate() {
+        let separator = if index == 0 { ": " } else { ", " };
+        let ellipsis = if index + 1 < values.len() {
+            ", ..."
+        } else {
+            ""
+        };
+        if help.len() + separator.len() + value.get_name().len() + ellipsis.len()
+            > DESCRIPTION_WIDTH
+        {
+            if index > 0 {
+                help += ", ...";
+            }
+            break;
+        }
+        help.extend([separator, value.get_name()]);
+    }
+    option
+        .help(help)
+        .hide_possible_values(true)
+        .hide_default_value(true)
+}
+
+fn wrap_footer(command: Command, columns: usize) -> Command {
+    match command.get_after_help().map(ToString::to_string) {
+        Some(text) => command.after_help(wrap_examples(&text, columns).into_owned()),
         None => command,
-    };
-    command.mut_subcommands(|below| of_command(below, columns))
+    }
 }
 
-/// A text in which no example is too wide. Shells read a line that ends with `\` and the next one as
-/// one, so people can copy what is broken.
-fn examples(text: &str, columns: usize) -> Cow<'_, str> {
+/// Wraps long examples with shell line continuations, so that they can still be copied.
+fn wrap_examples(text: &str, columns: usize) -> Cow<'_, str> {
     let is_wide = |line: &str| line.starts_with(INDENTS[0]) && width(line) > columns;
     if !text.lines().any(is_wide) {
         return Cow::Borrowed(text);
@@ -53,57 +157,57 @@ fn examples(text: &str, columns: usize) -> Cow<'_, str> {
                     let end = if term.parse::<u8>().is_ok() {
                         ""
                     } else {
-                        GOES_ON
+                        LINE_CONTINUATION
                     };
-                    broken(text, [lead, &hanging], end, columns, &mut out);
+                    wrap_line(text, [lead, &hanging], end, columns, &mut out);
                 }
                 Some((left, right)) => {
-                    broken(left, INDENTS, GOES_ON, columns, &mut out);
-                    broken(right.trim(), [INDENTS[1]; 2], "", columns, &mut out);
+                    wrap_line(left, INDENTS, LINE_CONTINUATION, columns, &mut out);
+                    wrap_line(right.trim(), [INDENTS[1]; 2], "", columns, &mut out);
                 }
-                None => broken(example, INDENTS, GOES_ON, columns, &mut out),
+                None => wrap_line(example, INDENTS, LINE_CONTINUATION, columns, &mut out),
             },
         }
     }
     Cow::Owned(out.trim_end().to_owned())
 }
 
-/// A text in lines. `end`: what stands behind each but the last.
-fn broken(text: &str, indents: [&str; 2], end: &str, columns: usize, out: &mut String) {
+/// Appends `text` to `out`, wrapped to `columns`. All lines but the last end with `end`.
+fn wrap_line(text: &str, indents: [&str; 2], end: &str, columns: usize, out: &mut String) {
     let mut line = indents[0].to_owned();
-    let mut words = words(text).into_iter().peekable();
-    let mut begun = false;
+    let mut words = split_words(text).into_iter().peekable();
+    let mut has_words = false;
     while let Some(word) = words.next() {
-        let room = if words.peek().is_some() {
+        let available = if words.peek().is_some() {
             columns - end.len()
         } else {
             columns
         };
-        if begun && width(&line) + 1 + width(word) > room {
+        if has_words && width(&line) + 1 + width(word) > available {
             out.push_str(&line);
             out.push_str(end);
             out.push('\n');
             indents[1].clone_into(&mut line);
-            begun = false;
+            has_words = false;
         }
-        if begun {
+        if has_words {
             line.push(' ');
         }
         line.push_str(word);
-        begun = true;
+        has_words = true;
     }
     out.push_str(&line);
     out.push('\n');
 }
 
-/// The words of a command; what stands in quotes is one.
-fn words(text: &str) -> Vec<&str> {
+/// Splits a command at spaces, except within quotes.
+fn split_words(text: &str) -> Vec<&str> {
     let (mut words, mut start, mut quote) = (Vec::new(), 0, None);
-    for (at, character) in text.char_indices() {
+    for (index, character) in text.char_indices() {
         match (quote, character) {
             (None, ' ') => {
-                words.push(&text[start..at]);
-                start = at + 1;
+                words.push(&text[start..index]);
+                start = index + 1;
             }
             (None, '\'' | '"') => quote = Some(character),
             (Some(open), close) if open == close => quote = None,
@@ -116,15 +220,15 @@ fn words(text: &str) -> Vec<&str> {
 
 #[cfg(test)]
 mod tests {
-    use super::examples;
+    use super::wrap_examples;
 
     #[test]
-    fn examples_stay_what_a_shell_reads() {
-        let text = "Examples:\n  cpcap lint --old stored.yaml 'a b.yaml'    what is it told?";
-        assert_eq!(examples(text, 100), text);
+    fn wrapped_examples_remain_valid_commands() {
+        let text = "Examples:\n  cpcap lint --old stored.yaml 'a b.yaml'    # Validate an update";
+        assert_eq!(wrap_examples(text, 100), text);
         assert_eq!(
-            examples(text, 40),
-            "Examples:\n  cpcap lint --old stored.yaml \\\n      'a b.yaml'\n      what is it told?"
+            wrap_examples(text, 40),
+            "Examples:\n  cpcap lint --old stored.yaml \\\n      'a b.yaml'\n      # Validate an update"
         );
     }
 }

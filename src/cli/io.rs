@@ -10,6 +10,7 @@ use serde::Serialize;
 
 use crate::base::model::time::Time;
 use crate::base::sanitize;
+use crate::cli::progress::{ProcessStderr, ProcessStdin, ProcessStdout};
 use crate::output::{Document, Look, json};
 
 /// When to use colours.
@@ -143,7 +144,7 @@ pub(super) fn clock() -> Time {
 /// Runs with the process's own streams, clock and environment.
 pub(super) fn with_process(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
     // Not locked: the language server reads on a thread of its own.
-    let mut stdout = std::io::BufWriter::new(std::io::stdout());
+    let mut stdout = std::io::BufWriter::new(ProcessStdout);
     let stdout_terminal = std::io::stdout().is_terminal();
     let width = stdout_terminal.then(|| {
         width(std::env::var("COLUMNS").ok().as_deref(), || {
@@ -151,9 +152,9 @@ pub(super) fn with_process(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
         })
     });
     run(&mut Io {
-        stdin: &mut std::io::stdin(),
+        stdin: &mut ProcessStdin,
         stdout: &mut stdout,
-        stderr: &mut std::io::stderr(),
+        stderr: &mut ProcessStderr,
         env: &|name| std::env::var(name).ok(),
         cwd: std::env::current_dir().unwrap_or_default(),
         now: clock(),

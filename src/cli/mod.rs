@@ -1,9 +1,8 @@
-//! The command line: arguments, input collection, colour, wiring and the exit code. Knows no rule
-//! by name.
+//! The command-line interface: arguments, file access, output streams and exit codes.
 
 #![allow(
     clippy::disallowed_methods,
-    reason = "the one room that touches the outside world"
+    reason = "only this layer accesses files, the clock and the environment"
 )]
 
 mod args;
@@ -46,27 +45,27 @@ use commands::{
 };
 use error::{CliError, CliResult};
 
-/// Runs the process: real streams, real clock, real environment.
+/// Runs cpcap with the arguments, streams, clock and environment of the process.
 #[must_use]
 pub fn main() -> ExitCode {
     disk::limits_are_errors();
     io::with_process(|io| run(std::env::args_os(), io)).into()
 }
 
-/// Runs one command line. Everything that it reads and writes comes through `io`.
+/// Runs a command line with the streams, clock and environment in `io`.
 pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
     let args: Vec<OsString> = args.into_iter().collect();
     if !plugin::is_plugin(&args) {
         return execute(args, io, false);
     }
-    let mut complaints = plugin::Complaints::new(&mut *io.stderr);
+    let mut stderr = plugin::Complaints::new(&mut *io.stderr);
     let (stdin, stdout, cwd) = (&mut *io.stdin, &mut *io.stdout, io.cwd.clone());
     execute(
         args,
         &mut Io {
             stdin,
             stdout,
-            stderr: &mut complaints,
+            stderr: &mut stderr,
             cwd,
             ..*io
         },
@@ -75,70 +74,76 @@ pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
 }
 
 fn execute(args: Vec<OsString>, io: &mut Io<'_>, plugin: bool) -> Exit {
-    if let Some(answered) = completions::answer(&args, Cli::command, io) {
-        // Nobody reads errors while a shell completes a line.
-        return answered.unwrap_or(Exit::Failure);
+    if let Some(result) = completions::answer(&args, Cli::command, io) {
+        // An error message would garble the line that the shell is completing.
+        return result.unwrap_or(Exit::Failure);
     }
-    let color = io.color(io.stderr_terminal, None);
+
     let command = || match plugin {
         true => plugin::named(Cli::command()),
         false => Cli::command(),
     };
-    let parse = |command: clap::Command, args: Vec<OsString>| {
-        command
-            .try_get_matches_from(args)
-            .and_then(|mut matches| Cli::from_arg_matches_mut(&mut matches))
-    };
-    // Fitting the texts of all commands takes longer than parsing, and only help and errors show them.
-    let parsed = parse(command(), args.clone()).or_else(|_| {
-        parse(
-            help::fitted(command(), io.width.unwrap_or(help::WIDEST)),
-            args,
-        )
+    // Laying out the help takes longer than parsing, so it is only done if parsing fails.
+    let parsed = command().try_get_matches_from(&args).or_else(|_| {
+        let short = args.iter().any(|arg| arg == "-h");
+        help::lay_out(command(), io.width.unwrap_or(help::MAX_WIDTH), short)
+            .try_get_matches_from(&args)
     });
-    let cli = match parsed {
-        Ok(cli) => cli,
-        Err(error) => {
-            let text = error.render();
-            let printed = if error.use_stderr() {
-                let text = if color {
-                    text.ansi().to_string()
-                } else {
-                    text.to_string()
-                };
-                io.stderr.write_all(text.as_bytes())
-            } else {
-                let text = if io.color(io.stdout_terminal, None) {
-                    text.ansi().to_string()
-                } else {
-                    text.to_string()
-                };
-                let text = if plugin { plugin::renamed(&text) } else { text };
-                io.stdout.write_all(text.as_bytes())
-            };
-            if let Some(ContextValue::String(word)) = error.get(ContextKind::InvalidSubcommand)
-                && word.contains(['.', '/'])
-            {
-                io.complain(&format!(
-                    "to check a file, name the command: cpcap lint {word}"
-                ));
-            }
-            return match error.use_stderr() {
-                true => Exit::Failure,
-                false => ended(printed.map(|()| Exit::Success).map_err(CliError::from), io),
-            };
-        }
+    let (cli, matches) =
+        match parsed.and_then(|matches| Ok((Cli::from_arg_matches(&matches)?, matches))) {
+            Ok(parsed) => parsed,
+            Err(error) => return print_help_or_usage_error(&error, io, plugin),
+        };
+    if let Some((name, options)) = matches.subcommand()
+        && io.stderr_terminal
+        && !matches!(cli.command, Command::Lsp(_))
+        && !matches!(options.try_get_one::<bool>("quiet"), Ok(Some(true)))
+    {
+        progress::start(name.to_owned(), io.env);
+    }
+    let exit = dispatch(&cli, io, plugin);
+    progress::finish();
+    exit
+}
+
+/// Prints a clap "error", which may also be the requested help or version.
+fn print_help_or_usage_error(error: &clap::Error, io: &mut Io<'_>, plugin: bool) -> Exit {
+    let terminal = if error.use_stderr() {
+        io.stderr_terminal
+    } else {
+        io.stdout_terminal
     };
-    answer(&cli, io, plugin)
+    let styled = error.render();
+    let text = if io.color(terminal, None) {
+        styled.ansi().to_string()
+    } else {
+        styled.to_string()
+    };
+    if !error.use_stderr() {
+        let text = if plugin { plugin::renamed(&text) } else { text };
+        let printed = io.stdout.write_all(text.as_bytes());
+        return finish(printed.map(|()| Exit::Success).map_err(CliError::from), io);
+    }
+    drop(io.stderr.write_all(text.as_bytes()));
+    if let Some(ContextValue::String(word)) = error.get(ContextKind::InvalidSubcommand)
+        && word.contains(['.', '/'])
+    {
+        io.complain(&format!("to validate a file, run: cpcap lint {word}"));
+    }
+    if matches!(error.get(ContextKind::InvalidArg), Some(ContextValue::String(flag)) if flag == "-o" || flag == "--output")
+    {
+        io.complain("to select an output format, use --format (-f)");
+    }
+    Exit::Failure
 }
 
-/// Runs a command line that is parsed. Parsing is a large part of a run on small files, and a caller
-/// that repeats such a run parses once.
+/// Runs an already parsed command line. Parsing dominates runs on small files, so callers that
+/// repeat a command should parse it once.
 pub fn run_parsed(cli: &Cli, io: &mut Io<'_>) -> Exit {
-    answer(cli, io, false)
+    dispatch(cli, io, false)
 }
 
-fn answer(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
+fn dispatch(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
     let result = match &cli.command {
         Command::Lint(args) => lint::run(args, io),
         Command::Match(args) => match_::run(args, io),
@@ -162,12 +167,12 @@ fn answer(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
         Command::Explain(args) => explain::run(args, io),
         Command::Schema(args) => schema::run(args, io),
     };
-    ended(result, io)
+    finish(result, io)
 }
 
-/// The exit code once all output is out.
-fn ended(result: CliResult, io: &mut Io<'_>) -> Exit {
-    // The reader stopped, which changes nothing about the findings.
+/// Flushes stdout, reports any error and returns the exit code.
+fn finish(result: CliResult, io: &mut Io<'_>) -> Exit {
+    // A closed pipe, as in `| head`, does not change the result.
     let flushed = |exit| match io.stdout.flush() {
         Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => Ok(exit),
         flushed => flushed.map(|()| exit).map_err(CliError::from),

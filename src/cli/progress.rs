@@ -1,59 +1,141 @@
-//! The line on standard error that says how far a long run has come. Only for people: on a
-//! terminal, and never where `CI` is set.
+//! Shows a status line on the terminal while a command runs for more than a second.
+//!
+//! A background thread draws the line, so it also covers work that reports no progress of its own.
+//! The standard streams of the process are wrapped to remove the line before they use the terminal.
 
-use std::io::Write;
+use std::io::{self, IsTerminal, Read, Write};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::cli::Io;
+const INITIAL_DELAY: Duration = Duration::from_secs(1);
+const REDRAW_INTERVAL: Duration = Duration::from_millis(100);
+const CLEAR_LINE: &str = "\r\x1b[K";
 
-/// How long a run may take before it shows progress.
-const PATIENCE: Duration = Duration::from_secs(1);
-/// The time between two updates of the line.
-const EVERY: Duration = Duration::from_millis(100);
+/// The status line is global because the terminal is.
+static STATUS: Mutex<StatusLine> = Mutex::new(StatusLine::HIDDEN);
 
-/// How far a run has come.
-pub(super) struct Progress {
-    /// `None` where nobody watches: with `quiet`, in CI, or without a terminal.
-    start: Option<Instant>,
-    /// When the line was last drawn, counted from the start.
-    drawn: Option<Duration>,
+fn status() -> MutexGuard<'static, StatusLine> {
+    STATUS.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl Progress {
-    /// Starts the clock. `quiet` shows no progress.
-    pub fn new(io: &Io<'_>, quiet: bool) -> Self {
-        let set = |name: &str| (io.env)(name).filter(|value| !value.is_empty());
-        let in_ci = set("CI").is_some_and(|value| value != "false");
-        let watched =
-            !quiet && io.stderr_terminal && !in_ci && set("TERM").as_deref() != Some("dumb");
-        Self {
-            start: watched.then(Instant::now),
-            drawn: None,
-        }
-    }
+struct StatusLine {
+    active: bool,
+    /// Set while reading stdin, and while a line on stderr is incomplete.
+    paused: bool,
+    visible: bool,
+    /// The number of finished objects, and their total.
+    count: (usize, usize),
+}
 
-    /// Shows how many of all objects are judged.
-    pub fn tick(&mut self, done: usize, all: usize, stderr: &mut dyn Write) {
-        if let Some(start) = self.start {
-            self.tick_at(start.elapsed(), done, all, stderr);
-        }
-    }
+impl StatusLine {
+    const HIDDEN: Self = Self {
+        active: false,
+        paused: false,
+        visible: false,
+        count: (0, 0),
+    };
 
-    fn tick_at(&mut self, elapsed: Duration, done: usize, all: usize, stderr: &mut dyn Write) {
-        if elapsed < PATIENCE || self.drawn.is_some_and(|drawn| elapsed < drawn + EVERY) {
+    fn draw(&mut self, command: &str, elapsed: Duration, terminal: &mut dyn Write) {
+        if self.paused {
             return;
         }
-        self.drawn = Some(elapsed);
-        drop(
-            write!(stderr, "\r\x1b[Kjudged {done} of {all} objects").and_then(|()| stderr.flush()),
-        );
+        let mut line = format!("{CLEAR_LINE}{command}: ");
+        match self.count {
+            (done, total) if done < total => line += &format!("{done}/{total} objects"),
+            _ => line += "working",
+        }
+        line += &format!(" ({}s)", elapsed.as_secs());
+        self.visible = terminal.write_all(line.as_bytes()).is_ok();
     }
 
-    /// Clears the line, where it was drawn.
-    pub fn end(self, stderr: &mut dyn Write) {
-        if self.drawn.is_some() {
-            drop(write!(stderr, "\r\x1b[K").and_then(|()| stderr.flush()));
+    fn clear(&mut self, terminal: &mut dyn Write) {
+        if std::mem::take(&mut self.visible) {
+            drop(terminal.write_all(CLEAR_LINE.as_bytes()));
         }
+    }
+}
+
+/// Starts the status line, unless stderr is not an interactive terminal.
+pub(super) fn start(command: String, env: &dyn Fn(&str) -> Option<String>) {
+    let in_ci = env("CI").is_some_and(|value| !value.is_empty() && value != "false");
+    if in_ci || !io::stderr().is_terminal() || env("TERM").as_deref() == Some("dumb") {
+        return;
+    }
+    status().active = true;
+    let started = Instant::now();
+    // If no thread can be started, the command runs without a status line.
+    drop(thread::Builder::new().spawn(move || {
+        thread::sleep(INITIAL_DELAY);
+        loop {
+            let mut line = status();
+            if !line.active {
+                return;
+            }
+            line.draw(&command, started.elapsed(), &mut io::stderr());
+            drop(line);
+            thread::sleep(REDRAW_INTERVAL);
+        }
+    }));
+}
+
+/// Reports that `done` of `total` objects have been processed.
+pub(super) fn set_count(done: usize, total: usize) {
+    status().count = (done, total);
+}
+
+/// Removes the status line for the rest of the run.
+pub(super) fn finish() {
+    let mut line = status();
+    line.active = false;
+    line.clear(&mut io::stderr());
+}
+
+fn set_paused(paused: bool) {
+    let mut line = status();
+    line.paused = paused;
+    line.clear(&mut io::stderr());
+}
+
+/// Stdin. Pauses the status line, because the user may be typing or answering a login prompt.
+pub(super) struct ProcessStdin;
+
+impl Read for ProcessStdin {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        set_paused(true);
+        let result = io::stdin().read(buffer);
+        set_paused(false);
+        result
+    }
+}
+
+/// Stdout. The first write ends the status line, because a pager may now own the terminal.
+pub(super) struct ProcessStdout;
+
+impl Write for ProcessStdout {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        finish();
+        io::stdout().write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        io::stdout().flush()
+    }
+}
+
+/// Stderr. The status line is redrawn below each complete message.
+pub(super) struct ProcessStderr;
+
+impl Write for ProcessStderr {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        set_paused(true);
+        let written = io::stderr().write(bytes)?;
+        set_paused(!bytes[..written].ends_with(b"\n"));
+        Ok(written)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        io::stderr().flush()
     }
 }
 
@@ -62,27 +144,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_short_run_draws_nothing_and_a_long_one_clears_its_line() {
-        let drawn = |ticks: &[u64]| {
-            let (mut progress, mut out) = (
-                Progress {
-                    start: None,
-                    drawn: None,
-                },
-                Vec::new(),
-            );
-            for (done, at) in ticks.iter().enumerate() {
-                progress.tick_at(Duration::from_millis(*at), done, 9, &mut out);
-            }
-            progress.end(&mut out);
-            String::from_utf8_lossy(&out).into_owned()
-        };
-        assert_eq!(drawn(&[0, 500, 999]), "");
-        let line = |done: usize| format!("\r\x1b[Kjudged {done} of 9 objects");
-        // At most ten times a second.
+    fn the_line_is_cleared_once_and_not_drawn_while_paused() {
+        let (mut line, mut terminal) = (StatusLine::HIDDEN, Vec::<u8>::new());
+        line.clear(&mut terminal);
+        line.draw("lint", Duration::from_secs(1), &mut terminal);
+        line.count = (3, 9);
+        line.draw("lint", Duration::from_secs(2), &mut terminal);
+        line.clear(&mut terminal);
+        line.paused = true;
+        line.draw("lint", Duration::from_secs(3), &mut terminal);
+        line.clear(&mut terminal);
         assert_eq!(
-            drawn(&[900, 1000, 1050, 1100]),
-            format!("{}{}\r\x1b[K", line(1), line(3))
+            String::from_utf8_lossy(&terminal),
+            "\r\x1b[Klint: working (1s)\r\x1b[Klint: 3/9 objects (2s)\r\x1b[K"
         );
     }
 }

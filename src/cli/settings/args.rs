@@ -1,4 +1,4 @@
-//! The flags that choose settings; each wins over the configuration file.
+//! Flags that override settings of the configuration file.
 
 use std::path::PathBuf;
 
@@ -8,27 +8,39 @@ use crate::base::finding::Severity;
 use crate::cli::flags::{ContextArgs, ProviderArgs};
 use crate::cli::values;
 
-/// What counts, and for how much.
+/// The settings of commands that report findings.
 #[derive(Debug, Default, Args)]
 pub(in crate::cli) struct SettingsArgs {
-    /// Exit with 1 from this severity on. [default: error]
+    /// Minimum severity that fails the run.
+    ///
+    /// [default: error]
     #[arg(long, value_enum, value_name = "LEVEL", help_heading = "Rules")]
     pub deny: Option<Level>,
-    /// Show findings from this severity on. cpcap always shows those that fail a run (--deny) and
-    /// those of selected rules (--select), and counts the others. [default: warning]
+    /// Minimum severity to show.
+    ///
+    /// Findings that fail the run (--deny) and findings of selected rules (--select) are always
+    /// shown. Hidden findings are counted in the summary. [default: warning]
     #[arg(long, value_enum, value_name = "LEVEL", help_heading = "Rules")]
     pub level: Option<Level>,
-    /// Only these rules or groups, or `all`; the more specific of --select and --ignore wins.
-    /// Repeatable, or with commas.
+    /// Enable only these rules or groups.
+    ///
+    /// Takes a comma-separated list, or `all`. If a rule is both selected and ignored, the more
+    /// specific selector wins. Can be repeated.
     #[arg(long, value_name = "RULE", value_delimiter = ',', value_parser = values::selector, help_heading = "Rules")]
     pub select: Vec<String>,
-    /// Not these rules or groups. Repeatable, or with commas.
+    /// Disable these rules or groups.
+    ///
+    /// Takes a comma-separated list. Can be repeated.
     #[arg(long, value_name = "RULE", value_delimiter = ',', value_parser = values::selector, help_heading = "Rules")]
     pub ignore: Vec<String>,
-    /// Give the findings of a rule or group another severity. Repeatable, or with commas.
+    /// Override the severity of a rule or group.
+    ///
+    /// Takes a comma-separated list. Can be repeated.
     #[arg(long, value_name = "RULE=LEVEL", value_delimiter = ',', value_parser = values::severity, help_heading = "Rules")]
     pub severity: Vec<(String, Severity)>,
-    /// Accept the findings in this file as long as they exist; --write-baseline writes it.
+    /// Suppress the findings recorded in FILE.
+    ///
+    /// Create the file with `cpcap lint --write-baseline`.
     #[arg(long, value_name = "FILE", help_heading = "Rules")]
     pub baseline: Option<PathBuf>,
 
@@ -41,13 +53,17 @@ pub(in crate::cli) struct SettingsArgs {
     pub context: ContextArgs,
 }
 
-/// Which feature gates the server has.
+/// The feature gates of the API server.
 #[derive(Clone, Debug, Default, Args)]
 pub(in crate::cli) struct GateArgs {
-    /// Set a feature gate of the API server. Repeatable, or with commas.
+    /// Set an API server feature gate.
+    ///
+    /// Takes a comma-separated list. Can be repeated.
     #[arg(long = "feature-gate", value_name = "NAME=BOOL", value_delimiter = ',', value_parser = values::gate, help_heading = "Server")]
     pub feature_gates: Vec<(String, bool)>,
-    /// Use the default feature gates of this version of Gardener. [default: 1.150]
+    /// Gardener version to validate against.
+    ///
+    /// Determines the default feature gates. [default: 1.150]
     #[arg(long, value_name = "VERSION", value_parser = crate::base::config::gardener_minor, help_heading = "Server")]
     pub gardener_version: Option<u64>,
 }
@@ -58,7 +74,7 @@ pub(in crate::cli) enum Level {
     Error,
     /// Errors and warnings.
     Warning,
-    /// Everything.
+    /// Errors, warnings and notes.
     Note,
 }
 

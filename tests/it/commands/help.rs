@@ -79,3 +79,35 @@ fn paragraphs_have_no_line_ends_of_their_own() {
         }
     }
 }
+
+#[test]
+fn short_help_has_one_line_per_option_and_at_most_60_lines() {
+    for command in cpcap::cli::Cli::command().get_subcommands() {
+        let help = printed(&[command.get_name(), "-h"], 100);
+        assert!(help.lines().count() <= 60, "{help}");
+        let wrapped = help
+            .lines()
+            .filter(|line| line.starts_with(&" ".repeat(10)));
+        assert_eq!(
+            wrapped.collect::<Vec<_>>(),
+            [""; 0],
+            "{}",
+            command.get_name()
+        );
+    }
+}
+
+#[test]
+fn the_overview_lists_every_command_once_with_lint_and_match_first() {
+    let help = printed(&["--help"], 100);
+    let lines = help.lines().take_while(|line| *line != "Options:");
+    let mut listed: Vec<&str> = lines
+        .filter_map(|line| line.strip_prefix("  ")?.split(' ').next())
+        .collect();
+    assert_eq!(listed[..2], ["lint", "match"]);
+    let cli = cpcap::cli::Cli::command();
+    let mut defined: Vec<&str> = cli.get_subcommands().map(clap::Command::get_name).collect();
+    listed.sort_unstable();
+    defined.sort_unstable();
+    assert_eq!(listed, defined);
+}

@@ -98,9 +98,7 @@ fn usage_shows_the_name_of_the_call() {
     assert!(wrong.contains("Usage: kubectl cpcap <COMMAND>"), "{wrong}");
     let file = text(run(&dir, "kubectl-cpcap", &["profile.yaml"]).stderr);
     assert!(
-        file.contains(
-            "kubectl cpcap: to check a file, name the command: kubectl cpcap lint profile.yaml"
-        ),
+        file.contains("kubectl cpcap: to validate a file, run: kubectl cpcap lint profile.yaml"),
         "{file}"
     );
     assert!(text(run(&dir, "cpcap", &["lint", "--help"]).stdout).contains("Usage: cpcap lint "));

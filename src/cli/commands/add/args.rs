@@ -7,34 +7,39 @@ use crate::cli::flags::{
 };
 use crate::cli::settings::args::GateArgs;
 
-/// Add a version to a profile, like another one.
+/// Add a Kubernetes or image version to a profile.
 ///
-/// Copies the entries of the other version in the lists of the profile and of `providerConfig`, with
-/// all flavors, architectures and regions. The copies have no artifacts: cpcap names the places to
-/// fill in, and `cpcap lint` reports them until you do. Shows which flavor each machine type gets,
-/// whose default changes, and whom maintenance moves. The new version gets no expiration date.
+/// Copies an existing version with its flavors, architectures and regions, including its
+/// `providerConfig` entry. The expiration date and image references such as AMIs are not copied;
+/// `cpcap lint` reports missing references until you fill them in.
+///
+/// Shows the flavor selected for each machine type, changed defaults, and the Shoots that
+/// maintenance will upgrade.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
-#[command(override_usage = "cpcap add -p <FILE> --like <VERSION> <WHAT> <NAME>...")]
+#[command(override_usage = "cpcap add [OPTIONS] <KIND> <NAME>... [PATH]...")]
 #[command(mut_arg("quiet", |arg| arg.help("Omit summaries")))]
 pub(in crate::cli) struct AddArgs {
-    /// The list that gets the version.
-    #[arg(value_enum, value_name = "WHAT")]
+    /// Kind of version to add.
+    #[arg(value_enum, value_name = "KIND")]
     pub what: AddWhat,
-    /// The version for `kubernetes`, the image and the version for `image`.
+    /// VERSION, or IMAGE VERSION, followed by optional profile paths.
     #[arg(value_name = "NAME", required = true, num_args = 1..)]
     pub names: Vec<String>,
-    /// The version that the new one is like.
+    /// Existing version to copy.
     #[arg(long, value_name = "VERSION")]
     pub like: String,
-    /// The classification of the new version. [default: preview if the other version is in preview,
-    /// and otherwise supported]
+    /// Classification of the new version.
+    ///
+    /// Defaults to preview if the copied version is in preview, and to supported otherwise.
     #[arg(long, value_enum, value_name = "WORD")]
     pub classification: Option<NewClassification>,
 
     #[command(flatten)]
     pub profile: ProfileArgs,
-    /// The name of the profile (or NAMESPACE/NAME), where several in the files list the other version.
+    /// Profile to edit if several match.
+    ///
+    /// Takes NAME or NAMESPACE/NAME.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub profile_name: Option<String>,
     #[command(flatten)]
@@ -51,7 +56,7 @@ pub(in crate::cli) struct AddArgs {
 
     #[command(flatten)]
     pub edit: EditArgs,
-    /// Form of the output.
+    /// Output format.
     #[arg(
         long,
         short = 'f',
@@ -64,7 +69,7 @@ pub(in crate::cli) struct AddArgs {
     pub display: DisplayArgs,
 }
 
-/// The list that gets a version.
+/// Kind of version to add.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum AddWhat {
     /// A Kubernetes version.
@@ -76,27 +81,30 @@ pub(in crate::cli) enum AddWhat {
 /// How a new version is classified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum NewClassification {
-    /// To be tried: it is no default, and maintenance moves nobody to it.
+    /// Available for testing, but never a default or an automatic upgrade target.
     Preview,
-    /// For everybody.
+    /// Generally available.
     Supported,
 }
 
-/// A format of `add`.
+/// The output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum AddFormat {
-    /// Tables and the change for people.
+    /// Human-readable text.
     #[default]
     #[value(alias = "human")]
     Table,
-    /// The same as Markdown.
+    /// Markdown.
     Markdown,
-    /// JSON; its schema is printed by `cpcap schema add`.
+    /// JSON (see `cpcap schema add`).
     Json,
 }
 
 const EXAMPLES: &str = "\
-Exit codes: 0 success; 1 the server refuses the profile with the version, or the version brings an error to it, even with all artifacts; 2 cpcap could not read some files, or cannot add the version.
+Exit codes:
+  0  Success
+  1  The edited profile would be rejected or has new errors, apart from blank image references
+  2  The version cannot be added, or the input is unreadable
 
 Examples:
   cpcap add image gardenlinux 1877.3.0 --like 1877.2.0 -p profile.yaml --with landscape/

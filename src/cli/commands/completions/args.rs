@@ -4,15 +4,15 @@ use clap::{Args, ValueEnum};
 
 use crate::cli::flags::SilentArgs;
 
-/// Print the script that completes `cpcap` in a shell.
+/// Print a shell completion script.
 ///
-/// It calls cpcap at every key, so it knows the rules, and the machine types, images, versions and
-/// regions of the profile. It finds the profile in the files on the line, in CPCAP_PROFILE, or
-/// below the current directory.
+/// Completes commands, options and rule names, as well as the machine types, images, versions and
+/// regions of your profile. The profile is taken from the command line, from CPCAP_PROFILE, or from
+/// the current directory.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(in crate::cli) struct CompletionsArgs {
-    /// Your shell.
+    /// Target shell.
     #[arg(value_enum)]
     pub shell: Shell,
     #[command(flatten)]
@@ -27,7 +27,7 @@ Examples:
   elvish      cpcap completions elvish >> ~/.elvish/rc.elv
   powershell  cpcap completions powershell >> $PROFILE
 
-As a plugin of kubectl: the completion of kubectl runs the program `kubectl_complete-cpcap` on your path; that is cpcap with another name. A script that `kubectl-cpcap completions` prints completes `kubectl-cpcap`, too.
+To complete `kubectl cpcap`, link cpcap into your PATH as `kubectl_complete-cpcap`:
   kubectl     ln -s \"$(command -v cpcap)\" ~/.local/bin/kubectl_complete-cpcap";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

@@ -5,14 +5,14 @@ use clap::{Args, ValueEnum};
 use crate::cli::flags::FileArgs;
 use crate::cli::settings::args::SettingsArgs;
 
-/// Print the settings that `lint` would use, and where each comes from.
+/// Show the effective configuration.
 ///
-/// The output is a configuration file with the same settings. Its comments name the source of each:
-/// a flag, a line of the configuration file, or the default.
+/// The output is a valid configuration file. Comments give the source of each setting: a flag, a
+/// line of the configuration file, or the default.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(in crate::cli) struct ConfigArgs {
-    /// Form of the output.
+    /// Output format.
     #[arg(
         long,
         short = 'f',
@@ -21,7 +21,7 @@ pub(in crate::cli) struct ConfigArgs {
         help_heading = "Output"
     )]
     pub format: ConfigFormat,
-    /// Print the settings only, without the comments on where they come from.
+    /// Omit the comments.
     #[arg(long, short = 'q', help_heading = "Output")]
     pub quiet: bool,
     #[command(flatten)]
@@ -32,15 +32,15 @@ pub(in crate::cli) struct ConfigArgs {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum ConfigFormat {
-    /// A configuration file that says the same, with comments.
+    /// A commented configuration file.
     #[default]
     Yaml,
-    /// JSON; its schema is printed by `cpcap schema settings`.
+    /// JSON (see `cpcap schema settings`).
     Json,
 }
 
 const EXAMPLES: &str = "\
 Examples:
-  cpcap config                                     which settings hold here?
-  cpcap config --select capability --deny warning  which would hold with these flags?
-  cpcap config --no-config                         the defaults";
+  cpcap config                                     # Show the current settings
+  cpcap config --select capability --deny warning  # Show the effect of flags
+  cpcap config --no-config                         # Show the defaults";

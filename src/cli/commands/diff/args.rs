@@ -12,31 +12,33 @@ use crate::cli::values::{self, When};
 use crate::output::pages::{Compared, Sides};
 use crate::output::views::diff::Extent;
 
-/// Maximum number of impacts shown by default: what a person may still read.
+/// The default for `--max-impacts`.
 const MAX_IMPACTS: usize = 100;
 
-/// Show what a change does, and whether the server would refuse it
+/// Compare two revisions and show the impact on Shoots.
 ///
-/// Compares CloudProfiles, NamespacedCloudProfiles and Shoots, paired by kind, namespace and name,
-/// and if several have the same name, by their paths below OLD and NEW. A reference means the
-/// profile in the nearest directory, so two landscapes may use the same names. First shows what the
-/// server would refuse of the new objects as updates of the old ones, with the users of removed
-/// entries. Then shows the impact on everyone else: image versions that start or stop fitting
-/// machine types, other flavors, artifacts and defaults, and classifications now and later. It
-/// names the affected worker pools of the Shoots among the files, and what the worker pools of a
-/// changed Shoot get. Comments, the order of maps and moved files are not changes. Two files with
-/// one object of a kind each form a pair even if the names differ; the output says so.
+/// Validates the new objects as updates of the old ones, then reports changes to compatibility,
+/// flavors, image references, defaults, classifications and maintenance, with the affected worker
+/// pools. Comments, key order and moved files do not count as changes.
+///
+/// Objects are paired by kind, namespace and name, and by relative path if that is ambiguous. Two
+/// files that each contain a single object of the same kind are paired even if the names differ.
+/// References resolve to the profile in the nearest directory.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
 pub(in crate::cli) struct DiffArgs {
-    /// OLD and NEW: files, directories or globs. With --git: the part of the repository to compare;
-    /// the rest is context. [default with --git: all of it]
+    /// OLD and NEW: files, directories or globs.
+    ///
+    /// With `--git`, the paths to compare (default: the whole repository). The rest of the
+    /// repository is used to resolve references.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
-    /// Compare revisions of the git repository of the working directory, named as for `git diff`:
-    /// `BASE` with the work tree (new files that git does not ignore included), `BASE..HEAD` two
-    /// revisions, `BASE...HEAD` what HEAD does since it left BASE.
+    /// Compare git revisions.
+    ///
+    /// As in `git diff`, BASE compares with the working tree (including untracked files that are
+    /// not ignored), BASE..HEAD compares two revisions, and BASE...HEAD compares HEAD with the
+    /// merge base.
     #[arg(long, value_name = "BASE[..HEAD]", help_heading = "Input")]
     pub git: Option<String>,
     #[command(flatten)]
@@ -44,7 +46,7 @@ pub(in crate::cli) struct DiffArgs {
     #[command(flatten)]
     pub input: InputArgs,
 
-    /// Form of the output.
+    /// Output format.
     #[arg(
         long,
         short = 'f',
@@ -53,26 +55,32 @@ pub(in crate::cli) struct DiffArgs {
         help_heading = "Output"
     )]
     pub format: DiffFormat,
-    /// Name everything affected; json always does.
+    /// Do not truncate lists of affected objects.
+    ///
+    /// JSON is never truncated.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
-    /// Show at most N impacts in the human form, the worst first, and at most N of what is refused,
-    /// not checked, not known or noted; 0 shows all. [default: 100; with --expand: 0]
+    /// Show at most N items per section, worst first.
+    ///
+    /// Applies to the human format. Use 0 for no limit. [default: 100, or 0 with `--expand`]
     #[arg(long, value_name = "N", help_heading = "Output")]
     pub max_impacts: Option<usize>,
     #[command(flatten)]
     pub display: DisplayArgs,
 
-    /// Also exit with 1 for impact of this kind, or `any`.
+    /// Also fail on this kind of impact, or `any`.
     #[arg(long, value_name = "KIND", value_delimiter = ',', value_parser = kinds, help_heading = "Rules")]
     pub deny_impact: Vec<Denied>,
-    /// Also exit with 1 if the verdict is unknown, such as when a profile or the Shoots are not
-    /// among the files.
+    /// Also fail if the verdict is unknown.
+    ///
+    /// This happens, for example, when a profile or its Shoots are missing from the input.
     #[arg(long, help_heading = "Rules")]
     pub deny_unchecked: bool,
 
-    /// When the change is applied: a day, an RFC 3339 time, or a span from now such as 90d. What
-    /// does it do next year? [default: now]
+    /// Time at which the change is applied.
+    ///
+    /// Takes a date (2027-01-31), an RFC 3339 timestamp, or a duration from now (90d). [default:
+    /// now]
     #[arg(long, visible_alias = "now", value_name = "TIME", value_parser = values::time, help_heading = "Server")]
     pub against_now: Option<When>,
     #[command(flatten)]
@@ -87,7 +95,7 @@ impl DiffArgs {
         self.git.is_none() && self.paths.iter().all(|path| !cwd.join(path).is_dir())
     }
 
-    /// What is compared, and when.
+    /// Describes the two sides and the reference time for the HTML report.
     pub fn compared(&self, now: Time) -> Compared {
         let names = |paths: &[PathBuf]| -> Vec<String> {
             paths
@@ -106,7 +114,7 @@ impl DiffArgs {
         }
     }
 
-    /// The extent of the human form.
+    /// Returns the truncation limits of the human format.
     pub fn extent(&self) -> Extent {
         let default = if self.expand { 0 } else { MAX_IMPACTS };
         Extent {
@@ -121,25 +129,26 @@ impl DiffArgs {
 }
 
 const EXAMPLES: &str = "\
-Kinds of impact: impossible, noArtifact, incompatible, removed, flavor, artifact, default, changed, \
-maintenance, stuck, classification, format, vocabulary, compatible, added.
+Kinds of impact: impossible, noArtifact, incompatible, removed, flavor, artifact, default, \
+changed, maintenance, stuck, classification, format, vocabulary, compatible, added.
 
 Exit codes:
-  0  the server would accept the change, or the verdict says that this is not known
-  1  it would refuse it or later updates, a removed profile is in use, or what is denied is there
-  2  cpcap could not do its work, could not read something, or could not tell which objects belong together
+  0  The API server would accept the change, or the verdict is unknown
+  1  The change is rejected, blocks Shoot updates, deletes a profile in use, or matches --deny-*
+  2  Invalid usage, unreadable input, or the old and new objects cannot be paired
 
-The server accepts that a region, zone, volume type or, without a vocabulary, machine type goes \
-under worker pools. They are impossible from then on: --deny-impact impossible makes that 1.
+The API server lets you remove a region, zone or volume type that is in use (in legacy profiles, \
+also a machine type). Existing worker pools are kept; new ones are rejected. Use `--deny-impact \
+impossible` to fail on this.
 
 Examples:
   cpcap diff old.yaml new.yaml
-  cpcap diff stored/ deploy/ --with shoots/
-  cpcap diff --git HEAD                                       what do my changes do?
-  cpcap diff --git origin/main...HEAD                         what does this branch do?
-  cpcap diff --git origin/main...HEAD --format markdown       a comment for a pull request
+  cpcap diff --git HEAD                                  # Review uncommitted changes
+  cpcap diff deployed/ proposed/ --with shoots/
+  cpcap diff --git origin/main...HEAD                    # Review a branch
+  cpcap diff --git origin/main...HEAD --format markdown  # Write a pull request comment
   cpcap diff --deny-impact incompatible,flavor old.yaml new.yaml
-  cpcap diff --against-now 2030-01-01T00:00:00Z old.yaml new.yaml";
+  cpcap diff --now 2030-01-01 old.yaml new.yaml";
 
 /// Kinds of impact that fail a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -149,7 +158,8 @@ pub(in crate::cli) enum Denied {
 }
 
 impl Denied {
-    /// Whether an impact is meant. What makes worker pools impossible may be removed as well.
+    /// Whether `impact` is denied. One impact can count as several kinds: a removal that
+    /// invalidates worker pools is both `impossible` and `removed`.
     pub fn covers(self, impact: &Impact<'_>) -> bool {
         self == Self::Any
             || self == Self::One(impact.kind())
@@ -179,17 +189,17 @@ fn kinds(text: &str) -> Result<Denied, String> {
         })
 }
 
-/// The form of the output.
+/// The output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum DiffFormat {
-    /// For people.
+    /// Human-readable text.
     #[default]
     #[value(alias = "table")]
     Human,
-    /// A comment for a pull request: short, details folded, under 60 KB.
+    /// A pull request comment of at most 60 KB.
     Markdown,
-    /// A page of HTML: all that changes, for an artifact of CI.
+    /// A complete HTML report, for use as a CI artifact.
     Html,
-    /// JSON; its schema is printed by `cpcap schema diff`.
+    /// JSON (see `cpcap schema diff`).
     Json,
 }

@@ -4,7 +4,10 @@ use clap::Args;
 
 use crate::cli::flags::DisplayArgs;
 
-/// Print the page of a rule: what it finds, why it matters, a bad and a good example.
+/// Show the documentation of a lint rule.
+///
+/// Explains what the rule reports and why, with an incorrect and a correct example. For a group,
+/// lists its rules.
 #[derive(Debug, Args)]
 #[command(
     after_help = "Examples:\n  cpcap explain lifecycle/dropped-on-create\n  cpcap explain \
@@ -12,8 +15,7 @@ use crate::cli::flags::DisplayArgs;
 )]
 #[command(mut_arg("quiet", |arg| arg.help("Print only the summary, or the rule names of a group")))]
 pub(in crate::cli) struct ExplainArgs {
-    /// The rule, such as `lifecycle/dropped-on-create`, or a group, such as `lifecycle`: its rules
-    /// are listed.
+    /// A rule (lifecycle/dropped-on-create) or a group (lifecycle).
     #[arg(value_name = "RULE")]
     pub rule: String,
     #[command(flatten)]

@@ -2,10 +2,9 @@
 
 use clap::Args;
 
-/// Write a commented configuration file, `.cpcap.yaml`, into the current directory.
+/// Create a .cpcap.yaml in the current directory.
 ///
-/// The file sets nothing: it has every setting as a comment. cpcap does not overwrite an existing
-/// file.
+/// All settings in the new file are commented out. An existing file is never overwritten.
 #[derive(Debug, Args)]
 #[command(after_help = "Examples:\n  cpcap init && $EDITOR .cpcap.yaml")]
 pub(in crate::cli) struct InitArgs {

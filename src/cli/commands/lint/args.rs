@@ -10,71 +10,84 @@ use crate::cli::flags::{
 };
 use crate::cli::settings::args::SettingsArgs;
 
-/// Check files: what the API server would report, and what it would not.
+/// Validate manifests and find mistakes.
 ///
-/// Checks every CloudProfile, NamespacedCloudProfile and Shoot in the given files. Reads YAML and
-/// JSON, several documents in a file, and lists of objects. cpcap skips other kinds and counts
-/// them. It shows all findings at once: an unreadable file does not hide the findings of others.
+/// Validates every CloudProfile, NamespacedCloudProfile and Shoot in the input as the API server
+/// would, and reports likely mistakes that the API server accepts.
 ///
-/// It checks the parts of a Shoot that depend on its profile: the reference to it, worker pools,
-/// versions, region and zones. It only decodes all other parts, such as networking and add-ons.
+/// Reads YAML and JSON, including multi-document files and Lists. Other kinds are skipped and
+/// counted. An unreadable file does not prevent the other files from being validated.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES, group = ArgGroup::new("fixing").args(["fix", "diff"]).multiple(true))]
 #[command(mut_arg("quiet", |arg| arg.help("Print only findings, without summary or progress")))]
 pub(in crate::cli) struct LintArgs {
-    /// Files, directories (searched for *.yaml, *.yml and *.json), globs, or `-` for standard
-    /// input.
+    /// Files, directories, globs, or `-` for stdin.
+    ///
+    /// Directories are searched for *.yaml, *.yml and *.json files. Defaults to the current
+    /// directory.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,
 
-    /// Form of the output; several with `--format FORMAT=FILE`. [default: human]
+    /// Output format.
+    ///
+    /// To write several formats in one run, repeat the option with FORMAT=FILE. [default: human]
     #[arg(long, short = 'f', value_name = "FORMAT[=FILE]", value_parser = DestinationParser, help_heading = "Output")]
     pub format: Vec<Destination>,
-    /// Write the form without a file to this file instead of standard output.
+    /// Write output to FILE instead of stdout.
     #[arg(long, short = 'o', value_name = "FILE", help_heading = "Output")]
     pub output: Option<PathBuf>,
-    /// Maximum number of findings in the human form, errors first; 0 shows all of them one by one.
+    /// Show at most N findings, errors first.
+    ///
+    /// Applies to the human format. Use 0 to show every finding individually.
     #[arg(long, value_name = "N", default_value_t = 100, help_heading = "Output")]
     pub max_findings: usize,
-    /// Show findings that differ only in the names of Shoot and worker pool as one, with their
-    /// count (human, compact; json has them in addition to all findings).
+    /// Group identical findings across Shoots.
+    ///
+    /// Findings that differ only in the Shoot or worker pool name are shown once, with a count.
+    /// Applies to the human and compact formats. JSON includes both the groups and the findings.
     #[arg(long, help_heading = "Output")]
     pub summary: bool,
-    /// Count the findings and fixes of each rule (human shows the counts instead of the findings,
-    /// json in addition to them).
+    /// Count findings and fixes per rule.
+    ///
+    /// The human format shows only the counts. JSON includes both the counts and the findings.
     #[arg(long, conflicts_with_all = ["summary", "diff", "write_baseline"], help_heading = "Output")]
     pub statistics: bool,
     #[command(flatten)]
     pub display: DisplayArgs,
-    /// Name skipped documents, and count those read in one pass, on standard error.
+    /// List skipped documents and parser statistics.
     #[arg(long, short = 'v', overrides_with = "quiet", help_heading = "Output")]
     pub verbose: bool,
 
     #[command(flatten)]
     pub settings: SettingsArgs,
 
-    /// Make all safe fixes in the files, and show the remaining findings. For standard input, the
-    /// result goes to standard output, and the findings go to standard error.
+    /// Apply safe fixes and report what remains.
+    ///
+    /// When reading from stdin, prints the fixed manifest to stdout and the findings to stderr.
     #[arg(long, help_heading = "Fixes")]
     pub fix: bool,
-    /// With --fix or --diff: also make changes that a person should review.
+    /// Include fixes that need review.
+    ///
+    /// Requires `--fix` or `--diff`.
     #[arg(long, requires = "fixing", help_heading = "Fixes")]
     pub unsafe_fixes: bool,
-    /// Show what --fix would change as a unified diff, and change nothing.
+    /// Print the fixes as a diff without applying them.
     #[arg(long, conflicts_with_all = ["format", "output"], help_heading = "Fixes")]
     pub diff: bool,
 
-    /// Write all findings of this run into the baseline, instead of showing them.
+    /// Record the current findings in the baseline.
     #[arg(long, conflicts_with = "fixing", help_heading = "Rules")]
     pub write_baseline: bool,
 
-    /// Check a create (which first drops inactive versions) or an update.
+    /// API operation to simulate.
     #[arg(long, value_enum, default_value_t, help_heading = "Server")]
     pub operation: OperationArg,
-    /// The stored objects that the inputs replace: a file, directory or glob; paired by kind,
-    /// namespace and name. Two files with one object of a kind each form a pair even if the names
+    /// Validate as an update of the objects in PATH.
+    ///
+    /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. Two
+    /// files that each contain a single object of the same kind are paired even if the names
     /// differ.
     #[arg(
         long,
@@ -92,15 +105,20 @@ pub(in crate::cli) struct LintArgs {
 }
 
 const EXAMPLES: &str = "\
+Exit codes:
+  0  No findings at or above the --deny severity
+  1  Findings at or above that severity, or --diff printed a fix
+  2  Invalid usage, or a file could not be read or written
+
 Examples:
   cpcap lint profile.yaml
+  cpcap lint --fix deploy/
   cpcap lint --format json --output findings.json deploy/
   cpcap lint --format human --format sarif=findings.sarif deploy/
-  cpcap lint --old stored.yaml profile.yaml        what would an update be told?
-  cpcap lint --with landscape/ projects/           NamespacedCloudProfiles, parents elsewhere
-  cpcap lint --statistics deploy/                  which rules find how much?
-  cpcap lint --diff --unsafe-fixes deploy/         what would be fixed?
-  cpcap lint --fix deploy/
-  cpcap lint --operation create profile.yaml       what would a create be told?
-  cpcap lint --now 2027-01-01T00:00:00Z 'profiles/*.yaml'
+  cpcap lint --old deployed.yaml profile.yaml  # Validate an update
+  cpcap lint --operation create profile.yaml   # Validate a new profile
+  cpcap lint --with landscape/ projects/       # Read parent profiles from landscape/
+  cpcap lint --statistics deploy/              # Count findings per rule
+  cpcap lint --diff --unsafe-fixes deploy/     # Preview all fixes
+  cpcap lint --now 2027-01-01 'profiles/*.yaml'
   kubectl get cloudprofiles -o yaml | cpcap lint -";

@@ -14,7 +14,7 @@ use crate::check::fix::Job;
 use crate::check::lint::{Outcome, lint_watched};
 use crate::cli::destination::{Destination, destinations};
 use crate::cli::inputs::{self, Failure};
-use crate::cli::progress::Progress;
+use crate::cli::progress;
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::settings::Found;
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, disk, fixes, input_errors, settings};
@@ -53,18 +53,18 @@ fn execute(
         preview: args.preview.chosen(),
         ..loaded.settings.clone()
     };
-    let mut progress = Progress::new(io, args.display.quiet);
+
     let deny = settings::deny(chosen, found);
-    let stderr = &mut *io.stderr;
+
     let outcome = lint_watched(
         sources,
         judged,
         context,
         old,
         &settings,
-        &mut |done, all| progress.tick(done, all, stderr),
+        &mut progress::set_count,
     );
-    progress.end(io.stderr);
+
     if args.write_baseline {
         return write_baseline(
             baseline::path(chosen, found, &io.cwd).as_deref(),

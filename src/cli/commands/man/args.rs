@@ -4,14 +4,14 @@ use clap::Args;
 
 use crate::cli::flags::SilentArgs;
 
-/// Print the manual page of cpcap or of one of its commands, for `man`.
+/// Print a man page.
 #[derive(Debug, Args)]
 #[command(
     after_help = "Examples:\n  cpcap man lint | man -l -\n  cpcap man lint > \
         /usr/local/share/man/man1/cpcap-lint.1"
 )]
 pub(in crate::cli) struct ManArgs {
-    /// The command; without one, the page of cpcap itself.
+    /// Command to document; omit for the overview.
     #[arg(value_name = "COMMAND")]
     pub command: Option<String>,
     #[command(flatten)]

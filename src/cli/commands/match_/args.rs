@@ -10,51 +10,67 @@ use crate::cli::flags::{
 use crate::gardener::matching::{NamePattern, VersionPattern};
 
 const USAGE: &str = "\
-cpcap match [OPTIONS] --machine-type <NAME>
-       cpcap match [OPTIONS] --image <NAME>
-       cpcap match [OPTIONS] --bastion";
+cpcap match [OPTIONS] --machine-type <NAME> [PATH]...
+       cpcap match [OPTIONS] --image <NAME> [PATH]...
+       cpcap match [OPTIONS] --bastion [PATH]...";
 
-/// Show which image versions and flavors fit a machine type, which one wins, and why.
+/// Find compatible machine types and images.
 ///
-/// With --machine-type and --image: shows for each pair whether it fits, by capability, the
-/// versions with their classification, and the flavor that Gardener takes, step by step. With only
-/// one of them: lists everything that fits it, like the Gardener Dashboard. With --bastion: shows
-/// what a bastion gets.
+/// Given a machine type and an image, compares their capabilities and shows which flavor Gardener
+/// selects for each version, and why. Given only one of the two, lists everything that is
+/// compatible with it, as the Gardener Dashboard does.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES, override_usage = USAGE)]
 #[command(group(ArgGroup::new("names").args(["machine_types", "images", "bastion"]).required(true).multiple(true)))]
 #[command(mut_arg("quiet", |arg| arg.help("Print only compatible names, one per line")))]
 pub(in crate::cli) struct MatchArgs {
     /// Files, directories or globs with profiles, or `-` for stdin.
+    ///
+    /// Defaults to the paths in CPCAP_PROFILE (separated as in PATH), or else to the one profile
+    /// below the current directory that has the requested names. NamespacedCloudProfiles are merged
+    /// with their parents.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
-    /// A machine type, or a glob over machine types (in quotes). Repeatable.
+    /// Machine type name or glob.
+    ///
+    /// Quote globs to protect them from the shell. Can be repeated.
     #[arg(long = "machine-type", short = 'm', value_name = "NAME", value_parser = NamePattern::parse)]
     pub machine_types: Vec<NamePattern>,
-    /// An image, or a glob over images (in quotes). Repeatable.
+    /// Image name or glob, optionally with :VERSION.
+    ///
+    /// Can be repeated.
     #[arg(long = "image", short = 'i', value_name = "NAME", value_parser = NamePattern::parse)]
     pub images: Vec<NamePattern>,
-    /// Only this version: a full one, the beginning of one (1592, 1592.9), or a glob. Repeatable.
+    /// Image version, version prefix or glob.
+    ///
+    /// A prefix such as 1592 or 1592.9 selects all versions that start with it. Can be repeated.
     #[arg(long = "version", value_name = "VERSION", value_parser = VersionPattern::parse)]
     pub versions: Vec<VersionPattern>,
-    /// Show which machine type, image, version and artifact a bastion gets, and why; with --explain
-    /// also the rejected candidates.
+    /// Show the machine type and image for a bastion.
+    ///
+    /// Add `--explain` to list the rejected candidates.
     #[arg(long, conflicts_with_all = ["machine_types", "images", "versions", "secure_boot", "in_place", "gpu"])]
     pub bastion: bool,
-    /// Only in this region; a version without an artifact there does not fit. With --image or
-    /// --explain, show the artifact. Repeatable. [default: all regions of the profile, equal
-    /// answers together]
+    /// Require the image to be available in REGION.
+    ///
+    /// With `--image` or `--explain`, also shows the image reference, such as the AMI. By default,
+    /// all regions are checked and identical results are grouped. Can be repeated.
     #[arg(long = "region", short = 'r', value_name = "REGION")]
     pub regions: Vec<String>,
 
-    /// For a worker pool that boots securely; needs `--preview worker-capabilities`.
+    /// Require secure boot (preview).
+    ///
+    /// Requires `--preview worker-capabilities`.
     #[arg(long)]
     pub secure_boot: bool,
-    /// For a worker pool with in-place updates; needs `--preview worker-capabilities`.
+    /// Require in-place updates (preview).
+    ///
+    /// Requires `--preview worker-capabilities`.
     #[arg(long)]
     pub in_place: bool,
-    /// For a worker pool with this kind of GPU, such as nvidia, amd or intel; needs `--preview
-    /// worker-capabilities`.
+    /// Require a GPU type, such as nvidia (preview).
+    ///
+    /// Requires `--preview worker-capabilities`.
     #[arg(long, value_name = "TYPE")]
     pub gpu: Option<String>,
 
@@ -71,7 +87,7 @@ pub(in crate::cli) struct MatchArgs {
     #[command(flatten)]
     pub clock: ClockArgs,
 
-    /// Form of the output.
+    /// Output format.
     #[arg(
         long,
         short = 'f',
@@ -80,45 +96,53 @@ pub(in crate::cli) struct MatchArgs {
         help_heading = "Output"
     )]
     pub format: MatchFormat,
-    /// Show every pair in full, and the rows of bits: 0 or 1 for each capability value, and where
-    /// flavors drop out.
+    /// Show each step of flavor selection.
+    ///
+    /// Shows which capability values each flavor supports, and the step that eliminates it.
     #[arg(long, help_heading = "Output")]
     pub explain: bool,
-    /// Name every version and machine type instead of grouping equal ones.
+    /// List identical results individually.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
     #[command(flatten)]
     pub display: DisplayArgs,
 }
 
-/// A format of `match`.
+/// The output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum MatchFormat {
-    /// Tables and sentences, for people.
+    /// Human-readable text.
     #[default]
     #[value(alias = "table")]
     Human,
-    /// One JSON object; its schema is printed by `cpcap schema match`.
+    /// JSON (see `cpcap schema match`).
     Json,
 }
 
 const EXAMPLES: &str = "\
-Something fits where the capabilities fit (without machineCapabilities, the architecture), the machine type is usable, \
-and the version is neither expired nor unavailable at --now. A version of which flavors tie fits, too: admission accepts \
-it, and only creating machines fails; it is marked with !.
+A machine type and an image version are compatible if their capabilities match (in legacy \
+profiles, their architecture), the machine type is usable, and the version is neither expired nor \
+unavailable. A version with ambiguous flavors counts as compatible and is marked with `!`: \
+admission accepts it, but machine creation fails.
 
-A bastion can be started where the extension finds a machine type, an image and a version, and in one of the regions an \
-artifact and a zone that has the machine type.
+A bastion requires a machine type, an image version, and a region that provides both.
 
-Exit codes: 0 something fits; 1 nothing does; 2 there is no such machine type, image, version or profile, or cpcap could \
-not do its work.
+With `--quiet`, each line is `IMAGE VERSION`, newest first. The machine type is prepended if you \
+specify several, a glob or `--bastion`. If you specify only an image, each line is a machine \
+type. With several profiles, lines start with the profile name, or NAME:FILE if names are not \
+unique.
+
+Exit codes:
+  0  At least one combination is compatible
+  1  No combination is compatible
+  2  Unknown machine type, image, version or profile, or unreadable input
 
 Examples:
   cpcap match --machine-type m5.large --image gardenlinux
-  cpcap match --machine-type m5.large                        which images fit?
-  cpcap match --image gardenlinux --version 1592             which machine types does 1592.x fit?
-  cpcap match -m m5.large -i gardenlinux --region eu-west-1   which artifact does a worker get?
-  cpcap match -m 'm5.*' -i '*' --explain --profile aws.yaml
-  cpcap match -m m5.large -i gardenlinux --quiet | head -1   the newest version
-  cpcap match -m m5.large --now 2027-01-01T00:00:00Z         what will fit then?
-  cpcap match --bastion --region eu-west-1                   what does a bastion get there?";
+  cpcap match --machine-type m5.large profile.yaml     # List compatible images
+  cpcap match --image gardenlinux:1592                 # List machine types for 1592.x
+  cpcap match -m m5.large -i gardenlinux -r eu-west-1  # Show the AMI in a region
+  cpcap match -m 'm5.*' -i '*' --explain --profile aws
+  cpcap match -m m5.large -i gardenlinux -q | head -1  # Print the newest version
+  cpcap match -m m5.large --now 2027-01-01             # Check a future date
+  cpcap match --bastion --region eu-west-1";

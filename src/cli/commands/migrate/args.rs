@@ -10,40 +10,42 @@ use crate::cli::flags::{
 use crate::cli::settings::args::GateArgs;
 use crate::ops::migrate::{Axis, Given, Step};
 
-/// Rewrite legacy CloudProfiles into the format of capabilities, with proof.
+/// Migrate legacy profiles to machine capabilities.
 ///
-/// The vocabulary gets the architectures in use. Image versions and entries of `providerConfig` get
-/// flavors, and machine types get capabilities if they differ. Everything else in the files stays
-/// as it is. cpcap compares the artifact of each machine type, image version and region with the
-/// one before. It checks the result as an update of the original and as a new object. It prints
-/// this proof on standard error. It writes nothing if something differs or is an error.
+/// Adds `spec.machineCapabilities` with the architectures in use, flavors to image versions and
+/// `providerConfig`, and capabilities to machine types where needed. The rest of each file is
+/// preserved. The legacy fields are kept unless `--drop-legacy` is given.
 ///
-/// The legacy fields stay, because they agree with the capabilities; --drop-legacy removes them.
-/// cpcap completes a partly migrated profile, and does not change a migrated one. It migrates
-/// NamespacedCloudProfiles after their parents, which may also stand in files given with --with. It
-/// says what the worker pools of Shoots get before and after, if that is not the same.
+/// The result is verified: every combination of machine type, image version and region must resolve
+/// to the same image as before, and the profile must be valid both as an update and as a new
+/// object. The verification is printed to stderr, including any worker pools that would change.
+/// Nothing is written if it fails.
 ///
-/// --stage stops after a step, so that a landscape can take one step at a time. Each stage is an
-/// update that the server accepts on top of the stage before it.
+/// Partially migrated profiles are completed. NamespacedCloudProfiles are migrated after their
+/// parents. Files read with `--with` are not modified.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Print the verification only if it fails")))]
 pub(in crate::cli) struct MigrateArgs {
-    /// Files, directories or globs with CloudProfiles and NamespacedCloudProfiles, or `-` for
-    /// standard input.
+    /// Files, directories, globs, or `-` for stdin.
     #[arg(value_name = "PROFILE", required_unless_present = "profiles")]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,
 
-    /// A further capability, its preferred value first. Repeatable.
+    /// Define a capability, preferred value first.
+    ///
+    /// Can be repeated.
     #[arg(long, value_name = "NAME=VALUE,VALUE", value_parser = Axis::parse, help_heading = "Migration")]
     pub capability: Vec<Axis>,
-    /// Which machine types have which values of a capability. Machine types that no glob names have all
-    /// values. Repeatable.
+    /// Assign a capability value to machine types.
+    ///
+    /// Machine types that match no glob support all values. Can be repeated.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = Given::parse, help_heading = "Migration")]
     pub set: Vec<Given>,
-    /// Take the capabilities that cpcap suggests, or only that of this name. Repeatable.
+    /// Add all suggested capabilities, or only NAME.
+    ///
+    /// Can be repeated.
     #[arg(
         long,
         value_name = "NAME",
@@ -53,10 +55,13 @@ pub(in crate::cli) struct MigrateArgs {
         help_heading = "Migration"
     )]
     pub suggested: Option<Vec<String>>,
-    /// Remove the legacy fields `architecture` and `architectures`.
+    /// Remove `architecture` and `architectures`.
     #[arg(long, help_heading = "Migration")]
     pub drop_legacy: bool,
     /// Stop after this step.
+    ///
+    /// Use this to roll out the migration gradually. Each stage is a valid update of the previous
+    /// one.
     #[arg(
         long,
         value_enum,
@@ -65,7 +70,7 @@ pub(in crate::cli) struct MigrateArgs {
         help_heading = "Migration"
     )]
     pub stage: Option<StageArg>,
-    /// Print or write profiles even if their proof fails.
+    /// Continue even if verification fails.
     #[arg(long, help_heading = "Migration")]
     pub force: bool,
     #[command(flatten)]
@@ -81,7 +86,7 @@ pub(in crate::cli) struct MigrateArgs {
 
     #[command(flatten)]
     pub edit: EditArgs,
-    /// Form of the output.
+    /// Output format.
     #[arg(
         long,
         short = 'f',
@@ -98,15 +103,15 @@ pub(in crate::cli) struct MigrateArgs {
 /// A step of a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum StageArg {
-    /// The profile gets its vocabulary.
+    /// Add `spec.machineCapabilities`.
     Vocabulary,
-    /// Machine types get capabilities.
+    /// Add capabilities to machine types.
     MachineTypes,
-    /// Image versions get flavors.
+    /// Add flavors to image versions.
     Images,
-    /// The entries of `providerConfig` get flavors.
+    /// Add flavors to `providerConfig`.
     Provider,
-    /// The legacy fields go.
+    /// Remove the legacy fields.
     Finish,
 }
 
@@ -122,23 +127,26 @@ impl From<StageArg> for Step {
     }
 }
 
-/// A format of `migrate`.
+/// The output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum MigrateFormat {
-    /// The migrated text.
+    /// The migrated manifest.
     #[default]
     Yaml,
-    /// The plan and the proof as JSON; its schema is printed by `cpcap schema migrate`.
+    /// The plan and its verification as JSON (see `cpcap schema migrate`).
     Json,
 }
 
 const EXAMPLES: &str = "\
-Exit codes: 0 all profiles are migrated, with proof; 1 the proof of some does not hold; 2 some cannot be migrated or read.
+Exit codes:
+  0  All profiles were migrated and verified
+  1  Verification failed
+  2  A profile cannot be migrated, or the input is unreadable
 
 Examples:
   cpcap migrate profile.yaml > migrated.yaml
   cpcap migrate --diff profiles/
   cpcap migrate --write --drop-legacy profile.yaml
-  cpcap migrate --stage vocabulary profile.yaml      the first of five pull requests
-  cpcap migrate --write projects/ --with profiles/   children of migrated profiles
-  cpcap migrate --diff profiles/ --with shoots/      with what the worker pools get";
+  cpcap migrate --stage vocabulary profile.yaml     # Run the first of five steps
+  cpcap migrate --write projects/ --with profiles/  # Migrate NamespacedCloudProfiles
+  cpcap migrate --diff profiles/ --with shoots/     # Also verify worker pools";

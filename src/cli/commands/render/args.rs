@@ -9,17 +9,17 @@ use crate::cli::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, Profi
 use crate::cli::flags::{InputArgs, ProviderArgs};
 use crate::cli::settings::args::GateArgs;
 
-/// Print NamespacedCloudProfiles merged into their parents.
+/// Merge NamespacedCloudProfiles with their parents.
 ///
-/// Prints each object as the server stores it, with the `status.cloudProfileSpec` that the
-/// controller writes. That has the parent first, then the additions, with architectures filled in,
-/// and quantities and times in canonical form. cpcap merges `providerConfig` like the provider
-/// extension, or leaves it out if it does not know the provider.
+/// Prints each object with the `status.cloudProfileSpec` that the Gardener controller computes.
+/// Parent entries come first, architectures are defaulted, and quantities and timestamps are
+/// normalised. `providerConfig` is merged as the provider extension would merge it, and is omitted
+/// for unknown providers.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit notes on stderr")))]
 pub(in crate::cli) struct RenderArgs {
-    /// Files, directories or globs with NamespacedCloudProfiles, or `-` for standard input.
+    /// Files, directories, globs, or `-` for stdin.
     #[arg(value_name = "PATH", required_unless_present = "profiles")]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
@@ -34,7 +34,9 @@ pub(in crate::cli) struct RenderArgs {
     #[command(flatten)]
     pub provider: ProviderArgs,
 
-    /// Form of the output; each object becomes a document.
+    /// Output format.
+    ///
+    /// Each object is printed as a separate document.
     #[arg(
         long,
         short = 'f',
@@ -43,7 +45,7 @@ pub(in crate::cli) struct RenderArgs {
         help_heading = "Output"
     )]
     pub format: RenderFormat,
-    /// What to print of each object.
+    /// What to print.
     #[arg(
         long = "as",
         value_name = "SHAPE",
@@ -52,21 +54,23 @@ pub(in crate::cli) struct RenderArgs {
         help_heading = "Output"
     )]
     pub shape: ShapeArg,
-    /// Add a comment to each entry of the merged lists with its source: `parent`, `child`, `both`,
-    /// or computed.
+    /// Annotate each entry with its origin.
+    ///
+    /// A comment marks the entry as coming from the parent, the child or both, or as computed.
     #[arg(long, help_heading = "Output")]
     pub provenance: bool,
-    /// Show, for people, what the objects change in their parents, by name.
+    /// Show only the differences from the parent.
     #[arg(long, conflicts_with_all = ["format", "shape", "provenance"], help_heading = "Output")]
     pub diff: bool,
     #[command(flatten)]
     pub display: DisplayArgs,
 
-    /// Render a create (which first drops inactive versions) or an update.
+    /// API operation to simulate.
     #[arg(long, value_enum, default_value_t, help_heading = "Server")]
     pub operation: OperationArg,
-    /// The stored objects that the inputs replace: cpcap first drops inactive versions that they do
-    /// not have.
+    /// Render as an update of the objects in PATH.
+    ///
+    /// Newly added versions are dropped if they are expired or unavailable.
     #[arg(
         long,
         value_name = "PATH",
@@ -78,17 +82,17 @@ pub(in crate::cli) struct RenderArgs {
     pub clock: ClockArgs,
 }
 
-/// A format of `render`.
+/// The output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum RenderFormat {
-    /// YAML, which kubectl reads as it is meant.
+    /// YAML.
     #[default]
     Yaml,
     /// JSON.
     Json,
 }
 
-/// What `render` prints of each object.
+/// The part of each object that `render` prints.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum ShapeArg {
     /// The whole NamespacedCloudProfile with its status, as `kubectl get` shows it.
@@ -96,7 +100,7 @@ pub(in crate::cli) enum ShapeArg {
     Object,
     /// Only the status.
     Status,
-    /// A CloudProfile with the merged spec, for commands that take one.
+    /// A CloudProfile with the merged spec, for use with other commands.
     Cloudprofile,
 }
 
@@ -110,12 +114,16 @@ impl From<ShapeArg> for Shape {
     }
 }
 
-const EXAMPLES: &str = "Without --old and --operation create, cpcap takes the objects as written at any time.
+const EXAMPLES: &str = "\
+Expired and unavailable versions are only dropped with `--old` or `--operation create`.
 
-Exit codes: 0 success; 1 success, but the server would refuse some of the objects (`cpcap lint` says why); 2 cpcap could not read or find an object or its parent, and printed the others.
+Exit codes:
+  0  Success
+  1  The API server would reject an object; run `cpcap lint` for details
+  2  An object is unreadable or its parent is missing; the other objects are still printed
 
 Examples:
   cpcap render --with landscape/ project.yaml
-  cpcap render --with landscape/ --provenance project.yaml    whose is each entry?
-  cpcap render --with landscape/ --diff project.yaml          what does it change?
-  cpcap render --with landscape/ --as cloudprofile project.yaml | cpcap match -m m5.large -p -";
+  cpcap render --with landscape/ --provenance project.yaml  # Show the origin of each entry
+  cpcap render --with landscape/ --diff project.yaml        # Compare with the parent
+  cpcap render --with landscape/ --as cloudprofile project.yaml | cpcap match -m m5.large -";

@@ -7,24 +7,25 @@ use clap::Args;
 use crate::cli::flags::{ClockArgs, InputArgs, OperationArg, ProfileArgs};
 use crate::cli::settings::args::SettingsArgs;
 
-/// Write a page for each profile, and an index of them, into a directory.
+/// Generate an HTML report for a set of profiles.
 ///
-/// A page has the findings of `cpcap lint` about its profile, the tables of `cpcap table` with
-/// filters and reasons, and the calendar of `cpcap maintain`. The index says of each profile
-/// whether the server refuses it, as far as that is known, and whether it is risky or clean. All
-/// files are HTML that asks no server for anything. cpcap writes only into a directory that is new,
-/// empty, or of its own earlier report.
+/// Each profile gets a page with its lint findings, compatibility tables and version calendar. An
+/// index summarises the status of all profiles. The pages are self-contained and work offline.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(in crate::cli) struct ReportArgs {
-    /// Files, directories (searched for *.yaml, *.yml and *.json), globs, or `-` for standard
-    /// input.
+    /// Files, directories, globs, or `-` for stdin.
+    ///
+    /// Directories are searched for *.yaml, *.yml and *.json files. Defaults to the current
+    /// directory.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,
 
-    /// The directory for the pages.
+    /// Output directory.
+    ///
+    /// Must be new, empty, or contain an earlier report.
     #[arg(
         long,
         short = 'o',
@@ -33,11 +34,11 @@ pub(in crate::cli) struct ReportArgs {
         help_heading = "Output"
     )]
     pub output: PathBuf,
-    /// Write pages without legends, and do not name the index on standard error.
+    /// Omit legends and the summary on stderr.
     #[arg(long, short = 'q', help_heading = "Output")]
     pub quiet: bool,
 
-    /// How the API server gets the objects.
+    /// API operation to simulate.
     #[arg(long, value_enum, default_value_t, help_heading = "Server")]
     pub operation: OperationArg,
     #[command(flatten)]
@@ -49,6 +50,11 @@ pub(in crate::cli) struct ReportArgs {
 }
 
 const EXAMPLES: &str = "\
+Exit codes:
+  0  No findings at or above the --deny severity
+  1  Findings at or above that severity; the report is still written
+  2  No profile was found, or a file could not be read or written
+
 Examples:
   cpcap report profiles/ -o site/
   cpcap report profiles/ --with parents/ --level note -o site/";

@@ -8,28 +8,29 @@ use crate::cli::flags::{
 use crate::cli::settings::args::GateArgs;
 use crate::cli::values::{self, When};
 
-/// Plan how a version or a machine type leaves a profile.
+/// Deprecate and remove a version or machine type.
 ///
-/// Shows who uses the entry, the first edit of the profile, and the order of the edits that the
-/// server accepts. Shows what maintenance does to each Shoot after the first edit, and when. A
-/// version gets an expiration date that leaves its users the time of --notice. After that date,
-/// cpcap says whether you can remove the version, or who still uses it.
+/// Shows the Shoots that use the entry, a sequence of edits that the API server accepts, and when
+/// maintenance upgrades each Shoot. A version first gets an expiration date. Run the command again
+/// after that date to remove it.
+///
+/// With `--write`, applies the next edit. This may also modify NamespacedCloudProfiles, including
+/// those read with `--with`. A version that other Shoots need as an upgrade target is not removed.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
-#[command(override_usage = "cpcap retire [OPTIONS] -p <FILE> <WHAT> <NAME>...")]
+#[command(override_usage = "cpcap retire [OPTIONS] <KIND> <NAME>... [PATH]...")]
 #[command(mut_arg("quiet", |arg| arg.help("Omit other versions and summaries")))]
 pub(in crate::cli) struct RetireArgs {
-    /// The list that has the entry.
-    #[arg(value_enum, value_name = "WHAT")]
+    /// Kind of entry to retire.
+    #[arg(value_enum, value_name = "KIND")]
     pub what: WhatArg,
-    /// The version for `kubernetes`, the image and the version for `image`, the machine type for
-    /// `machine-type`.
+    /// VERSION, IMAGE VERSION or MACHINE-TYPE, followed by optional profile paths.
     #[arg(value_name = "NAME", required = true, num_args = 1..)]
     pub names: Vec<String>,
 
     #[command(flatten)]
     pub profile: ProfileArgs,
-    /// The name of the CloudProfile, where several in the files list the entry.
+    /// CloudProfile to edit if several match.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub profile_name: Option<String>,
     #[command(flatten)]
@@ -41,8 +42,9 @@ pub(in crate::cli) struct RetireArgs {
     #[command(flatten)]
     pub provider: ProviderArgs,
 
-    /// The time that users of a version get: a span from now such as 90d, or a day. An expiration
-    /// date in the profile stays unless you give --notice. [default: 90d]
+    /// Notice period (90d) or expiration date.
+    ///
+    /// Without this option, an existing expiration date is kept. [default: 90d]
     #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Time")]
     pub notice: Option<When>,
     #[command(flatten)]
@@ -50,7 +52,7 @@ pub(in crate::cli) struct RetireArgs {
 
     #[command(flatten)]
     pub edit: EditArgs,
-    /// Form of the output.
+    /// Output format.
     #[arg(
         long,
         short = 'f',
@@ -63,7 +65,7 @@ pub(in crate::cli) struct RetireArgs {
     pub display: DisplayArgs,
 }
 
-/// The list that has an entry.
+/// Kind of entry to retire.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum WhatArg {
     /// A Kubernetes version.
@@ -74,21 +76,24 @@ pub(in crate::cli) enum WhatArg {
     MachineType,
 }
 
-/// A format of `retire`.
+/// The output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum RetireFormat {
-    /// Steps and a table for people.
+    /// Human-readable text.
     #[default]
     #[value(alias = "human")]
     Table,
-    /// The same as Markdown.
+    /// Markdown.
     Markdown,
-    /// JSON; its schema is printed by `cpcap schema retire`.
+    /// JSON (see `cpcap schema retire`).
     Json,
 }
 
 const EXAMPLES: &str = "\
-Exit codes: 0 success; 1 the server refuses the profile with the edit that is due, also for errors that it has already, or a Shoot cannot move away; 2 cpcap could not read some objects, or no CloudProfile lists the entry.
+Exit codes:
+  0  Success
+  1  The edited profile would be rejected, or a Shoot has no upgrade path
+  2  No CloudProfile contains the entry, or the input is unreadable
 
 Examples:
   cpcap retire kubernetes 1.31.14 --profile profile.yaml --with landscape/

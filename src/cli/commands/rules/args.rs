@@ -5,15 +5,15 @@ use clap::{Args, ValueEnum};
 use crate::cli::flags::DisplayArgs;
 use crate::cli::values;
 
-/// List the rules with their origin and severity.
+/// List the lint rules.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Print only rule names")))]
 pub(in crate::cli) struct RulesArgs {
-    /// Only these rules or groups.
+    /// Rules or groups to list.
     #[arg(value_name = "RULE", value_parser = values::selector)]
     pub rules: Vec<String>,
-    /// Form of the output.
+    /// Output format.
     #[arg(long, short = 'f', value_enum, default_value_t)]
     pub format: TableFormat,
     #[command(flatten)]
@@ -22,18 +22,17 @@ pub(in crate::cli) struct RulesArgs {
 
 const EXAMPLES: &str = "\
 Examples:
-  cpcap rules                       all of them
-  cpcap rules capability lifecycle  those of two groups
-  cpcap explain capability/unregistered-name";
+  cpcap rules                       # List all rules
+  cpcap rules capability lifecycle  # List two groups";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum TableFormat {
-    /// A table for people.
+    /// A human-readable table.
     #[default]
     #[value(alias = "human")]
     Table,
     /// A Markdown table.
     Markdown,
-    /// JSON; its schema is printed by `cpcap schema rules`.
+    /// JSON (see `cpcap schema rules`).
     Json,
 }

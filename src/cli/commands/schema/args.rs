@@ -6,14 +6,14 @@ use clap::{Args, ValueEnum};
 use crate::cli::flags::SilentArgs;
 use crate::output::schemas;
 
-/// Print a JSON Schema: for editors, of an output, or of the configuration file.
+/// Print a JSON Schema for manifests, output or configuration.
 ///
-/// The schemas for editors know every field, and accept everything that the server can decode;
-/// `cpcap lint` checks the values.
+/// The manifest schemas provide field completion in editors. They accept everything that the API
+/// server can decode; use `cpcap lint` to validate the values.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(in crate::cli) struct SchemaArgs {
-    /// What it describes.
+    /// Schema to print.
     #[arg(value_name = "NAME", value_parser = schemas(), ignore_case = true)]
     pub of: String,
     #[command(flatten)]
@@ -23,14 +23,14 @@ pub(in crate::cli) struct SchemaArgs {
 const EXAMPLES: &str = "\
 Examples:
   cpcap schema cloudprofile > cloudprofile.schema.json
-  cpcap schema manifest > gardener.schema.json       for files with several kinds
-  cpcap schema config > cpcap.schema.json            for .cpcap.yaml
-  cpcap schema lint                                  what `cpcap lint --format json` prints
+  cpcap schema manifest > gardener.schema.json  # For files that mix kinds
+  cpcap schema config > cpcap.schema.json       # For .cpcap.yaml
+  cpcap schema lint                             # For the JSON output of lint
 
-In YAML files the first line names the schema, for editors with the YAML language server:
+To use a schema with the YAML language server, start the manifest with:
   # yaml-language-server: $schema=cloudprofile.schema.json";
 
-/// The names of all schemas.
+/// Builds the parser for schema names.
 fn schemas() -> PossibleValuesParser {
     let outputs = SchemaOf::value_variants()
         .iter()
@@ -43,34 +43,34 @@ fn schemas() -> PossibleValuesParser {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum SchemaOf {
-    /// What `cpcap lint --format json` prints
+    /// Output of `cpcap lint --format json`
     Lint,
-    /// What `cpcap match --format json` prints
+    /// Output of `cpcap match --format json`
     Match,
-    /// What `cpcap rules --format json` prints
+    /// Output of `cpcap rules --format json`
     Rules,
-    /// What `cpcap table --format json` prints
+    /// Output of `cpcap table --format json`
     Table,
-    /// What `cpcap verbs --format json` prints
+    /// Output of `cpcap verbs --format json`
     Verbs,
-    /// What `cpcap uses --format json` prints
+    /// Output of `cpcap uses --format json`
     Uses,
-    /// What `cpcap diff --format json` prints
+    /// Output of `cpcap diff --format json`
     Diff,
-    /// What `cpcap maintain --format json` prints
+    /// Output of `cpcap maintain --format json`
     Maintain,
-    /// What `cpcap migrate --format json` prints
+    /// Output of `cpcap migrate --format json`
     Migrate,
-    /// What `cpcap resolve --format json` prints
+    /// Output of `cpcap resolve --format json`
     Resolve,
-    /// What `cpcap retire --format json` prints
+    /// Output of `cpcap retire --format json`
     Retire,
-    /// What `cpcap add --format json` prints
+    /// Output of `cpcap add --format json`
     Add,
     /// The configuration file, `.cpcap.yaml`
     Config,
-    /// What `cpcap config --format json` prints
+    /// Output of `cpcap config --format json`
     Settings,
-    /// A baseline: the findings that `cpcap lint` accepts
+    /// A baseline file
     Baseline,
 }

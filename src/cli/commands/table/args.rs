@@ -14,26 +14,28 @@ use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::output::views::table::{Filters, Kind};
 
-/// Show which machine types and image versions fit, and what is available where.
+/// Show a compatibility or availability matrix.
 ///
-/// Each CloudProfile in the given files gets a table, and so does each NamespacedCloudProfile,
-/// merged into its parent. Machine types with the same capabilities share a row. Versions of an
-/// image with the same flavors and classification share a column. --expand shows each one.
+/// Prints one table per profile. NamespacedCloudProfiles are merged with their parents. Machine
+/// types with identical capabilities share a row, and image versions with identical flavors and
+/// classification share a column.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit legends")))]
 pub(in crate::cli) struct TableArgs {
-    /// Files, directories (searched for *.yaml, *.yml and *.json), globs, or `-` for standard
-    /// input.
+    /// Files, directories, globs, or `-` for stdin.
+    ///
+    /// Directories are searched for *.yaml, *.yml and *.json files. Defaults to the current
+    /// directory.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,
 
-    /// What the columns are.
+    /// What each column represents.
     #[arg(long, value_enum, default_value_t, help_heading = "Table")]
     pub by: By,
-    /// Show instead in which regions and zones machine types, or volume types, are available.
+    /// Show availability by zone.
     #[arg(
         long,
         value_enum,
@@ -45,39 +47,47 @@ pub(in crate::cli) struct TableArgs {
         help_heading = "Table"
     )]
     pub availability: Option<Availability>,
-    /// Show instead in which regions image versions have an artifact, by the flavors or
-    /// architectures of `providerConfig`.
+    /// Show the regions that provide each image version.
+    ///
+    /// Based on the flavors or architectures in `providerConfig`.
     #[arg(long, conflicts_with_all = ["by", "availability"], help_heading = "Table")]
     pub regions: bool,
-    /// One row and one column for each name, even if several are equal; csv always has these.
+    /// Do not group identical rows and columns.
+    ///
+    /// CSV is never grouped.
     #[arg(long, help_heading = "Table")]
     pub expand: bool,
     #[command(flatten)]
     pub clock: ClockArgs,
 
-    /// Only this machine type, or a glob over machine types (in quotes). Repeatable, or with
-    /// commas.
+    /// Filter by machine type name or glob.
+    ///
+    /// Takes a comma-separated list. Can be repeated.
     #[arg(long, short = 'm', value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::parse, help_heading = "Filters")]
     pub machine_type: Vec<NamePattern>,
-    /// Only this image, or a glob over images (in quotes). Repeatable, or with commas.
+    /// Filter by image name or glob, or by NAME:VERSION.
+    ///
+    /// Takes a comma-separated list. Can be repeated.
     #[arg(long, short = 'i', value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::parse, help_heading = "Filters")]
     pub image: Vec<NamePattern>,
-    /// Only this version of images: a whole one, the beginning of one as a Shoot may have it (1592,
-    /// 1592.9), or a glob. Repeatable, or with commas.
+    /// Filter by image version, version prefix or glob.
+    ///
+    /// Takes a comma-separated list. Can be repeated.
     #[arg(long, value_name = "VERSION", value_delimiter = ',', value_parser = VersionPattern::parse, help_heading = "Filters")]
     pub version: Vec<VersionPattern>,
-    /// Only image versions with this classification now: unavailable, preview, supported,
-    /// deprecated, expired.
+    /// Filter image versions by current classification.
+    ///
+    /// Takes a comma-separated list of unavailable, preview, supported, deprecated and expired.
     #[arg(long, value_name = "LIST", value_delimiter = ',', value_parser = values::classification, help_heading = "Filters")]
     pub classification: Vec<Classification>,
-    /// Only machine types and image versions of this architecture.
+    /// Filter by architecture.
     #[arg(long, value_name = "ARCH", value_parser = PossibleValuesParser::new(ARCHITECTURES), help_heading = "Filters")]
     pub architecture: Option<String>,
-    /// Only types that Shoots may use.
+    /// Hide machine and volume types with `usable: false`.
     #[arg(long, help_heading = "Filters")]
     pub usable: bool,
 
-    /// Form of the output.
+    /// Output format.
     #[arg(
         long,
         short = 'f',
@@ -86,7 +96,7 @@ pub(in crate::cli) struct TableArgs {
         help_heading = "Output"
     )]
     pub format: MatrixFormat,
-    /// Symbols and lines in ASCII.
+    /// Use only ASCII symbols and borders.
     #[arg(long, help_heading = "Output")]
     pub ascii: bool,
     #[command(flatten)]
@@ -101,16 +111,20 @@ pub(in crate::cli) struct TableArgs {
 }
 
 const EXAMPLES: &str = "\
+Exit codes:
+  0  Success
+  2  No profile was found, a filter matches nothing, or the input is unreadable
+
 Examples:
   cpcap table profile.yaml
   cpcap table --image gardenlinux --classification supported,preview profile.yaml
-  cpcap table --by image profile.yaml              which version does a Shoot get by default?
+  cpcap table --by image profile.yaml      # Show default image versions
   cpcap table --by flavor --machine-type 'm5.*' profile.yaml
-  cpcap table --availability profile.yaml          which machine types are available where?
-  cpcap table --regions profile.yaml               which image versions have an artifact where?
+  cpcap table --availability profile.yaml  # Show machine types by zone
+  cpcap table --regions profile.yaml       # Show image versions by region
   cpcap table --format csv profiles/ > matrix.csv";
 
-/// What the columns of a table are.
+/// What each column represents.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum By {
     /// Image versions.
@@ -118,11 +132,11 @@ pub(in crate::cli) enum By {
     Version,
     /// Flavors of image versions.
     Flavor,
-    /// Images, with the version that a Shoot gets by default.
+    /// Images, at their default version.
     Image,
 }
 
-/// What is available where.
+/// The subject of an availability table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum Availability {
     /// Machine types.
@@ -131,20 +145,20 @@ pub(in crate::cli) enum Availability {
     Volumes,
 }
 
-/// The form of a table.
+/// The output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum MatrixFormat {
-    /// A table that fits the terminal.
+    /// A human-readable table.
     #[default]
     #[value(alias = "human")]
     Table,
     /// A Markdown table.
     Markdown,
-    /// Comma-separated values: one line for each pair of row and column.
+    /// CSV with one row per table cell.
     Csv,
-    /// JSON; its schema is printed by `cpcap schema table`.
+    /// JSON (see `cpcap schema table`).
     Json,
-    /// A page to look at in a browser, with filters and reasons.
+    /// An interactive HTML report with filters and explanations.
     Html,
 }
 

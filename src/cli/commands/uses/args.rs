@@ -7,18 +7,19 @@ use clap::{Args, ValueEnum};
 use crate::cli::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
 use crate::output::views::uses::Filter;
 
-/// List who uses what of a profile, and what nobody uses.
+/// Show which Shoots use each version and machine type.
 ///
-/// For each CloudProfile and NamespacedCloudProfile in the given files, lists which
-/// NamespacedCloudProfiles, Shoots and worker pools use which Kubernetes versions, image versions,
-/// machine types and volume types. A Shoot of a NamespacedCloudProfile counts for the parent, too.
-/// cpcap knows only the given files: objects elsewhere may use more.
+/// For each profile, lists the NamespacedCloudProfiles, Shoots and worker pools that use its
+/// Kubernetes versions, image versions, machine types and volume types. A Shoot that references a
+/// NamespacedCloudProfile also counts for its parent. Only objects in the input are considered.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the summary")))]
 pub(in crate::cli) struct UsesArgs {
-    /// Files, directories (searched for *.yaml, *.yml and *.json), globs, or `-` for standard
-    /// input.
+    /// Files, directories, globs, or `-` for stdin.
+    ///
+    /// Directories are searched for *.yaml, *.yml and *.json files. Defaults to the current
+    /// directory.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
@@ -26,14 +27,14 @@ pub(in crate::cli) struct UsesArgs {
     #[command(flatten)]
     pub clock: ClockArgs,
 
-    /// Only entries in use.
+    /// Show only entries that are in use.
     #[arg(long, conflicts_with = "unused", help_heading = "Filters")]
     pub used: bool,
-    /// Only entries that the given files do not use.
+    /// Show only unused entries.
     #[arg(long, help_heading = "Filters")]
     pub unused: bool,
 
-    /// Form of the output.
+    /// Output format.
     #[arg(
         long,
         short = 'f',
@@ -42,7 +43,9 @@ pub(in crate::cli) struct UsesArgs {
         help_heading = "Output"
     )]
     pub format: UsesFormat,
-    /// Name every user and entry; csv and json always do.
+    /// Do not truncate long lists.
+    ///
+    /// CSV and JSON are never truncated.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
     #[command(flatten)]
@@ -54,27 +57,29 @@ pub(in crate::cli) struct UsesArgs {
     pub input: InputArgs,
 }
 
-const EXAMPLES: &str =
-    "Exit codes: 0 success; 2 there is no profile, or cpcap could not do its work.
+const EXAMPLES: &str = "\
+Exit codes:
+  0  Success
+  2  No profile was found, or the input is unreadable
 
 Examples:
   cpcap uses landscape/
-  cpcap uses --unused profile.yaml --with landscape/     what can go?
+  cpcap uses --unused profile.yaml --with landscape/  # Find entries to remove
   cpcap uses --format csv landscape/ > uses.csv
   kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml | cpcap uses -";
 
-/// The form of the list.
+/// The output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum UsesFormat {
-    /// A table that fits the terminal.
+    /// A human-readable table.
     #[default]
     #[value(alias = "human")]
     Table,
     /// A Markdown table.
     Markdown,
-    /// Comma-separated values: one line for each use, and one for each entry without.
+    /// CSV with one row per use and one per unused entry.
     Csv,
-    /// JSON; its schema is printed by `cpcap schema uses`.
+    /// JSON (see `cpcap schema uses`).
     Json,
 }
 

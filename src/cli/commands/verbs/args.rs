@@ -8,29 +8,29 @@ use crate::cli::flags::{DisplayArgs, InputArgs, ProfileArgs};
 use crate::cli::values;
 use crate::output::views::verbs::Subject;
 
-/// Print the custom verbs that a user needs to apply NamespacedCloudProfiles.
+/// Show the RBAC verbs required for NamespacedCloudProfiles.
 ///
-/// A user who sets or changes `spec.kubernetes`, `spec.machineImages` or `spec.providerConfig`
-/// needs a custom verb on `namespacedcloudprofiles`, in addition to the right to create or update
-/// them.
+/// Setting or changing `spec.kubernetes`, `spec.machineImages` or `spec.providerConfig` requires a
+/// custom verb on `namespacedcloudprofiles`, in addition to `create` or `update`.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the note about spelling")))]
 pub(in crate::cli) struct VerbsArgs {
-    /// Files, directories or globs with NamespacedCloudProfiles, or `-` for standard input.
+    /// Files, directories, globs, or `-` for stdin.
     #[arg(value_name = "PATH", required_unless_present = "profiles")]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,
 
-    /// The stored objects that the inputs replace: only changes need a verb. An object without a
-    /// stored one is new.
+    /// Compare with the deployed objects in PATH.
+    ///
+    /// Only changed fields require a verb. Objects that are missing from PATH are treated as new.
     #[arg(long, value_name = "PATH", help_heading = "Input")]
     pub old: Vec<PathBuf>,
     #[command(flatten)]
     pub input: InputArgs,
 
-    /// Form of the output.
+    /// Output format.
     #[arg(
         long,
         short = 'f',
@@ -42,7 +42,10 @@ pub(in crate::cli) struct VerbsArgs {
     #[command(flatten)]
     pub display: DisplayArgs,
 
-    /// Print a Role and a RoleBinding for each namespace that grant the verbs, as YAML.
+    /// Print Roles and RoleBindings that grant the verbs.
+    ///
+    /// Prints one pair per namespace. The subject is a placeholder unless a user, group or service
+    /// account is given.
     #[arg(long, conflicts_with = "format", help_heading = "RBAC")]
     pub rbac: bool,
     /// Name of the Roles and RoleBindings.
@@ -54,14 +57,13 @@ pub(in crate::cli) struct VerbsArgs {
         help_heading = "RBAC"
     )]
     pub role_name: String,
-    /// Grant to a user. Repeatable, like the next two; without any of them the subject is a
-    /// placeholder.
+    /// Bind the Role to a user (repeatable).
     #[arg(long = "user", value_name = "NAME", value_parser = values::user, requires = "rbac", help_heading = "RBAC")]
     pub users: Vec<Subject>,
-    /// Grant to a group.
+    /// Bind the Role to a group (repeatable).
     #[arg(long = "group", value_name = "NAME", value_parser = values::group, requires = "rbac", help_heading = "RBAC")]
     pub groups: Vec<Subject>,
-    /// Grant to a service account.
+    /// Bind the Role to a service account (repeatable).
     #[arg(
         long = "service-account",
         value_name = "NAMESPACE:NAME",
@@ -72,22 +74,26 @@ pub(in crate::cli) struct VerbsArgs {
     pub service_accounts: Vec<Subject>,
 }
 
-/// A format of `verbs`.
+/// The output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum VerbsFormat {
-    /// A table for people.
+    /// A human-readable table.
     #[default]
     #[value(alias = "human")]
     Table,
-    /// JSON; its schema is printed by `cpcap schema verbs`.
+    /// JSON (see `cpcap schema verbs`).
     Json,
 }
 
-const EXAMPLES: &str = "The server compares verbs exactly: GEP-25 writes one of them modify-spec-machineImages, but the server checks modify-spec-machineimages.
+const EXAMPLES: &str = "\
+Verbs are case-sensitive. The API server checks modify-spec-machineimages, although GEP-25 spells \
+it modify-spec-machineImages.
 
-Exit codes: 0 success; 2 cpcap could not read some objects, or there is none.
+Exit codes:
+  0  Success
+  2  No NamespacedCloudProfile was found, or the input is unreadable
 
 Examples:
   cpcap verbs project.yaml
-  cpcap verbs --old stored.yaml project.yaml        what does the update need?
+  cpcap verbs --old deployed.yaml project.yaml  # Show the verbs for an update
   cpcap verbs --rbac --service-account garden-project:deployer project.yaml | kubectl apply -f -";
