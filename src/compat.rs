@@ -1,10 +1,10 @@
-//! Undocumented module paths of earlier releases. Code in this crate uses the layered paths.
+//! Module paths of earlier releases. Code in this crate uses the layered paths.
 
 #[doc(hidden)]
 pub use crate::{
     analysis::messages as words,
     base::{threads, yaml},
-    check::{rules, suppress},
+    check::rules,
     cli::lsp::features as lsp,
     gardener::{capability, merge, provider, shoot},
     ops::{add, migrate},
@@ -14,4 +14,21 @@ pub use crate::{
 #[doc(hidden)]
 pub mod table {
     pub use crate::output::views::{config as settings, match_ as matching, table as matrix, *};
+}
+
+/// Re-exports [`crate::analysis::landscape`].
+pub mod landscape {
+    pub use crate::analysis::landscape::*;
+    #[doc(hidden)]
+    pub use crate::{
+        analysis::resolution::{parents, provided, referred, rendered, usable},
+        analysis::uses::{self, dependents, in_use},
+        gardener::effective,
+    };
+}
+
+#[doc(hidden)]
+pub mod suppress {
+    pub use crate::base::config::baseline::{self, Baseline};
+    pub use crate::check::suppress::*;
 }

@@ -35,7 +35,7 @@ pub mod output;
 
 mod compat;
 
-pub use analysis::{impact, landscape, resolution, uses};
+pub use analysis::{impact, resolution, uses};
 pub use base::{config, finding, model, source};
 pub use check::{fix, lint};
 pub use compat::*;

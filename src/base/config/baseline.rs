@@ -65,6 +65,25 @@ pub struct Baseline {
     pub names: BTreeMap<FileId, String>,
 }
 
+/// Rules whose findings were anchored elsewhere in an earlier release. A rule must be added here
+/// when its findings move, so that existing baselines keep suppressing them.
+const RELOCATED_RULES: [&str; 2] = ["shoot/missing-profile", "yaml/unrendered-template"];
+
+/// The key under which `entry` is accepted. For a relocated rule without an exact match, that is
+/// any unused entry of the same file, object and rule.
+fn accepted_key(accepted: &BTreeMap<Entry, (u64, Span)>, entry: Entry) -> Entry {
+    if !RELOCATED_RULES.contains(&entry.rule.as_str()) || accepted.contains_key(&entry) {
+        return entry;
+    }
+    let unanchored = |entry: &Entry| Entry { at: String::new(), ..entry.clone() };
+    let first = unanchored(&entry);
+    accepted
+        .range(&first..)
+        .take_while(|(key, _)| unanchored(key) == first)
+        .find(|(_, (count, _))| *count > 0)
+        .map_or(entry, |(key, _)| key.clone())
+}
+
 impl Baseline {
     /// Drops the findings that are accepted, and says how many there were. What is left in
     /// `accepted` was not found.
@@ -74,7 +93,8 @@ impl Baseline {
             let Some(name) = self.names.get(&finding.place.file) else {
                 return true;
             };
-            match self.accepted.get_mut(&entry(finding, name)) {
+            let key = accepted_key(&self.accepted, entry(finding, name));
+ match self.accepted.get_mut(&key) {
                 Some((count, _)) if *count > 0 => {
                     *count -= 1;
                     false
