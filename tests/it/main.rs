@@ -5,6 +5,7 @@ mod analysis;
 mod cases;
 mod commands;
 mod common;
+mod compatibility;
 mod conformance;
 mod input;
 mod lsp;

@@ -75,7 +75,10 @@ fn accepted_key(accepted: &BTreeMap<Entry, (u64, Span)>, entry: Entry) -> Entry 
     if !RELOCATED_RULES.contains(&entry.rule.as_str()) || accepted.contains_key(&entry) {
         return entry;
     }
-    let unanchored = |entry: &Entry| Entry { at: String::new(), ..entry.clone() };
+    let unanchored = |entry: &Entry| Entry {
+        at: String::new(),
+        ..entry.clone()
+    };
     let first = unanchored(&entry);
     accepted
         .range(&first..)
@@ -94,7 +97,7 @@ impl Baseline {
                 return true;
             };
             let key = accepted_key(&self.accepted, entry(finding, name));
- match self.accepted.get_mut(&key) {
+            match self.accepted.get_mut(&key) {
                 Some((count, _)) if *count > 0 => {
                     *count -= 1;
                     false

@@ -1,0 +1,6 @@
+//! The interfaces of released versions, which may only grow. `testdata/releases` holds their flags,
+//! rule names and JSON Schemas, and `testdata/cases/compat` the files that they stored.
+
+mod interfaces;
+mod library;
+mod public_items;
