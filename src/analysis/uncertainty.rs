@@ -80,7 +80,7 @@ impl Landscape<'_> {
     pub fn input_problems(&self) -> Vec<Uncertainty<'static>> {
         let mut problems = Vec::new();
         for file in self.files() {
-            add_syntax_problems(file, &mut problems);
+            problems.append(&mut file.syntax_problems());
         }
         for other in &self.others {
             let span = match &other.what {
@@ -98,23 +98,29 @@ impl Landscape<'_> {
     }
 }
 
-fn add_syntax_problems(file: &ReadFile<'_>, problems: &mut Vec<Uncertainty<'static>>) {
-    let place = |span| Place {
-        file: file.file,
-        span,
-    };
-    for document in &file.documents {
-        let mut errors = document.problems.iter();
-        if let Some(error) = errors.find(|problem| problem.kind.rejects()) {
-            problems.push(Uncertainty::UnreadableDocument(place(error.span)));
-        } else if file.is_broken_template(document) {
-            problems.push(Uncertainty::UnreadableDocument(place(document.span)));
+impl ReadFile<'_> {
+    /// The unparsable documents and missing separators in this file.
+    #[must_use]
+    pub fn syntax_problems(&self) -> Vec<Uncertainty<'static>> {
+        let mut problems = Vec::new();
+        let place = |span| Place {
+            file: self.file,
+            span,
+        };
+        for document in &self.documents {
+            let mut errors = document.problems.iter();
+            if let Some(error) = errors.find(|problem| problem.kind.rejects()) {
+                problems.push(Uncertainty::UnreadableDocument(place(error.span)));
+            } else if self.is_broken_template(document) {
+                problems.push(Uncertainty::UnreadableDocument(place(document.span)));
+            }
+            if let Some(lost) = self.lost_manifest(document) {
+                problems.push(Uncertainty::MissingSeparator {
+                    place: place(lost.key),
+                    ignores_second: lost.is_second,
+                });
+            }
         }
-        if let Some(lost) = file.lost_manifest(document) {
-            problems.push(Uncertainty::MissingSeparator {
-                place: place(lost.key),
-                ignores_second: lost.is_second,
-            });
-        }
+        problems
     }
 }

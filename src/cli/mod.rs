@@ -21,6 +21,7 @@ pub(crate) mod lsp;
 mod patches;
 mod paths;
 mod plugin;
+mod problems;
 mod profile_selection;
 mod progress;
 mod reader;

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::landscape::Item;
-use crate::analysis::resolution::prepared::Unanswered;
 use crate::analysis::resolution::usable::Usable;
 use crate::base::source::Sources;
 use crate::cli::{Exit, Io, input_errors};
@@ -35,17 +34,6 @@ pub(super) fn complain_of_fault(
         "{place}: {}: {what}; `cpcap lint` says why",
         fault.path
     ));
-}
-
-/// Says what has no answer; of Shoots with the same reason once.
-pub(super) fn complain_of_unanswered<'u>(
-    all: impl IntoIterator<Item = &'u Unanswered<'u>>,
-    sources: &Sources,
-    io: &mut Io<'_>,
-) {
-    let sentence = |why| input_errors::of_unanswered(why, sources);
-    let all: BTreeSet<String> = all.into_iter().map(sentence).collect();
-    all.iter().for_each(|why| io.complain(why));
 }
 
 /// `whole`: everything that was asked about was answered.

@@ -11,15 +11,15 @@ use serde_json::{Value as Json, json};
 use super::folder::{Folder, World};
 use super::names;
 use super::server::Server;
-use crate::analysis::landscape::{Body, Item, Landscape, ReadFile, read};
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::referred::Referred;
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::Manifests;
+use crate::analysis::landscape::{Body, Item, ReadFile, read};
+use crate::base::source::FileId;
+use crate::check::lint::describe_uncertainty;
 use crate::cli::io::clock;
 use crate::cli::lsp::args::LspArgs;
 use crate::cli::lsp::features::check::{Checked, Share};
 use crate::cli::values::When;
-use crate::cli::{Exit, Io, input_errors};
+use crate::cli::{Exit, Io};
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let clock = || When::or_now(args.clock.now, clock());
@@ -134,26 +134,32 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
     let [inputs, around] = folder.inputs();
     let [files, context_files] = [inputs, around].map(|inputs| read(sources, inputs));
     let preview = args.preview.chosen();
-    let [landscape, context] =
-        [&files, &context_files].map(|files| Landscape::with_preview(files, preview));
+    let manifests = Manifests::with_preview(&files, &context_files, preview);
+    let snapshot = manifests.snapshot(sources, folder.provider_rules());
+    let landscape = snapshot.input;
 
-    let is_template = |file: &&ReadFile<'_>| file.template.is_some_and(|of| of.broken);
-    let (templates, texts): (Vec<&ReadFile<'_>>, Vec<_>) =
-        files.iter().chain(&context_files).partition(is_template);
-    input_errors::of_broken(&texts, input_errors::UNREADABLE, sources, io);
-    let lost = input_errors::of_lost(&texts, sources, io);
-    let is_broken = |file: &&&ReadFile<'_>| {
-        input_errors::loses(file) || file.documents.iter().any(|document| !document.readable())
-    };
-    let unreadable = texts.iter().filter(is_broken).count();
+    let is_template = |file: &&ReadFile<'_>| file.template.is_some_and(|template| template.broken);
+    let templates: BTreeSet<FileId> = files
+        .iter()
+        .chain(&context_files)
+        .filter(is_template)
+        .map(|file| file.file)
+        .collect();
+    let mut unreadable = BTreeSet::new();
+    for problem in snapshot.input_problems() {
+        if let Some(place) = problem
+            .place()
+            .filter(|place| !templates.contains(&place.file))
+        {
+            io.complain(&describe_uncertainty(&problem, sources));
+            unreadable.insert(place.file);
+        }
+    }
+    let unreadable = unreadable.len();
 
     let passed = files.iter().filter(|file| !file.strangers.is_empty());
     let passed = passed.map(|file| file.source.name().to_owned()).collect();
 
-    let rules = folder.provider_rules();
-    let parents = Parents::new(&landscape, &context, rules);
-    let stored = Landscape::default();
-    let referred = Referred::new(&landscape, &context, &stored, &parents, sources);
     let (mut shoots, mut children) = (Share::default(), Share::default());
     let mut missing = BTreeSet::new();
     let mut count: BTreeMap<_, usize> = BTreeMap::new();
@@ -165,22 +171,17 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
     {
         *count.entry(item.object.kind).or_default() += 1;
         samples.entry(item.object.kind).or_insert(item);
-        match &item.body {
-            Body::Shoot(_) => {
-                let profile = referred.of(item).map(|(_, profile)| profile.as_ref());
-                let why = match profile {
-                    Some(Ok(_)) => None,
-                    Some(Err(orphan)) => Some(orphan.to_string()),
-                    None => Some(input_errors::no_profile(item, "--with")),
-                };
-                shoots.count(why, &mut missing);
+        let share = match item.body {
+            Body::Shoot(_) => &mut shoots,
+            Body::NamespacedCloudProfile(_) => &mut children,
+            Body::CloudProfile(_) => continue,
+        };
+        share.all += 1;
+        match snapshot.profile_for(item) {
+            Ok(_) => share.with += 1,
+            Err(reason) => {
+                missing.insert(describe_uncertainty(&reason, sources));
             }
-            Body::NamespacedCloudProfile(_) => {
-                let parent = Usable::new(item, &parents, sources);
-                let why = parent.and_then(|of| of.err().map(|orphan| orphan.to_string()));
-                children.count(why, &mut missing);
-            }
-            Body::CloudProfile(_) => {}
         }
     }
     for why in &missing {
@@ -211,18 +212,6 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
         opened: Share::default(),
         misses: false,
     };
-    let complete = missing.is_empty() && !lost && unreadable == 0;
+    let complete = missing.is_empty() && unreadable == 0;
     (checked, samples.into_values().collect(), complete)
-}
-
-impl Share {
-    fn count(&mut self, why: Option<String>, missing: &mut BTreeSet<String>) {
-        self.all += 1;
-        match why {
-            None => self.with += 1,
-            Some(why) => {
-                missing.insert(why);
-            }
-        }
-    }
 }

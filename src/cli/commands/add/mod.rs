@@ -5,13 +5,13 @@ pub(in crate::cli) mod args;
 use std::io;
 use std::path::PathBuf;
 
-use crate::analysis::landscape::read;
 use crate::analysis::uses::{Key, What};
 use crate::base::model::lifecycle::Classification;
 use crate::cli::fixes::Change;
+use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values;
-use crate::cli::{CliError, CliResult, Exit, Io, fixes, input_errors};
+use crate::cli::{CliError, CliResult, Exit, Io, fixes};
 use crate::ops::add::{Request, Texts, add};
 use crate::ops::diff::Verdict;
 use crate::output::json;
@@ -56,8 +56,8 @@ fn execute(
     let sources = &loaded.sources;
 
     let inputs = loaded.all();
-    let files = read(sources, &inputs);
-    let broken = input_errors::of_texts(&files, sources, io);
+
+    let broken = check_before_editing(AnalysisCommand::Add, loaded, io);
     let texts = Texts {
         sources,
         inputs: &inputs,

@@ -5,11 +5,14 @@ pub(in crate::cli) mod args;
 
 use std::io;
 
-use crate::analysis::landscape::{Landscape, ReadFile, read};
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::Landscape;
 use crate::analysis::resolution::prepared::Unanswered;
 use crate::analysis::uses::collect_in_full;
+use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values::When;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, shoots};
@@ -39,28 +42,33 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         profiles_are_context: !args.of_profiles(),
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| execute(args, start, loaded, io))
+    runner::run(&request, io, |loaded, io| {
+        with_snapshot(
+            AnalysisCommand::Maintain,
+            loaded,
+            Preview::default(),
+            io,
+            |snapshot, problems, io| execute(args, start, loaded, snapshot, problems, io),
+        )
+    })
 }
 
 fn execute(
     args: &MaintainArgs,
     start: Time,
     loaded: &LoadedInputs<'_>,
+    snapshot: &Snapshot<'_>,
+    problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
     let sources = &loaded.sources;
 
-    let [files, context_files] =
-        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
-    let [landscape, context] = [&files, &context_files].map(|files| Landscape::new(files));
-    let read: Vec<&ReadFile<'_>> = files.iter().chain(&context_files).collect();
-    let lost = input_errors::of_lost(&read, sources, io);
-    input_errors::of_broken(&read, input_errors::UNREADABLE, sources, io);
+    let (landscape, context) = (snapshot.input, snapshot.context);
     let rules = &loaded.settings.provider_rules;
     let run = Run {
         args,
         sources,
-        landscapes: [&landscape, &context],
+        landscapes: [landscape, context],
         start,
         now: io.now,
     };
@@ -69,10 +77,17 @@ fn execute(
             .items
             .iter()
             .all(|item| item.body.profile().is_some())
-        && input_errors::broken(&files).next().is_none();
-    let exit = if args.of_profiles() || only_profiles {
+        && input_errors::files_with_syntax_problems(&[landscape]).is_empty();
+    if args.of_profiles() || only_profiles {
         let asked = (start, run.range());
-        maintain::profiles(&landscape, &context, sources, rules, asked, |answer| {
+        maintain::profiles(landscape, context, sources, rules, asked, |answer| {
+            for reason in &answer.unanswered {
+                match reason {
+                    // The other profiles are still shown in full.
+                    Unanswered::Unread(..) => problems.warn(&reason.clone().into()),
+                    _ => problems.report(&reason.clone().into()),
+                }
+            }
             run.profiles(answer, io)
         })
     } else {
@@ -82,16 +97,13 @@ fn execute(
             settle: args.settle,
             explain: args.explain || args.format == MaintainFormat::Json,
         };
-        maintain::shoots(&landscape, &context, sources, rules, asked, |answer| {
+        maintain::shoots(landscape, context, sources, rules, asked, |answer| {
+            for reason in &answer.unanswered {
+                problems.report(&reason.clone().into());
+            }
             run.shoots(answer, io)
         })
-    }?;
-    let unclear = input_errors::of_unclear(&read, sources, io);
-    Ok(if !lost && !unclear {
-        exit
-    } else {
-        Exit::Failure
-    })
+    }
 }
 
 struct Run<'r> {
@@ -117,13 +129,13 @@ impl Run<'_> {
                 shoots::complain_of_fault(item, fault, self.sources, io);
             }
         }
-        shoots::complain_of_unanswered(&answer.unanswered, self.sources, io);
+
         if answer.shoots.is_empty() {
             return Ok(Exit::Failure);
         }
         self.print(answer, io)?;
         let fails = answer.report.shoots.iter().any(ShootAnswer::fails);
-        Ok(shoots::exit(answer.unanswered.is_empty(), fails))
+        Ok(if fails { Exit::Findings } else { Exit::Success })
     }
 
     fn profiles(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> CliResult {
@@ -132,7 +144,7 @@ impl Run<'_> {
                 "there is no CloudProfile and no NamespacedCloudProfile in the files of --profile",
             ));
         }
-        shoots::complain_of_unanswered(&answer.unanswered, self.sources, io);
+
         shoots::complain_of_shapes(&answer.profiles, self.sources, io);
         if answer.profiles.is_empty() {
             return Ok(Exit::Failure);
@@ -140,12 +152,7 @@ impl Run<'_> {
         self.print(answer, io)?;
         let mut profiles = answer.report.profiles.iter();
         let stuck = profiles.any(|profile| !profile.stuck.is_empty());
-        // What could not be read is said, and keeps nobody from the rest.
-        let whole = answer
-            .unanswered
-            .iter()
-            .all(|why| matches!(why, Unanswered::Unread(..)));
-        Ok(shoots::exit(whole, stuck))
+        Ok(if stuck { Exit::Findings } else { Exit::Success })
     }
 
     fn until(&self) -> Option<Time> {
@@ -169,6 +176,7 @@ impl Run<'_> {
     fn page(&self, answer: &Maintained<'_>) -> String {
         let [asked, around] = self.landscapes;
         let mut uses = collect_in_full(asked, around, self.sources, self.now);
+        uses.mark_strays(self.sources);
         let profiles = &answer.profiles;
         for of in &mut uses.profiles {
             of.asked = profiles

@@ -6,17 +6,17 @@ mod profiles;
 use std::collections::BTreeSet;
 use std::io;
 
-use crate::analysis::landscape::{Body, Item, Landscape, ReadFile, read};
+use crate::analysis::landscape::{Body, Item, Landscape};
 use crate::analysis::messages::artifacts;
 use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::provided;
-use crate::analysis::resolution::tied::Ties;
 use crate::analysis::resolution::usable::{ARTIFACTS, Usable, unsettled};
+use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::Reading;
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values::When;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
@@ -56,7 +56,13 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, chosen.paths())
     };
     runner::run(&request, io, |loaded, io| {
-        execute(args, &chosen, demand, loaded, io)
+        with_snapshot(
+            AnalysisCommand::Match,
+            loaded,
+            args.preview.chosen(),
+            io,
+            |snapshot, problems, io| execute(args, &chosen, demand, loaded, snapshot, problems, io),
+        )
     })
 }
 
@@ -65,95 +71,12 @@ fn execute(
     chosen: &profiles::Chosen,
     demand: Option<Demand>,
     loaded: &LoadedInputs<'_>,
+    snapshot: &Snapshot<'_>,
+    problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let sources = &loaded.sources;
-    let preview = args.preview.chosen();
-    let [files, context_files] =
-        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
-    let [landscape, around] =
-        [&files, &context_files].map(|files| Landscape::with_preview(files, preview));
-    let parents = Parents::new(&landscape, &around, &loaded.settings.provider_rules);
-    let texts: Vec<&ReadFile<'_>> = files.iter().chain(&context_files).collect();
-    let settings = Settings {
-        preview,
-        ..Settings::at(io.now)
-    };
-    let reading = Reading {
-        files: &texts,
-        landscapes: &[&landscape, &around],
-        parents: &parents,
-        settings: &settings,
-    };
-    let (found, orphans) = match chosen.pick(&landscape, &parents, sources, &loaded.selection) {
-        Ok(found) => found,
-        Err(reason) => {
-            // With too many profiles, what is wrong with one of them can wait.
-            if !landscape
-                .items
-                .iter()
-                .any(|item| matches!(item.body, Body::CloudProfile(_)))
-            {
-                input_errors::of_files(
-                    Reading {
-                        files: &texts,
-                        ..reading
-                    },
-                    sources,
-                    None,
-                    false,
-                    io,
-                );
-            }
-            return Err(reason);
-        }
-    };
-    for orphan in &orphans {
-        io.complain(&orphan.to_string());
-    }
-    if found.is_empty() {
-        return Ok(Exit::Failure);
-    }
-    let asked: Vec<&Item<'_>> = found
-        .iter()
-        .flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
-        .collect();
-    let files: Vec<FileId> = asked.iter().map(|item| item.file).collect();
-    // The part before a text breaks off is an answer; a list with an unreadable entry is none.
-    let (mut unread, mut known) = (Vec::new(), Vec::new());
-    let ties = Ties::new(&landscape, &around, sources);
-    for profile in found {
-        if let Some((item, path)) = undecided(&profile, args, &parents, sources) {
-            unread.push(input_errors::unread(item, &path));
-        } else if let Some(tie) = ties.of_user(profile.item) {
-            input_errors::add_tie(&mut unread, tie, sources);
-        } else {
-            known.push(profile);
-        }
-    }
-    let said = input_errors::of_files(reading, sources, Some(&files), !known.is_empty(), io);
-    // Of files that a search finds, those matter that it takes.
-    let others = texts
-        .iter()
-        .copied()
-        .filter(|text| !chosen.searched() && !files.contains(&text.file));
-    let others: Vec<&ReadFile<'_>> = others.collect();
-    input_errors::of_broken(&others, input_errors::UNREADABLE, sources, io);
-    let lost = texts
-        .iter()
-        .any(|text| files.contains(&text.file) && input_errors::loses(text));
-    let taken: Vec<&ReadFile<'_>> = texts
-        .iter()
-        .copied()
-        .filter(|text| files.contains(&text.file))
-        .collect();
-    let lost = lost | input_errors::of_unclear(&taken, sources, io);
-    for item in asked.iter().filter(|item| !said.contains(&item.file)) {
-        input_errors::of_shape(item, sources, io);
-    }
-
-    unread.iter().for_each(|why| io.complain(why));
-    let mut found = known;
+    let (sources, parents, preview) = (snapshot.sources, snapshot.parents(), args.preview.chosen());
+    let mut found = select_profiles(args, chosen, loaded, snapshot, problems, io)?;
     if found.is_empty() {
         return Ok(Exit::Failure);
     }
@@ -215,7 +138,7 @@ fn execute(
     }
     let written: Vec<CloudProfile<'_>> = found
         .iter()
-        .map(|profile| profile.written(&parents, sources))
+        .map(|profile| profile.written(parents, sources))
         .collect();
     let mut views = Vec::new();
     for (((named, matcher), (profile, written)), (catalog, regions)) in named
@@ -242,9 +165,7 @@ fn execute(
         views.push(ProfileView::new(profile, about, named, asking, file));
     }
     print(args, &query, &views, found.len() > 1, io)?;
-    Ok(if lost || !orphans.is_empty() || !unread.is_empty() {
-        Exit::Failure
-    } else if views.iter().any(ProfileView::any_fits) {
+    Ok(if views.iter().any(ProfileView::any_fits) {
         Exit::Success
     } else {
         Exit::Findings
@@ -426,4 +347,66 @@ fn unknown(missing: &Missing, query: &Query, matchers: &[Matcher<'_, '_>]) -> St
             names.len() - LISTED_NAMES / 2
         ),
     }
+}
+
+/// Selects the profiles to query, and reports those that cannot be queried.
+fn select_profiles<'a>(
+    args: &MatchArgs,
+    chosen: &profiles::Chosen,
+    loaded: &LoadedInputs<'_>,
+    snapshot: &Snapshot<'a>,
+    problems: &mut ProblemReporter<'_>,
+    io: &mut Io<'_>,
+) -> CliResult<Vec<Usable<'a>>> {
+    let (sources, parents) = (snapshot.sources, snapshot.parents());
+    let settings = Settings {
+        preview: args.preview.chosen(),
+        ..Settings::at(io.now)
+    };
+    let decoded = (snapshot, Landscape::empty());
+    let picked = chosen.pick(snapshot.input, parents, sources, &loaded.selection);
+    let is_cloud_profile = |item: &Item<'_>| matches!(item.body, Body::CloudProfile(_));
+    if picked.is_err() && !snapshot.input.items.iter().any(is_cloud_profile) {
+        problems.explained_files =
+            input_errors::print_decoding_errors(decoded, &settings, None, false, io);
+    }
+    let (mut found, orphans) = picked?;
+    for orphan in orphans {
+        problems.report(&Uncertainty::MissingProfile(orphan.item));
+    }
+    let objects: Vec<&Item<'_>> = found
+        .iter()
+        .flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
+        .collect();
+    let files: Vec<FileId> = objects.iter().map(|item| item.file).collect();
+    // A profile with a syntax error is still usable if the relevant lists end before the error.
+    found.retain(|profile| {
+        let usable = match undecided(profile, args, parents, sources) {
+            Some((item, path)) => Err(Uncertainty::UnreadableField(item, path)),
+            None => snapshot.require_unambiguous(profile.item),
+        };
+        usable.inspect_err(|reason| problems.report(reason)).is_ok()
+    });
+    problems.explained_files = input_errors::print_decoding_errors(
+        decoded,
+        &settings,
+        Some(&files),
+        !found.is_empty(),
+        io,
+    );
+    for item in objects {
+        if !problems.explained_files.contains(&item.file) {
+            input_errors::of_shape(item, sources, io);
+        }
+    }
+    // The user did not ask about the other files that an implicit search finds.
+    if chosen.searched() {
+        problems.input.retain(|problem| {
+            problem
+                .place()
+                .is_some_and(|place| files.contains(&place.file))
+        });
+    }
+    problems.required_files = Some(files);
+    Ok(found)
 }

@@ -4,10 +4,10 @@ pub(in crate::cli) mod args;
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::{Input, ReadFile, read};
 use crate::cli::fixes::Change;
+use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::{CliError, CliResult, Exit, Io, fixes, input_errors};
+use crate::cli::{CliError, CliResult, Exit, Io, fixes};
 use crate::ops::migrate::{Plan, Request, Step, Suggested, Texts, plan};
 use crate::output::views::migrate as table;
 
@@ -28,12 +28,9 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
 fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
     let sources = &loaded.sources;
     let (inputs, context, settings) = (&loaded.primary, &loaded.context, &loaded.settings);
-    let files: Vec<ReadFile<'_>> = [&loaded.primary, &loaded.context]
-        .into_iter()
-        .flat_map(|inputs| read(sources, inputs))
-        .collect();
+
     // A NamespacedCloudProfile that cannot be read may need more of the vocabulary.
-    let broken = input_errors::of_texts(&files, sources, io);
+    let broken = check_before_editing(AnalysisCommand::Migrate, loaded, io);
     let texts = Texts {
         sources,
         inputs,

@@ -5,17 +5,19 @@ pub(in crate::cli) mod args;
 use std::collections::BTreeMap;
 
 use crate::analysis::landscape::pairing::Stored;
-use crate::analysis::landscape::{Item, Landscape, ReadFile, read};
+use crate::analysis::landscape::{Item, Landscape, read};
 use crate::analysis::messages;
 use crate::analysis::resolution::parents::{Parents, namespaced};
 use crate::analysis::resolution::rendered::{Failure, ProviderPart, Rendered, render};
-use crate::analysis::resolution::tied::Ties;
+use crate::analysis::{Manifests, Snapshot, Uncertainty};
+use crate::base::config::Preview;
 use crate::base::config::Settings;
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::{Outcome, Reading, lint_read};
+use crate::check::lint::{Outcome, describe_uncertainty, lint_read};
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
 use crate::gardener::merge::Dropped;
@@ -40,53 +42,73 @@ pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> CliResult {
         now: args.clock.now,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+    runner::run(&request, io, |loaded, io| {
+        with_snapshot(
+            AnalysisCommand::Render,
+            loaded,
+            Preview::default(),
+            io,
+            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
+        )
+    })
 }
 
-fn execute(args: &RenderArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+fn execute(
+    args: &RenderArgs,
+    loaded: &LoadedInputs<'_>,
+    snapshot: &Snapshot<'_>,
+    problems: &mut ProblemReporter<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
     let sources = &loaded.sources;
     let server = loaded.settings.clone();
-    let [files, context_files, old_files] =
-        [&loaded.primary, &loaded.context, &loaded.old].map(|inputs| read(sources, inputs));
-    let [landscape, context, stored] =
-        [&files, &context_files, &old_files].map(|files| Landscape::new(files));
-    let parents = Parents::new(&landscape, &context, &server.provider_rules);
-    let texts: [Vec<&ReadFile<'_>>; 3] =
-        [&files, &context_files, &old_files].map(|files| files.iter().collect());
+    let old_files = read(sources, &loaded.old);
+    let (landscape, stored) = (snapshot.input, Manifests::new(&old_files, &[]).input);
+    problems.input.append(&mut stored.input_problems());
+    // A broken context file matters only if it hides a parent, which is reported separately.
+    problems.required_files = Some(
+        loaded
+            .primary
+            .iter()
+            .chain(&loaded.old)
+            .map(|input| input.file)
+            .collect(),
+    );
+
     let settings = Settings {
         operation: args.operation.into(),
         ..server
     };
-    let pairs = Stored::new(&landscape, &stored);
+    let pairs = Stored::new(landscape, &stored);
     let outcome = lint_read(
         sources,
-        texts.each_ref().map(Vec::as_slice),
+        [landscape.files(), snapshot.context.files(), stored.files()],
         &settings,
         &mut |_, _| {},
     );
     let job = Job {
-        landscape: &landscape,
-        context: &context,
+        landscape,
+        context: snapshot.context,
         pairs: &pairs,
-        parents: &parents,
+        parents: snapshot.parents(),
         sources,
         refused: refused(&outcome),
         settings,
     };
-    let ties = Ties::new(&landscape, &context, sources);
+    let mut has_ambiguous_parent = false;
     let (mut rendered, mut complaints) = (Vec::new(), Vec::new());
     // A text in which nothing could be read may have held an object.
-    let mut unreadable: Vec<FileId> = input_errors::broken(&files)
-        .chain(input_errors::broken(&old_files))
-        .collect();
+    let mut unreadable: Vec<FileId> =
+        input_errors::files_with_syntax_problems(&[landscape, &stored]);
     for (item, child) in landscape
         .items
         .iter()
         .filter(|item| loaded.selection.includes(item))
         .filter_map(|item| Some((item, namespaced(item)?)))
     {
-        if let Some(tie) = ties.of_user(item) {
-            input_errors::add_tie(&mut complaints, tie, sources);
+        if let Err(reason) = snapshot.require_unambiguous(item) {
+            problems.report(&reason);
+            has_ambiguous_parent = true;
             continue;
         }
         match job.render(item, child) {
@@ -98,26 +120,28 @@ fn execute(args: &RenderArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cli
     let exit = print(args, &rendered, &job, io)?;
     let ambiguous = input_errors::of_rivals(&outcome.ambiguous, sources, io);
     let mut failed = ambiguous
+        || has_ambiguous_parent
         || !loaded.failures.is_empty()
         || !complaints.is_empty()
         || !unreadable.is_empty();
     // Faults of the surroundings matter only where the command searches there.
     if !complaints.is_empty() {
-        unreadable.extend(input_errors::broken(&context_files));
+        unreadable.extend(input_errors::files_with_syntax_problems(
+            &[snapshot.context],
+        ));
     }
-    let all = texts.concat();
-    let reading = Reading {
-        files: &all,
-        landscapes: &[&landscape, &context, &stored],
-        parents: &parents,
-        settings: &job.settings,
-    };
-    input_errors::of_files(reading, sources, Some(&unreadable), false, io);
+    problems.explained_files = input_errors::print_decoding_errors(
+        (snapshot, &stored),
+        &job.settings,
+        Some(&unreadable),
+        false,
+        io,
+    );
     complaints
         .iter()
         .for_each(|complaint| io.complain(complaint));
     if rendered.is_empty() && !failed {
-        input_errors::of_nothing(&landscape, io);
+        input_errors::of_nothing(landscape, io);
         failed = true;
     }
     Ok(if failed { Exit::Failure } else { exit })
@@ -197,12 +221,7 @@ impl<'a> Job<'a> {
 
     fn no_parent(&self, item: &Item<'_>, child: &NamespacedCloudProfile<'_>) -> String {
         let wanted = *child.parent.name;
-        if wanted.is_empty() {
-            return format!(
-                "{} names no parent: `spec.parent.name` is missing",
-                self.name(item)
-            );
-        }
+
         let profiles = self
             .landscape
             .items
@@ -211,11 +230,7 @@ impl<'a> Job<'a> {
             .filter(|item| item.object.kind == ObjectKind::CloudProfile);
         let near = values::near(wanted, profiles.map(|item| *item.object.meta.name));
         let hint = near.map_or_else(String::new, |near| format!("; did you mean `{near}`?"));
-        format!(
-            "{}: its parent, CloudProfile `{wanted}`, is not in the files; add its file with \
-             --with{hint}",
-            self.name(item)
-        )
+        describe_uncertainty(&Uncertainty::MissingProfile(item), self.sources) + &hint
     }
 }
 

@@ -4,14 +4,16 @@ pub(in crate::cli) mod args;
 mod site;
 mod unknown;
 
-use crate::analysis::landscape::{Landscape, read};
+use crate::analysis::landscape::Landscape;
+use crate::analysis::landscape::pairing::Stored;
 use crate::analysis::messages::count;
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::usable::{ProfileName, Usable};
-use crate::analysis::uses::collect_in_full;
+use crate::analysis::resolution::usable::ProfileName;
+use crate::analysis::{Snapshot, Uncertainty};
+use crate::base::config::Preview;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
-use crate::check::lint::lint_read;
+use crate::check::lint::{describe_uncertainty, lint_snapshot};
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, settings};
 use crate::ops::maintain::calendar;
@@ -33,10 +35,24 @@ pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> CliResult {
         now: args.clock.now,
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
-    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+    runner::run(&request, io, |loaded, io| {
+        with_snapshot(
+            AnalysisCommand::Report,
+            loaded,
+            Preview::default(),
+            io,
+            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
+        )
+    })
 }
 
-fn execute(args: &ReportArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+fn execute(
+    args: &ReportArgs,
+    loaded: &LoadedInputs<'_>,
+    snapshot: &Snapshot<'_>,
+    problems: &mut ProblemReporter<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
     let sources = &loaded.sources;
     let now = loaded.settings.now;
     let settings = Settings {
@@ -44,12 +60,14 @@ fn execute(args: &ReportArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cli
         answers: true,
         ..loaded.settings.clone()
     };
-    let [files, context_files] =
-        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
-    let [texts, around] = [&files, &context_files].map(|files| files.iter().collect::<Vec<_>>());
-    let outcome = lint_read(sources, [&texts, &around, &[]], &settings, &mut |_, _| {});
-    let (landscape, around) = (Landscape::new(&files), Landscape::new(&context_files));
-    let parents = Parents::new(&landscape, &around, &settings.provider_rules);
+    let (landscape, parents) = (snapshot.input, snapshot.parents());
+    let outcome = lint_snapshot(
+        snapshot,
+        Landscape::empty(),
+        &Stored::default(),
+        &settings,
+        &mut |_, _| {},
+    );
     let filters = Filters::default();
     let options = Options {
         kind: Kind::Versions,
@@ -67,12 +85,16 @@ fn execute(args: &ReportArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cli
         .items
         .iter()
         .filter(|item| loaded.selection.includes(item))
-        .filter_map(|item| Some((item, Usable::new(item, &parents, sources)?)))
+        .filter(|item| item.body.profile().is_some())
+        .map(|item| (item, snapshot.profile_for(item)))
         .collect();
-    let uses = collect_in_full(&landscape, &around, sources, now);
+    let uses = snapshot.uses(now);
     let mut entries = Vec::new();
     for (item, profile) in &profiles {
-        let unknown = unknown(item, profile.as_ref(), &parents, sources);
+        if let Err(reason) = profile {
+            problems.report(reason);
+        }
+        let unknown = unknown(item, profile.as_ref().copied(), parents, sources);
         let subject = |name| Subject {
             file: sources.get(item.file).name(),
             document: item.document.index,
@@ -81,7 +103,7 @@ fn execute(args: &ReportArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cli
         let (page, calendar) = match (unknown.untold(), profile) {
             (None, Ok(profile)) => {
                 let subject = subject(profile.name());
-                let written = profile.written(&parents, sources);
+                let written = profile.written(parents, sources);
                 let first = table::of_profile(profile, subject, &filters, first);
                 let page = ProfilePage::new(profile, &written, subject, first, options);
                 let calendar = calendar(profile, now, (Time::MIN, Time::MAX), sources);
@@ -106,15 +128,21 @@ fn execute(args: &ReportArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cli
         });
     }
     let pages = entries.len();
-    let mut unread = input_errors::unreadable(&files, &landscape, sources);
-    unread.extend(input_errors::unreadable(&context_files, &around, sources));
+    for tie in &snapshot.ties().all {
+        problems.report(&Uncertainty::AmbiguousProfile(tie));
+    }
+    let mut unread: Vec<String> = problems
+        .input
+        .iter()
+        .map(|problem| describe_uncertainty(problem, sources))
+        .collect();
     if pages == 0 {
         if unread.is_empty() && loaded.failures.is_empty() {
             io.complain(
                 "the inputs have no CloudProfile; `cpcap lint --verbose` names skipped documents",
             );
         }
-        unread.iter().for_each(|why| io.complain(why));
+
         return Ok(Exit::Failure);
     }
     unread.splice(0..0, loaded.failures.iter().map(input_errors::of_failure));

@@ -1,11 +1,13 @@
 //! What keeps cpcap from judging the whole of a profile.
 
+use crate::analysis::Uncertainty;
 use crate::analysis::landscape::Item;
 use crate::analysis::messages::{self, artifacts};
 use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::provided;
-use crate::analysis::resolution::usable::{NoParent, Usable};
-use crate::base::source::Sources;
+use crate::analysis::resolution::usable::Usable;
+use crate::base::source::{Place, Sources};
+use crate::check::lint::describe_uncertainty;
 use crate::cli::input_errors;
 use crate::gardener::provider;
 
@@ -30,7 +32,7 @@ impl Unknown {
 /// Why the server may refuse a profile although nothing says so.
 pub(super) fn unknown(
     item: &Item<'_>,
-    profile: Result<&Usable<'_>, &NoParent<'_>>,
+    profile: Result<&Usable<'_>, &Uncertainty<'_>>,
     parents: &Parents<'_>,
     sources: &Sources,
 ) -> Unknown {
@@ -38,15 +40,26 @@ pub(super) fn unknown(
         tables: Some(why),
         others: Vec::new(),
     };
-    if let Some(why) = input_errors::of_document(item.file, item.document, sources) {
-        return nothing(why);
+    if let Some(error) = item
+        .document
+        .problems
+        .iter()
+        .find(|problem| problem.kind.rejects())
+    {
+        let place = Place {
+            file: item.file,
+            span: error.span,
+        };
+        return nothing(describe_uncertainty(
+            &Uncertainty::UnreadableDocument(place),
+            sources,
+        ));
     }
     let profile = match profile {
         Ok(profile) => profile,
-        Err(orphan) => return nothing(orphan.to_string()),
+        Err(reason) => return nothing(describe_uncertainty(reason, sources)),
     };
-    let tables =
-        input_errors::of_undecodable(profile, sources).or_else(|| input_errors::of_unread(profile));
+    let tables = input_errors::explain_unusable(profile, sources);
     let mut others = Vec::new();
     let mut both = std::iter::once(profile.item).chain(profile.parent);
     let is_unread = |item: &&Item<'_>| {

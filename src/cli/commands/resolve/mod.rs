@@ -4,13 +4,14 @@ pub(in crate::cli) mod args;
 
 use std::io;
 
-use crate::analysis::landscape::{ReadFile, read};
+use crate::analysis::Snapshot;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::{CliError, CliResult, Exit, Io, input_errors, shoots};
-use crate::ops::resolve::{Admitted, Resolved, ShootView, resolve};
+use crate::cli::{CliError, CliResult, Exit, Io, shoots};
+use crate::ops::resolve::{Admitted, Resolved, ShootView, resolve_snapshot};
 use crate::output::views::resolve as table;
 
 use args::{ResolveArgs, ResolveFormat};
@@ -25,34 +26,47 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         profiles_are_context: true,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+    runner::run(&request, io, |loaded, io| {
+        with_snapshot(
+            AnalysisCommand::Resolve,
+            loaded,
+            args.preview.chosen(),
+            io,
+            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
+        )
+    })
 }
 
-fn execute(args: &ResolveArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+fn execute(
+    args: &ResolveArgs,
+    loaded: &LoadedInputs<'_>,
+    snapshot: &Snapshot<'_>,
+    problems: &mut ProblemReporter<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
     let sources = &loaded.sources;
     let settings = Settings {
         operation: args.operation.into(),
         preview: args.preview.chosen(),
         ..loaded.settings.clone()
     };
-    let [files, context_files] =
-        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
-    let read: Vec<&ReadFile<'_>> = files.iter().chain(&context_files).collect();
-    input_errors::of_broken(&read, input_errors::UNREADABLE, sources, io);
-    let lost = input_errors::of_lost(&read, sources, io);
-    let unclear = input_errors::of_unclear(&read, sources, io);
-    let whole = !lost && !unclear;
-    resolve(sources, [&files, &context_files], &settings, |resolved| {
-        tell(resolved, args, (sources, settings.now), whole, io)
+    resolve_snapshot(snapshot, &settings, |resolved| {
+        let incomplete = resolved
+            .shoots
+            .iter()
+            .filter_map(|shoot| shoot.unread.as_ref());
+        for reason in resolved.unanswered.iter().chain(incomplete) {
+            problems.report(&reason.clone().into());
+        }
+        tell(resolved, args, (sources, settings.now), io)
     })
 }
 
-/// `whole`: all files could be read.
 fn tell(
     resolved: &Resolved<'_>,
     args: &ResolveArgs,
     (sources, now): (&Sources, Time),
-    mut whole: bool,
+
     io: &mut Io<'_>,
 ) -> CliResult {
     if resolved.shoots.is_empty() && resolved.unanswered.is_empty() {
@@ -65,6 +79,7 @@ fn tell(
         .iter()
         .filter(|view| !args.write || view.unread.is_none())
         .collect();
+    let mut whole = true;
     let mut texts = Vec::new();
     for view in views.iter().filter(|_| args.write) {
         match view.written() {
@@ -75,10 +90,7 @@ fn tell(
             }
         }
     }
-    let unread = resolved.shoots.iter().filter_map(|of| of.unread.as_ref());
-    whole &= resolved.unanswered.is_empty() && unread.clone().next().is_none();
-    let unanswered = resolved.unanswered.iter().chain(unread);
-    shoots::complain_of_unanswered(unanswered, sources, io);
+
     if views.is_empty() {
         return Ok(Exit::Failure);
     }

@@ -5,14 +5,14 @@ pub(in crate::cli) mod args;
 use std::io;
 use std::path::PathBuf;
 
-use crate::analysis::landscape::{Input, Landscape, read};
 use crate::analysis::uses::{Key, What};
 use crate::base::model::time::Time;
 use crate::base::source::FileId;
 use crate::cli::fixes::Change;
+use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values::{self, When};
-use crate::cli::{CliError, CliResult, Exit, Io, fixes, input_errors};
+use crate::cli::{CliError, CliResult, Exit, Io, fixes};
 use crate::ops::retire::{NOTICE, Request, Retirement, Texts, next_midnight, retire};
 use crate::output::json;
 use crate::output::views::diff::Changes;
@@ -82,10 +82,8 @@ fn execute(
     let sources = &loaded.sources;
 
     let inputs = loaded.all();
-    let files = read(sources, &inputs);
-    let broken = input_errors::of_texts(&files, sources, io);
-    input_errors::of_unknown(&files.iter().collect::<Vec<_>>(), sources, io);
-    input_errors::of_references(&Landscape::new(&files).items, io);
+
+    let broken = check_before_editing(AnalysisCommand::Retire, loaded, io);
     let texts = Texts {
         sources,
         inputs: &inputs,

@@ -5,11 +5,11 @@ pub(crate) mod args;
 
 use std::io;
 
-use crate::analysis::landscape::{Landscape, read};
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::tied::Ties;
+use crate::analysis::Snapshot;
 use crate::analysis::resolution::usable::Usable;
+use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
 use crate::output::pages::{self, ProfilePage, Start};
@@ -52,45 +52,42 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
         now: args.clock.now,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+    runner::run(&request, io, |loaded, io| {
+        with_snapshot(
+            AnalysisCommand::Table,
+            loaded,
+            Preview::default(),
+            io,
+            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
+        )
+    })
 }
 
-fn execute(args: &TableArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+fn execute(
+    args: &TableArgs,
+    loaded: &LoadedInputs<'_>,
+    snapshot: &Snapshot<'_>,
+    problems: &mut ProblemReporter<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
     let (sources, filters) = (&loaded.sources, args.filters());
 
-    let [files, context_files] =
-        [&loaded.primary, &loaded.context].map(|inputs| read(sources, inputs));
-    let (landscape, context) = (Landscape::new(&files), Landscape::new(&context_files));
-    let texts: Vec<_> = files.iter().chain(&context_files).collect();
-    let lost =
-        input_errors::of_lost(&texts, sources, io) | input_errors::of_unclear(&texts, sources, io);
-    let mut complaints = input_errors::unreadable(&files, &landscape, sources);
-    complaints.extend(input_errors::unreadable(&context_files, &context, sources));
-    let parents = Parents::new(&landscape, &context, &loaded.settings.provider_rules);
-    let ties = Ties::new(&landscape, &context, sources);
-    let (mut profiles, mut is_clear) = (Vec::new(), true);
-    for item in landscape
-        .items
-        .iter()
-        .filter(|item| item.document.readable() && loaded.selection.includes(item))
-    {
-        if let Some(tie) = ties.of_user(item).filter(|_| item.body.profile().is_some()) {
-            input_errors::add_tie(&mut complaints, tie, sources);
-            is_clear = false;
-            continue;
-        }
-        match Usable::new(item, &parents, sources) {
-            Some(Ok(profile)) => match input_errors::of_undecodable(&profile, sources)
-                .or_else(|| input_errors::of_unread(&profile))
-            {
+    let (mut profiles, mut complaints) = (Vec::new(), Vec::new());
+    for item in snapshot.input.items.iter().filter(|item| {
+        item.body.profile().is_some() && item.document.readable() && loaded.selection.includes(item)
+    }) {
+        match snapshot.profile_for(item) {
+            Ok(profile) => match input_errors::explain_unusable(profile, sources) {
                 Some(why) => complaints.push(why),
                 None => profiles.push(profile),
             },
-            Some(Err(orphan)) => complaints.push(orphan.to_string()),
-            None => {}
+            Err(reason) => problems.report(&reason),
         }
     }
-    let none = profiles.is_empty() && complaints.is_empty() && loaded.failures.is_empty();
+    let none = profiles.is_empty()
+        && complaints.is_empty()
+        && problems.is_empty()
+        && loaded.failures.is_empty();
     if none {
         complaints.push(
             "the inputs have no CloudProfile; `cpcap lint --verbose` names skipped documents"
@@ -99,7 +96,7 @@ fn execute(args: &TableArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliR
     }
     let written: Vec<CloudProfile<'_>> = profiles
         .iter()
-        .map(|profile| profile.written(&parents, sources))
+        .map(|profile| profile.written(snapshot.parents(), sources))
         .collect();
     let written: Vec<&CloudProfile<'_>> = written.iter().collect();
     let unmatched = table::unmatched(&filters, &written);
@@ -115,7 +112,7 @@ fn execute(args: &TableArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliR
         now: loaded.settings.now,
     };
     let mut sheets = Vec::new();
-    for (profile, written) in profiles.iter().zip(&written) {
+    for (profile, written) in profiles.iter().copied().zip(&written) {
         let (item, name) = (profile.item, profile.name());
         let subject = Subject {
             file: sources.get(item.file).name(),
@@ -142,13 +139,11 @@ fn execute(args: &TableArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliR
     for complaint in complaints.iter().chain(&unmatched) {
         io.complain(complaint);
     }
-    Ok(
-        if shown == 0 || lost || !is_clear || !unmatched.is_empty() {
-            Exit::Failure
-        } else {
-            Exit::Success
-        },
-    )
+    Ok(if shown == 0 || !unmatched.is_empty() {
+        Exit::Failure
+    } else {
+        Exit::Success
+    })
 }
 
 /// The first tables of profiles, and the profiles before the server filled anything in.

@@ -3,10 +3,11 @@
 pub(in crate::cli) mod args;
 
 use crate::analysis::landscape::pairing::{Rivals, Stored};
-use crate::analysis::landscape::{Landscape, ReadFile, read};
-use crate::analysis::resolution::parents::{Parents, namespaced};
-use crate::base::config::{ProviderRules, Settings};
-use crate::check::lint::Reading;
+use crate::analysis::landscape::read;
+use crate::analysis::resolution::parents::namespaced;
+use crate::analysis::{Manifests, Snapshot};
+use crate::base::config::Preview;
+use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliResult, Exit, Io, input_errors};
 use crate::gardener::merge;
@@ -21,23 +22,49 @@ pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> CliResult {
         old: &args.old,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    runner::run(&request, io, |loaded, io| execute(args, loaded, io))
+    runner::run(&request, io, |loaded, io| {
+        with_snapshot(
+            AnalysisCommand::Verbs,
+            loaded,
+            Preview::default(),
+            io,
+            |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
+        )
+    })
 }
 
-fn execute(args: &VerbsArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+fn execute(
+    args: &VerbsArgs,
+    loaded: &LoadedInputs<'_>,
+    snapshot: &Snapshot<'_>,
+    problems: &mut ProblemReporter<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
     let sources = &loaded.sources;
 
-    let [files, old_files] = [&loaded.primary, &loaded.old].map(|inputs| read(sources, inputs));
-    let [landscape, stored] = [&files, &old_files].map(|files| Landscape::new(files));
-    let pairs = Stored::new(&landscape, &stored);
-    let broken = input_errors::broken(&files)
-        .chain(input_errors::broken(&old_files))
-        .collect::<Vec<_>>();
+    let old_files = read(sources, &loaded.old);
+    let (landscape, stored) = (snapshot.input, Manifests::new(&old_files, &[]).input);
+    problems.input.append(&mut stored.input_problems());
+    // The verbs do not depend on the context.
+    problems.required_files = Some(
+        loaded
+            .primary
+            .iter()
+            .chain(&loaded.old)
+            .map(|input| input.file)
+            .collect(),
+    );
+
+    let pairs = Stored::new(landscape, &stored);
+    let broken = input_errors::files_with_syntax_problems(&[landscape, &stored]);
     let objects = landscape.items.iter().filter(|item| {
         namespaced(item).is_some() && item.document.readable() && loaded.selection.includes(item)
     });
     let needs: Vec<Needs<'_>> = objects
         .map(|item| {
+            if let Err(reason) = snapshot.require_unambiguous(item) {
+                problems.report(&reason);
+            }
             let old = pairs.of(item);
             let verbs = merge::verbs(item.raw(), old.map(|old| old.raw()));
             Needs {
@@ -68,26 +95,21 @@ fn execute(args: &VerbsArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliR
     };
     io.stdout.write_all(text.as_bytes())?;
     io.stdout.flush()?;
-    let texts: Vec<&ReadFile<'_>> = files.iter().chain(&old_files).collect();
-    let (parents, settings) = (
-        Parents::new(&landscape, &stored, &ProviderRules::default()),
-        Settings::at(io.now),
+    problems.explained_files = input_errors::print_decoding_errors(
+        (snapshot, &stored),
+        &loaded.settings,
+        Some(&broken),
+        false,
+        io,
     );
-    let reading = Reading {
-        files: &texts,
-        landscapes: &[&landscape, &stored],
-        parents: &parents,
-        settings: &settings,
-    };
-    input_errors::of_files(reading, sources, Some(&broken), false, io);
     let rivals: Vec<Rivals> = pairs.ambiguous.iter().map(Rivals::new).collect();
     let ambiguous = input_errors::of_rivals(&rivals, sources, io);
     if needs.is_empty() && loaded.failures.is_empty() && broken.is_empty() {
-        input_errors::of_nothing(&landscape, io);
+        input_errors::of_nothing(landscape, io);
     } else if args.rbac && !needs.is_empty() && text.is_empty() {
         io.complain("the objects need no custom verb: there is nothing to grant");
     }
-    Ok(if ambiguous || !broken.is_empty() || needs.is_empty() {
+    Ok(if ambiguous || needs.is_empty() {
         Exit::Failure
     } else {
         Exit::Success

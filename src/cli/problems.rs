@@ -1,0 +1,177 @@
+//! Reports what a command could not determine, and decides whether that fails the command.
+
+use std::collections::{BTreeSet, HashSet};
+
+use crate::analysis::landscape::read;
+use crate::analysis::uses::hidden;
+use crate::analysis::{Manifests, Snapshot, Uncertainty};
+use crate::base::config::Preview;
+use crate::base::source::{FileId, Sources};
+use crate::check::lint::describe_uncertainty;
+use crate::cli::runner::LoadedInputs;
+use crate::cli::{CliResult, Exit, Io};
+
+/// The commands that report uncertainty on stderr. `lint` reports it as findings, and `diff` as
+/// part of its verdict.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum AnalysisCommand {
+    Add,
+    Maintain,
+    Match,
+    Migrate,
+    Render,
+    Report,
+    Resolve,
+    Retire,
+    Table,
+    Uses,
+    Verbs,
+}
+
+impl AnalysisCommand {
+    /// Whether an uncertainty sets the exit code to 2. Otherwise it is only a warning. A command
+    /// that is left with nothing to show or edit fails regardless.
+    fn fails_on(self, uncertainty: &Uncertainty<'_>) -> bool {
+        use AnalysisCommand::{
+            Add, Maintain, Match, Migrate, Render, Resolve, Retire, Table, Uses, Verbs,
+        };
+        let failing: &[Self] = match uncertainty {
+            // The output of these commands is applied to a cluster, so it must be complete.
+            Uncertainty::UnreadableDocument(_) => &[Add, Migrate, Render, Retire, Verbs],
+            // `report` takes its exit code from the lint findings.
+            Uncertainty::MissingSeparator { .. } => return self != Self::Report,
+            Uncertainty::DuplicateObject(_) => &[Maintain, Match, Resolve, Table, Uses],
+            Uncertainty::AmbiguousProfile(_) => &[Maintain, Match, Render, Resolve, Table, Uses],
+            Uncertainty::MissingProfile(_) => &[Maintain, Match, Render, Resolve],
+            Uncertainty::UnreadableField(..) => &[Maintain, Match, Resolve],
+            Uncertainty::UnknownKind(_)
+            | Uncertainty::PartialVersion(_)
+            | Uncertainty::NoShoots(_) => &[],
+        };
+        failing.contains(&self)
+    }
+}
+
+/// Collects a command's uncertainties, so that each is printed once, after the regular output.
+pub(super) struct ProblemReporter<'a> {
+    command: AnalysisCommand,
+    sources: &'a Sources,
+    /// The problems with the files themselves. A command may remove those that are irrelevant to it.
+    pub input: Vec<Uncertainty<'static>>,
+    /// If set, problems in other files do not fail the command.
+    pub required_files: Option<Vec<FileId>>,
+    /// The files whose syntax errors the command has already printed in detail.
+    pub explained_files: BTreeSet<FileId>,
+    messages: Vec<String>,
+    failed: bool,
+}
+
+impl ProblemReporter<'_> {
+    /// Records an uncertainty that affects the command's result.
+    pub fn report(&mut self, uncertainty: &Uncertainty<'_>) {
+        self.failed |= self.command.fails_on(uncertainty);
+        self.warn(uncertainty);
+    }
+
+    /// Records an uncertainty without affecting the exit code.
+    pub fn warn(&mut self, uncertainty: &Uncertainty<'_>) {
+        self.messages
+            .push(describe_uncertainty(uncertainty, self.sources));
+    }
+
+    /// Records the objects without a valid profile reference, which may use any profile.
+    pub fn report_invalid_references(&mut self, snapshot: &Snapshot<'_>) {
+        for object in snapshot
+            .objects()
+            .iter()
+            .filter(|object| object.document.readable())
+        {
+            if let Some(path) = hidden::no_reference(object) {
+                self.report(&Uncertainty::UnreadableField(object, path));
+            }
+        }
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.input.is_empty() && self.messages.is_empty()
+    }
+
+    /// Prints everything and returns whether the command fails.
+    fn finish(mut self, io: &mut Io<'_>) -> bool {
+        let mut causes = Vec::new();
+        for problem in &self.input {
+            let Some(place) = problem.place() else {
+                continue;
+            };
+            let is_required = self
+                .required_files
+                .as_ref()
+                .is_none_or(|files| files.contains(&place.file));
+            self.failed |= is_required && self.command.fails_on(problem);
+            let is_syntax = matches!(
+                problem,
+                Uncertainty::UnreadableDocument(_) | Uncertainty::MissingSeparator { .. }
+            );
+            if !(is_syntax && self.explained_files.contains(&place.file)) {
+                causes.push(describe_uncertainty(problem, self.sources));
+            }
+        }
+        // If this fails, the final flush fails too and reports it.
+        drop(io.stdout.flush());
+        let mut printed = HashSet::new();
+        for message in causes.iter().chain(&self.messages) {
+            if printed.insert(message) {
+                io.complain(message);
+            }
+        }
+        self.failed
+    }
+}
+
+/// Runs `body` on a snapshot of the loaded files, then reports what could not be determined.
+pub(super) fn with_snapshot(
+    command: AnalysisCommand,
+    loaded: &LoadedInputs<'_>,
+    preview: Preview,
+    io: &mut Io<'_>,
+    body: impl FnOnce(&Snapshot<'_>, &mut ProblemReporter<'_>, &mut Io<'_>) -> CliResult,
+) -> CliResult {
+    let sources = &loaded.sources;
+    let (input, context) = (
+        read(sources, &loaded.primary),
+        read(sources, &loaded.context),
+    );
+    let manifests = Manifests::with_preview(&input, &context, preview);
+    let snapshot = manifests.snapshot(sources, &loaded.settings.provider_rules);
+    let mut problems = ProblemReporter {
+        command,
+        sources,
+        input: snapshot.input_problems(),
+        required_files: None,
+        explained_files: BTreeSet::new(),
+        messages: Vec::new(),
+        failed: false,
+    };
+    let result = body(&snapshot, &mut problems, io);
+    let failed = problems.finish(io);
+    result.map(|exit| if failed { Exit::Failure } else { exit })
+}
+
+/// Reports the input problems of a command that edits files, and returns whether they fail it.
+pub(super) fn check_before_editing(
+    command: AnalysisCommand,
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+) -> bool {
+    let exit = with_snapshot(
+        command,
+        loaded,
+        Preview::default(),
+        io,
+        |snapshot, problems, _| {
+            problems.report_invalid_references(snapshot);
+            Ok(Exit::Success)
+        },
+    );
+    !matches!(exit, Ok(Exit::Success))
+}
