@@ -108,6 +108,12 @@ impl<'a> Snapshot<'a> {
         }
     }
 
+    /// Enables preview features. Call it before the first lookup.
+    #[must_use]
+    pub(crate) fn with_preview(self, preview: Preview) -> Self {
+        Self { preview, ..self }
+    }
+
     /// All objects: the input, then the context.
     pub fn objects(&self) -> &[&'a Item<'a>] {
         &self.objects

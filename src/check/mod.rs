@@ -1,5 +1,7 @@
 //! Lint rules, the lint pipeline, suppressions and automatic fixes.
 
+#[doc(hidden)]
+pub mod apply;
 pub mod fix;
 pub mod lint;
 #[doc(hidden)]

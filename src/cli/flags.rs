@@ -2,9 +2,11 @@
 
 use std::path::PathBuf;
 
+use clap::builder::PossibleValue;
 use clap::{Args, ValueEnum};
 
 use crate::base::config::{Operation, Preview, ProviderRules};
+use crate::base::deployment::ApplyMode;
 use crate::cli::io::ColorChoice;
 use crate::cli::values::{self, When};
 
@@ -179,4 +181,44 @@ pub(super) struct EditArgs {
     /// Print the edit as a unified diff.
     #[arg(long, conflicts_with = "format", help_heading = "Output")]
     pub diff: bool,
+}
+
+/// Selects how manifests reach the API server.
+#[derive(Clone, Copy, Debug, Default, Args)]
+pub(super) struct ApplyModeArgs {
+    /// How manifests are applied [default: client].
+    ///
+    /// `client` is `kubectl apply`, `server` adds `--server-side`, and `server-force` also adds
+    /// `--force-conflicts`. `replace` replaces all changed objects at once.
+    #[arg(
+        long,
+        value_enum,
+        value_name = "MODE",
+        hide_possible_values = true,
+        help_heading = "Server"
+    )]
+    pub apply_mode: Option<ApplyMode>,
+}
+
+impl ValueEnum for ApplyMode {
+    fn value_variants<'a>() -> &'a [Self] {
+        &Self::ALL
+    }
+
+    fn to_possible_value(&self) -> Option<PossibleValue> {
+        Some(PossibleValue::new(self.as_str()))
+    }
+}
+
+/// Describes how a change is applied, and to what.
+#[derive(Clone, Debug, Default, Args)]
+pub(super) struct ApplyArgs {
+    #[command(flatten)]
+    pub mode: ApplyModeArgs,
+    /// Read the live objects from an export.
+    ///
+    /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`. It
+    /// supplies Shoots that have no manifest, and reveals drift. Can be repeated.
+    #[arg(long, value_name = "FILE", help_heading = "Input")]
+    pub stored: Vec<PathBuf>,
 }

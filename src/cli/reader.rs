@@ -10,11 +10,11 @@ use crate::analysis::landscape::Input;
 use crate::base::config::{ProviderRules, Settings};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::cli::flags::{InputArgs, ProviderArgs};
+use crate::cli::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
 use crate::cli::inputs::{self, Failure};
 use crate::cli::settings::args::GateArgs;
 use crate::cli::settings::{self, Found};
-use crate::cli::{CliResult, Io};
+use crate::cli::{CliError, CliResult, Io};
 
 /// How a command reads its files.
 pub(super) struct Reader<'a> {
@@ -135,5 +135,31 @@ impl<'a> Reader<'a> {
             provider_rules: self.provider_rules(provider),
             ..Settings::at(now)
         })
+    }
+
+    /// Records the apply mode in `sources` and reads the `--stored` files. Add the returned inputs to
+    /// the context.
+    pub fn configure_apply(
+        &self,
+        mode: ApplyModeArgs,
+        stored: &[PathBuf],
+        sources: &mut Sources,
+        io: &mut Io<'_>,
+    ) -> CliResult<Vec<Input>> {
+        let configured = self.found().and_then(|found| found.file.apply_mode);
+        let (exports, failures) = self.context(stored, sources, io);
+        if let Some(failure) = failures.first() {
+            return Err(CliError::input(format!(
+                "cannot read {}: {}",
+                failure.path, failure.reason
+            )));
+        }
+        let deployment = sources.deployment_mut();
+        deployment.apply_mode = mode
+            .apply_mode
+            .or(configured.map(|mode| mode.value))
+            .unwrap_or_default();
+        deployment.stored_files = exports.iter().map(|input| input.file.0).collect();
+        Ok(exports)
     }
 }

@@ -7,7 +7,7 @@ use crate::analysis::landscape::Input;
 use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
 use crate::base::source::{FileId, Sources};
-use crate::cli::flags::{InputArgs, ProviderArgs};
+use crate::cli::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
 use crate::cli::inputs::Failure;
 use crate::cli::profile_selection::ProfileSelection;
 use crate::cli::reader::Reader;
@@ -27,6 +27,10 @@ pub(super) struct InputRequest<'a> {
     pub profiles_are_context: bool,
     pub with: &'a [PathBuf],
     pub old: &'a [PathBuf],
+    pub apply: ApplyModeArgs,
+    pub stored: &'a [PathBuf],
+    /// Set by an explicit `--operation update`.
+    pub objects_exist: bool,
     pub gates: Option<&'a GateArgs>,
     pub provider: Option<&'a ProviderArgs>,
     pub now: Option<When>,
@@ -44,6 +48,9 @@ impl<'a> InputRequest<'a> {
             profiles_are_context: false,
             with: &[],
             old: &[],
+            apply: ApplyModeArgs::default(),
+            stored: &[],
+            objects_exist: false,
             gates: None,
             provider: None,
             now: None,
@@ -155,6 +162,8 @@ pub(super) fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult
     selection.narrow(&mut primary, &mut context, &sources)?;
     let (old, old_failures) = reader.read(request.old, &mut sources, io);
     failures.extend(old_failures);
+    context.extend(reader.configure_apply(request.apply, request.stored, &mut sources, io)?);
+    sources.deployment_mut().objects_exist = request.objects_exist;
     let mut inputs = LoadedInputs {
         reader,
         sources,

@@ -15,8 +15,8 @@ use serde_json::{Value, json};
 
 use crate::common::errors::{compare, server_errors, settings};
 use crate::common::{
-    bastion, maintenance, namespaced, provider, reading, recorded, references, selection, shoot,
-    values, versions,
+    apply, bastion, maintenance, namespaced, provider, reading, recorded, references, selection,
+    shoot, values, versions,
 };
 
 type Agrees = fn(&Value) -> Result<(), String>;
@@ -39,6 +39,7 @@ const AREAS: &[(&str, &str, Agrees)] = &[
     ("bastion", "bastion", bastion::agrees),
     ("documents", "real", documents),
     ("reading", "reading", reading::agrees),
+    ("apply", "apply", apply::agrees),
 ];
 
 /// The areas, beside those of providers, that have inputs which were changed at random

@@ -1,6 +1,7 @@
 //! Parses input files and decodes the CloudProfiles, NamespacedCloudProfiles and Shoots in them.
 
 pub mod copies;
+mod derived;
 pub mod homes;
 pub mod kustomize;
 pub mod manifests;
@@ -589,13 +590,7 @@ fn item<'t>(
         kustomize::without_directives(&mut shape);
     }
     let cursor = Cursor::new(&document.tree, read.text, object.node);
-    let body = match object.kind {
-        ObjectKind::CloudProfile => Body::CloudProfile(Box::new(CloudProfile::read(cursor))),
-        ObjectKind::NamespacedCloudProfile => {
-            Body::NamespacedCloudProfile(Box::new(NamespacedCloudProfile::read(cursor)))
-        }
-        ObjectKind::Shoot => Body::Shoot(ProfileReference::of_shoot(cursor)),
-    };
+    let body = Body::read(object.kind, cursor);
     let refused = Refused::of(&shape);
     let unread = Unread::new(document, object.node, &shape, read.template.is_some());
     Item {

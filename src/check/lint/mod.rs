@@ -49,6 +49,8 @@ use crate::gardener::merge::Dropped;
 pub use answer::{Answer, Answers, Hidden};
 pub use outcome::{FixCounts, Fixable, NotShown, Outcome, Readers, Skipped, Summary, UnreadUser};
 pub use reading::{Reading, texts, unknown};
+pub(crate) use shoot::{maintenance, offers};
+pub(crate) use sink::sort as sort_findings;
 pub use uncertainty::describe_uncertainty;
 pub(crate) use update::{brought, errors_as_update, judged_as_update};
 
@@ -125,10 +127,32 @@ pub fn lint_read<'a>(
 #[must_use]
 pub fn lint_known<'a>(
     sources: &'a Sources,
+    files: [&'a [&'a ReadFile<'a>]; 3],
+    known: Option<&Known<'_>>,
+    settings: &'a Settings,
+    watch: &mut dyn FnMut(usize, usize),
+) -> Outcome {
+    lint_revised(sources, files, known, settings, watch, &|_, _| {})
+}
+
+/// The objects of a lint run, paired with their old revisions.
+pub(crate) struct LintedUpdate<'a> {
+    pub input: &'a Landscape<'a>,
+    pub context: &'a Landscape<'a>,
+    pub old: &'a Landscape<'a>,
+    pub pairs: &'a Stored<'a>,
+    /// The objects from `--stored` that also have a manifest.
+    pub exports: &'a [Item<'a>],
+}
+
+/// Like [`lint_known`], but lets `revise` change the findings before they are filtered and counted.
+pub(crate) fn lint_revised<'a>(
+    sources: &'a Sources,
     [files, context_files, old_files]: [&'a [&'a ReadFile<'a>]; 3],
     known: Option<&Known<'_>>,
     settings: &'a Settings,
     watch: &mut dyn FnMut(usize, usize),
+    revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
 ) -> Outcome {
     // A file that is given both ways counts as input.
     let paths: BTreeSet<&str> = files.iter().map(|file| file.source.path()).collect();
@@ -140,6 +164,9 @@ pub fn lint_known<'a>(
     let preview = settings.preview;
     let mut manifests = Manifests::with_preview(files.iter().copied(), context_files, preview);
     let mut stored = Manifests::with_preview(old_files.iter().copied(), [], preview).input;
+    let exports = manifests
+        .context
+        .take_exports([&manifests.input; 2], sources);
     match known {
         Some(known) => manifests.context.keep_only(&known.context),
         // An update replaces any copy of the same object in the context.
@@ -155,7 +182,16 @@ pub fn lint_known<'a>(
         None => Stored::new(&manifests.input, &stored),
     };
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-    lint_snapshot(&snapshot, &stored, &pairs, settings, watch)
+    let mut checked = check_snapshot(&snapshot, &stored, &pairs, settings, watch);
+    let update = LintedUpdate {
+        input: &manifests.input,
+        context: &manifests.context,
+        old: &stored,
+        pairs: &pairs,
+        exports: &exports,
+    };
+    revise(&update, &mut checked.findings);
+    summarize(checked, &snapshot, &stored, &pairs, settings)
 }
 
 /// Lints the input of a snapshot. `pairs` maps its objects to the `stored` objects they replace.
@@ -166,6 +202,27 @@ pub(crate) fn lint_snapshot<'a>(
     settings: &Settings,
     watch: &mut dyn FnMut(usize, usize),
 ) -> Outcome {
+    let checked = check_snapshot(snapshot, stored, pairs, settings, watch);
+    summarize(checked, snapshot, stored, pairs, settings)
+}
+
+/// Returns all findings about the input of a snapshot, regardless of rule selection and suppressions.
+pub(crate) fn validate_objects<'a>(
+    snapshot: &Snapshot<'a>,
+    stored: &'a Landscape<'a>,
+    pairs: &Stored<'a>,
+    settings: &Settings,
+) -> Vec<Finding> {
+    check_snapshot(snapshot, stored, pairs, settings, &mut |_, _| {}).findings
+}
+
+fn check_snapshot<'a>(
+    snapshot: &Snapshot<'a>,
+    stored: &'a Landscape<'a>,
+    pairs: &Stored<'a>,
+    settings: &Settings,
+    watch: &mut dyn FnMut(usize, usize),
+) -> Judged {
     let (landscape, context, sources) = (snapshot.input, snapshot.context, snapshot.sources);
     let files = landscape.files();
     let templates: BTreeSet<(FileId, usize)> =
@@ -215,24 +272,37 @@ pub(crate) fn lint_snapshot<'a>(
         },
         watch,
     );
-    let mut partial = templates;
+    let mut partial = Vec::from_iter(templates);
     partial.extend(partly_checked_documents(landscape));
     for mut batch in batches {
         findings.append(&mut batch.findings);
         partial.extend(batch.partial);
     }
 
+    Judged { findings, partial }
+}
+
+/// Filters, sorts and counts the findings.
+fn summarize<'a>(
+    checked: Judged,
+    snapshot: &Snapshot<'a>,
+    stored: &'a Landscape<'a>,
+    pairs: &Stored<'a>,
+    settings: &Settings,
+) -> Outcome {
+    let mut partial = BTreeSet::new();
+    partial.extend(checked.partial);
     let read = sink::Read {
-        sources,
-        landscape,
-        files,
-        context,
-        context_files: context.files(),
+        sources: snapshot.sources,
+        landscape: snapshot.input,
+        files: snapshot.input.files(),
+        context: snapshot.context,
+        context_files: snapshot.context.files(),
         old_files: stored.files(),
         provider_rules: &settings.provider_rules,
         partial: &partial,
     };
-    let mut outcome = sink::finish(read, findings, settings);
+    let mut outcome = sink::finish(read, checked.findings, settings);
     outcome.unread_users = beside::unread_users(snapshot, pairs);
     outcome.ambiguous = pairs.ambiguous.iter().map(Rivals::new).collect();
     outcome
@@ -438,6 +508,8 @@ fn object<'a>(
             .and_then(|provided| provided.stage_of_decoding(item, false));
     }
     found.append(&mut profile_findings);
+    let apply_mode = run.sources.deployment().apply_mode;
+    rules::change::repeated_merge_key::report(item, apply_mode, &mut found);
     stages::put_off(found, out);
     is_complete && gaps.is_whole()
 }

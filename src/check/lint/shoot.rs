@@ -32,7 +32,7 @@ pub(super) struct Profiles<'a> {
 }
 
 /// Builds the admission lookup tables of each referenced profile.
-pub(super) fn offers<'a>(matchers: &'a Matchers<'a, 'a>, now: Time) -> BTreeMap<usize, Offer<'a>> {
+pub(crate) fn offers<'a>(matchers: &'a Matchers<'a, 'a>, now: Time) -> BTreeMap<usize, Offer<'a>> {
     matchers
         .iter()
         .map(|(at, (usable, matcher))| (*at, Offer::new(matcher, usable.identity(), now)))
@@ -40,7 +40,7 @@ pub(super) fn offers<'a>(matchers: &'a Matchers<'a, 'a>, now: Time) -> BTreeMap<
 }
 
 /// Builds the maintenance planner of each referenced profile.
-pub(super) fn maintenance<'a>(
+pub(crate) fn maintenance<'a>(
     matchers: &'a Matchers<'a, 'a>,
     now: Time,
 ) -> BTreeMap<usize, Plans<'a>> {

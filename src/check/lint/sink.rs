@@ -173,7 +173,7 @@ fn hide(findings: &mut Vec<Finding>, settings: &Settings) -> NotShown {
 }
 
 /// Sorts by file name, document, position and rule. Consequences come after their cause.
-pub(super) fn sort(findings: &mut [Finding], sources: &Sources) {
+pub(crate) fn sort(findings: &mut [Finding], sources: &Sources) {
     findings.sort_by(|a, b| {
         let key = |finding: &Finding| {
             (

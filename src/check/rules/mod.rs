@@ -183,6 +183,8 @@ pub enum Check {
     Silence(fn(&SilenceView<'_>, &mut Reporter<'_>)),
     /// Entries of a baseline that match no finding.
     Baseline(fn(&BaselineView<'_>, &mut Reporter<'_>)),
+    /// The rule depends on the apply mode, and its module has functions that report it.
+    Apply,
 }
 
 impl Check {

@@ -146,3 +146,16 @@ fn read_fields<'t>(shoot: Cursor<'t>) -> Vec<VersionField<'t>> {
     }
     fields
 }
+
+/// Names the versioned component, for example ``image `gardenlinux` in worker pool `a` ``.
+impl std::fmt::Display for VersionField<'_> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self.image {
+            Some(image) => write!(f, "image `{}`", image.escape_debug())?,
+            None => f.write_str("Kubernetes")?,
+        }
+        self.pool.map_or(Ok(()), |(_, pool)| {
+            write!(f, " in worker pool `{}`", pool.escape_debug())
+        })
+    }
+}

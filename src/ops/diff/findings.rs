@@ -1,126 +1,104 @@
-//! The findings about new and changed objects.
+//! Applies the change to the simulated API server, and sorts the resulting findings.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::HashSet;
 
-use crate::analysis::landscape::pairing::{Ambiguous, Known};
+use crate::analysis::landscape::pairing::Ambiguous;
 use crate::analysis::landscape::{Item, Landscape, ReadFile};
-use crate::base::config::{Operation, Settings};
+use crate::base::config::Settings;
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::source::{FileId, Sources};
-use crate::check::lint::lint_known;
+use crate::base::source::Sources;
+use crate::check::apply::{ObjectChange, Simulation, Store, is_rejection, simulate};
+use crate::check::lint;
 use crate::check::rules::{self, Role};
+use crate::check::suppress::set_anchors;
 use crate::ops::diff::State;
 use crate::ops::diff::objects::Pair;
 
-/// The refusals of the server for new and changed objects, and the findings about the change
-/// itself.
-pub(super) fn of_objects(
-    sources: &Sources,
-    [old, new, context]: [&[ReadFile<'_>]; 3],
-    (all, ambiguous): (&[Pair<'_>], &[Ambiguous<'_>]),
-    around: &Landscape<'_>,
-    settings: &Settings,
-) -> Vec<Finding> {
-    // An object with another name than its pair is new.
-    let is = |pair: &Pair<'_>, state: State| {
-        pair.state == state || (state == State::Added && pair.state == State::Renamed)
-    };
-    let of_state = |state: State| -> Vec<&Item<'_>> {
-        all.iter()
-            .filter(|pair| pair.asked && is(pair, state))
-            .filter_map(|pair| pair.new)
-            .collect()
-    };
-    // Objects without a known pair still count as present.
-    let several = ambiguous.iter().flat_map(|of| of.new.iter().copied());
-    let known = Known {
-        stored: all
-            .iter()
-            .filter_map(|pair| Some((pair.new?.standing(), pair.old?.standing())))
-            .collect(),
-        context: all
-            .iter()
-            .filter_map(|pair| pair.new)
-            .chain(several)
-            .chain(&around.items)
-            .map(Item::standing)
-            .collect(),
-    };
-    let mut found = Vec::new();
-    for (state, operation) in [
-        (State::Changed, Operation::Update),
-        (State::Added, Operation::Create),
-    ] {
-        let items = of_state(state);
-        let files: BTreeSet<FileId> = items.iter().map(|item| item.file).collect();
-        let (judged, rest): (Vec<&ReadFile<'_>>, Vec<&ReadFile<'_>>) =
-            new.iter().partition(|read| files.contains(&read.file));
-        if judged.is_empty() {
-            continue;
-        }
-        let around: Vec<&ReadFile<'_>> = rest.into_iter().chain(context).collect();
-        // A created object has no stored one, even where its file replaces that of another.
-        let stored: Vec<&ReadFile<'_>> = if state == State::Changed {
-            old.iter().collect()
-        } else {
-            Vec::new()
-        };
-        let settings = Settings {
-            operation,
-            ..settings.clone()
-        };
-        let outcome = lint_known(
-            sources,
-            [&judged, &around, &stored],
-            Some(&known),
-            &settings,
-            &mut |_, _| {},
-        );
-        let mut meant: BTreeMap<(FileId, usize), Vec<&Item<'_>>> = BTreeMap::new();
-        items.iter().for_each(|item| {
-            meant
-                .entry((item.file, item.document.index))
-                .or_default()
-                .push(item);
-        });
-        let of_server = |finding: &Finding| {
-            let refuses = matches!(
-                finding.origin,
-                Origin::Decode | Origin::Static | Origin::Admission | Origin::Provider
-            );
-            // The review of a withdrawal reports what maintenance would do with the version.
-            let tells = match rules::role(finding.rule) {
-                Some(Role::Dropped) => operation == Operation::Create,
-                Some(Role::Change | Role::Withdrawal | Role::Unchecked) => true,
-                Some(Role::Update | Role::Shadow | Role::Unused | Role::Outdated) | None => false,
-            };
-            refuses && finding.severity == Severity::Error || tells
-        };
-        let about = |finding: &Finding| {
-            let here = meant.get(&(finding.place.file, finding.subject.document));
-            here.is_some_and(|items| items.iter().any(|item| item.is_meant_by(finding)))
-        };
-        found.extend(
-            outcome
-                .findings
-                .into_iter()
-                .filter(|finding| of_server(finding) && about(finding)),
-        );
-    }
-    found
+/// Simulates the change. The ID of a paired object is its index in `pairs`.
+pub(super) fn apply_change<'a>(
+    pairs: &[Pair<'a>],
+    ambiguous: &[Ambiguous<'a>],
+    exports: &'a [Item<'a>],
+    [new, context]: [&'a Landscape<'a>; 2],
+    sources: &'a Sources,
+    settings: &'a Settings,
+) -> Simulation<'a> {
+    let paired = pairs.iter().map(|pair| ObjectChange {
+        // To the API server, an object with a different name is a new object.
+        old: pair.old.filter(|_| pair.state != State::Renamed),
+        new: pair.new,
+        is_changed: pair.state != State::Same,
+        is_selected: pair.asked,
+    });
+    // Objects that could not be paired still exist.
+    let unpaired = ambiguous.iter().flat_map(|group| group.new.iter().copied());
+    let unchanged = unpaired.chain(&context.items).map(ObjectChange::context);
+    let changes: Vec<_> = paired.chain(unchanged).collect();
+    let is_incomplete = new.hides_objects || context.hides_objects;
+    simulate(
+        Store::new(sources, settings),
+        &changes,
+        exports,
+        is_incomplete,
+    )
 }
 
-/// The same in parts: the refusals, the unchecked refusals, and the rest.
-pub(super) fn sorted(found: Vec<Finding>) -> (Vec<Finding>, Vec<Finding>, Vec<Finding>) {
-    let (unchecked, told): (Vec<_>, Vec<_>) = found
+/// Takes the findings out of a simulation, and adds the decoding errors of the applied documents.
+pub(super) fn collect_findings<'a>(
+    simulation: &mut Simulation<'a>,
+    [old, new, context]: [&'a Landscape<'a>; 3],
+    sources: &Sources,
+    settings: &Settings,
+) -> Vec<Finding> {
+    let manifests: Vec<&Item<'a>> = simulation
+        .objects
+        .iter()
+        .map(|object| object.request.manifest)
+        .collect();
+    let documents: HashSet<_> = manifests
+        .iter()
+        .map(|item| (item.file, item.document.index))
+        .collect();
+    let is_applied = |file: &&ReadFile<'_>| {
+        file.documents
+            .iter()
+            .any(|document| documents.contains(&(file.file, document.index)))
+    };
+    let mut findings = lint::texts(sources, new.files().iter().copied().filter(is_applied));
+    findings.retain(|finding| {
+        is_rejection(finding) && documents.contains(&(finding.place.file, finding.subject.document))
+    });
+    findings.append(&mut simulation.findings);
+    for object in &mut simulation.objects {
+        findings.append(&mut object.findings);
+    }
+    findings.retain(|finding| settings.choice.shows(finding.rule, finding.place.file));
+    let files = || {
+        [new, context, old]
+            .into_iter()
+            .flat_map(|side| side.files().iter().copied())
+    };
+    set_anchors(&mut findings, files());
+    rules::causes::trace(&mut findings, files(), manifests.into_iter());
+    lint::sort_findings(&mut findings, sources);
+    findings
+}
+
+/// Splits findings into rejections, skipped checks and notes.
+pub(super) fn partition_findings(
+    findings: Vec<Finding>,
+) -> (Vec<Finding>, Vec<Finding>, Vec<Finding>) {
+    let has_role = |finding: &Finding, role| rules::role(finding.rule) == Some(role);
+    let (unchecked, checked): (Vec<_>, Vec<_>) = findings
         .into_iter()
-        .partition(|finding| rules::role(finding.rule) == Some(Role::Unchecked));
-    let (mut refused, notes): (Vec<_>, Vec<_>) = told
+        .partition(|finding| has_role(finding, Role::Unchecked));
+    let (errors, notes): (Vec<_>, Vec<_>) = checked
         .into_iter()
         .partition(|finding| finding.severity == Severity::Error);
-    // The object that others wait for comes first.
-    refused.sort_by_key(|finding| {
-        !(finding.origin == Origin::Admission && rules::role(finding.rule) == Some(Role::Change))
+    // Rejections that require a change to another object come first.
+    let (mut rejections, others): (Vec<_>, Vec<_>) = errors.into_iter().partition(|finding| {
+        finding.origin == Origin::Admission && has_role(finding, Role::Change)
     });
-    (refused, unchecked, notes)
+    rejections.extend(others);
+    (rejections, unchecked, notes)
 }

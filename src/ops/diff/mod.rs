@@ -8,6 +8,7 @@ mod objects;
 mod removed;
 mod shadows;
 mod shoots;
+mod stored_shoots;
 mod unanalyzed;
 mod unknown;
 mod unreadable;
@@ -21,6 +22,7 @@ use crate::analysis::landscape::{Landscape, ReadFile};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
+use crate::check::apply::MaterializedObjects;
 
 pub use changed::{ChangedObject, Lost, State};
 pub use verdict::{Open, Verdict, Why};
@@ -125,6 +127,7 @@ pub fn diff<T>(
     let context = &*context;
     let mut around = Landscape::new(context);
     let mut sides = [&*old, &*new].map(|files| Landscape::new(files));
+    let exports = around.take_exports([&sides[0], &sides[1]], sources);
     // A compared file is not also context, whatever its directory.
     let homes = around.give_way(&sides[0], &sides[1]);
     if !homes.is_empty() {
@@ -139,13 +142,25 @@ pub fn diff<T>(
     let (mut all, ambiguous) = pairs(&old_side, &new_side, whole && *are_files, is_asked);
     // An object whose other side is unreadable did not come or go.
     all.retain(|pair| !pair.may_be_hidden(&hidden_before, &hidden_after));
-    let mut found = findings::of_objects(
+    let mut simulation = findings::apply_change(
+        &all,
+        &ambiguous,
+        &exports,
+        [&new_side, &around],
         sources,
-        [old, new, context],
-        (&all, &ambiguous),
-        &around,
         settings,
     );
+    let mut found = findings::collect_findings(
+        &mut simulation,
+        [&old_side, &new_side, &around],
+        sources,
+        settings,
+    );
+    let is_updated = |id: usize| all.get(id).is_some_and(|pair| pair.state == State::Changed);
+    let shoots = stored_shoots::select_shoots(&simulation, is_updated);
+    let contents = [simulation.stored(&shoots), simulation.merged(&shoots)];
+    drop(simulation);
+    let shoots = contents.each_ref().map(MaterializedObjects::landscape);
     let revision = |files, landscape| Revision {
         files: [files, context],
         landscapes: [landscape, &around],
@@ -157,7 +172,7 @@ pub fn diff<T>(
         &all,
         settings,
     ));
-    let (refused, mut unchecked, notes) = findings::sorted(found);
+    let (refused, mut unchecked, notes) = findings::partition_findings(found);
     let of_asked =
         |of: &&Ambiguous<'_>| of.old.iter().chain(&of.new).any(|item| is_asked(item.file));
     let mut open: Vec<Open> = ambiguous
@@ -171,6 +186,7 @@ pub fn diff<T>(
         old: &old_side,
         new: &new_side,
         context: &around,
+        stored_shoots: stored_shoots::index_shoots(&shoots),
         snapshots: [&old_side, &new_side]
             .map(|side| Snapshot::new(side, &around, sources, &settings.provider_rules)),
         sources,

@@ -22,6 +22,7 @@ use crate::ops::diff::{ChangedObject, Lost, State};
 
 use crate::ops::diff::families;
 use crate::ops::diff::shoots::{self, OneSide};
+use crate::ops::diff::stored_shoots::StoredShoots;
 use crate::ops::diff::unanalyzed::unanalyzed_profile_fields;
 use crate::ops::diff::unreadable::Hidden;
 
@@ -114,6 +115,7 @@ pub(super) struct Landscapes<'a> {
     pub context: &'a Landscape<'a>,
     /// The old and the new revision.
     pub snapshots: [Snapshot<'a>; 2],
+    pub stored_shoots: StoredShoots<'a>,
     pub sources: &'a Sources,
     pub settings: &'a Settings,
 }
@@ -124,6 +126,8 @@ pub(super) struct Job<'a> {
     item: &'a Item<'a>,
     /// The Shoots that refer to it on both sides.
     users: Vec<User<'a>>,
+    /// The stored and the merged object, for a Shoot whose manifests do not determine them.
+    stored_shoot: Option<[&'a Item<'a>; 2]>,
     /// The users that refer to it, or to the object that it was compared with, although that is
     /// gone.
     lost: Lost<'a>,
@@ -194,7 +198,13 @@ impl<'a> Landscapes<'a> {
             Some(Job {
                 pair,
                 item,
-                users: users.collect(),
+                users: users
+                    .map(|user| match self.stored_shoots.get(&user.new.standing()) {
+                        Some(&[old, new]) => User { old, new, ..user },
+                        None => user,
+                    })
+                    .collect(),
+                stored_shoot: self.stored_shoots.get(&item.standing()).copied(),
                 lost,
                 has_namesake: namesakes.contains(&item.key()),
                 profiles,
@@ -304,6 +314,7 @@ fn view<'m>(
     if let (Some([old, new]), Some(before), Some(after)) = (shoots, job.pair.old, job.pair.new)
         && after.object.kind == ObjectKind::Shoot
     {
+        let [before, after] = job.stored_shoot.unwrap_or([before, after]);
         impacts = shoots::compare(old, new, (before, after), now);
     }
     if job.pair.state == State::Removed && !job.lost.is_empty() {

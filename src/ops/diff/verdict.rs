@@ -239,7 +239,10 @@ fn unnamed_versions<'a>(
         let by_profile = by_profile.get_or_insert_with(|| {
             let mut all: BTreeMap<_, Vec<Stored<'a>>> = BTreeMap::new();
             let stored = |shoot: &&&'a Item<'a>| {
-                !shoot.object.meta.is_deleted() && !new.contains(&shoot.standing())
+                let stored = landscapes.stored_shoots.get(&shoot.standing());
+                !stored.is_some_and(|[stored, _]| stored.is_stored_state(sources))
+                    && !shoot.object.meta.is_deleted()
+                    && !new.contains(&shoot.standing())
             };
             for shoot in items.iter().filter(stored) {
                 let Some(spec) = shoot.shoot().filter(|spec| !in_use::names_all(spec)) else {

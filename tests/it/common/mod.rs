@@ -6,6 +6,7 @@
     clippy::disallowed_methods
 )]
 
+pub mod apply;
 pub mod bastion;
 pub mod cases;
 pub mod diff;

@@ -10,6 +10,7 @@ mod schema;
 use std::fmt;
 
 use crate::base::config::ProviderRules;
+use crate::base::deployment::ApplyMode;
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
@@ -32,6 +33,8 @@ pub struct Configuration {
     pub landscapes: Vec<LandscapeConfig>,
     /// `check`: the policy of `cpcap check`.
     pub policy: CheckPolicy,
+    /// `apply-mode`: how manifests are sent to the API server.
+    pub apply_mode: Option<Spanned<ApplyMode>>,
 }
 
 impl std::ops::Deref for Configuration {

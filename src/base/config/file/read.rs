@@ -3,6 +3,7 @@
 
 use crate::base::config::file::{ConfigFile, Configuration, Override, Problem, RuleChoice};
 use crate::base::config::{self, Gates, ProviderRules};
+use crate::base::deployment::ApplyMode;
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::near::near;
@@ -25,7 +26,7 @@ pub const KEYS: [&str; 12] = [
     "overrides",
 ];
 /// The top-level keys that [`Configuration`] has in addition to [`KEYS`].
-pub(super) const EXTRA_KEYS: &[&str] = &["landscapes", "check"];
+pub(super) const EXTRA_KEYS: &[&str] = &["apply-mode", "landscapes", "check"];
 /// The keys of an override.
 pub(super) const OVERRIDE_KEYS: [&str; 4] = ["paths", "select", "ignore", "severity"];
 const NO_KEYS: [&str; 0] = [];
@@ -149,6 +150,7 @@ impl<'t> Reader<'t, '_> {
                         .scalar(node, key, "a path")
                         .map(|path| Spanned::new(path.value.to_owned(), path.span));
                 }
+                "apply-mode" => configuration.apply_mode = self.apply_mode(node, key),
                 "landscapes" => configuration.landscapes = self.landscapes(node, key),
                 "check" => configuration.policy = self.policy(node, key),
                 _ => file.overrides = self.overrides(node, key),
@@ -257,6 +259,23 @@ impl<'t> Reader<'t, '_> {
             return None;
         }
         Some(Spanned::new(text, span))
+    }
+
+    fn apply_mode(&mut self, node: NodeId, field: &str) -> Option<Spanned<ApplyMode>> {
+        let name = self.scalar(node, field, "an apply mode")?;
+        let mode = ApplyMode::from_name(name.value);
+        if mode.is_none() {
+            let available = ApplyMode::ALL.map(ApplyMode::as_str).join(", ");
+            self.problem(
+                name.span,
+                field,
+                format!(
+                    "unknown apply mode `{}` (available: {available})",
+                    name.value.escape_debug()
+                ),
+            );
+        }
+        Some(Spanned::new(mode?, name.span))
     }
 
     pub(super) fn string(&mut self, node: NodeId, field: &str, expected: &str) -> Option<String> {

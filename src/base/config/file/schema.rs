@@ -43,6 +43,18 @@ pub struct Schema {
     landscapes: Option<Vec<LandscapeSchema>>,
     /// The policy of `cpcap check`.
     check: Option<PolicySchema>,
+    /// How manifests are sent to the API server. Default: `client`.
+    apply_mode: Option<ApplyModeSchema>,
+}
+
+/// A way of sending manifests to the API server.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "ApplyMode", rename_all = "kebab-case")]
+enum ApplyModeSchema {
+    Client,
+    Server,
+    ServerForce,
+    Replace,
 }
 
 /// A Gardener installation.

@@ -1,16 +1,25 @@
 //! Rules of the group `change`: a module and a line in the list for each.
 
 mod ambiguous_object;
+pub(crate) mod apply_order;
+pub(crate) mod circular_dependency;
 mod claimed_image;
 mod dropped_vocabulary;
+pub(crate) mod exported_metadata;
+pub(crate) mod field_conflict;
 mod first_migration;
 mod immutable_metadata;
+pub(crate) mod implicit_update;
 mod limit_below_nodes;
 mod lowered_node_limit;
 mod machine_type_in_use;
 mod made_unavailable;
+pub(crate) mod rejected_on_reapply;
 mod removed_in_use;
+pub(crate) mod repeated_merge_key;
+pub(crate) mod unknown_stored_state;
 mod users;
+pub(crate) mod version_drift;
 
 use crate::check::rules::{Role, Rule};
 
@@ -26,6 +35,15 @@ pub static RULES: &[&Rule] = &[
     &machine_type_in_use::RULE,
     &dropped_vocabulary::RULE,
     &first_migration::RULE,
+    &apply_order::RULE,
+    &circular_dependency::RULE,
+    &field_conflict::RULE,
+    &version_drift::RULE,
+    &implicit_update::RULE,
+    &rejected_on_reapply::RULE,
+    &exported_metadata::RULE,
+    &repeated_merge_key::RULE,
+    &unknown_stored_state::RULE,
 ];
 
 /// The rules with a role: all of them.
@@ -47,6 +65,15 @@ pub(super) static ROLES: &[(Role, &[&Rule])] = &[
             &limit_below_nodes::RULE,
             &dropped_vocabulary::RULE,
             &first_migration::RULE,
+            &apply_order::RULE,
+            &circular_dependency::RULE,
+            &field_conflict::RULE,
+            &version_drift::RULE,
+            &implicit_update::RULE,
+            &rejected_on_reapply::RULE,
+            &exported_metadata::RULE,
+            &repeated_merge_key::RULE,
         ],
     ),
+    (Role::Unchecked, &[&unknown_stored_state::RULE]),
 ];

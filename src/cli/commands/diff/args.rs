@@ -6,7 +6,7 @@ use clap::{Args, ValueEnum};
 
 use crate::analysis::impact::{Impact, Kind};
 use crate::base::model::time::Time;
-use crate::cli::flags::{ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
+use crate::cli::flags::{ApplyArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
 use crate::cli::settings::args::GateArgs;
 use crate::cli::values::{self, When};
 use crate::output::pages::{Compared, Sides};
@@ -45,6 +45,8 @@ pub(in crate::cli) struct DiffArgs {
     pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
+    #[command(flatten)]
+    pub apply: ApplyArgs,
 
     /// Output format.
     #[arg(

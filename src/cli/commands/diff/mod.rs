@@ -36,6 +36,8 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
     } = inputs_of(args, &reader, &mut sources, io)?;
     input_errors::of_failures(&failures, io);
 
+    let exports = reader.configure_apply(args.apply.mode, &args.apply.stored, &mut sources, io)?;
+    let context = [context, exports].concat();
     let [old, new, context] = [&old, &new, &context].map(|inputs| read(&sources, inputs));
     let revisions = Revisions {
         sources: &sources,

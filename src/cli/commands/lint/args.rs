@@ -6,7 +6,7 @@ use clap::{ArgGroup, Args};
 
 use crate::cli::destination::{Destination, DestinationParser};
 use crate::cli::flags::{
-    ClockArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
+    ApplyArgs, ClockArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
 };
 use crate::cli::settings::args::SettingsArgs;
 
@@ -81,9 +81,12 @@ pub(in crate::cli) struct LintArgs {
     #[arg(long, conflicts_with = "fixing", help_heading = "Rules")]
     pub write_baseline: bool,
 
-    /// API operation to simulate.
-    #[arg(long, value_enum, default_value_t, help_heading = "Server")]
-    pub operation: OperationArg,
+    /// Validate as a `create` or an `update`.
+    ///
+    /// `create` first drops inactive versions. `update` assumes that every object exists already. By
+    /// default, profiles and exported Shoots exist, and other Shoots are new.
+    #[arg(long, value_enum, help_heading = "Server")]
+    pub operation: Option<OperationArg>,
     /// Validate as an update of the objects in PATH.
     ///
     /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. Two
@@ -102,6 +105,8 @@ pub(in crate::cli) struct LintArgs {
     pub preview: PreviewArgs,
     #[command(flatten)]
     pub input: InputArgs,
+    #[command(flatten)]
+    pub apply: ApplyArgs,
 }
 
 const EXAMPLES: &str = "\

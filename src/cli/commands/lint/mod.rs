@@ -10,9 +10,11 @@ use crate::analysis::messages;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
 use crate::base::source::Sources;
+use crate::check::apply::lint_applied;
 use crate::check::fix::Job;
-use crate::check::lint::{Outcome, lint_watched};
+use crate::check::lint::Outcome;
 use crate::cli::destination::{Destination, destinations};
+use crate::cli::flags::OperationArg;
 use crate::cli::inputs::{self, Failure};
 use crate::cli::progress;
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
@@ -28,6 +30,9 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
     let request = InputRequest {
         profiles: &args.profile.profiles,
         old: &args.old,
+        apply: args.apply.mode,
+        stored: &args.apply.stored,
+        objects_exist: args.operation == Some(OperationArg::Update),
         now: args.clock.now,
         skip_baseline: args.write_baseline,
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
@@ -49,14 +54,14 @@ fn execute(
     let (judged, context, old, stdin) =
         (&loaded.primary, &loaded.context, &loaded.old, loaded.stdin);
     let settings = Settings {
-        operation: args.operation.into(),
+        operation: args.operation.unwrap_or_default().into(),
         preview: args.preview.chosen(),
         ..loaded.settings.clone()
     };
 
     let deny = settings::deny(chosen, found);
 
-    let outcome = lint_watched(
+    let outcome = lint_applied(
         sources,
         judged,
         context,

@@ -6,6 +6,7 @@ use super::matrix::ChangeMatrix;
 use super::{ReportEntry, ReportSection, Status, View, impacts, messages, summary};
 use crate::analysis::impact::{Impact, Kind};
 use crate::base::source::{Place, Sources};
+use crate::check::rules::{self, Check};
 use crate::ops::diff::{ChangedObject, State};
 use crate::ops::risk::{Risk, RiskKind};
 use crate::output::findings::alike;
@@ -107,6 +108,14 @@ fn finding_entries(view: View<'_>) -> Vec<ReportEntry> {
     ] {
         for group in alike(findings, |_| false) {
             let id = entries.len();
+            let is_apply_advice = section == ReportSection::Note
+                && rules::find(group.first.rule)
+                    .is_some_and(|rule| matches!(rule.check, Check::Apply));
+            let section = if is_apply_advice {
+                ReportSection::Advice
+            } else {
+                section
+            };
             entries.extend(
                 std::iter::once(group.first)
                     .chain(group.others)

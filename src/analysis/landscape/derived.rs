@@ -1,0 +1,100 @@
+//! Builds landscapes from objects that are already decoded, to describe a state of the API server.
+
+use std::collections::HashSet;
+use std::sync::OnceLock;
+
+use crate::analysis::landscape::{Body, Item, Landscape};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::namespaced::NamespacedCloudProfile;
+use crate::base::model::object::ObjectKind;
+use crate::base::model::shoot::ProfileReference;
+use crate::base::source::Sources;
+use crate::base::yaml::Document;
+
+impl<'t> Body<'t> {
+    pub(super) fn read(kind: ObjectKind, object: Cursor<'t>) -> Self {
+        match kind {
+            ObjectKind::CloudProfile => Self::CloudProfile(Box::new(CloudProfile::read(object))),
+            ObjectKind::NamespacedCloudProfile => {
+                Self::NamespacedCloudProfile(Box::new(NamespacedCloudProfile::read(object)))
+            }
+            ObjectKind::Shoot => Self::Shoot(ProfileReference::of_shoot(object)),
+        }
+    }
+}
+
+impl<'t> Item<'t> {
+    /// Copies the object, taking its content from the root of `edited` if that is given. Decoding
+    /// problems refer to nodes of the original tree, so an edited copy has none.
+    pub(crate) fn with_content(&self, edited: Option<&'t Document<'t>>) -> Self {
+        let document = edited.unwrap_or(self.document);
+        let mut object = self.object.clone();
+        object.node = edited
+            .and_then(|edited| edited.tree.root())
+            .unwrap_or(object.node);
+        Self {
+            document,
+            body: Body::read(
+                object.kind,
+                Cursor::new(&document.tree, self.text, object.node),
+            ),
+            object,
+            shape: if edited.is_some() {
+                Vec::new()
+            } else {
+                self.shape.clone()
+            },
+            refused: self.refused.clone(),
+            unread: self.unread.clone(),
+            patch: None,
+            subject: self.subject.clone(),
+            sizes: OnceLock::new(),
+            ..*self
+        }
+    }
+
+    /// Whether the object comes from an export of the stored state (`--stored`).
+    pub(crate) fn is_stored_state(&self, sources: &Sources) -> bool {
+        sources.deployment().stored_files.contains(&self.file.0)
+    }
+}
+
+impl<'t> Landscape<'t> {
+    /// Collects objects into a landscape that has no files of its own.
+    pub(crate) fn from_objects(objects: impl Iterator<Item = Item<'t>>) -> Self {
+        let mut landscape = Self::default();
+        landscape.items.reserve_exact(objects.size_hint().0);
+        objects.for_each(|object| landscape.push(object));
+        landscape
+    }
+
+    /// Removes and returns the exported objects of this context that also have a manifest.
+    pub(crate) fn take_exports(
+        &mut self,
+        revisions: [&Landscape<'_>; 2],
+        sources: &Sources,
+    ) -> Vec<Item<'t>> {
+        if sources.deployment().stored_files.is_empty() {
+            return Vec::new();
+        }
+        let key = |item: &Item<'_>| (item.object.kind.as_str(), item.object.qualified());
+        let manifests = self
+            .items
+            .iter()
+            .filter(|item| !item.is_stored_state(sources));
+        let mut keys: HashSet<_> = manifests.map(key).collect();
+        keys.extend(
+            revisions
+                .iter()
+                .flat_map(|revision| &revision.items)
+                .map(key),
+        );
+        let has_manifest =
+            |item: &Item<'_>| item.is_stored_state(sources) && keys.contains(&key(item));
+        let exports = self.items.iter().filter(|item| has_manifest(item));
+        let exports = exports.map(|item| item.with_content(None)).collect();
+        self.keep(|_, item| !has_manifest(item));
+        exports
+    }
+}

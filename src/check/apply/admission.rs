@@ -1,0 +1,82 @@
+//! The third step of an apply: running the lint rules on merged objects.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::Landscape;
+use crate::analysis::landscape::pairing::{Known, Stored};
+use crate::base::config::{Operation, Settings};
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::source::Sources;
+use crate::check::apply::object::MergedRequest;
+use crate::check::lint;
+use crate::check::rules::{self, Role};
+
+/// Whether a finding means that the object is not stored.
+#[must_use]
+pub fn is_rejection(finding: &Finding) -> bool {
+    finding.severity == Severity::Error
+        && matches!(
+            finding.origin,
+            Origin::Decode | Origin::Static | Origin::Admission | Origin::Provider | Origin::Size
+        )
+}
+
+/// Whether a finding describes the change, or says what could not be checked.
+fn describes_change(finding: &Finding, operation: Operation) -> bool {
+    match rules::role(finding.rule) {
+        Some(Role::Dropped) => operation == Operation::Create,
+        Some(Role::Change | Role::Withdrawal | Role::Unchecked) => true,
+        _ => false,
+    }
+}
+
+/// Validates requests against the stored objects in `context`, and returns the findings of each.
+pub(super) fn admit(
+    requests: &[&MergedRequest<'_>],
+    context: &Landscape<'_>,
+    sources: &Sources,
+    settings: &Settings,
+) -> Vec<Vec<Finding>> {
+    let input = Landscape::from_objects(requests.iter().map(|request| request.content.item()));
+    let previous = requests
+        .iter()
+        .filter_map(|request| request.previous.as_ref());
+    let stored = Landscape::from_objects(previous.map(|content| content.item()));
+    let updated = input
+        .items
+        .iter()
+        .zip(requests)
+        .filter(|(_, request)| request.previous.is_some());
+    let mut known = Known::default();
+    known.stored.extend(
+        updated
+            .zip(&stored.items)
+            .map(|((new, _), old)| (new.standing(), old.standing())),
+    );
+    let pairs = Stored::known(&input, &stored, &known);
+    let snapshot = Snapshot::new(&input, context, sources, &settings.provider_rules)
+        .with_preview(settings.preview);
+
+    let positions: HashMap<_, usize> = input
+        .items
+        .iter()
+        .map(|item| Arc::as_ptr(item.subject()))
+        .zip(0..)
+        .collect();
+    let mut findings = vec![Vec::new(); requests.len()];
+    for mut finding in lint::validate_objects(&snapshot, &stored, &pairs, settings) {
+        if (is_rejection(&finding) || describes_change(&finding, settings.operation))
+            && let Some(&position) = positions.get(&Arc::as_ptr(&finding.subject))
+        {
+            // A fix could refer to retained fields, which are not in the file.
+            let retained = requests[position].object.overlay.as_ref();
+            if retained.is_some_and(|overlay| !overlay.is_empty()) {
+                finding.fix = None;
+            }
+            findings[position].push(finding);
+        }
+    }
+    findings
+}

@@ -1,0 +1,154 @@
+//! Reports Shoot versions that change, or may change, although the manifest does not change them.
+
+use std::collections::HashMap;
+
+use crate::base::model::object::ObjectKind;
+use crate::check::apply::admission::is_rejection;
+use crate::check::apply::passes::AppliedObject;
+use crate::check::apply::store::{ApplyStatus, Store};
+use crate::check::rules::change::{implicit_update, rejected_on_reapply, version_drift};
+use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
+
+/// Compares each Shoot manifest with the versions stored `before` and `after` the change.
+pub(super) fn report_version_changes<'a>(
+    results: &mut [AppliedObject<'a>],
+    before: &Store<'a>,
+    after: &Store<'a>,
+) {
+    for result in results
+        .iter_mut()
+        .filter(|result| result.request.kind() == ObjectKind::Shoot)
+    {
+        let (id, manifest) = (result.request.id, result.request.manifest);
+        let export = before.export(id);
+        let Some((old, new)) = before.get(id).zip(after.get(id)) else {
+            continue;
+        };
+        if export.is_none()
+            && (!has_unresolved_versions(manifest.cursor())
+                || !result.is_rejected() && old.overlay == new.overlay)
+        {
+            continue;
+        }
+        let applied = old
+            .last_applied
+            .map(|manifest| ShootVersions::read(manifest.cursor()));
+        let contents = [old.content(), new.content()];
+        let [old, new] = contents
+            .each_ref()
+            .map(|content| ShootVersions::read(content.cursor()));
+        for field in &ShootVersions::read(manifest.cursor()).fields {
+            let Some(stored) = old.get(field).filter(|stored| stored.is_complete()) else {
+                continue;
+            };
+            let is_edited = applied.as_ref().is_some_and(|applied| {
+                applied
+                    .get(field)
+                    .is_none_or(|old| (old.image, *old.version) != (field.image, *field.version))
+            });
+            if is_edited {
+                continue;
+            }
+            if field.is_partial() {
+                implicit_update::explain_rejection(field, *stored.version, &mut result.findings);
+                if let Some(resolved) = new
+                    .get(field)
+                    .filter(|resolved| *resolved.version != *stored.version)
+                {
+                    implicit_update::report(
+                        manifest,
+                        field,
+                        [*stored.version, *resolved.version],
+                        &mut result.findings,
+                    );
+                }
+            } else if let Some(export) =
+                export.filter(|_| field.is_complete() && *field.version != *stored.version)
+            {
+                version_drift::report_actual(
+                    manifest,
+                    field,
+                    (export, stored),
+                    &mut result.findings,
+                );
+            }
+        }
+    }
+}
+
+/// Warns about changed Shoots that pin a version which maintenance has probably replaced by now.
+pub(super) fn report_likely_drift<'a>(results: &mut [AppliedObject<'a>], before: &Store<'a>) {
+    let mut shoots = HashMap::new();
+    let mut ids = Vec::new();
+    for result in results {
+        let id = result.request.id;
+        let is_assumed = before
+            .get(id)
+            .is_some_and(|stored| stored.base.object.meta.uid().is_none())
+            && before.export(id).is_none();
+        if result.request.kind() == ObjectKind::Shoot
+            && result.status == ApplyStatus::Stored
+            && is_assumed
+        {
+            ids.push(id);
+            shoots.insert(id, result);
+        }
+    }
+    before.plan_maintenance(&ids, &mut |id, updates| {
+        let Some(result) = shoots.get_mut(&id) else {
+            return;
+        };
+        let manifest = result.request.manifest;
+        let pinned = ShootVersions::read(manifest.cursor());
+        let outdated = updates.iter().find_map(|(stored, target)| {
+            let field = pinned
+                .get(stored)
+                .filter(|field| (field.image, *field.version) == (stored.image, *stored.version))?;
+            Some((field, *target))
+        });
+        if let Some((field, target)) = outdated {
+            version_drift::report_likely(
+                manifest,
+                field,
+                target,
+                before.mode,
+                &mut result.findings,
+            );
+        }
+    });
+}
+
+/// Applies Shoots once more, as the next deployment will, and returns the resulting state.
+///
+/// Only two things can change: a partial version whose profile was stored in a later pass, and a
+/// `cloudProfileName` that the API server has dropped.
+pub(super) fn reapply_shoots<'a>(
+    results: &mut [AppliedObject<'a>],
+    store: &Store<'a>,
+) -> Store<'a> {
+    let was_retried = results
+        .iter()
+        .any(|result| result.pass > 1 && !result.is_rejected());
+    let shoots: Vec<_> = results
+        .iter_mut()
+        .filter(|result| result.request.kind() == ObjectKind::Shoot && !result.is_rejected())
+        .filter(|result| {
+            let shoot = result.request.manifest.cursor();
+            result.status == ApplyStatus::Stored
+                && shoot.field("spec").field("cloudProfileName").is_set()
+                || was_retried && has_unresolved_versions(shoot)
+        })
+        .collect();
+    let requests: Vec<_> = shoots.iter().map(|result| result.request).collect();
+    let mut next = store.clone();
+    for (result, response) in shoots.into_iter().zip(next.apply(&requests)) {
+        if let Some(rejection) = response
+            .findings
+            .iter()
+            .find(|finding| is_rejection(finding))
+        {
+            rejected_on_reapply::report(result.request.manifest, rejection, &mut result.findings);
+        }
+    }
+    next
+}

@@ -1,0 +1,26 @@
+//! Predicts what `kubectl apply` does with a change, using an in-memory model of the API server.
+//!
+//! [`Store::apply`] is the one operation: merge a manifest into the stored object, default it, admit
+//! it against the other stored objects, and store it. `simulation` loads the old revision into a
+//! store and applies the new one. Every command that reports on a change takes its rejections from
+//! there.
+
+mod admission;
+mod advice;
+mod defaulting;
+mod drift;
+mod maintenance;
+mod object;
+mod passes;
+mod request;
+mod simulation;
+mod store;
+mod update;
+
+pub use admission::is_rejection;
+pub use object::ApplyRequest;
+pub(crate) use object::MaterializedObjects;
+pub use passes::AppliedObject;
+pub(crate) use simulation::{ObjectChange, Simulation, simulate};
+pub use store::{ApplyResponse, ApplyStatus, Store};
+pub use update::{lint_applied, rejections_caused_by};

@@ -1,0 +1,166 @@
+//! The representation of a stored object: a manifest plus the fields that the API server changed.
+
+use std::sync::Arc;
+
+use crate::analysis::landscape::{Body, Item, Landscape};
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::FileId;
+use crate::base::yaml::Document;
+use crate::gardener::apply::FieldOverlay;
+
+/// A manifest to apply.
+#[derive(Clone, Copy, Debug)]
+pub struct ApplyRequest<'a> {
+    /// The object's index in the store. Names are not enough, because landscapes can share them.
+    pub id: usize,
+    /// The manifest.
+    pub manifest: &'a Item<'a>,
+}
+
+/// The kind, namespace and name of an object.
+pub(super) type ObjectName<'a> = (&'static str, &'a str, &'a str);
+
+pub(super) fn object_name<'a>(item: &'a Item<'a>) -> ObjectName<'a> {
+    let (kind, namespace, name) = item.key();
+    (kind.as_str(), namespace, name)
+}
+
+impl<'a> ApplyRequest<'a> {
+    pub(super) fn kind(&self) -> ObjectKind {
+        self.manifest.object.kind
+    }
+
+    /// The profile of a Shoot, or the parent of a NamespacedCloudProfile.
+    pub(super) fn referenced_profile(&self) -> Option<ObjectName<'a>> {
+        let (kind, name) = match &self.manifest.body {
+            Body::Shoot(Some(reference)) => (reference.object_kind()?, *reference.name),
+            Body::NamespacedCloudProfile(child) => (ObjectKind::CloudProfile, *child.parent.name),
+            Body::Shoot(None) | Body::CloudProfile(_) => return None,
+        };
+        let namespace = if kind.namespaced() {
+            self.manifest.object.namespace()
+        } else {
+            ""
+        };
+        Some((kind.as_str(), namespace, name))
+    }
+}
+
+/// An object in the store, or on its way there.
+#[derive(Clone, Debug)]
+pub(super) struct StoredObject<'a> {
+    /// The manifest or export that supplies most of the content, and all source locations.
+    pub base: &'a Item<'a>,
+    /// The differences from `base`. Most Shoots share theirs with many others.
+    pub overlay: Option<Arc<FieldOverlay>>,
+    /// The manifest that was applied last, if known.
+    pub last_applied: Option<&'a Item<'a>>,
+    /// The file from which the nearest profile is looked up.
+    pub home: FileId,
+    /// The version fields that another field manager owns, such as the maintenance controller.
+    pub foreign_fields: Vec<String>,
+}
+
+impl<'a> StoredObject<'a> {
+    pub fn from_manifest(manifest: &'a Item<'a>) -> Self {
+        Self {
+            base: manifest,
+            overlay: None,
+            last_applied: Some(manifest),
+            home: manifest.home,
+            foreign_fields: Vec::new(),
+        }
+    }
+
+    pub fn kind(&self) -> ObjectKind {
+        self.base.object.kind
+    }
+
+    pub fn overlay_copy(&self) -> FieldOverlay {
+        self.overlay.as_deref().cloned().unwrap_or_default()
+    }
+
+    /// Whether the API server chose or changed one of the object's versions.
+    pub fn has_resolved_versions(&self) -> bool {
+        let mut paths = self.overlay.iter().flat_map(|overlay| overlay.paths());
+        paths.any(|path| path.last_name() == "version")
+    }
+
+    /// Builds the complete content of the object.
+    pub fn content(&self) -> ObjectContent<'a> {
+        let (base, document) = (self.base, self.base.document);
+        let overlay = self
+            .overlay
+            .as_ref()
+            .filter(|overlay| !overlay.is_empty() && document.readable() && !document.incomplete);
+        ObjectContent {
+            edited: overlay
+                .map(|overlay| Box::new(overlay.apply_to(document, base.text, base.object.node))),
+            ..self.base_content()
+        }
+    }
+
+    /// The content without the overlay, which costs nothing to build.
+    pub fn base_content(&self) -> ObjectContent<'a> {
+        ObjectContent {
+            base: self.base,
+            home: self.home,
+            edited: None,
+        }
+    }
+}
+
+/// The YAML tree of a stored object. Trees are large, so they are built only while they are needed.
+#[derive(Debug)]
+pub(crate) struct ObjectContent<'a> {
+    base: &'a Item<'a>,
+    home: FileId,
+    edited: Option<Box<Document<'a>>>,
+}
+
+impl ObjectContent<'_> {
+    pub fn cursor(&self) -> Cursor<'_> {
+        let tree = self.edited.as_ref().map(|document| &document.tree);
+        let edited = tree.and_then(|tree| Some(Cursor::new(tree, self.base.text, tree.root()?)));
+        edited.unwrap_or_else(|| self.base.cursor())
+    }
+
+    pub fn item(&self) -> Item<'_> {
+        let mut item = self.base.with_content(self.edited.as_deref());
+        item.home = self.home;
+        item
+    }
+}
+
+/// The content of several stored objects.
+#[derive(Debug, Default)]
+pub(crate) struct MaterializedObjects<'a>(pub(super) Vec<ObjectContent<'a>>);
+
+impl MaterializedObjects<'_> {
+    /// Decodes the objects, in order.
+    pub fn landscape(&self) -> Landscape<'_> {
+        Landscape::from_objects(self.0.iter().map(|content| content.item()))
+    }
+}
+
+/// A request after merging: the object that the API server defaults and validates.
+#[derive(Debug)]
+pub(super) struct MergedRequest<'a> {
+    pub id: usize,
+    pub object: StoredObject<'a>,
+    pub content: ObjectContent<'a>,
+    /// The stored object that it replaces.
+    pub previous: Option<ObjectContent<'a>>,
+}
+
+impl<'a> MergedRequest<'a> {
+    pub fn new(id: usize, object: StoredObject<'a>, previous: Option<ObjectContent<'a>>) -> Self {
+        Self {
+            id,
+            content: object.content(),
+            object,
+            previous,
+        }
+    }
+}

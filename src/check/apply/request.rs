@@ -1,0 +1,105 @@
+//! The first step of an apply: merging a manifest, and the checks that precede admission.
+
+use std::sync::Arc;
+
+use crate::analysis::landscape::Item;
+use crate::base::deployment::ApplyMode;
+use crate::base::finding::Finding;
+use crate::base::model::cursor::Cursor;
+use crate::base::yaml;
+use crate::check::apply::object::{ApplyRequest, MergedRequest, StoredObject};
+use crate::check::rules::change::field_conflict;
+use crate::gardener::apply::{ShootVersions, retained_fields};
+
+const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+
+/// Merges a manifest into the stored object. Also returns the field ownership conflicts.
+pub(super) fn merge_request<'a>(
+    request: ApplyRequest<'a>,
+    stored: Option<&StoredObject<'a>>,
+    mode: ApplyMode,
+) -> (MergedRequest<'a>, Vec<Finding>) {
+    let manifest = request.manifest;
+    // Findings are matched to their object by the address of its subject, which copies share.
+    manifest.subject();
+    let mut merged = StoredObject::from_manifest(manifest);
+    let previous = stored.map(StoredObject::content);
+    let mut conflicts = Vec::new();
+    if let (Some(stored), Some(previous)) = (stored, &previous)
+        && mode != ApplyMode::Replace
+        && stored.base.document.readable()
+        && manifest.shape.is_empty()
+    {
+        let annotations = stored.base.cursor().field("metadata").field("annotations");
+        let annotation = *annotations.field(LAST_APPLIED).string();
+        let documents = yaml::read(annotation);
+        let annotated = documents
+            .first()
+            .filter(|document| mode == ApplyMode::Client && document.readable());
+        let last_applied = annotated
+            .and_then(|document| {
+                Some(Cursor::new(
+                    &document.tree,
+                    annotation,
+                    document.tree.root()?,
+                ))
+            })
+            .or_else(|| stored.last_applied.map(|manifest| manifest.cursor()));
+        let mut overlay = retained_fields(previous.cursor(), last_applied, manifest.cursor(), mode);
+        if mode.is_server_side() && !stored.foreign_fields.is_empty() {
+            let current = ShootVersions::read(previous.cursor());
+            for wanted in &ShootVersions::read(manifest.cursor()).fields {
+                let path = wanted.managed_path();
+                let Some(current) = current
+                    .get(wanted)
+                    .filter(|_| stored.foreign_fields.contains(&path))
+                else {
+                    continue;
+                };
+                if wanted.version.is_empty() || *wanted.version == *current.version {
+                    // The other manager keeps the field, even if the manifest stops setting it.
+                    if wanted.image != Some("") {
+                        overlay.set(wanted.path(), (*current.version).into());
+                    }
+                    merged.foreign_fields.push(path);
+                } else if mode == ApplyMode::Server {
+                    field_conflict::report(manifest, wanted, *current.version, &mut conflicts);
+                }
+            }
+        }
+        merged.overlay = Some(Arc::new(overlay));
+    }
+    (MergedRequest::new(request.id, merged, previous), conflicts)
+}
+
+/// The version fields of an exported Shoot that a manager other than the applier owns.
+///
+/// `kubectl get` omits `managedFields` by default. Without them, a version that differs from the
+/// complete version in the previous manifest must have been written by someone else.
+pub(super) fn foreign_fields<'a>(
+    export: &Item<'a>,
+    last_applied: Option<&Item<'a>>,
+) -> Vec<String> {
+    let managers = export
+        .cursor()
+        .field("metadata")
+        .field("managedFields")
+        .list(|entry| entry);
+    let applied = last_applied
+        .map(|manifest| ShootVersions::read(manifest.cursor()))
+        .unwrap_or_default();
+    let stored = ShootVersions::read(export.cursor());
+    let foreign = stored.fields.iter().filter(|field| {
+        let is_owned = managers.iter().any(|entry| {
+            *entry.field("operation").string() == "Update"
+                && *entry.field("manager").string() != "kubectl-client-side-apply"
+                && field.is_listed_in(entry.field("fieldsV1"))
+        });
+        is_owned
+            || managers.is_empty()
+                && applied.get(field).is_some_and(|applied| {
+                    applied.is_complete() && *applied.version != *field.version
+                })
+    });
+    foreign.map(|field| field.managed_path()).collect()
+}

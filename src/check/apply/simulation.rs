@@ -1,0 +1,246 @@
+//! Loads the old revision into a store and applies the new one.
+
+use std::collections::HashMap;
+
+use crate::analysis::landscape::Item;
+use crate::base::deployment::ApplyMode;
+use crate::base::finding::Finding;
+use crate::base::model::object::ObjectKind;
+use crate::check::apply::object::{
+    ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
+};
+use crate::check::apply::passes::AppliedObject;
+use crate::check::apply::request::{foreign_fields, merge_request};
+use crate::check::apply::store::{BATCH_SIZE, Store};
+use crate::check::apply::{advice, drift};
+use crate::check::rules::change::unknown_stored_state;
+use crate::gardener::apply::has_unresolved_versions;
+
+/// The manifests of one object in two revisions.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ObjectChange<'a> {
+    pub old: Option<&'a Item<'a>>,
+    pub new: Option<&'a Item<'a>>,
+    /// Whether the manifest was added, removed or edited.
+    pub is_changed: bool,
+    /// Whether the user asked about this object, as opposed to supplying it as context.
+    pub is_selected: bool,
+}
+
+impl<'a> ObjectChange<'a> {
+    /// An object that exists, and is the same in both revisions.
+    pub fn context(item: &'a Item<'a>) -> Self {
+        Self {
+            old: Some(item),
+            new: Some(item),
+            is_changed: false,
+            is_selected: false,
+        }
+    }
+
+    fn is_shoot(&self) -> bool {
+        self.new
+            .or(self.old)
+            .is_some_and(|item| item.object.kind == ObjectKind::Shoot)
+    }
+}
+
+/// The result of applying a change. Object IDs are indexes into the list of changes.
+#[derive(Debug)]
+pub(crate) struct Simulation<'a> {
+    /// The results that the user asked about.
+    pub objects: Vec<AppliedObject<'a>>,
+    /// Findings about the change as a whole.
+    pub findings: Vec<Finding>,
+    before: Store<'a>,
+}
+
+impl<'a> Simulation<'a> {
+    /// The export that supplied the stored state of an object.
+    pub fn export(&self, id: usize) -> Option<&'a Item<'a>> {
+        self.before.export(id)
+    }
+
+    /// The given objects as they were stored before the change.
+    pub fn stored(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
+        let stored = requests
+            .iter()
+            .filter_map(|request| self.before.get(request.id));
+        MaterializedObjects(
+            stored
+                .map(|object| {
+                    let home = object
+                        .last_applied
+                        .map_or(object.home, |manifest| manifest.home);
+                    StoredObject {
+                        home,
+                        ..object.clone()
+                    }
+                    .base_content()
+                })
+                .collect(),
+        )
+    }
+
+    /// The given manifests, merged into their stored objects.
+    pub fn merged(&self, requests: &[ApplyRequest<'a>]) -> MaterializedObjects<'a> {
+        let merge = |request: &ApplyRequest<'a>| {
+            merge_request(*request, self.before.get(request.id), self.before.mode)
+                .0
+                .content
+        };
+        MaterializedObjects(requests.iter().map(merge).collect())
+    }
+}
+
+/// Applies `changes` to an empty `store`. `exports` override the state that the old manifests imply.
+/// `is_incomplete` says whether unreadable input may contain further objects.
+pub(crate) fn simulate<'a>(
+    mut store: Store<'a>,
+    changes: &[ObjectChange<'a>],
+    exports: &'a [Item<'a>],
+    is_incomplete: bool,
+) -> Simulation<'a> {
+    store.is_incomplete = is_incomplete;
+    let mut findings = Vec::new();
+    for (id, change) in changes.iter().enumerate() {
+        store.set(id, change.old.map(StoredObject::from_manifest));
+    }
+    load_exports(&mut store, changes, exports, &mut findings);
+    let requests = effective_requests(&store, changes);
+    let is_merging = store.mode != ApplyMode::Replace;
+    if is_merging {
+        default_existing(&mut store, &requests);
+    }
+    // References are now resolved from where the new manifests are. Removed objects are pruned.
+    for (id, change) in changes.iter().enumerate() {
+        let stored = store.get(id).cloned().zip(change.new);
+        store.set(
+            id,
+            stored.map(|(stored, manifest)| StoredObject {
+                home: manifest.home,
+                ..stored
+            }),
+        );
+    }
+
+    let before = store.clone();
+    let mut objects = store.apply_revision(&requests);
+    if is_merging {
+        if objects.iter().any(AppliedObject::is_rejected) {
+            advice::explain_retained_fields(&mut objects, &store);
+            advice::explain_dependencies(&mut objects, &store);
+            advice::explain_profile_restrictions(&mut objects, &before);
+        } else {
+            advice::report_order(&objects, &before, &mut findings);
+        }
+        let settled = drift::reapply_shoots(&mut objects, &store);
+        drift::report_version_changes(&mut objects, &before, &settled);
+        drift::report_likely_drift(&mut objects, &before);
+        for object in objects
+            .iter_mut()
+            .filter(|object| before.export(object.request.id).is_none())
+        {
+            if let Some(old) = changes[object.request.id].old {
+                unknown_stored_state::doubt_expired_overrides(
+                    old,
+                    object.request.manifest,
+                    store.settings.now,
+                    &mut object.findings,
+                );
+            }
+        }
+    }
+    // An unchanged Shoot in the context is affected by a selected profile, so it is reported too.
+    objects.retain(|object| {
+        changes[object.request.id].is_selected || !changes[object.request.id].is_changed
+    });
+    Simulation {
+        objects,
+        findings,
+        before,
+    }
+}
+
+fn load_exports<'a>(
+    store: &mut Store<'a>,
+    changes: &[ObjectChange<'a>],
+    exports: &'a [Item<'a>],
+    findings: &mut Vec<Finding>,
+) {
+    if exports.is_empty() {
+        return;
+    }
+    let mut manifests: HashMap<_, Vec<(usize, &Item<'a>)>> = HashMap::new();
+    for (id, change) in changes.iter().enumerate() {
+        if let Some(manifest) = change.old.or(change.new) {
+            manifests
+                .entry(object_name(manifest))
+                .or_default()
+                .push((id, manifest));
+        }
+    }
+    for export in exports {
+        let (id, manifest) = match manifests.get(&object_name(export)).map(Vec::as_slice) {
+            Some(&[(id, manifest)]) if store.export(id).is_none() => (id, manifest),
+            Some(_) => {
+                unknown_stored_state::report_ambiguous_export(export, findings);
+                continue;
+            }
+            None => continue,
+        };
+        let change = changes[id];
+        // Without an old manifest, assume that a profile is managed entirely by its manifest.
+        let last_applied = change.old.or((!change.is_shoot()).then_some(export));
+        let stored = StoredObject {
+            last_applied,
+            home: manifest.home,
+            foreign_fields: foreign_fields(export, last_applied),
+            ..StoredObject::from_manifest(export)
+        };
+        store.set(id, Some(stored));
+    }
+}
+
+/// The manifests whose apply can have an effect. In a large landscape, most have none.
+fn effective_requests<'a>(
+    store: &Store<'a>,
+    changes: &[ObjectChange<'a>],
+) -> Vec<ApplyRequest<'a>> {
+    let resolves_again = store.mode != ApplyMode::Replace
+        && changes
+            .iter()
+            .any(|change| change.is_changed && change.is_selected && !change.is_shoot());
+    let requests = changes.iter().enumerate().filter_map(|(id, change)| {
+        let manifest = change.new?;
+        let has_effect = change.is_changed
+            || store.export(id).is_some()
+            || resolves_again
+                && change.is_shoot()
+                && !manifest.object.meta.is_deleted()
+                && has_unresolved_versions(manifest.cursor());
+        has_effect.then_some(ApplyRequest { id, manifest })
+    });
+    requests.collect()
+}
+
+/// Defaults the old manifests without admitting them: they exist, even if they could no longer be
+/// created today.
+fn default_existing<'a>(store: &mut Store<'a>, requests: &[ApplyRequest<'a>]) {
+    for batch in requests.chunks(BATCH_SIZE) {
+        let existing: Vec<_> = batch
+            .iter()
+            .filter(|request| store.export(request.id).is_none())
+            .filter_map(|request| {
+                Some(MergedRequest::new(
+                    request.id,
+                    store.get(request.id)?.clone(),
+                    None,
+                ))
+            })
+            .collect();
+        for (request, object) in existing.iter().zip(store.with_defaults(&existing, true)) {
+            store.set(request.id, Some(object));
+        }
+    }
+}

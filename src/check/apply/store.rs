@@ -1,0 +1,278 @@
+//! An in-memory model of the objects that the API server stores.
+
+use std::collections::HashSet;
+
+use serde_json::Value as Json;
+
+use crate::analysis::landscape::Item;
+use crate::base::config::{Operation, Settings};
+use crate::base::deployment::ApplyMode;
+use crate::base::finding::Finding;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Sources;
+use crate::check::apply::admission::{admit, is_rejection};
+use crate::check::apply::defaulting::default_objects;
+use crate::check::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject};
+use crate::check::apply::request::merge_request;
+use crate::check::rules::change::{exported_metadata, repeated_merge_key};
+use crate::gardener::apply::ShootVersions;
+
+/// The number of objects whose merged content is held in memory at a time.
+pub(super) const BATCH_SIZE: usize = 4096;
+
+/// What happened to an applied manifest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ApplyStatus {
+    /// The object was created or updated.
+    Stored,
+    /// The manifest changes nothing, so the API server skips admission.
+    Unchanged,
+    /// The stored object, if any, stays as it was.
+    Rejected,
+}
+
+/// The API server's response to one manifest.
+#[derive(Clone, Debug)]
+pub struct ApplyResponse {
+    /// Whether the object was stored.
+    pub status: ApplyStatus,
+    /// The reasons for a rejection, and other findings about the change.
+    pub findings: Vec<Finding>,
+}
+
+/// The stored objects. Cloning is cheap, so alternatives can be tried on a copy.
+#[derive(Clone, Debug)]
+pub struct Store<'a> {
+    pub(super) sources: &'a Sources,
+    pub(super) settings: &'a Settings,
+    pub(super) mode: ApplyMode,
+    /// How an object that is not in the store is validated.
+    pub(super) operation_if_absent: Operation,
+    /// Whether unreadable input may contain further objects.
+    pub(super) is_incomplete: bool,
+    objects: Vec<Option<StoredObject<'a>>>,
+}
+
+impl<'a> Store<'a> {
+    /// Creates an empty store that uses the apply mode of `sources`.
+    #[must_use]
+    pub fn new(sources: &'a Sources, settings: &'a Settings) -> Self {
+        Self {
+            sources,
+            settings,
+            mode: sources.deployment().apply_mode,
+            operation_if_absent: Operation::Create,
+            is_incomplete: false,
+            objects: Vec::new(),
+        }
+    }
+
+    /// Merges, defaults, admits and stores manifests of one kind.
+    ///
+    /// Objects of one kind never refer to each other, so this equals applying them one at a time.
+    pub fn apply(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<ApplyResponse> {
+        let mut responses = Vec::with_capacity(requests.len());
+        for batch in requests.chunks(BATCH_SIZE) {
+            for (request, (response, object)) in batch.iter().zip(self.dry_run(batch)) {
+                if response.status != ApplyStatus::Rejected {
+                    self.set(request.id, Some(object));
+                }
+                responses.push(response);
+            }
+        }
+        responses
+    }
+
+    /// Returns the response to each manifest, and the object that it would store if admitted.
+    pub(super) fn dry_run(
+        &self,
+        requests: &[ApplyRequest<'a>],
+    ) -> Vec<(ApplyResponse, StoredObject<'a>)> {
+        let merge =
+            |request: &ApplyRequest<'a>| merge_request(*request, self.get(request.id), self.mode);
+        let (merged, conflicts): (Vec<_>, Vec<_>) = requests.iter().map(merge).unzip();
+        let defaulted = self.with_defaults(&merged, self.operation_if_absent == Operation::Update);
+        let needs_admission: Vec<bool> = (0..merged.len())
+            .map(|index| {
+                conflicts[index].is_empty() && !self.is_unchanged(&merged[index], &defaulted[index])
+            })
+            .collect();
+        let changed: Vec<_> = merged
+            .iter()
+            .zip(&needs_admission)
+            .filter_map(|(request, needed)| needed.then_some(request))
+            .collect();
+        let mut admitted = self.validate(&changed).into_iter();
+        let responses = conflicts
+            .into_iter()
+            .zip(needs_admission)
+            .zip(requests)
+            .map(|((mut findings, is_changed), request)| {
+                if is_changed {
+                    findings = admitted.next().unwrap_or_default();
+                    self.check_transport(*request, &mut findings);
+                }
+                let status = match (findings.iter().any(is_rejection), is_changed) {
+                    (true, _) => ApplyStatus::Rejected,
+                    (false, true) => ApplyStatus::Stored,
+                    (false, false) => ApplyStatus::Unchanged,
+                };
+                ApplyResponse { status, findings }
+            });
+        responses.zip(defaulted).collect()
+    }
+
+    /// The stored object as JSON.
+    #[must_use]
+    pub fn to_json(&self, id: usize) -> Option<Json> {
+        let content = self.get(id)?.content();
+        let object = content.cursor();
+        Some(object.tree().to_json(object.node()?))
+    }
+
+    pub(super) fn get(&self, id: usize) -> Option<&StoredObject<'a>> {
+        self.objects.get(id)?.as_ref()
+    }
+
+    /// Writes or deletes an object without admission.
+    pub(super) fn set(&mut self, id: usize, object: Option<StoredObject<'a>>) {
+        if id >= self.objects.len() {
+            self.objects.resize(id + 1, None);
+        }
+        self.objects[id] = object;
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = (usize, &StoredObject<'a>)> {
+        self.objects
+            .iter()
+            .enumerate()
+            .filter_map(|(id, object)| Some((id, object.as_ref()?)))
+    }
+
+    /// The export from which a stored object was loaded, if any.
+    pub(super) fn export(&self, id: usize) -> Option<&'a Item<'a>> {
+        let base = self.get(id)?.base;
+        base.is_stored_state(self.sources).then_some(base)
+    }
+
+    /// All stored CloudProfiles and NamespacedCloudProfiles.
+    pub(super) fn profiles(&self) -> MaterializedObjects<'a> {
+        let profiles = self
+            .iter()
+            .filter(|(_, object)| object.kind() != ObjectKind::Shoot);
+        MaterializedObjects(profiles.map(|(_, object)| object.content()).collect())
+    }
+
+    pub(super) fn with_defaults(
+        &self,
+        requests: &[MergedRequest<'a>],
+        already_exist: bool,
+    ) -> Vec<StoredObject<'a>> {
+        let has_shoots = requests
+            .iter()
+            .any(|request| request.object.kind() == ObjectKind::Shoot);
+        let profiles = if has_shoots {
+            self.profiles()
+        } else {
+            MaterializedObjects::default()
+        };
+        default_objects(
+            requests,
+            &profiles.landscape(),
+            already_exist,
+            self.sources,
+            self.settings,
+        )
+    }
+
+    /// Validates each request against all other stored objects.
+    pub(super) fn validate(&self, requests: &[&MergedRequest<'a>]) -> Vec<Vec<Finding>> {
+        let mut findings = vec![Vec::new(); requests.len()];
+        for (exists, operation) in [(true, Operation::Update), (false, self.operation_if_absent)] {
+            let (positions, group): (Vec<usize>, Vec<&MergedRequest<'a>>) = requests
+                .iter()
+                .copied()
+                .enumerate()
+                .filter(|(_, request)| request.previous.is_some() == exists)
+                .unzip();
+            if group.is_empty() {
+                continue;
+            }
+            let others = self.admission_context(&group);
+            let mut context = others.landscape();
+            context.hides_objects = self.is_incomplete;
+            let settings = Settings {
+                operation,
+                ..self.settings.clone()
+            };
+            for (position, found) in
+                positions
+                    .into_iter()
+                    .zip(admit(&group, &context, self.sources, &settings))
+            {
+                findings[position] = found;
+            }
+        }
+        findings
+    }
+
+    /// The other objects that admission consults. Shoots matter only to profile updates, and of
+    /// their defaults only the versions do.
+    fn admission_context(&self, requests: &[&MergedRequest<'a>]) -> MaterializedObjects<'a> {
+        let ids: HashSet<usize> = requests.iter().map(|request| request.id).collect();
+        let needs_shoots = requests.iter().any(|request| {
+            request.previous.is_some() && request.object.kind() != ObjectKind::Shoot
+        });
+        let others = self.iter().filter(|(id, _)| !ids.contains(id));
+        let contents = others.filter_map(|(_, object)| match object.kind() {
+            ObjectKind::Shoot if !needs_shoots => None,
+            ObjectKind::Shoot if !object.has_resolved_versions() => Some(object.base_content()),
+            _ => Some(object.content()),
+        });
+        MaterializedObjects(contents.collect())
+    }
+
+    /// Whether the manifest was applied before, and resolves to the same object again.
+    fn is_unchanged(&self, request: &MergedRequest<'a>, defaulted: &StoredObject<'a>) -> bool {
+        let (Some(stored), Some(previous)) = (self.get(request.id), &request.previous) else {
+            return false;
+        };
+        if !stored
+            .last_applied
+            .is_some_and(|manifest| manifest.says_the_same(defaulted.base))
+        {
+            return false;
+        }
+        if stored.kind() != ObjectKind::Shoot {
+            return self.export(request.id).is_none();
+        }
+        let next = defaulted.content();
+        let objects = [previous.cursor(), next.cursor()];
+        let [old_name, new_name] =
+            objects.map(|shoot| *shoot.field("spec").field("cloudProfileName").string());
+        let [old, new] = objects.map(ShootVersions::read);
+        old_name == new_name
+            && new
+                .fields
+                .iter()
+                .all(|field| old.get(field).map_or("", |old| *old.version) == *field.version)
+    }
+
+    /// Adds the effects of how a manifest is sent, as opposed to what it says.
+    fn check_transport(&self, request: ApplyRequest<'a>, findings: &mut Vec<Finding>) {
+        let exists = self.get(request.id).is_some();
+        if exists && self.mode == ApplyMode::Client {
+            repeated_merge_key::merge_duplicates(request.manifest, findings);
+        }
+        if self.mode != ApplyMode::Replace {
+            let is_new = !exists && self.operation_if_absent == Operation::Create;
+            exported_metadata::report(
+                request.manifest,
+                self.export(request.id),
+                is_new,
+                self.mode,
+                findings,
+            );
+        }
+    }
+}

@@ -1,0 +1,175 @@
+//! Connects the store to `lint --old` and to the commands that edit manifests.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+use crate::analysis::landscape::{Input, Item, ReadFile, read};
+use crate::base::config::{Operation, Settings};
+use crate::base::deployment::ApplyMode;
+use crate::base::finding::{Finding, Severity};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::{FileId, Sources};
+use crate::check::apply::admission::is_rejection;
+use crate::check::apply::object::object_name;
+use crate::check::apply::simulation::{ObjectChange, simulate};
+use crate::check::apply::store::{ApplyStatus, Store};
+use crate::check::lint::{self, LintedUpdate, Outcome};
+use crate::check::rules::{self, Check};
+
+/// Lints `input`. The rejections of objects that differ from `old` come from applying them.
+#[must_use]
+pub fn lint_applied(
+    sources: &Sources,
+    input: &[Input],
+    context: &[Input],
+    old: &[Input],
+    settings: &Settings,
+    progress: &mut dyn FnMut(usize, usize),
+) -> Outcome {
+    let files = [input, context, old].map(|inputs| read(sources, inputs));
+    let [input, context, old] = files.each_ref().map(Vec::from_iter);
+    lint_parsed(sources, [&input, &context, &old], settings, progress)
+}
+
+fn lint_parsed<'a>(
+    sources: &'a Sources,
+    files: [&'a [&'a ReadFile<'a>]; 3],
+    settings: &'a Settings,
+    progress: &mut dyn FnMut(usize, usize),
+) -> Outcome {
+    let deployment = sources.deployment();
+    // The lint pipeline validates an update as a replacement by itself.
+    let needs_store = settings.operation == Operation::Update
+        && (!deployment.stored_files.is_empty()
+            || !files[2].is_empty() && deployment.apply_mode != ApplyMode::Replace);
+    let revise = |update: &LintedUpdate<'_>, findings: &mut Vec<Finding>| {
+        if needs_store {
+            replace_rejections(update, sources, settings, findings);
+        }
+    };
+    lint::lint_revised(sources, files, None, settings, progress, &revise)
+}
+
+/// Returns the errors that applying `edited` newly causes, in any object.
+///
+/// `files` are all files before the edit, and `is_replaced` selects those that `edited` replaces.
+#[must_use]
+pub fn rejections_caused_by(
+    sources: &Sources,
+    files: &[ReadFile<'_>],
+    edited: &[&ReadFile<'_>],
+    is_replaced: impl Fn(FileId) -> bool,
+    settings: &Settings,
+) -> Vec<Finding> {
+    let settings = Settings {
+        operation: Operation::Update,
+        silences: false,
+        ..settings.clone()
+    };
+    let (old, context): (Vec<&ReadFile<'_>>, Vec<_>) =
+        files.iter().partition(|file| is_replaced(file.file));
+    let errors = |input: &[&ReadFile<'_>]| {
+        let mut findings =
+            lint_parsed(sources, [input, &context, &old], &settings, &mut |_, _| {}).findings;
+        findings.retain(|finding| finding.severity == Severity::Error);
+        findings
+    };
+    let after = errors(edited);
+    if after.is_empty() {
+        after
+    } else {
+        lint::brought(&errors(&old), after)
+    }
+}
+
+fn replace_rejections(
+    update: &LintedUpdate<'_>,
+    sources: &Sources,
+    settings: &Settings,
+    findings: &mut Vec<Finding>,
+) {
+    let mut store = Store::new(sources, settings);
+    store.operation_if_absent = Operation::Update;
+    let is_incomplete = update.input.hides_objects || update.context.hides_objects;
+    let mut simulation = simulate(
+        store,
+        &object_changes(update),
+        update.exports,
+        is_incomplete,
+    );
+    let is_from_store = |finding: &Finding| {
+        is_rejection(finding)
+            || rules::find(finding.rule).is_some_and(|rule| matches!(rule.check, Check::Apply))
+    };
+    let validated = simulation.objects.iter().filter(|object| {
+        object.status != ApplyStatus::Unchanged || simulation.export(object.request.id).is_some()
+    });
+    let subjects: HashSet<_> = validated
+        .map(|object| Arc::as_ptr(object.request.manifest.subject()))
+        .collect();
+    let key = |finding: &Finding| (finding.rule, finding.place, finding.field.clone());
+    let superseded = findings.extract_if(.., |finding| {
+        subjects.contains(&Arc::as_ptr(&finding.subject)) && is_from_store(finding)
+    });
+    let fixes: HashMap<_, _> = superseded
+        .map(|finding| (key(&finding), finding.fix))
+        .collect();
+    findings.append(&mut simulation.findings);
+    for mut finding in simulation
+        .objects
+        .into_iter()
+        .flat_map(|object| object.findings)
+        .filter(is_from_store)
+    {
+        finding.fix = fixes.get(&key(&finding)).cloned().flatten();
+        findings.push(finding);
+    }
+}
+
+fn object_changes<'a>(update: &LintedUpdate<'a>) -> Vec<ObjectChange<'a>> {
+    // `--old` may cover only some kinds. Objects of the others are assumed to exist already.
+    let old_kinds: Vec<_> = ObjectKind::ALL
+        .into_iter()
+        .filter(|kind| {
+            update
+                .old
+                .items
+                .iter()
+                .any(|old| old.object.kind == *kind || old.source.was_searched())
+                && !update.old.hides_objects
+                && update.pairs.ambiguous.is_empty()
+        })
+        .collect();
+    let exported: HashSet<_> = update.exports.iter().map(object_name).collect();
+    let mut paired = HashSet::new();
+    let mut changes = Vec::new();
+    for new in &update.input.items {
+        let old = update.pairs.of(new);
+        paired.extend(old.map(Item::standing));
+        let is_known = old.is_some()
+            || old_kinds.contains(&new.object.kind)
+            || exported.contains(&object_name(new));
+        changes.push(if is_known && new.document.readable() {
+            ObjectChange {
+                old,
+                new: Some(new),
+                is_changed: old.is_none_or(|old| !old.says_the_same(new)),
+                is_selected: true,
+            }
+        } else {
+            ObjectChange::context(new)
+        });
+    }
+    // Old Shoots got their defaults from these profiles.
+    let unpaired = update
+        .old
+        .items
+        .iter()
+        .filter(|old| old.body.profile().is_some() && !paired.contains(&old.standing()));
+    changes.extend(unpaired.map(|old| ObjectChange {
+        new: None,
+        ..ObjectChange::context(old)
+    }));
+    changes.extend(update.context.items.iter().map(ObjectChange::context));
+    changes
+}

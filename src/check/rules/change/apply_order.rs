@@ -1,0 +1,55 @@
+use crate::analysis::landscape::Item;
+use crate::analysis::messages;
+use crate::base::finding::{Finding, Severity};
+use crate::check::rules::Report;
+
+rule!(
+    "change/apply-order",
+    Change,
+    Warning,
+    Apply,
+    "The objects of a change must be applied in a particular order."
+);
+
+/// Reports the `steps` of a change on `dependent`, the first object that cannot be applied first.
+pub(crate) fn report(
+    dependent: &Item<'_>,
+    steps: &[Vec<&Item<'_>>],
+    needs_second_pass: bool,
+    waits_for_status: bool,
+    out: &mut Vec<Finding>,
+) {
+    let describe = |(step, number): (&Vec<&Item<'_>>, usize)| {
+        let objects: Vec<String> = step.iter().map(|item| messages::object(item)).collect();
+        format!("({number}) {}", messages::first(&objects, 3, 4))
+    };
+    let steps: Vec<String> = steps.iter().zip(1..).map(describe).collect();
+    let help = if waits_for_status {
+        "wait until the NamespacedCloudProfile's status is updated before applying its Shoots, or apply everything again after a rejection"
+    } else {
+        "in another order, the first `kubectl apply` fails and has to be repeated"
+    };
+    let report = Report::new(
+        dependent.name_at().span,
+        "",
+        format!("apply in this order: {}", steps.join("; ")),
+    )
+    .severity(if needs_second_pass {
+        Severity::Warning
+    } else {
+        Severity::Note
+    })
+    .help(help);
+    RULE.reporter_of(dependent, out).report(report);
+}
+
+/// Reports an object that the old profile admits and the new profile rejects.
+pub(crate) fn report_before_profile(item: &Item<'_>, out: &mut Vec<Finding>) {
+    let message = format!(
+        "{} is accepted with the old profile, but not with the new one",
+        messages::object(item)
+    );
+    let report = Report::new(item.name_at().span, "", message)
+        .help("if both changes are intended, apply this object first and change the profile in a second pull request");
+    RULE.reporter_of(item, out).report(report);
+}

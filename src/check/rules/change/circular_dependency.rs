@@ -1,0 +1,23 @@
+use crate::analysis::landscape::Item;
+use crate::analysis::messages;
+use crate::base::finding::Finding;
+use crate::check::rules::Report;
+
+rule!(
+    "change/circular-dependency",
+    Change,
+    Warning,
+    Apply,
+    "A profile and the objects that use it each need the other to be applied first."
+);
+
+pub(crate) fn report(profile: &Item<'_>, out: &mut Vec<Finding>) {
+    let message = format!(
+        "no apply order works: {} and the objects that use it each need the other to be updated first",
+        messages::object(profile)
+    );
+    let report = Report::new(profile.name_at().span, "", message).help(
+        "split the change into two pull requests: (1) add the new entries to the profile and update the objects that use it; (2) remove the old entries",
+    );
+    RULE.reporter_of(profile, out).report(report);
+}

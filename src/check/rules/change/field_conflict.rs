@@ -1,0 +1,30 @@
+use crate::analysis::landscape::Item;
+use crate::analysis::messages::quoted;
+use crate::base::finding::Finding;
+use crate::check::rules::Report;
+use crate::gardener::apply::VersionField;
+
+rule!(
+    "change/field-conflict",
+    Admission,
+    Error,
+    Apply,
+    "Server-side apply would overwrite a version that another field manager has set."
+);
+
+pub(crate) fn report(
+    shoot: &Item<'_>,
+    field: &VersionField<'_>,
+    stored: &str,
+    out: &mut Vec<Finding>,
+) {
+    let stored = quoted(stored);
+    let message = format!(
+        "server-side apply fails with a conflict: the manifest sets {}, but another field manager, usually maintenance, has set {stored}",
+        quoted(*field.version)
+    );
+    let report = Report::new(field.version.span, field.path(), message)
+        .value(field.managed_path())
+        .help(format!("set the version to {stored} or omit it; to overwrite it, apply with `--force-conflicts`"));
+    RULE.reporter_of(shoot, out).report(report);
+}

@@ -1,0 +1,48 @@
+use crate::analysis::landscape::Item;
+use crate::analysis::messages::{self, quoted};
+use crate::base::finding::Finding;
+use crate::check::rules::Report;
+use crate::gardener::apply::VersionField;
+
+rule!(
+    "change/implicit-update",
+    Change,
+    Warning,
+    Apply,
+    "An unchanged partial version resolves to a different version on the next apply."
+);
+
+pub(crate) fn report(
+    shoot: &Item<'_>,
+    field: &VersionField<'_>,
+    [stored, resolved]: [&str; 2],
+    out: &mut Vec<Finding>,
+) {
+    let message = format!(
+        "the next apply of {} changes {field} from {} to {}, outside the maintenance window, because {} is resolved again",
+        messages::object(shoot),
+        quoted(stored),
+        quoted(resolved),
+        quoted(*field.version)
+    );
+    let report = Report::new(field.version.span, field.path(), message)
+        .value(resolved)
+        .help(format!(
+            "to stay on the current version, set it to {}",
+            quoted(stored)
+        ));
+    RULE.reporter_of(shoot, out).report(report);
+}
+
+/// Explains the errors at a partial version that the manifest has not changed.
+pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings: &mut [Finding]) {
+    for finding in findings {
+        if finding.error_type.is_some() && finding.place.span == field.version.span {
+            finding.help = Some(format!(
+                "{} is resolved again on every apply, so every apply of this Shoot is rejected; set the full version {} first",
+                quoted(*field.version),
+                quoted(stored)
+            ));
+        }
+    }
+}

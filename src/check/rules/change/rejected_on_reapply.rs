@@ -1,0 +1,30 @@
+use crate::analysis::landscape::Item;
+use crate::base::finding::Finding;
+use crate::base::model::path::FieldPath;
+use crate::check::rules::Report;
+
+rule!(
+    "change/rejected-on-reapply",
+    Change,
+    Warning,
+    Apply,
+    "A manifest is accepted once, but rejected when it is applied again."
+);
+
+pub(crate) fn report(item: &Item<'_>, rejection: &Finding, out: &mut Vec<Finding>) {
+    let field = FieldPath::of(
+        rejection
+            .field
+            .below(&item.object.prefix)
+            .unwrap_or_default(),
+    );
+    let message = format!(
+        "this apply succeeds, but every later apply of the same manifest is rejected: {}",
+        rejection.message
+    );
+    let report = Report::new(rejection.place.span, field, message);
+    RULE.reporter_of(item, out).report(match &rejection.help {
+        Some(help) => report.help(help.as_str()),
+        None => report,
+    });
+}

@@ -1,0 +1,58 @@
+use crate::analysis::landscape::Item;
+use crate::analysis::messages::quoted;
+use crate::base::deployment::ApplyMode;
+use crate::base::finding::Finding;
+use crate::base::source::Place;
+use crate::check::rules::Report;
+use crate::gardener::apply::VersionField;
+
+rule!(
+    "change/version-drift",
+    Change,
+    Warning,
+    Apply,
+    "A Shoot manifest pins a version that differs, or probably differs, from the stored one."
+);
+
+/// Reports a difference from the exported Shoot.
+pub(crate) fn report_actual(
+    shoot: &Item<'_>,
+    field: &VersionField<'_>,
+    (export, stored): (&Item<'_>, &VersionField<'_>),
+    out: &mut Vec<Finding>,
+) {
+    let version = quoted(*stored.version);
+    let message = format!(
+        "the stored Shoot runs {field} at version {version}, and applying the manifest tries to set it to {}",
+        quoted(*field.version)
+    );
+    let report = Report::new(field.version.span, field.path(), message)
+        .value(*stored.version)
+        .also_in(Place { file: export.file, span: stored.version.span }, "stored version")
+        .help(format!("if maintenance made this update, set {version} in the manifest so that it is not undone"));
+    RULE.reporter_of(shoot, out).report(report);
+}
+
+/// Reports a version that maintenance updates to `target` under the old profile.
+pub(crate) fn report_likely(
+    shoot: &Item<'_>,
+    field: &VersionField<'_>,
+    target: &str,
+    mode: ApplyMode,
+    out: &mut Vec<Finding>,
+) {
+    let effect = match (mode, field.image) {
+        (ApplyMode::Server, _) => "fails with a field conflict",
+        (_, Some(_)) => "rolls the image back",
+        (_, None) => "is rejected as a downgrade",
+    };
+    let message = format!(
+        "maintenance has probably updated {field} from {} to {}; if so, this apply {effect}",
+        quoted(*field.version),
+        quoted(target)
+    );
+    let report = Report::new(field.version.span, field.path(), message)
+        .value(target)
+        .help("update the manifest, or check against the live objects with `--stored FILE`");
+    RULE.reporter_of(shoot, out).report(report);
+}

@@ -1,0 +1,48 @@
+//! Supplies the impact analysis with Shoots as the API server sees them, where the manifests alone
+//! would be misleading.
+
+use std::collections::HashMap;
+
+use crate::analysis::landscape::pairing::Standing;
+use crate::analysis::landscape::{Item, Landscape};
+use crate::base::model::object::ObjectKind;
+use crate::check::apply::{ApplyRequest, Simulation};
+use crate::gardener::apply::has_unresolved_versions;
+
+/// The stored and the merged revision of Shoots, keyed by their new manifest.
+pub(super) type StoredShoots<'a> = HashMap<Standing<'a>, [&'a Item<'a>; 2]>;
+
+/// Selects the Shoots that were exported, or that change and retain a default which affects impacts.
+pub(super) fn select_shoots<'a>(
+    simulation: &Simulation<'a>,
+    is_updated: impl Fn(usize) -> bool,
+) -> Vec<ApplyRequest<'a>> {
+    let requests = simulation.objects.iter().map(|object| object.request);
+    requests
+        .filter(|request| request.manifest.object.kind == ObjectKind::Shoot)
+        .filter(|request| {
+            simulation.export(request.id).is_some()
+                || is_updated(request.id) && relies_on_defaults(request.manifest)
+        })
+        .collect()
+}
+
+fn relies_on_defaults(shoot: &Item<'_>) -> bool {
+    let spec = shoot.cursor().field("spec");
+    let auto_update = spec.field("maintenance").field("autoUpdate");
+    let workers = spec.field("provider").field("workers");
+    has_unresolved_versions(shoot.cursor())
+        || !spec.field("cloudProfile").is_set()
+        || auto_update.is_set() && !auto_update.field("kubernetesVersion").is_set()
+        || workers
+            .list(|worker| worker.field("machine").field("architecture").is_set())
+            .contains(&false)
+}
+
+/// Pairs two landscapes that hold the same Shoots in the same order.
+pub(super) fn index_shoots<'a>([stored, merged]: &'a [Landscape<'a>; 2]) -> StoredShoots<'a> {
+    let pairs = stored.items.iter().zip(&merged.items);
+    pairs
+        .map(|(stored, merged)| (merged.standing(), [stored, merged]))
+        .collect()
+}

@@ -1,0 +1,213 @@
+//! Compares the store, and `cpcap diff`, with revisions that were applied to a running API server.
+
+use std::collections::BTreeSet;
+
+use cpcap::base::deployment::ApplyMode;
+use cpcap::check::apply::{AppliedObject, ApplyRequest, ApplyStatus, Store, is_rejection};
+use cpcap::config::{ProviderRules, Settings};
+use cpcap::finding::Finding;
+use cpcap::landscape::{Input, Landscape, read};
+use cpcap::model::time::Time;
+use cpcap::source::{Source, Sources};
+use serde_json::{Value, json};
+
+use super::Dir;
+
+fn apply_mode(case: &Value) -> ApplyMode {
+    match case["input"]["mode"].as_str().unwrap() {
+        "force" => ApplyMode::ServerForce,
+        name => ApplyMode::from_name(name).unwrap(),
+    }
+}
+
+/// Checks a recorded sequence. One without earlier history is also checked from the command line.
+pub fn agrees(case: &Value) -> Result<(), String> {
+    let (input, mut expected) = (&case["input"], case["expect"].clone());
+    for key in ["firstPass", "refused"] {
+        for errors in expected[key].as_object_mut().unwrap().values_mut() {
+            let describe = |error: &Value| {
+                format!(
+                    "{} {}",
+                    error["type"].as_str().unwrap(),
+                    error["field"].as_str().unwrap()
+                )
+            };
+            *errors = json!(
+                errors
+                    .as_array()
+                    .unwrap()
+                    .iter()
+                    .map(describe)
+                    .collect::<BTreeSet<_>>()
+            );
+        }
+    }
+    let actual = replay(case)?;
+    for key in ["before", "firstPass", "refused", "outcome", "after"] {
+        if actual[key] != expected[key] {
+            return Err(format!(
+                "{key}: expected {}, got {}",
+                expected[key], actual[key]
+            ));
+        }
+    }
+    if input["earlier"] == json!([]) && input["maintenanceAfter"].is_null() {
+        compare_verdict(case)?;
+    }
+    Ok(())
+}
+
+fn replay(case: &Value) -> Result<Value, String> {
+    let input = &case["input"];
+    let mut sources = Sources::default();
+    sources.deployment_mut().apply_mode = apply_mode(case);
+    let texts = input["earlier"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .chain([&input["old"], &input["new"]]);
+    let inputs: Vec<_> = texts
+        .map(|text| Input {
+            file: sources.add(Source::new("landscape.yaml", text.as_str().unwrap())),
+            fault: None,
+        })
+        .collect();
+    let files = read(&sources, &inputs);
+    let landscapes: Vec<_> = files.chunks(1).map(Landscape::new).collect();
+    let objects = landscapes.iter().flat_map(|landscape| &landscape.items);
+    let names: BTreeSet<&str> = objects.map(|item| *item.object.meta.name).collect();
+    let mut revisions = Vec::new();
+    for landscape in &landscapes {
+        let mut requests: Vec<_> = landscape
+            .items
+            .iter()
+            .map(|manifest| ApplyRequest {
+                id: names
+                    .iter()
+                    .position(|name| *name == *manifest.object.meta.name)
+                    .unwrap(),
+                manifest,
+            })
+            .collect();
+        requests.sort_by_key(|request| request.manifest.object.kind);
+        revisions.push(requests);
+    }
+    let settings = Settings {
+        provider_rules: ProviderRules::Off,
+        ..Settings::at(Time::parse(case["now"].as_str().unwrap()).unwrap())
+    };
+
+    let mut store = Store::new(&sources, &settings);
+    let (new, history) = revisions.split_last().unwrap();
+    for (index, revision) in history.iter().enumerate() {
+        let rejected = rejected_objects(&store.apply_revision(revision));
+        if rejected != json!({}) {
+            return Err(format!("revision {index} was rejected: {rejected}"));
+        }
+        if input["maintenanceAfter"] == index {
+            store.run_maintenance();
+        }
+    }
+    let before = stored_shoots(&store, &names);
+    let (mut one_at_a_time, mut first_pass) = (store.clone(), json!({}));
+    for request in new {
+        let response = one_at_a_time.apply(&[*request]).remove(0);
+        if response.status == ApplyStatus::Rejected {
+            first_pass[*request.manifest.object.meta.name] = field_errors(&response.findings);
+        }
+    }
+    let results = store.apply_revision(new);
+    let outcome = if results.iter().any(AppliedObject::is_rejected) {
+        "refused"
+    } else if results.iter().any(|result| result.pass > 1) {
+        "retry"
+    } else {
+        "accepted"
+    };
+    Ok(json!({
+        "before": before,
+        "firstPass": first_pass,
+        "refused": rejected_objects(&results),
+        "outcome": outcome,
+        "after": stored_shoots(&store, &names),
+    }))
+}
+
+fn rejected_objects(results: &[AppliedObject<'_>]) -> Value {
+    let rejected = results.iter().filter(|result| result.is_rejected());
+    rejected
+        .map(|result| {
+            (
+                *result.request.manifest.object.meta.name,
+                field_errors(&result.findings),
+            )
+        })
+        .collect()
+}
+
+fn field_errors(findings: &[Finding]) -> Value {
+    let reported = findings
+        .iter()
+        .filter(|finding| is_rejection(finding) && !finding.afterwards);
+    let errors = reported.filter_map(|finding| match finding.rule {
+        "change/field-conflict" => {
+            Some(format!("FieldManagerConflict {}", finding.value.as_ref()?))
+        }
+        _ => Some(format!(
+            "{} {}",
+            finding.error_type?.as_str(),
+            finding.field
+        )),
+    });
+    json!(errors.collect::<BTreeSet<_>>())
+}
+
+fn stored_shoots(store: &Store<'_>, names: &BTreeSet<&str>) -> Value {
+    let describe_pool = |worker: &Value| {
+        let mut pool = worker["machine"].clone();
+        pool["name"] = worker["name"].clone();
+        pool
+    };
+    let shoots = names.iter().enumerate().filter_map(|(id, name)| {
+        let shoot = store
+            .to_json(id)
+            .filter(|object| object["kind"] == "Shoot")?;
+        let workers = shoot["spec"]["provider"]["workers"]
+            .as_array()
+            .into_iter()
+            .flatten();
+        let workers: Value = workers.map(describe_pool).collect();
+        Some((
+            *name,
+            json!({"kubernetes": shoot["spec"]["kubernetes"]["version"], "workers": workers}),
+        ))
+    });
+    shoots.collect()
+}
+
+fn compare_verdict(case: &Value) -> Result<(), String> {
+    let [old, new] = ["old", "new"].map(|side| case["input"][side].as_str().unwrap());
+    let command = format!(
+        "diff old new -f json --provider-rules off --apply-mode {} --against-now {}",
+        apply_mode(case).as_str(),
+        case["now"].as_str().unwrap()
+    );
+    let ran = Dir::with(&[("old/all.yaml", old), ("new/all.yaml", new)])
+        .run(&command.split(' ').collect::<Vec<_>>());
+    let report: Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
+    // `diff` also fails a change that is stored, but blocks all later updates of a Shoot.
+    let blocks_updates = case["expect"]["frozen"].get(0).is_some();
+    let expected = if case["expect"]["outcome"] == "refused" || blocks_updates {
+        "refused"
+    } else {
+        "accepted"
+    };
+    if report["verdict"] == expected {
+        Ok(())
+    } else {
+        Err(format!(
+            "diff: expected {expected}, got {}",
+            report["verdict"]
+        ))
+    }
+}
