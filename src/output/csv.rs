@@ -1,4 +1,4 @@
-//! Comma-separated values, quoted as RFC 4180 says: what the tables that have this form share.
+//! Writes RFC 4180 CSV.
 
 /// Adds a field, in quotes where it needs them.
 pub(crate) fn field(out: &mut String, value: &str) {
@@ -11,7 +11,7 @@ pub(crate) fn field(out: &mut String, value: &str) {
     }
 }
 
-/// Adds fields with commas between them.
+/// Appends comma-separated fields.
 pub(crate) fn fields(out: &mut String, fields: &[&str]) {
     for (at, value) in fields.iter().enumerate() {
         if at > 0 {
@@ -21,7 +21,7 @@ pub(crate) fn fields(out: &mut String, fields: &[&str]) {
     }
 }
 
-/// Adds a line of fields.
+/// Appends a record.
 pub(crate) fn line(out: &mut String, line: &[&str]) {
     fields(out, line);
     out.push('\n');

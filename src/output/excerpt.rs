@@ -1,4 +1,4 @@
-//! Excerpts of texts with labels below their lines. The one place that talks to miette.
+//! Draws labelled source excerpts. This is the only module that uses miette.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -20,19 +20,18 @@ use crate::output::wrap::{Long, width, wrap};
 
 /// Lines of context around a label.
 const CONTEXT_LINES: usize = 1;
-/// Lines of context that are longer are left out, and a line with a label on it is cut around the
-/// label.
+/// Longer context lines are omitted, and longer labelled lines are cropped around the label.
 pub(crate) const LONG_LINE: usize = 400;
-/// The width of line numbers with the rule beside them.
+/// The width of the line number gutter.
 const GUTTER: usize = 8;
-/// The width to the left of labels beside their column: the number, the rule and the hook.
+/// The width of the gutter and the connector before a label.
 const LABEL_GUTTER: usize = 12;
-/// Lines of labels are never narrower.
+/// The minimum wrapping width for labels.
 const NARROWEST: usize = 12;
-/// The least width of an excerpt, in columns.
+/// The minimum width of an excerpt, in columns.
 const MIN_WIDTH: usize = 60;
 
-/// The message about a place of a text, and the lines to show.
+/// A message with the source location to show.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Excerpt<'e> {
     pub message: &'e str,
@@ -41,22 +40,22 @@ pub(crate) struct Excerpt<'e> {
     pub severity: Severity,
     pub help: Option<&'e str>,
     pub place: Place,
-    /// Other places of the same text, and what is there.
+    /// Additional labels in the same file.
     pub labels: &'e [(Span, &'e str)],
 }
 
-/// The title of an excerpt: what is ours and may hold a hyperlink, and what is not.
+/// An excerpt title, with a trusted prefix that may contain a hyperlink.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Title<'e> {
     pub own: &'e str,
-    /// How many columns that takes.
+    /// The display width of `own`.
     pub own_width: usize,
-    /// The part from an input.
+    /// The untrusted part, which comes from a manifest.
     pub of_input: &'e str,
 }
 
 impl Title<'_> {
-    /// On one line, or on several where that is too long.
+    /// Formats the title, wrapping it if necessary.
     fn text(self, most: usize) -> String {
         let of_input = sanitize::line(self.of_input);
         if self.own.is_empty() || of_input.is_empty() {
@@ -75,7 +74,7 @@ pub(crate) struct Artist<'a> {
     sources: &'a Sources,
     handler: GraphicalReportHandler,
     width: usize,
-    /// The texts as they may be shown.
+    /// The sanitized source of each file.
     texts: BTreeMap<FileId, Cow<'a, str>>,
 }
 
@@ -94,7 +93,7 @@ impl<'a> Artist<'a> {
             .with_links(false)
             .with_context_lines(CONTEXT_LINES)
             .with_wrap_lines(true)
-            // Names, dates and paths stay whole.
+            // Do not split names, dates or paths.
             .with_word_separator(WordSeparator::AsciiSpace)
             .with_word_splitter(WordSplitter::NoHyphenation)
             .without_cause_chain();
@@ -106,19 +105,19 @@ impl<'a> Artist<'a> {
         }
     }
 
-    /// Adds the drawing of an excerpt.
-    pub fn draw(&mut self, of: &Excerpt<'_>, out: &mut String) -> io::Result<()> {
-        let source = self.sources.get(of.place.file);
+    /// Appends a rendered excerpt to `out`.
+    pub fn draw(&mut self, excerpt: &Excerpt<'_>, out: &mut String) -> io::Result<()> {
+        let source = self.sources.get(excerpt.place.file);
         let text = self
             .texts
-            .entry(of.place.file)
+            .entry(excerpt.place.file)
             .or_insert_with(|| sanitize::masked(source.text()));
         let window = self.width.max(MIN_WIDTH).saturating_sub(GUTTER);
         let label = |(span, text): &(Span, &str)| {
             let hook = span.start as usize + span_of(source, *span).len() / 2;
             let line = source.line_span(source.line_index(span.start)).range();
-            // A cut line only has a window.
-            let cut = window_of(source, of.place.span, window)
+            // In a cropped line, columns count from the start of the visible part.
+            let cut = window_of(source, excerpt.place.span, window)
                 .filter(|start| line.contains(start))
                 .unwrap_or(line.start);
             let column = source.text().get(cut..hook).map_or(0, width);
@@ -127,28 +126,27 @@ impl<'a> Artist<'a> {
             let lines = wrap(&sanitize::text(text), room, room, Long::RunsOver);
             LabeledSpan::new_with_span(Some(lines.join("\n")), span_of(source, *span))
         };
-        let first = LabeledSpan::new_primary_with_span(None, span_of(source, of.place.span));
+        let first = LabeledSpan::new_primary_with_span(None, span_of(source, excerpt.place.span));
         let picture = Picture {
-            message: sanitize::text(of.message).into_owned(),
-            code: of.title.map(|title| title.text(self.width)),
-            severity: of.severity,
-            help: of.help.map(|help| sanitize::text(help).into_owned()),
+            message: sanitize::text(excerpt.message).into_owned(),
+            code: excerpt.title.map(|title| title.text(self.width)),
+            severity: excerpt.severity,
+            help: excerpt.help.map(|help| sanitize::text(help).into_owned()),
             source: Lines {
                 source,
                 text,
                 window,
             },
             labels: std::iter::once(first)
-                .chain(of.labels.iter().map(label))
+                .chain(excerpt.labels.iter().map(label))
                 .collect(),
         };
         let start = out.len();
         self.handler
             .render_report(out, &picture)
             .map_err(|_| io::Error::other("an excerpt could not be drawn"))?;
-        // miette leaves a blank line between the title and the message; excerpts are many, so it
-        // goes.
-        if let Some(blank) = out[start..].find("\n\n").filter(|_| of.title.is_some()) {
+        // Remove miette's blank line after the title, to keep long reports compact.
+        if let Some(blank) = out[start..].find("\n\n").filter(|_| excerpt.title.is_some()) {
             out.remove(start + blank);
         }
         Ok(())
@@ -156,10 +154,9 @@ impl<'a> Artist<'a> {
 }
 
 impl Artist<'_> {
-    /// Only the lines of an excerpt, below the place where they are from; none where they could not
-    /// be drawn.
+    /// Renders only the location and source lines. Returns `None` if rendering fails.
     pub fn lines(&mut self, place: Place, labels: &[(Span, &str)]) -> Option<String> {
-        let of = Excerpt {
+        let excerpt = Excerpt {
             message: "",
             title: None,
             severity: Severity::Note,
@@ -168,7 +165,7 @@ impl Artist<'_> {
             labels,
         };
         let mut text = String::new();
-        self.draw(&of, &mut text).ok()?;
+        self.draw(&excerpt, &mut text).ok()?;
         let (lines, _) = text.split_once('╭')?.1.rsplit_once('╰')?;
         let (place, lines) = lines.trim_end().split_once('\n')?;
         let place = place.trim_matches(['─', '[', ']']);
@@ -176,7 +173,7 @@ impl Artist<'_> {
     }
 }
 
-/// A label covers one line at most: a whole block is pointed at by its first.
+/// Clips a span to its first line.
 fn span_of(source: &Source, span: Span) -> SourceSpan {
     let line_end = source.line_span(source.line_index(span.start)).end;
     let end = span.end.min(line_end).max(span.start);
@@ -231,14 +228,13 @@ impl Diagnostic for Picture<'_> {
     }
 }
 
-/// Gives miette the lines around a span from the line table, where its own sources scan the text
-/// from the start.
+/// A miette source that uses the line table. The built-in sources rescan the file for every span.
 #[derive(Debug)]
 struct Lines<'a> {
     source: &'a Source,
-    /// The source's text as it may be shown: as many bytes, in the same places.
+    /// The sanitized text, with the same byte offsets as the source.
     text: &'a str,
-    /// How many columns of a line fit.
+    /// The number of source columns that can be displayed.
     window: usize,
 }
 
@@ -292,7 +288,7 @@ impl SourceCode for Lines<'_> {
         }
         let column = source.position(Span::at(start).start).column as usize - 1;
         let data = &text.as_bytes()[start..end];
-        // miette joins two excerpts when the lines of one reach to the other.
+        // miette uses the line count to merge overlapping excerpts.
         let lines = below.unwrap_or(last) + 1 - line;
         Ok(Box::new(MietteSpanContents::new_named(
             sanitize::line(source.name()).into_owned(),
@@ -305,8 +301,7 @@ impl SourceCode for Lines<'_> {
     }
 }
 
-/// The beginning of the window around a span, if its end lies so far to the right in its line that the
-/// beginning of the line has to go.
+/// Returns where to crop a line so that the span is visible, or `None` if no cropping is needed.
 fn window_of(source: &Source, span: Span, window: usize) -> Option<usize> {
     let line = source.line_span(source.line_index(span.start)).range();
     let end = (span.end as usize).min(line.end);

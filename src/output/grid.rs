@@ -1,28 +1,27 @@
-//! Rows whose columns stand side by side on a terminal, with sentences between them.
+//! A terminal table that can have notes between its rows.
 
 use super::terminal::{self, painted};
 use super::wrap::{Long, narrowest, width, wrap};
 use super::{Block, Look, Paragraph, Span};
 
 const GAP: &str = "  ";
-/// No column gives way below this.
+/// Columns never shrink below this width.
 const NARROWEST: usize = 8;
-/// The room of headings where cells stand below each other.
+/// The label width in the stacked layout.
 const LABEL: usize = 14;
 
-/// Rows of cells, and what stands between them.
+/// Rows of cells, interleaved with other blocks.
 #[derive(Clone, Debug)]
 pub(crate) struct Grid {
     /// The headings of the columns.
     pub heading: &'static [&'static str],
-    /// The columns that are left out where all of their cells are empty.
+    /// The columns to omit if all their cells are empty.
     pub optional: &'static [usize],
-    /// The column of names that people copy, which are broken after slashes only.
+    /// The column of identifiers that users copy. It wraps only after slashes.
     pub names: usize,
-    /// Whether, on a narrow terminal, names stand on lines of their own, and after that all cells
-    /// below each other.
+    /// On narrow terminals, move the identifiers to their own lines, and stack all cells if that is
+    /// not enough.
     pub folds: bool,
-    /// Blanks before each row.
     pub indent: usize,
     pub rows: Vec<Row>,
 }
@@ -34,10 +33,10 @@ pub(crate) enum Row {
     Between(Block),
 }
 
-/// How wide columns are; what is 0 wide is left out.
+/// The computed column widths. Zero hides a column.
 struct Columns {
     widths: Vec<usize>,
-    /// Whether no line is too long, and no short word broken.
+    /// Whether the table fits without splitting short words.
     fits: bool,
 }
 
@@ -94,8 +93,8 @@ impl Grid {
         })
     }
 
-    /// Columns are as wide as their cells need; where the terminal is narrower, the widest give
-    /// way, first as far as no short word breaks.
+    /// Starts from the content widths and shrinks the widest columns, splitting short words only as
+    /// a last resort.
     fn columns(&self, shown: &[bool], most: usize) -> Columns {
         let mut widths: Vec<usize> = self.heading.iter().map(|text| width(text)).collect();
         let mut least: Vec<usize> = self
@@ -127,7 +126,7 @@ impl Grid {
         Columns { widths, fits }
     }
 
-    /// A row; cells that are too wide take several lines.
+    /// Writes a row, wrapping wide cells.
     fn line(&self, columns: &Columns, cells: &[Span], look: Look, out: &mut String) {
         let shown = |(cell, most): (&Span, &usize)| {
             if *most > 0 {
@@ -157,7 +156,7 @@ impl Grid {
         }
     }
 
-    /// Cells below each other, after their headings.
+    /// Writes a row as `heading  value` lines.
     fn stacked(&self, cells: &[Span], shown: &[bool], look: Look, out: &mut String) {
         let lines = self.heading.iter().zip(cells).zip(shown).enumerate();
         for (at, ((heading, cell), _)) in

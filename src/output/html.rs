@@ -1,4 +1,5 @@
-//! Documents as HTML: elements and classes only, so that a page can forbid inline styles.
+//! Writes documents as HTML. Styling uses only classes, so the content security policy can forbid
+//! inline styles.
 
 use std::collections::BTreeMap;
 
@@ -9,65 +10,65 @@ use crate::base::model::time::Time;
 
 use super::{Block, Cell, Color, Document, Entry, Grid, Paragraph, Row, Span, Style, Table};
 
-/// The deepest margin that has a class.
+/// The deepest indentation level with a CSS class.
 const DEEPEST: usize = 4;
 
 impl Document {
-    /// The document as elements; headings have the level of sections in a page.
+    /// Renders the document as the body of a page section.
     pub fn html(&self) -> Markup {
         blocks(&self.blocks)
     }
 }
 
-fn blocks(of: &[Block]) -> Markup {
-    html! { @for block in of { (self::block(block)) } }
+fn blocks(content: &[Block]) -> Markup {
+    html! { @for block in content { (self::block(block)) } }
 }
 
-fn block(of: &Block) -> Markup {
-    match of {
+fn block(content: &Block) -> Markup {
+    match content {
         Block::Heading(text) => html! { h3 { (prose(text)) } },
         Block::Line(spans) => html! { p.line { @for span in spans { (self::span(span)) } } },
         Block::Flow(spans) => html! { p { @for span in spans { (self::span(span)) } } },
-        Block::Paragraph(of) => paragraph(of),
+        Block::Paragraph(content) => paragraph(content),
         Block::List(entries) => html! {
             dl.list { @for entry in entries { (self::entry(entry)) } }
         },
-        Block::Table(of) => table(of),
-        Block::Item(_, of) => self::block(of),
-        Block::Grid(of) => grid(of),
-        Block::Remark(of) => html! { div.remark { (blocks(of)) } },
+        Block::Table(content) => table(content),
+        Block::Item(_, content) => self::block(content),
+        Block::Grid(content) => grid(content),
+        Block::Remark(content) => html! { div.remark { (blocks(content)) } },
         Block::Blank => html! {},
     }
 }
 
-fn paragraph(of: &Paragraph) -> Markup {
+fn paragraph(paragraph: &Paragraph) -> Markup {
     html! {
-        p class=[margin(of.first)] {
-            @for span in &of.lead { (self::span(span)) }
-            (span(&of.text))
+        p class=[margin(paragraph.first)] {
+            @for span in &paragraph.lead { (self::span(span)) }
+            (span(&paragraph.text))
         }
     }
 }
 
-/// The class of a margin; none at the edge.
+/// Returns the CSS class for an indentation, if there is any.
 fn margin(blanks: usize) -> Option<String> {
     let deep = (blanks / 2).min(DEEPEST);
     (deep > 0).then(|| format!("in{deep}"))
 }
 
-fn entry(of: &Entry) -> Markup {
+fn entry(entry: &Entry) -> Markup {
     html! {
-        dt { @if of.sign { b.sign { (of.term) } } @else { (of.term) } }
-        dd { (prose(&of.text)) }
+        dt { @if entry.sign { b.sign { (entry.term) } } @else { (entry.term) } }
+        dd { (prose(&entry.text)) }
     }
 }
 
-fn table(of: &Table) -> Markup {
+fn table(source: &Table) -> Markup {
     html! {
         div.scroll tabindex="0" {
             table.plain {
-                thead { tr { @for cell in &of.header { th scope="col" { (lines(cell)) } } } }
-                tbody { @for row in &of.rows { (self::row(row)) } }
+                thead { tr { @for cell in &source.header { th scope="col" { (lines(cell)) } } } }
+                tbody { @for row in &source.rows { (self::row(row)) } }
             }
         }
     }
@@ -96,7 +97,7 @@ fn lines(cell: &Cell) -> Markup {
     }
 }
 
-/// A text whose times do not break across lines.
+/// Renders text without line breaks inside timestamps.
 fn timed(text: &str) -> Markup {
     let is_time = |word: &str| Time::parse(word.trim_matches([',', ';', '.'])).is_ok();
     if text.contains('`') || !text.split(' ').any(is_time) {
@@ -110,17 +111,17 @@ fn timed(text: &str) -> Markup {
     }
 }
 
-fn grid(of: &Grid) -> Markup {
-    let says = |column: usize| of.cells().any(|cells| !cells[column].text.is_empty());
-    let shown: Vec<usize> = (0..of.heading.len())
-        .filter(|at| !of.optional.contains(at) || says(*at))
+fn grid(grid: &Grid) -> Markup {
+    let says = |column: usize| grid.cells().any(|cells| !cells[column].text.is_empty());
+    let shown: Vec<usize> = (0..grid.heading.len())
+        .filter(|at| !grid.optional.contains(at) || says(*at))
         .collect();
     html! {
         div.scroll tabindex="0" {
             table.plain {
-                thead { tr { @for at in &shown { th scope="col" { (of.heading[*at]) } } } }
+                thead { tr { @for at in &shown { th scope="col" { (grid.heading[*at]) } } } }
                 tbody {
-                    @for row in &of.rows {
+                    @for row in &grid.rows {
                         @match row {
                             Row::Cells(cells) => tr {
                                 @for at in &shown { td { (span(&cells[*at])) } }
@@ -136,14 +137,14 @@ fn grid(of: &Grid) -> Markup {
     }
 }
 
-fn span(of: &Span) -> Markup {
-    match class(of.style) {
-        Some(class) => html! { span class=(class) { (prose(&of.text)) } },
-        None => prose(&of.text),
+fn span(styled: &Span) -> Markup {
+    match class(styled.style) {
+        Some(class) => html! { span class=(class) { (prose(&styled.text)) } },
+        None => prose(&styled.text),
     }
 }
 
-/// A text with what stands between backticks as code.
+/// Renders text, turning backtick spans into `<code>`.
 pub(crate) fn prose(text: &str) -> Markup {
     let code = super::markdown::code(text);
     let starts = std::iter::once(0).chain(code.iter().map(|code| code.end));
@@ -156,7 +157,7 @@ pub(crate) fn prose(text: &str) -> Markup {
     }
 }
 
-/// The classes of a style; none for a plain text.
+/// Returns the CSS classes for a style, or `None` for plain text.
 fn class(style: Style) -> Option<String> {
     let color = style.color.map(|color| match color {
         Color::Red => "red",
@@ -175,7 +176,7 @@ fn class(style: Style) -> Option<String> {
     (!all.is_empty()).then(|| all.join(" "))
 }
 
-/// Documents whose equal parts stand once: texts, rows of tables, blocks, and documents of blocks.
+/// Interns the strings, table rows and blocks of many documents, to keep embedded data small.
 #[derive(Debug, Default)]
 pub(crate) struct Shared {
     texts: Once<Text>,
@@ -184,7 +185,7 @@ pub(crate) struct Shared {
     documents: Once<Vec<usize>>,
 }
 
-/// A text, with its classes where it has some.
+/// A string with optional CSS classes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(untagged)]
 enum Text {
@@ -192,18 +193,18 @@ enum Text {
     Styled(String, String),
 }
 
-/// A block, of texts and rows by position.
+/// A block that refers to interned strings and rows by index.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 enum Part {
-    /// A paragraph: its margin, and its texts.
+    /// The indentation level and the strings.
     #[serde(rename = "p")]
     Paragraph(usize, Vec<usize>),
-    /// A table: its rows, the heading first.
+    /// The rows, starting with the header.
     #[serde(rename = "t")]
     Table(Vec<usize>),
 }
 
-/// Values, each once, by position.
+/// Assigns an index to each distinct value.
 #[derive(Debug)]
 struct Once<T> {
     all: Vec<T>,
@@ -230,7 +231,7 @@ impl<T: Clone + Ord> Once<T> {
     }
 }
 
-/// What [`Shared`] holds, for the data of a page.
+/// The serializable contents of [`Shared`].
 #[derive(Debug, Default, Serialize)]
 pub(crate) struct SharedData {
     texts: Vec<Text>,
@@ -240,13 +241,13 @@ pub(crate) struct SharedData {
 }
 
 impl Shared {
-    /// Adds a document of paragraphs and tables, and gives its position.
+    /// Interns a document and returns its index.
     pub fn add(&mut self, document: &Document) -> usize {
         let parts = self.parts(&document.blocks);
         self.documents.add(parts)
     }
 
-    /// Adds a text, and gives its position.
+    /// Interns a span and returns its index.
     pub fn span(&mut self, span: &Span) -> usize {
         self.text(&span.text, span.style)
     }
@@ -266,18 +267,18 @@ impl Shared {
 
     fn part(&mut self, block: &Block) -> Vec<usize> {
         let part = match block {
-            Block::Paragraph(of) => {
-                let spans = of.lead.iter().chain([&of.text]);
+            Block::Paragraph(content) => {
+                let spans = content.lead.iter().chain([&content.text]);
                 let spans = spans.map(|span| self.text(&span.text, span.style));
-                Part::Paragraph((of.first / 2).min(DEEPEST), spans.collect())
+                Part::Paragraph((content.first / 2).min(DEEPEST), spans.collect())
             }
             Block::Line(spans) | Block::Flow(spans) => {
                 let spans = spans.iter().map(|span| self.text(&span.text, span.style));
                 Part::Paragraph(0, spans.collect())
             }
             Block::Heading(text) => Part::Paragraph(0, vec![self.text(text, Style::BOLD)]),
-            Block::Table(of) => {
-                let rows = std::iter::once(&of.header).chain(&of.rows);
+            Block::Table(content) => {
+                let rows = std::iter::once(&content.header).chain(&content.rows);
                 let rows = rows.map(|row| {
                     let cells = row.iter().map(|cell| self.text(&cell.lines, cell.style));
                     let cells = cells.collect();
@@ -285,7 +286,7 @@ impl Shared {
                 });
                 Part::Table(rows.collect())
             }
-            Block::Item(_, of) => return self.part(of),
+            Block::Item(_, content) => return self.part(content),
             Block::List(entries) => {
                 let entries = entries.iter().map(|entry| {
                     let term = self.text(&entry.term, Style::BOLD);
@@ -300,23 +301,23 @@ impl Shared {
                     .map(|row| self.blocks.add(Part::Paragraph(0, row)));
                 return parts.collect();
             }
-            Block::Grid(of) => return self.grid(of),
-            Block::Remark(of) => return self.parts(of),
+            Block::Grid(content) => return self.grid(content),
+            Block::Remark(content) => return self.parts(content),
             Block::Blank => return Vec::new(),
         };
         vec![self.blocks.add(part)]
     }
 
-    /// A table, which ends where a block stands between its rows.
-    fn grid(&mut self, of: &Grid) -> Vec<usize> {
-        let heading: Vec<usize> = of
+    /// Interns a grid as several tables, split at the blocks between its rows.
+    fn grid(&mut self, grid: &Grid) -> Vec<usize> {
+        let heading: Vec<usize> = grid
             .heading
             .iter()
             .map(|text| self.text(text, Style::default()))
             .collect();
         let heading = self.lines.add(heading);
         let (mut parts, mut rows) = (Vec::new(), vec![heading]);
-        for row in &of.rows {
+        for row in &grid.rows {
             match row {
                 Row::Cells(cells) => {
                     let cells = cells.iter().map(|cell| self.text(&cell.text, cell.style));
@@ -384,7 +385,7 @@ mod tests {
         ] {
             assert!(texts.contains(text), "{text}: {data}");
         }
-        // A table, what stands between its rows, and the rest of it.
+        // The grid becomes three blocks: a table, the note and another table.
         assert_eq!(data["documents"][0].as_array().unwrap().len(), 6, "{data}");
     }
 }

@@ -1,25 +1,25 @@
-//! Answers as JSON, for programs: texts stay as they are, with the escapes of JSON.
+//! Writes JSON. Strings are JSON-escaped but not otherwise sanitized.
 
 use std::io::{self, BufWriter, Write};
 
 use serde::Serialize;
 
-/// Writes a value on lines.
+/// Writes pretty-printed JSON and a newline.
 ///
 /// # Errors
-/// When the writer fails.
+/// Returns the writer's error.
 pub(crate) fn write(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
-    // A value has many parts; each would be a call through the trait object.
+    // Buffering avoids a dynamic call for each token.
     let mut out = BufWriter::with_capacity(1 << 16, out);
     serde_json::to_writer_pretty(&mut out, value)?;
     writeln!(out)?;
     out.flush()
 }
 
-/// The same as a text.
+/// Returns pretty-printed JSON.
 ///
 /// # Errors
-/// Never in practice: the types are plain text.
+/// Fails only if serialization does.
 pub(crate) fn text(value: &impl Serialize) -> io::Result<String> {
     Ok(serde_json::to_string_pretty(value)? + "\n")
 }

@@ -1,4 +1,4 @@
-//! Documents as Markdown.
+//! Writes documents as Markdown, and escapes text for it.
 
 use std::ops::Range;
 
@@ -8,14 +8,14 @@ use comfy_table::presets::ASCII_MARKDOWN;
 use super::{Block, Cell, Mark, Table};
 use crate::base::sanitize;
 
-/// No comment on a platform has more bytes.
+/// The maximum size of a pull request comment in bytes, safely below GitHub's limit.
 pub(crate) const COMMENT_LIMIT: usize = 60_000;
 
-/// The text of some blocks, with blank lines between them.
+/// Renders blocks, separated by blank lines.
 pub(super) fn text(blocks: &[Block]) -> String {
     let (mut out, mut in_list, mut margin) = (String::new(), false, 0);
     for (at, block) in blocks.iter().enumerate() {
-        // What follows has a blank line in front anyway.
+        // The next block adds its own blank line.
         if matches!(block, Block::Blank) && at + 1 < blocks.len() {
             continue;
         }
@@ -25,21 +25,21 @@ pub(super) fn text(blocks: &[Block]) -> String {
         }
         in_list = is_item;
         match block {
-            Block::Item(mark, of) => {
+            Block::Item(mark, content) => {
                 let mark = match mark {
                     Mark::Bullet => "- ".to_owned(),
                     Mark::Number(number) => format!("{number}. "),
                     Mark::Below => " ".repeat(margin),
                 };
                 margin = mark.len();
-                out.extend([mark, self::text(std::slice::from_ref(&**of))]);
+                out.extend([mark, self::text(std::slice::from_ref(&**content))]);
             }
             Block::Heading(text) => out.extend(["## ", &escape(text), "\n"]),
             Block::Line(spans) | Block::Flow(spans) => {
                 let text: String = spans.iter().map(|span| span.text.as_str()).collect();
                 out.extend([&escape(&text), "\n"]);
             }
-            Block::Paragraph(of) => out.extend([&escape(&of.text.text), "\n"]),
+            Block::Paragraph(content) => out.extend([&escape(&content.text.text), "\n"]),
             Block::List(entries) => entries.iter().for_each(|entry| {
                 let text = if entry.sign {
                     format!("`{}`: {}", entry.term, escape(&entry.text))
@@ -48,52 +48,51 @@ pub(super) fn text(blocks: &[Block]) -> String {
                 };
                 out.extend(["- ", &text, "\n"]);
             }),
-            Block::Table(of) => table(of, &mut out),
+            Block::Table(content) => table(content, &mut out),
             Block::Remark(blocks) => out.push_str(&self::text(blocks)),
-            // Rows with sentences between them are for terminals only; a blank line at the end was
-            // written above.
+            // Grids are terminal-only, and a trailing blank line was written above.
             Block::Grid(_) | Block::Blank => {}
         }
     }
     out
 }
 
-fn table(of: &Table, out: &mut String) {
+fn table(source: &Table, out: &mut String) {
     let cells = |cells: &[Cell]| {
         cells
             .iter()
             .map(|cell| escape_cell(&cell.lines.replace('\n', " ")))
             .collect::<Vec<_>>()
     };
-    if of.aligned {
+    if source.aligned {
         let mut table = comfy_table::Table::new();
         table
             .load_style(ASCII_MARKDOWN)
             .set_content_arrangement(ContentArrangement::Disabled)
             .force_no_tty();
-        table.set_header(cells(&of.header));
-        table.add_rows(of.rows.iter().map(|row| cells(row)));
+        table.set_header(cells(&source.header));
+        table.add_rows(source.rows.iter().map(|row| cells(row)));
         return out.extend([&table.to_string(), "\n"]);
     }
     let mut line = |cells: &[String]| out.extend(["| ", &cells.join(" | "), " |\n"]);
-    line(&cells(&of.header));
-    line(&vec!["---".to_owned(); of.header.len()]);
-    of.rows.iter().for_each(|row| line(&cells(row)));
+    line(&cells(&source.header));
+    line(&vec!["---".to_owned(); source.header.len()]);
+    source.rows.iter().for_each(|row| line(&cells(row)));
 }
 
-/// A sentence in which nothing is markup but code between single backticks.
+/// Escapes all markup except single-backtick code spans.
 pub(crate) fn escape(text: &str) -> String {
     let text = sanitize::line(text);
     let text = text.trim();
     escaped(text, &code(text), false)
 }
 
-/// The text of a cell, in which nothing is markup.
+/// Escapes all markup in a table cell.
 fn escape_cell(text: &str) -> String {
     escaped(sanitize::line(text).trim(), &[], true)
 }
 
-/// A text with a backslash only where what follows would be markup.
+/// Escapes only the characters that would act as markup, so that the source stays readable.
 fn escaped(text: &str, code: &[Range<usize>], cell: bool) -> String {
     let mut plain = vec![true; text.len()];
     code.iter()
@@ -104,7 +103,7 @@ fn escaped(text: &str, code: &[Range<usize>], cell: bool) -> String {
             .filter(|(at, other)| *other == c && plain[*at] && flanks[*at])
             .nth(1)
     };
-    // A lone sign has no partner.
+    // Emphasis needs at least two delimiters.
     let pairs = ['*', '_', '~'].map(|c| (c, count(c).is_some()));
     let backticks = !code.is_empty() || text.matches('`').nth(1).is_some();
     let first = if cell { None } else { opener(text) };
@@ -130,8 +129,8 @@ fn escaped(text: &str, code: &[Range<usize>], cell: bool) -> String {
     out
 }
 
-/// The offsets at which a run of `*`, `_` or `~` stands that could begin or end something: not
-/// between blanks, and a `_` not in a word.
+/// Marks the offsets of `*`, `_` and `~` runs that could open or close emphasis. Runs between
+/// spaces cannot, nor can `_` inside a word.
 fn flanks(text: &str) -> Vec<bool> {
     let is_word = |c: Option<char>| c.is_some_and(char::is_alphanumeric);
     let is_blank = |c: Option<char>| c.is_none_or(char::is_whitespace);
@@ -150,8 +149,7 @@ fn flanks(text: &str) -> Vec<bool> {
     flanks
 }
 
-/// What would make something else than a paragraph of a text: a heading, a quotation, an entry of a
-/// list, a line.
+/// Returns the offset of a character that would start a heading, quote, list item or rule.
 fn opener(text: &str) -> Option<usize> {
     let behind = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let digits = text.len() - behind.len();
@@ -174,8 +172,8 @@ fn opener(text: &str) -> Option<usize> {
     is_opener.then_some(0)
 }
 
-/// A sentence in a comment on a platform, in which nothing is markup but code between single
-/// backticks. There nothing is escaped, since there nothing can be.
+/// Escapes text for a pull request comment. Code spans are kept, because escapes do not work inside
+/// them.
 pub(crate) fn escape_comment(text: &str) -> String {
     let text = sanitize::prose(text);
     let mut escaped = String::with_capacity(text.len());
@@ -189,8 +187,7 @@ pub(crate) fn escape_comment(text: &str) -> String {
     escaped
 }
 
-/// The code between single backticks, with these: it ends at the next backtick that stands alone, as
-/// its first one does.
+/// Returns the ranges of single-backtick code spans, including their delimiters.
 pub(super) fn code(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut at = 0;
@@ -210,7 +207,7 @@ pub(super) fn code(text: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// Where a backtick stands that has none beside it.
+/// Finds the first backtick that is not part of a longer run.
 fn lone_backtick(text: &str) -> Option<usize> {
     let bytes = text.as_bytes();
     let is_backtick = |at: usize| bytes.get(at) == Some(&b'`');
@@ -232,7 +229,7 @@ fn plain(text: &str, escaped: &mut String) {
     }
 }
 
-/// A text inside an element of HTML, where Markdown is not read.
+/// Escapes text inside an HTML element, where Markdown is not parsed.
 pub(crate) fn escape_html(text: &str) -> String {
     sanitize::line(text)
         .replace('&', "&amp;")
@@ -265,8 +262,7 @@ mod tests {
         assert_eq!(escape_cell("a `b` c"), "a \\`b\\` c");
     }
 
-    /// The text of Markdown as a reader sees it, and whether anything in it is more than text and
-    /// code.
+    /// Returns the rendered text, and whether it has markup other than code spans.
     fn rendered(markdown: &str) -> (String, bool) {
         let options = Options::ENABLE_TABLES
             | Options::ENABLE_STRIKETHROUGH
@@ -276,7 +272,7 @@ mod tests {
         let mut is_markup = false;
         for event in Parser::new_ext(markdown, options) {
             match event {
-                Event::Text(of) | Event::Code(of) => text.push_str(&of),
+                Event::Text(content) | Event::Code(content) => text.push_str(&content),
                 Event::Start(tag) => {
                     is_markup |= !matches!(
                         tag,

@@ -1,6 +1,8 @@
-//! Bytes out: a document of headings, paragraphs, tables and lists, and one writer for each form.
-//! Every text of others is cleaned when it enters a document, before it gets its colour, so that
-//! nothing of it is left that a terminal would obey. Nothing here decides anything.
+//! Renders results as text, Markdown, CSV, JSON and HTML.
+//!
+//! Views build a `Document` of headings, paragraphs, tables and lists, and one writer per format
+//! prints it. Text is sanitized when it enters a document, so manifests cannot inject terminal
+//! control sequences.
 
 pub(crate) mod csv;
 pub(crate) mod excerpt;
@@ -26,7 +28,7 @@ use crate::base::sanitize;
 
 pub(crate) use grid::{Grid, Row};
 
-/// How a document looks on a terminal, decided once in `cli`.
+/// Terminal display options, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
 pub struct Look {
     /// Width to wrap at, in columns.
@@ -34,7 +36,7 @@ pub struct Look {
     pub color: bool,
 }
 
-/// A colour of a terminal.
+/// A terminal colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Color {
     Red,
@@ -44,7 +46,7 @@ pub(crate) enum Color {
     Grey,
 }
 
-/// How a text stands out.
+/// Text colour and emphasis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Style {
     color: Option<Color>,
@@ -94,7 +96,7 @@ impl Style {
     }
 }
 
-/// A text on one line without anything that a terminal would obey, and how it stands out.
+/// Sanitized, styled text without line breaks.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Span {
     text: String,
@@ -109,12 +111,12 @@ impl Span {
         }
     }
 
-    /// How many columns it takes.
+    /// Returns the display width in columns.
     pub fn width(&self) -> usize {
         wrap::width(&self.text)
     }
 
-    /// A sentence, in which line ends are blanks.
+    /// Creates a plain span, replacing line breaks with spaces.
     pub fn prose(text: &str) -> Self {
         Self {
             text: sanitize::prose(text).into_owned(),
@@ -144,32 +146,31 @@ impl From<String> for Span {
     }
 }
 
-/// A text that is wrapped.
+/// Word-wrapped text.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Paragraph {
-    /// Spans before it on its first line, which never wraps.
+    /// A prefix for the first line, which is never wrapped.
     pub lead: Vec<Span>,
     pub text: Span,
-    /// Blanks before the first line.
+    /// The indentation of the first line.
     pub first: usize,
-    /// Blanks before each other line.
+    /// The indentation of continuation lines.
     pub rest: usize,
-    /// Whether words that are longer than a line are broken. Others run over the edge, so that they
+    /// Whether to split words that are longer than a line. Otherwise they overflow, so that they
     /// can be copied.
     pub breaks: bool,
 }
 
-/// A table whose widths the terminal writer finds.
+/// A table that the writer lays out.
 #[derive(Clone, Debug)]
 pub(crate) struct Table {
     pub header: Vec<Cell>,
     pub rows: Vec<Vec<Cell>>,
     pub widths: Widths,
-    /// Blanks before each line.
     pub indent: usize,
-    /// The character that fills the line below the heading; none: no line.
+    /// The character for the line below the header, if any.
     pub rule: Option<char>,
-    /// Blanks on both sides of a cell.
+    /// The left and right padding of each cell.
     pub padding: (u16, u16),
     /// Whether columns are aligned in Markdown, too.
     pub aligned: bool,
@@ -190,7 +191,7 @@ impl Default for Table {
 }
 
 impl Table {
-    /// A table without rows.
+    /// Creates an empty table.
     pub fn new<T: Into<Cell>>(header: impl IntoIterator<Item = T>, widths: Widths) -> Self {
         Self {
             header: header.into_iter().map(Into::into).collect(),
@@ -204,19 +205,19 @@ impl Table {
     }
 }
 
-/// How wide the columns of a table are.
+/// The strategy for column widths.
 #[derive(Clone, Debug, Default)]
 pub(crate) enum Widths {
     /// As wide as their cells.
     #[default]
     Natural,
-    /// Together no wider than the terminal; cells wrap.
+    /// Wrap cells to fit the terminal.
     Within,
-    /// The width without padding, where it is given.
+    /// Explicit widths, excluding padding. `None` uses the content's width.
     Fixed(Vec<Option<usize>>),
 }
 
-/// A cell of a table: lines without anything that a terminal would obey.
+/// A table cell with one or more sanitized lines.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Cell {
     lines: String,
@@ -231,7 +232,7 @@ impl Cell {
         }
     }
 
-    /// A cell of several lines.
+    /// Creates a multi-line cell.
     pub fn lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>, style: Style) -> Self {
         let lines: Vec<String> = lines
             .into_iter()
@@ -250,12 +251,12 @@ impl<T: AsRef<str>> From<T> for Cell {
     }
 }
 
-/// A term and what it means.
+/// An entry of a definition list.
 #[derive(Clone, Debug)]
 pub(crate) struct Entry {
     term: String,
     text: String,
-    /// Whether the term is a sign of ours, and no name.
+    /// Whether the term is a legend symbol rather than a name from a manifest.
     sign: bool,
 }
 
@@ -278,13 +279,13 @@ impl Entry {
     }
 }
 
-/// The mark of an entry of a list.
+/// The marker of a list item.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Mark {
     Bullet,
-    /// From 1.
+    /// A one-based number.
     Number(usize),
-    /// None: it goes on with the entry above.
+    /// No marker: the block continues the previous item.
     Below,
 }
 
@@ -292,29 +293,30 @@ pub(crate) enum Mark {
 #[derive(Clone, Debug)]
 pub(crate) enum Block {
     Heading(String),
-    /// A line; it goes on below only where it is longer than the terminal is wide.
+    /// A line that wraps with a hanging indent.
     Line(Vec<Span>),
-    /// A text of parts that stand out differently, wrapped.
+    /// Wrapped text with mixed styles.
     Flow(Vec<Span>),
-    /// A text that is wrapped.
+    /// Word-wrapped text.
     Paragraph(Paragraph),
-    /// Terms with their meanings, side by side.
+    /// A definition list.
     List(Vec<Entry>),
     Table(Table),
-    /// A part of a list whose marks and margins a terminal gets from the block itself.
+    /// A list item. The terminal writer ignores the marker and uses the block's own prefix and
+    /// indentation.
     Item(Mark, Box<Block>),
-    /// Rows with sentences between them.
+    /// A table with notes between its rows.
     Grid(Grid),
-    /// An explanation beside the answer.
+    /// Explanatory text that `--quiet` omits.
     Remark(Vec<Block>),
     Blank,
 }
 
 impl Block {
-    /// Takes remarks out of it, and says whether it is an answer.
+    /// Removes nested remarks, and returns whether `--quiet` keeps the block.
     fn is_answer(&mut self) -> bool {
-        if let Self::Grid(of) = self {
-            of.rows.retain_mut(|row| match row {
+        if let Self::Grid(grid) = self {
+            grid.rows.retain_mut(|row| match row {
                 Row::Cells(_) => true,
                 Row::Between(block) => block.is_answer(),
             });
@@ -323,14 +325,14 @@ impl Block {
     }
 }
 
-/// A text for people.
+/// Human-readable output, independent of its format.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Document {
     blocks: Vec<Block>,
 }
 
 impl Document {
-    /// A document of one line.
+    /// Creates a single-line document.
     pub fn of_line(spans: impl IntoIterator<Item = impl Into<Span>>) -> Self {
         let mut document = Self::default();
         document.line(spans);
@@ -341,12 +343,12 @@ impl Document {
         self.blocks.push(block);
     }
 
-    /// Adds all of another document.
+    /// Appends the blocks of another document.
     pub fn append(&mut self, other: Self) {
         self.blocks.extend(other.blocks);
     }
 
-    /// Adds an explanation beside the answer, such as a legend.
+    /// Adds explanatory text that `--quiet` omits, such as a legend.
     pub fn remark(&mut self, say: impl FnOnce(&mut Self)) {
         let mut remark = Self::default();
         say(&mut remark);
@@ -355,7 +357,7 @@ impl Document {
         }
     }
 
-    /// The document itself, or only the answer without remarks.
+    /// Removes all remarks if `quiet` is set.
     pub fn quiet(mut self, quiet: bool) -> Self {
         if quiet {
             self.blocks.retain_mut(Block::is_answer);
@@ -371,17 +373,17 @@ impl Document {
         self.push(Block::Heading(sanitize::line(text.as_ref()).into_owned()));
     }
 
-    /// A line; it goes on below only where it is longer than the terminal is wide.
+    /// Adds a line that wraps with a hanging indent.
     pub fn line(&mut self, spans: impl IntoIterator<Item = impl Into<Span>>) {
         self.push(Block::Line(spans.into_iter().map(Into::into).collect()));
     }
 
-    /// A text of parts that stand out differently, wrapped.
+    /// Adds wrapped text with mixed styles.
     pub fn flow(&mut self, spans: Vec<Span>) {
         self.push(Block::Flow(spans));
     }
 
-    /// A text that is wrapped below a margin.
+    /// Adds an indented paragraph. Long words overflow.
     pub fn paragraph(&mut self, indent: usize, text: impl Into<Span>) {
         self.push(Block::Paragraph(Paragraph {
             text: text.into(),
@@ -391,7 +393,7 @@ impl Document {
         }));
     }
 
-    /// The same with long words broken, so that nothing runs over the edge.
+    /// Adds an indented paragraph. Long words are split.
     pub fn wrapped(&mut self, indent: usize, text: impl Into<Span>) {
         self.push(Block::Paragraph(Paragraph {
             text: text.into(),
@@ -402,7 +404,7 @@ impl Document {
         }));
     }
 
-    /// Takes what `say` adds as a part of a list.
+    /// Adds the blocks that the closure writes as one list item.
     pub fn item(&mut self, mark: Mark, say: impl FnOnce(&mut Self)) {
         let mut item = Self::default();
         say(&mut item);
@@ -413,7 +415,7 @@ impl Document {
         }));
     }
 
-    /// A list; nothing where it has no entries.
+    /// Adds a definition list, unless it is empty.
     pub fn list(&mut self, entries: impl IntoIterator<Item = Entry>) {
         let entries: Vec<Entry> = entries.into_iter().collect();
         if !entries.is_empty() {
@@ -421,7 +423,7 @@ impl Document {
         }
     }
 
-    /// The document for a terminal.
+    /// Renders the document for a terminal.
     pub fn text(&self, look: Look) -> String {
         terminal::text(&self.blocks, look)
     }

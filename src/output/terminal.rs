@@ -1,4 +1,4 @@
-//! Documents for a terminal of some width.
+//! Writes documents for a terminal.
 
 use comfy_table::{
     Attribute, Color as CellColor, ColumnConstraint, ContentArrangement, LineStyle, TableStyle,
@@ -9,7 +9,7 @@ use owo_colors::OwoColorize;
 use super::wrap::{Long, padded, width, wrap};
 use super::{Block, Cell, Color, Entry, Look, Paragraph, Span, Style, Table, Widths};
 
-/// The text of some blocks.
+/// Renders blocks as text.
 pub(super) fn text(blocks: &[Block], look: Look) -> String {
     let mut out = String::new();
     blocks
@@ -27,11 +27,11 @@ pub(super) fn block(block: &Block, look: Look, out: &mut String) {
         }
         Block::Line(spans) => lines(spans, HANGING, look, out),
         Block::Flow(spans) => lines(spans, 0, look, out),
-        Block::Paragraph(of) => paragraph(of, look, out),
+        Block::Paragraph(content) => paragraph(content, look, out),
         Block::List(entries) => list(entries, look.width, out),
-        Block::Table(of) => table(of, look, out),
-        Block::Item(_, of) => self::block(of, look, out),
-        Block::Grid(of) => of.write(look, out),
+        Block::Table(content) => table(content, look, out),
+        Block::Item(_, content) => self::block(content, look, out),
+        Block::Grid(content) => content.write(look, out),
         Block::Remark(blocks) => {
             for block in blocks {
                 self::block(block, look, out);
@@ -41,31 +41,31 @@ pub(super) fn block(block: &Block, look: Look, out: &mut String) {
     }
 }
 
-fn paragraph(of: &Paragraph, look: Look, out: &mut String) {
-    let lead: usize = of.lead.iter().map(|span| width(&span.text)).sum();
-    let long = if of.breaks {
+fn paragraph(paragraph: &Paragraph, look: Look, out: &mut String) {
+    let lead: usize = paragraph.lead.iter().map(|span| width(&span.text)).sum();
+    let long = if paragraph.breaks {
         Long::Breaks
     } else {
         Long::RunsOver
     };
     let (first, rest) = (
-        look.width.saturating_sub(of.first + lead),
-        look.width.saturating_sub(of.rest),
+        look.width.saturating_sub(paragraph.first + lead),
+        look.width.saturating_sub(paragraph.rest),
     );
-    for (at, text) in wrap(&of.text.text, first, rest, long)
+    for (at, text) in wrap(&paragraph.text.text, first, rest, long)
         .into_iter()
         .enumerate()
     {
-        let text = painted(&text, of.text.style, look);
+        let text = painted(&text, paragraph.text.style, look);
         if at == 0 {
-            push(of.first, &(line(&of.lead, look) + &text), out);
+            push(paragraph.first, &(line(&paragraph.lead, look) + &text), out);
         } else {
-            push(of.rest, &text, out);
+            push(paragraph.rest, &text, out);
         }
     }
 }
 
-/// A line, without blanks at its end.
+/// Writes an indented line without trailing whitespace.
 fn push(indent: usize, line: &str, out: &mut String) {
     let line = line.trim_end();
     if !line.is_empty() {
@@ -75,7 +75,7 @@ fn push(indent: usize, line: &str, out: &mut String) {
     out.push('\n');
 }
 
-/// A line; what does not fit goes on below, so much further to the right.
+/// Wraps spans, indenting continuation lines by `hanging` more columns.
 fn lines(spans: &[Span], hanging: usize, look: Look, out: &mut String) {
     if spans.iter().map(Span::width).sum::<usize>() <= look.width {
         return push(0, &line(spans, look), out);
@@ -88,7 +88,7 @@ fn lines(spans: &[Span], hanging: usize, look: Look, out: &mut String) {
         .iter()
         .enumerate()
     {
-        // Nothing but blanks lies between two lines.
+        // Wrapping only removes whitespace, so each part occurs in the text.
         at += text[at..].find(part.as_str()).unwrap_or(0);
         let end = at + part.len();
         push(
@@ -100,10 +100,10 @@ fn lines(spans: &[Span], hanging: usize, look: Look, out: &mut String) {
     }
 }
 
-/// The indentation of the further lines of a wrapped one.
+/// The indentation of continuation lines.
 const HANGING: usize = 2;
 
-/// A part of a line, by bytes of its text.
+/// Renders a byte range of the concatenated spans.
 fn cut(spans: &[Span], from: usize, to: usize, look: Look) -> String {
     let mut start = 0;
     let mut out = String::new();
@@ -127,7 +127,7 @@ fn line(spans: &[Span], look: Look) -> String {
         .collect()
 }
 
-/// A text that was cleaned, with its colour.
+/// Applies a style to text that is already sanitized.
 pub(super) fn painted(text: &str, style: Style, look: Look) -> String {
     if !look.color || style == Style::PLAIN || text.is_empty() {
         return text.to_owned();
@@ -158,7 +158,7 @@ fn escapes(style: Style) -> owo_colors::Style {
     }
 }
 
-/// Terms with their meanings below each other.
+/// Writes a definition list in two columns.
 fn list(entries: &[Entry], most: usize, out: &mut String) {
     let longest = entries
         .iter()
@@ -181,12 +181,10 @@ fn list(entries: &[Entry], most: usize, out: &mut String) {
     }
 }
 
-/// The columns that a table needs for its texts on one line, or for its longest words, each with
-/// its
-/// padding.
-fn needs(of: &Table, text: impl Fn(&str) -> usize) -> Vec<usize> {
-    let padding = usize::from(of.padding.0 + of.padding.1);
-    let rows = || std::iter::once(&of.header).chain(&of.rows);
+/// Returns each column's width including padding, measuring cell lines with `text`.
+fn needs(table: &Table, text: impl Fn(&str) -> usize) -> Vec<usize> {
+    let padding = usize::from(table.padding.0 + table.padding.1);
+    let rows = || std::iter::once(&table.header).chain(&table.rows);
     let needed = |at: usize| {
         rows()
             .filter_map(|row| row.get(at))
@@ -194,22 +192,22 @@ fn needs(of: &Table, text: impl Fn(&str) -> usize) -> Vec<usize> {
             .map(&text)
             .max()
     };
-    (0..of.header.len())
+    (0..table.header.len())
         .map(|at| needed(at).unwrap_or(0) + padding)
         .collect()
 }
 
-/// The cells of each row below each other, after their headings.
-fn stacked(of: &Table, look: Look, out: &mut String) {
-    let indent = of.indent + usize::from(of.padding.0);
-    let labels = of
+/// Writes each row as `heading  value` lines, for terminals that are too narrow for the table.
+fn stacked(table: &Table, look: Look, out: &mut String) {
+    let indent = table.indent + usize::from(table.padding.0);
+    let labels = table
         .header
         .iter()
         .skip(1)
         .map(|cell| width(&cell.lines))
         .max();
     let (first, rest) = (indent + HANGING, labels.unwrap_or(0) + HANGING);
-    for row in &of.rows {
+    for row in &table.rows {
         let texts = |cell: &Cell, room: usize| -> Vec<String> {
             cell.lines
                 .lines()
@@ -223,7 +221,7 @@ fn stacked(of: &Table, look: Look, out: &mut String) {
                 .iter()
                 .enumerate()
             {
-                match of.header.get(at).filter(|_| at > 0) {
+                match table.header.get(at).filter(|_| at > 0) {
                     Some(heading) => {
                         let label = if n == 0 { heading.lines.as_str() } else { "" };
                         push(first, &(padded(label, rest) + text), out);
@@ -235,17 +233,17 @@ fn stacked(of: &Table, look: Look, out: &mut String) {
     }
 }
 
-fn table(of: &Table, look: Look, out: &mut String) {
-    let fixed = matches!(of.widths, Widths::Fixed(_));
-    let room = look.width.saturating_sub(of.indent);
+fn table(source: &Table, look: Look, out: &mut String) {
+    let fixed = matches!(source.widths, Widths::Fixed(_));
+    let room = look.width.saturating_sub(source.indent);
     let fits = |needs: &[usize]| fixed || needs.iter().sum::<usize>() <= room;
-    let words = needs(of, |line| line.split(' ').map(width).max().unwrap_or(0));
+    let words = needs(source, |line| line.split(' ').map(width).max().unwrap_or(0));
     if !fits(&words) {
-        return stacked(of, look, out);
+        return stacked(source, look, out);
     }
-    let within = matches!(of.widths, Widths::Within) || !fits(&needs(of, width));
+    let within = matches!(source.widths, Widths::Within) || !fits(&needs(source, width));
     let mut table = comfy_table::Table::new();
-    table.load_style(match of.rule {
+    table.load_style(match source.rule {
         Some(fill) => TableStyle::new().header_separator(LineStyle::none().fill(fill)),
         None => comfy_table::presets::NOTHING,
     });
@@ -254,7 +252,7 @@ fn table(of: &Table, look: Look, out: &mut String) {
     } else {
         table.force_no_tty();
     }
-    match &of.widths {
+    match &source.widths {
         Widths::Natural | Widths::Within if within => {
             table
                 .set_content_arrangement(ContentArrangement::Dynamic)
@@ -267,21 +265,21 @@ fn table(of: &Table, look: Look, out: &mut String) {
                 .set_width(u16::MAX);
         }
     }
-    let cells = |cells: &[Cell]| cells.iter().map(|of| cell(of, look)).collect::<Vec<_>>();
-    table.set_header(cells(&of.header));
-    table.add_rows(of.rows.iter().map(|row| cells(row)));
+    let cells = |cells: &[Cell]| cells.iter().map(|content| cell(content, look)).collect::<Vec<_>>();
+    table.set_header(cells(&source.header));
+    table.add_rows(source.rows.iter().map(|row| cells(row)));
     for (at, column) in table.column_iter_mut().enumerate() {
-        column.set_padding(of.padding);
-        let fixed = if let Widths::Fixed(all) = &of.widths {
+        column.set_padding(source.padding);
+        let fixed = if let Widths::Fixed(all) = &source.widths {
             all.get(at).copied().flatten()
         } else {
             None
         };
         if let Some(fixed) = fixed {
-            let all = columns(fixed + usize::from(of.padding.0 + of.padding.1));
+            let all = columns(fixed + usize::from(source.padding.0 + source.padding.1));
             column.set_constraint(ColumnConstraint::Absolute(Width::Fixed(all)));
         } else if within && let Some(word) = words.get(at) {
-            // No word is broken.
+            // Prevent breaks inside words.
             column.set_constraint(ColumnConstraint::LowerBoundary(Width::Fixed(columns(
                 *word,
             ))));
@@ -290,19 +288,19 @@ fn table(of: &Table, look: Look, out: &mut String) {
     table
         .trim_fmt()
         .lines()
-        .for_each(|line| push(of.indent, line, out));
+        .for_each(|line| push(source.indent, line, out));
 }
 
 fn columns(width: usize) -> u16 {
     width.try_into().unwrap_or(u16::MAX)
 }
 
-fn cell(of: &Cell, look: Look) -> comfy_table::Cell {
-    let cell = comfy_table::Cell::new(&of.lines);
+fn cell(content: &Cell, look: Look) -> comfy_table::Cell {
+    let cell = comfy_table::Cell::new(&content.lines);
     if !look.color {
         return cell;
     }
-    let cell = match of.style.color {
+    let cell = match content.style.color {
         None => cell,
         Some(Color::Red) => cell.fg(CellColor::Red),
         Some(Color::Green) => cell.fg(CellColor::Green),
@@ -310,7 +308,7 @@ fn cell(of: &Cell, look: Look) -> comfy_table::Cell {
         Some(Color::Cyan) => cell.fg(CellColor::Cyan),
         Some(Color::Grey) => cell.fg(CellColor::DarkGrey),
     };
-    if of.style.bold {
+    if content.style.bold {
         cell.add_attribute(Attribute::Bold)
     } else {
         cell

@@ -1,9 +1,8 @@
-//! Texts on lines of some width, and how wide a text is on a terminal: columns are counted, not
-//! characters.
+//! Word wrapping by terminal display width.
 
 use unicode_width::UnicodeWidthStr;
 
-/// Width of a text on a terminal, in columns.
+/// Returns the display width in columns.
 pub(crate) fn width(text: &str) -> usize {
     if text.is_ascii() {
         text.len()
@@ -12,18 +11,18 @@ pub(crate) fn width(text: &str) -> usize {
     }
 }
 
-/// A text, padded with blanks to a width in columns.
+/// Pads text with spaces to the given display width.
 pub(crate) fn padded(text: &str, columns: usize) -> String {
     format!("{text}{}", " ".repeat(columns.saturating_sub(width(text))))
 }
 
 /// The characters after which a long word may break.
 const PUNCTUATION: [char; 5] = ['-', '.', '_', ':', ','];
-/// The longest word, in columns, that does not break where there is another way.
+/// Words up to this width are split only as a last resort.
 const SHORT: usize = 24;
 
-/// The columns of a text that breaks only at blanks, in long words after slashes, and in parts that
-/// are still long after other punctuation; not there, where readers copy `names`.
+/// Returns the minimum width for wrapping at spaces, and inside long words after slashes or
+/// punctuation. With `names`, punctuation is not a break point.
 pub(crate) fn narrowest(text: &str, names: bool) -> usize {
     let pieces = text.split(' ').flat_map(|word| {
         let is_long = |text: &str| width(text) > SHORT;
@@ -46,14 +45,14 @@ pub(crate) fn narrowest(text: &str, names: bool) -> usize {
 /// The treatment of a word that is longer than a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Long {
-    /// It is broken: after slashes, then after other punctuation, then anywhere.
+    /// Split it after slashes, then after other punctuation, then anywhere.
     Breaks,
-    /// It has a line of its own and runs over the edge.
+    /// Put it on its own line and let it overflow.
     RunsOver,
 }
 
-/// Breaks a text into lines at blanks; `first` is the room on the first line, `rest` that on the
-/// others. Nothing is left out but the blanks at line ends.
+/// Wraps text to `first` columns on the first line and `rest` on the others. Only trailing spaces
+/// are dropped.
 pub(crate) fn wrap(text: &str, first: usize, rest: usize, long: Long) -> Vec<String> {
     let mut lines = Lines {
         done: Vec::new(),
@@ -126,7 +125,7 @@ impl Lines {
     }
 }
 
-/// How many bytes of a text fit, at least one character.
+/// Returns the byte length of the longest prefix that fits, which has at least one character.
 fn fitting(text: &str, most: usize) -> usize {
     let mut used = 0;
     for (at, c) in text.char_indices() {
@@ -170,7 +169,7 @@ mod tests {
         assert_eq!(wrap("漢字", 1, 1, Long::Breaks), ["漢", "字"]);
     }
 
-    /// A word of megabytes is walked once.
+    /// Splitting a very long word must take linear time.
     #[test]
     fn words_of_megabytes_are_broken_at_once() {
         let lines = wrap(&"x".repeat(4 << 20), 3, 4, Long::Breaks);

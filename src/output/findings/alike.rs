@@ -1,5 +1,5 @@
-//! Findings of the same kind as one excerpt: a mistake that eighty entries repeat is one mistake to
-//! a person. Only for people: machine formats list all findings.
+//! Groups findings that repeat one mistake across many entries. Machine-readable formats always
+//! list every finding.
 
 use std::collections::BTreeMap;
 
@@ -7,29 +7,27 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize::text as escaped;
 use crate::base::source::Sources;
 
-/// Maximum number of findings of a kind that are shown each by itself.
+/// Up to this many similar findings are shown individually.
 const FEW: usize = 3;
-/// Maximum number of places of the others that are named.
+/// The maximum number of additional locations listed for a group.
 const NAMED: usize = 6;
-/// Maximum number of helps that are shown beside that of the first.
+/// The maximum number of additional help texts shown for a group.
 const HELPS: usize = 3;
 
-/// The key of alike findings: the rule, the severity, and field, message and help without names and
-/// numbers.
+/// The grouping key: rule, severity, field, message and help, with names and numbers masked.
 type Kind<'a> = (&'a str, Severity, String, String, Option<String>);
 
-/// A finding that is shown, and those like it that are not.
+/// A representative finding and its repetitions.
 #[derive(Debug)]
 pub(crate) struct Alike<'a> {
     pub first: &'a Finding,
-    /// Its position among the findings.
+    /// The index of `first` among all findings.
     pub at: usize,
     pub others: Vec<&'a Finding>,
 }
 
-/// Groups findings where there are many that one rule says in the same words, with the same help,
-/// about the same field of different entries. Each group stands where its first finding does.
-/// `alone`: those by position that are not to be grouped.
+/// Groups frequent similar findings at the position of their first occurrence. Indexes for which
+/// `alone` returns true are never grouped.
 pub(crate) fn alike<'a>(findings: &[&'a Finding], alone: impl Fn(usize) -> bool) -> Vec<Alike<'a>> {
     let mut kinds: BTreeMap<Kind<'_>, Vec<usize>> = BTreeMap::new();
     for (at, finding) in findings.iter().enumerate().filter(|(at, _)| !alone(*at)) {
@@ -75,8 +73,8 @@ pub(crate) fn alike<'a>(findings: &[&'a Finding], alone: impl Fn(usize) -> bool)
 }
 
 impl Alike<'_> {
-    /// `77 more like this, in lines 25, 31, 37, 43, 49, 55, … (--max-findings 0 shows all)`; a line
-    /// for each help, since what the first one's help names may be wrong for others.
+    /// Returns lines such as `77 more like this, in lines 25, 31, …`. There is one per help text,
+    /// because the first finding's help may not apply to the others.
     pub fn more(&self, sources: &Sources) -> Vec<String> {
         let mut helps: Vec<(Option<&str>, Vec<&Finding>)> = Vec::new();
         for other in &self.others {
@@ -88,7 +86,7 @@ impl Alike<'_> {
         }
         let own = self.first.help.as_deref();
         let few = helps.iter().filter(|(help, _)| *help != own).count() <= HELPS;
-        // Where there are many helps, those are named that several findings share.
+        // With many different help texts, show only those that several findings share.
         let (mut shown, mut rest) = (Vec::new(), Vec::new());
         for (help, findings) in helps {
             if help == own {
@@ -118,7 +116,7 @@ impl Alike<'_> {
             let places = self.places(&rest, sources);
             let number = rest.len();
             lines.push(format!(
-                "{number} more like this, each with help of its own{places}"
+                "{number} more like this, with different help{places}"
             ));
         }
         if let Some(last) = lines.last_mut() {
@@ -159,7 +157,7 @@ impl Alike<'_> {
     }
 }
 
-/// A text with `…` for what stands in backquotes and for numbers.
+/// Replaces numbers and text in backticks with `…`.
 fn without_names(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for (n, part) in text.split('`').enumerate() {
@@ -172,7 +170,7 @@ fn without_names(text: &str) -> String {
     out
 }
 
-/// A text with `…` for numbers, versions and positions; digits in a word stay.
+/// Replaces numbers and versions with `…`, but keeps digits inside words.
 fn without_numbers(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut before = ' ';

@@ -1,9 +1,8 @@
-//! Names of files for services that know nothing but a checkout: relative to its root, wherever in
-//! it a run takes place.
+//! Makes file paths relative to the repository root, as CI services require.
 
 use std::borrow::Cow;
 
-/// A checkout that a run takes place in.
+/// The repository checkout that contains the working directory.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checkout {
     root: String,
@@ -11,8 +10,7 @@ pub struct Checkout {
 }
 
 impl Checkout {
-    /// `root`: its path; `below`: the path from there to the directory that names of files are
-    /// relative to, empty where that is the root. Both with forward slashes.
+    /// `below` is the working directory relative to `root`, or empty. Both use forward slashes.
     #[must_use]
     pub fn new(root: &str, below: &str) -> Self {
         Self {
@@ -21,8 +19,8 @@ impl Checkout {
         }
     }
 
-    /// A name from the root. A file outside has its whole path; a name that is not a file, such as
-    /// `<stdin>`, stays.
+    /// Returns the path relative to the root. Files outside the checkout get an absolute path, and
+    /// names such as `<stdin>` are unchanged.
     #[must_use]
     pub fn name<'n>(&self, name: &'n str) -> Cow<'n, str> {
         if name.starts_with('<') || (is_absolute(name) && self.inside(name).is_none()) {
@@ -42,7 +40,7 @@ impl Checkout {
         }
     }
 
-    /// The rest of an absolute path in the checkout.
+    /// Strips the root from an absolute path.
     fn inside<'n>(&self, name: &'n str) -> Option<&'n str> {
         name.strip_prefix(self.root.as_str())?
             .strip_prefix('/')
@@ -60,7 +58,7 @@ pub(super) fn has_drive(name: &str) -> bool {
     matches!(name.as_bytes(), [letter, b':', b'/', ..] if letter.is_ascii_alphabetic())
 }
 
-/// A path without `.` and `..`; none where it leads out of what it is relative to.
+/// Resolves `.` and `..`. Returns `None` if the path escapes its base.
 fn normal(path: &str) -> Option<String> {
     let mut parts: Vec<&str> = Vec::new();
     for part in path.split('/') {
@@ -98,7 +96,7 @@ mod tests {
         assert_eq!(
             below.name("../../../../../b.yaml"),
             "../../../../../b.yaml",
-            "beyond the root of all"
+            "above the file system root"
         );
         assert_eq!(below.name("<stdin>"), "<stdin>");
         assert_eq!(

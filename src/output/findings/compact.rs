@@ -1,4 +1,4 @@
-//! One line a finding, for grep and editors: `file:line:column: severity[rule] message`.
+//! The compact format, for grep and editors: `file:line:column: severity[rule] message`.
 
 use std::io::{self, Write};
 
@@ -15,7 +15,7 @@ pub(super) fn write(
     look: Look<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    // One line is one finding, however wide the terminal is.
+    // Never wrap, so that each finding stays on one line.
     let look = Look {
         width: usize::MAX,
         ..look
@@ -52,8 +52,7 @@ fn single(
     )
 }
 
-/// Findings that say the same, at the place of the first: without its field, which is not that of
-/// the others.
+/// Writes a group at its first location. The field path is omitted because it varies.
 pub(super) fn folded(
     group: &Folded<'_>,
     sources: &Sources,
@@ -78,7 +77,7 @@ fn line(
 ) -> io::Result<()> {
     let source = sources.get(finding.place.file);
     let at = source.position(finding.place.span.start);
-    // Values may hold line ends.
+    // Values can contain line breaks.
     let text = text.replace("\r\n", "\n").replace(['\n', '\r'], " ");
     let line = [
         Span::new(source.name(), Style::BOLD),

@@ -1,5 +1,5 @@
-//! Fingerprints: by which a service that shows findings knows one again after lines have moved.
-//! They never depend on positions.
+//! Fingerprints let CI services recognize a finding after lines have moved. They never depend on
+//! positions.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use crate::base::source::Sources;
 use crate::check::lint::Outcome;
 use crate::output::findings::Look;
 
-/// A fingerprint for each finding, no two alike: equal findings are numbered in their order.
+/// Returns a unique fingerprint per finding. Duplicates get a sequence number.
 pub(super) fn fingerprints(outcome: &Outcome, sources: &Sources, look: Look<'_>) -> Vec<String> {
     let mut seen: BTreeMap<u128, usize> = BTreeMap::new();
     let one = |finding: &Finding| {
@@ -24,8 +24,8 @@ pub(super) fn fingerprints(outcome: &Outcome, sources: &Sources, look: Look<'_>)
     outcome.findings.iter().map(one).collect()
 }
 
-/// FNV-1a of the parts that identify a finding. It belongs to the contract: another hash makes
-/// every known finding a new one.
+/// Computes the FNV-1a hash of a finding's identity. It must stay stable, or every known finding
+/// would be reported as new.
 fn hash(finding: &Finding, file: &str) -> u128 {
     let subject = &finding.subject;
     let [kind, namespace, name] = [&subject.kind, &subject.namespace, &subject.name]
@@ -39,7 +39,7 @@ fn hash(finding: &Finding, file: &str) -> u128 {
         finding.anchor.as_str(),
     ]
     .map(str::as_bytes);
-    // A byte that no text has parts them.
+    // 0xFF is a safe separator because it never occurs in UTF-8.
     parts
         .join(&0xFF)
         .into_iter()

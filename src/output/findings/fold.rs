@@ -1,5 +1,4 @@
-//! Equal findings of many Shoots as one: what differs in nothing but the names of Shoot and worker
-//! pool. Other findings stay by themselves.
+//! Implements `--summary`: merges findings that differ only in their Shoot and worker pool names.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,21 +7,21 @@ use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::ObjectKind;
 
-/// Findings that say the same.
+/// A group of findings that differ only in their Shoot and worker pool names.
 #[derive(Debug)]
 pub(super) struct Folded<'a> {
     pub first: &'a Finding,
-    /// Its position among the findings.
+    /// The index of `first` among all findings.
     pub at: usize,
-    /// The message without names.
+    /// The message, with Shoot and worker pool names replaced by `…`.
     pub message: Cow<'a, str>,
     pub count: usize,
-    /// The Shoots that they are about: namespace and name.
+    /// The namespaces and names of the affected Shoots.
     shoots: BTreeSet<(Option<&'a str>, Option<&'a str>)>,
 }
 
 impl Folded<'_> {
-    /// How many Shoots they are about; none for what is not about Shoots.
+    /// Returns the number of affected Shoots, which is zero for other kinds of object.
     pub fn shoots(&self) -> usize {
         self.shoots.len()
     }
@@ -37,7 +36,7 @@ impl Folded<'_> {
     }
 }
 
-/// Folds findings; each group stands where its first finding does.
+/// Groups findings at the position of their first occurrence.
 pub(super) fn fold(findings: &[Finding]) -> Vec<Folded<'_>> {
     let mut folded: Vec<Folded<'_>> = Vec::new();
     let mut known: BTreeMap<(&str, Severity, Cow<'_, str>), usize> = BTreeMap::new();
@@ -76,7 +75,7 @@ pub(super) fn fold(findings: &[Finding]) -> Vec<Folded<'_>> {
     folded
 }
 
-/// A message with `…` for the names of worker pools and Shoots.
+/// Replaces Shoot and worker pool names with `…`.
 fn without_names(message: &str) -> Cow<'_, str> {
     const BEFORE: [&str; 2] = ["pool `", "Shoot `"];
     let mut out = String::new();

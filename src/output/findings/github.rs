@@ -1,5 +1,4 @@
-//! Workflow commands of GitHub Actions, which show findings beside the lines of a change: one group
-//! a file.
+//! Writes findings as GitHub Actions annotations, with one log group per file.
 
 use std::io::{self, Write};
 
@@ -62,22 +61,21 @@ fn annotation(
         "::{command} title={title},file={file},line={},col={}",
         start.line, start.column
     )?;
-    // Columns are refused where an annotation covers several lines: then it stands where the
-    // finding begins.
+    // GitHub rejects columns in multi-line annotations, so those mark only their start.
     if end.line == start.line {
         write!(out, ",endLine={},endColumn={}", end.line, end.column)?;
     }
     writeln!(out, "::{}", data(&full_message(finding)))
 }
 
-/// A message: a line end would end the command, and `%` begins an escape.
+/// Escapes a message. A newline would end the command, and `%` starts an escape.
 fn data(text: &str) -> String {
     escaped(&text.replace("\r\n", "\n").replace('\r', "\n"))
         .replace('%', "%25")
         .replace('\n', "%0A")
 }
 
-/// A property: here `:` and `,` end the value.
+/// Escapes a property value, in which `:` and `,` are also delimiters.
 fn property(text: &str) -> String {
     data(text).replace(':', "%3A").replace(',', "%2C")
 }

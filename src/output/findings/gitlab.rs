@@ -1,4 +1,4 @@
-//! Code quality reports of GitLab: those of Code Climate that it reads.
+//! Writes a GitLab Code Quality report, which is a subset of the Code Climate format.
 
 use std::borrow::Cow;
 use std::io::{self, Write};

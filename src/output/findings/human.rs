@@ -1,4 +1,4 @@
-//! Findings as excerpts of the source, for people.
+//! The default format: findings with source excerpts.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
@@ -14,9 +14,9 @@ use crate::output::findings::fold::fold;
 use crate::output::findings::{Look, statistics, summary};
 use crate::output::{self, Block, Color, Document, Paragraph, Style};
 
-/// How many lines a related place may be away and still share the finding's excerpt.
+/// A related location within this many lines shares the finding's excerpt.
 const NEAR_LINES: usize = 4;
-/// How many columns of one line a related place may be away and still share the finding's excerpt.
+/// A related location on the same line shares the excerpt if it is within this many columns.
 const NEAR_COLUMNS: u32 = 80;
 
 pub(super) fn write(
@@ -33,7 +33,7 @@ pub(super) fn write(
     let groups = look.folded.then(|| fold(&outcome.findings));
     let findings: Vec<&Finding> = match &groups {
         Some(groups) => groups.iter().map(|group| group.first).collect(),
-        // The server reports some errors twice on update; once is enough for a person.
+        // The API server reports some errors twice on update. Show them once.
         None => outcome
             .findings
             .chunk_by(|a, b| a == b)
@@ -46,14 +46,14 @@ pub(super) fn write(
             .and_then(|groups| groups.get(at))
             .filter(|group| group.count > 1)
     };
-    // A consequence stands in a line after its cause, where both are drawn.
+    // Follow-on findings are listed below their cause instead of getting their own excerpt.
     let (findings, consequences) = match look.folded {
         true => (findings, BTreeMap::new()),
         false => behind(findings),
     };
     let all = look.max_findings == usize::MAX;
     let alike = alike(&findings, |at| all || folded(at).is_some());
-    // The worst come first when not all are shown; those that are shown keep their order.
+    // When truncating, keep the most severe findings in their original order.
     let shown = shown(&alike, look.max_findings);
     let mut text = String::new();
     for (one, _) in alike.iter().zip(&shown).filter(|(_, shown)| **shown) {
@@ -108,7 +108,7 @@ pub(super) fn write(
     closing(outcome, look, out)
 }
 
-/// The counts of the run.
+/// Writes the summary line.
 fn closing(outcome: &Outcome, look: Look<'_>, out: &mut dyn Write) -> io::Result<()> {
     if look.quiet {
         return Ok(());
@@ -128,11 +128,11 @@ fn closing(outcome: &Outcome, look: Look<'_>, out: &mut dyn Write) -> io::Result
     )
 }
 
-/// Draws an excerpt of a text that keeps cpcap from its work, such as a configuration file. `what`:
-/// a title, such as the path to the value.
+/// Writes a fatal error with a source excerpt, for example from a configuration file. `what` is the
+/// title, usually a field path.
 ///
 /// # Errors
-/// When the writer fails.
+/// Returns the writer's error.
 pub fn failure(
     what: &str,
     message: &str,
@@ -160,14 +160,15 @@ pub fn failure(
     writeln!(out, "{text}")
 }
 
-/// By what a finding is found that others follow from.
+/// Identifies a finding as the cause of others.
 type Key<'a> = (&'a str, &'a FieldPath, Place);
 
 fn key(finding: &Finding) -> Key<'_> {
     (finding.rule, &finding.field, finding.place)
 }
 
-/// The findings that do not follow from others, and those that do, by the first cause of each.
+/// Splits findings into independent ones and follow-on findings, which are keyed by their root
+/// cause.
 fn behind(findings: Vec<&Finding>) -> (Vec<&Finding>, BTreeMap<Key<'_>, Vec<&Finding>>) {
     let causes: BTreeMap<Key<'_>, Option<Key<'_>>> = findings
         .iter()
@@ -181,7 +182,7 @@ fn behind(findings: Vec<&Finding>) -> (Vec<&Finding>, BTreeMap<Key<'_>, Vec<&Fin
     let mut own = Vec::new();
     for finding in findings {
         let mut first = key(finding);
-        // Each step leads from a consequence to a cause; more steps than findings are a circle.
+        // The iteration limit guards against cycles.
         for _ in 0..causes.len() {
             match causes.get(&first) {
                 Some(Some(cause)) if causes.contains_key(cause) => first = *cause,
@@ -203,7 +204,7 @@ fn is_inherited(finding: &Finding) -> bool {
     finding.inherited && cause.is_some_and(|cause| cause.subject.is_some())
 }
 
-/// The line about the NamespacedCloudProfiles with a mistake of their parent; none without such.
+/// Summarizes the NamespacedCloudProfiles that inherit a problem, if any.
 fn inherits(findings: &[&Finding]) -> Option<String> {
     let children: BTreeSet<(FileId, &Subject)> = findings
         .iter()
@@ -226,7 +227,7 @@ fn leads_to(finding: &Finding, sources: &Sources) -> String {
     let source = sources.get(finding.place.file);
     let at = source.position(finding.place.span.start).line;
     format!(
-        "which most likely leads to: {}[{}] {} (line {at}): {}",
+        "this probably also causes: {}[{}] {} (line {at}): {}",
         finding.severity,
         finding.rule,
         finding.field,
@@ -245,7 +246,7 @@ fn write_behind(line: &str, look: Look<'_>, out: &mut dyn Write) -> io::Result<(
     out.write_all(behind.text(look.of_output()).as_bytes())
 }
 
-/// The findings to show when at most `most` may be.
+/// Selects up to `most` findings, preferring higher severities.
 fn shown(findings: &[Alike<'_>], most: usize) -> Vec<bool> {
     let mut shown = vec![findings.len() <= most; findings.len()];
     let mut left = if findings.len() <= most { 0 } else { most };
@@ -260,7 +261,7 @@ fn shown(findings: &[Alike<'_>], most: usize) -> Vec<bool> {
     shown
 }
 
-/// The object of a finding in front of a path, where its file holds several.
+/// Returns the object's kind and name as a prefix, if its file contains several objects.
 fn whose(finding: &Finding, outcome: &Outcome) -> String {
     let subject = &finding.subject;
     match &subject.kind {
@@ -271,8 +272,8 @@ fn whose(finding: &Finding, outcome: &Outcome) -> String {
     }
 }
 
-/// The finding itself comes first, with what stands near it; places further off or in other files
-/// follow with excerpts of their own.
+/// Draws a finding with its nearby labels, followed by a separate excerpt for each distant
+/// location.
 fn draw(
     finding: &Finding,
     whose: &str,
@@ -314,10 +315,10 @@ fn draw(
     })
 }
 
-/// The places that share the excerpt of a finding, with what is there; and those that need their own.
+/// The labels that share a finding's excerpt, and those that need their own.
 type Near<'f> = (Vec<(Span, &'f str)>, Vec<&'f Label>);
 
-/// Tells places near a finding from those further off or in other files.
+/// Splits a finding's related locations into nearby and distant ones.
 pub(crate) fn near<'f>(finding: &'f Finding, sources: &Sources) -> Near<'f> {
     let source = sources.get(finding.place.file);
     let near = |label: &&Label| {
@@ -331,19 +332,19 @@ pub(crate) fn near<'f>(finding: &'f Finding, sources: &Sources) -> Near<'f> {
     (labels.collect(), far)
 }
 
-/// Whether two places fit into one excerpt.
+/// Returns whether two spans can share an excerpt.
 fn is_near(source: &Source, a: Span, b: Span) -> bool {
     match source
         .line_index(a.start)
         .abs_diff(source.line_index(b.start))
     {
         0 => a.start.abs_diff(b.start) <= NEAR_COLUMNS,
-        // Between them lie whole lines.
+        // The lines in between are printed in full, so they must be short.
         lines => lines <= NEAR_LINES && (a.start.abs_diff(b.start) as usize) < LONG_LINE,
     }
 }
 
-/// The rule's name, as a terminal hyperlink to its page where the terminal and the build allow it.
+/// Returns the rule name, linked to its documentation if the terminal and the build support that.
 fn link(rule: &str, look: Look<'_>) -> String {
     match (look.links, crate::docs_url(rule)) {
         (true, Some(url)) => format!("\u{1b}]8;;{url}\u{1b}\\{rule}\u{1b}]8;;\u{1b}\\"),

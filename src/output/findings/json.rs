@@ -1,5 +1,4 @@
-//! The JSON of `lint`, a contract with a version: own types, not a dump of the inner ones
-//! (`docs/output.md`).
+//! The versioned JSON format of `lint`, independent of the internal types.
 
 use std::borrow::Cow;
 use std::io::{self, Write};
@@ -16,24 +15,23 @@ use crate::output::findings::fold::fold;
 use crate::output::findings::statistics::counts;
 use crate::output::json;
 
-/// The version of the contract. It rises when a part changes its meaning or goes; parts may come
-/// without it.
+/// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// What `cpcap lint --format json` prints.
+/// The output of `cpcap lint --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Report<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     schema_version: u32,
-    /// The counts of the run.
+    /// The totals for the run.
     summary: Summary,
     /// The findings, sorted by file, document, position and rule.
     findings: Vec<JsonFinding<'a>>,
-    /// The documents of other kinds, in the order of files and documents.
+    /// The skipped documents of other kinds, in input order.
     skipped: Vec<JsonSkipped<'a>>,
-    /// With `--summary`: the findings about Shoots, those together that differ in nothing but the
-    /// names of Shoot and worker pool.
+    /// With `--summary`: Shoot findings, grouped if they differ only in Shoot and worker pool
+    /// names.
     #[serde(skip_serializing_if = "Option::is_none")]
     folded: Option<Vec<JsonFolded<'a>>>,
     /// With `--statistics`: the rules with findings, most findings first.
@@ -41,45 +39,45 @@ pub struct Report<'a> {
     statistics: Option<Vec<JsonCount<'a>>>,
 }
 
-/// How many findings a rule has.
+/// The number of findings for one rule.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonCount<'a> {
     /// The rule, `group/name`.
     rule: &'a str,
-    /// How bad these findings are.
+    /// The severity.
     #[schemars(with = "String", extend("enum" = ["error", "warning", "note"]))]
     severity: Severity,
-    /// How many there are.
+    /// The number of findings.
     count: usize,
-    /// How many of them have a fix.
+    /// The number of findings that have a fix.
     fixable: Fixable,
 }
 
-/// Findings about Shoots that say the same.
+/// A group of findings that differ only in their Shoot and worker pool names.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonFolded<'a> {
     /// The rule, `group/name`.
     rule: &'a str,
-    /// How bad it is.
+    /// The severity.
     #[schemars(with = "String", extend("enum" = ["error", "warning", "note"]))]
     severity: Severity,
-    /// What is wrong, with `…` for the names of worker pools and Shoots.
+    /// The message, with Shoot and worker pool names replaced by `…`.
     message: String,
-    /// How many findings there are.
+    /// The number of findings.
     count: usize,
-    /// How many Shoots they are about.
+    /// The number of affected Shoots.
     shoots: usize,
-    /// Position of the first of them in `findings`, from 0.
+    /// The index of the group's first finding in `findings`.
     first: usize,
 }
 
-/// A document that was skipped, because it is of none of the three kinds.
+/// A document that is not a CloudProfile, NamespacedCloudProfile or Shoot.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct JsonSkipped<'a> {
     /// The file.
     file: &'a str,
-    /// Position of the document in the file, from 0.
+    /// The zero-based index of the YAML document in the file.
     document: usize,
     /// Its `apiVersion`.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -95,10 +93,10 @@ struct JsonSkipped<'a> {
 struct JsonFinding<'a> {
     /// The rule, `group/name`.
     rule: &'a str,
-    /// How bad it is.
+    /// The severity.
     #[schemars(with = "String", extend("enum" = ["error", "warning", "note"]))]
     severity: Severity,
-    /// Who would object.
+    /// The source of the requirement, such as static validation or a provider webhook.
     #[schemars(with = "String", extend("enum" = ["decode", "static", "admission", "provider", "documented", "selection", "design", "time", "size", "change", "input"]))]
     origin: Origin,
     /// The file.
@@ -108,17 +106,16 @@ struct JsonFinding<'a> {
     /// The path as the API server prints it.
     #[serde(skip_serializing_if = "Option::is_none")]
     field: Option<&'a FieldPath>,
-    /// The type of the field error that the server would report.
+    /// The field error type that the API server would report.
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     error_type: Option<ErrorType>,
-    /// The server would say it only once something is mended that it refuses before; left out where
-    /// it is false.
+    /// Whether the API server reports this only after earlier errors are fixed. Omitted if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schemars(default)]
     afterwards: bool,
-    /// The finding about the same object, or about its parent, that it most likely follows from:
-    /// mend that first.
+    /// The probable cause: a finding about the same object or its parent, which should be fixed
+    /// first.
     #[serde(skip_serializing_if = "Option::is_none")]
     follows: Option<JsonFollows<'a>>,
     /// The offending value.
@@ -126,20 +123,20 @@ struct JsonFinding<'a> {
     value: Option<&'a str>,
     /// What is wrong and why it matters.
     message: Cow<'a, str>,
-    /// What to do.
+    /// Advice on how to fix the problem.
     #[serde(skip_serializing_if = "Option::is_none")]
     help: Option<&'a str>,
-    /// The bytes; for something missing, the nearest enclosing key.
+    /// The source range. For a missing field, the nearest enclosing key.
     span: JsonSpan,
-    /// Further places.
+    /// Related locations.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     related: Vec<Related<'a>>,
-    /// A mechanical way out.
+    /// An automatic fix.
     #[serde(skip_serializing_if = "Option::is_none")]
     fix: Option<JsonFix<'a>>,
 }
 
-/// A finding that another follows from.
+/// A finding that causes another.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "Follows")]
 struct JsonFollows<'a> {
@@ -148,26 +145,26 @@ struct JsonFollows<'a> {
     /// Its path.
     #[serde(skip_serializing_if = "Option::is_none")]
     field: Option<&'a FieldPath>,
-    /// The file of the parent, where the other finding is about that.
+    /// The parent's file, if the cause is in the parent.
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<&'a str>,
-    /// The parent, where the other finding is about that.
+    /// The parent, if the cause is in the parent.
     #[serde(flatten)]
     subject: Option<&'a Subject>,
 }
 
-/// A labelled place.
+/// A related location.
 #[derive(Debug, Serialize, JsonSchema)]
 struct Related<'a> {
     /// The file.
     file: &'a str,
-    /// The bytes.
+    /// The source range.
     span: JsonSpan,
-    /// What is there.
+    /// A description of the location.
     message: &'a str,
 }
 
-/// A range of a text.
+/// A range in a source file.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonSpan {
     /// The first character.
@@ -176,37 +173,37 @@ struct JsonSpan {
     end: Position,
 }
 
-/// A position in a text.
+/// A position in a source file.
 #[derive(Debug, Serialize, JsonSchema)]
 struct Position {
-    /// Line, from 1.
+    /// The one-based line number.
     line: u32,
-    /// Column in characters, from 1.
+    /// The one-based column, in characters.
     column: u32,
-    /// Offset in bytes, from 0.
+    /// The zero-based byte offset.
     byte: u32,
 }
 
-/// A mechanical way out.
+/// An automatic fix.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonFix<'a> {
-    /// What it does.
+    /// A short description of the fix.
     title: &'a str,
-    /// Whether it certainly means what the author meant.
+    /// Whether the fix is certain to preserve the author's intent.
     #[schemars(extend("enum" = ["safe", "unsafe"]))]
     applicability: &'a str,
-    /// The edits, in the finding's own file, sorted and without overlap.
+    /// Sorted, non-overlapping edits to the finding's file.
     edits: Vec<JsonEdit<'a>>,
 }
 
-/// A replacement of bytes.
+/// A text replacement.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonEdit<'a> {
-    /// Offset of the first byte that goes.
+    /// The start of the replaced byte range.
     start: u32,
-    /// Offset just after the last byte that goes.
+    /// The exclusive end of the replaced byte range.
     end: u32,
-    /// The text that comes.
+    /// The replacement text.
     text: &'a str,
 }
 
@@ -263,11 +260,11 @@ fn json_folded(outcome: &Outcome) -> Vec<JsonFolded<'_>> {
 }
 
 fn json_counts(outcome: &Outcome) -> Vec<JsonCount<'_>> {
-    let counts = counts(&outcome.findings).into_iter().map(|of| JsonCount {
-        rule: of.rule,
-        severity: of.severity,
-        count: of.count,
-        fixable: of.fixable,
+    let counts = counts(&outcome.findings).into_iter().map(|total| JsonCount {
+        rule: total.rule,
+        severity: total.severity,
+        count: total.count,
+        fixable: total.fixable,
     });
     counts.collect()
 }

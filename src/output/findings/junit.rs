@@ -1,6 +1,5 @@
-//! JUnit's XML, for services that show test results: a suite for each file, a test for each
-//! finding. A file without findings is one test that passed; so is a finding below the failing
-//! severity, with its message as output.
+//! Writes JUnit XML, with one suite per file and one test per finding. A clean file is one passing
+//! test. A finding below the failure threshold passes, with its message as output.
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -62,7 +61,7 @@ pub(super) fn write(
     writeln!(out, "</testsuites>")
 }
 
-/// `file`: the name of the file, escaped.
+/// Writes one test. `file` must already be escaped.
 fn test_case(
     finding: &Finding,
     file: &str,
@@ -95,7 +94,8 @@ fn test_case(
     writeln!(out, "    </testcase>")
 }
 
-/// Text between tags. `>` too, because of `]]>`; what XML cannot hold appears as an escape.
+/// Escapes element content, including `>` because of `]]>`. Characters that XML forbids become
+/// visible escapes.
 fn text(text: &str) -> String {
     let shown = escaped(text)
         .replace('&', "&amp;")
@@ -106,7 +106,7 @@ fn text(text: &str) -> String {
         .replace('\u{ffff}', "\\u{ffff}")
 }
 
-/// An attribute between double quotes, where a reader would turn line ends and tabs into spaces.
+/// Escapes an attribute value, including the newlines and tabs that parsers would turn into spaces.
 fn attribute(value: &str) -> String {
     text(value)
         .replace('"', "&quot;")

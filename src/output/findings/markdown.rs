@@ -1,5 +1,5 @@
-//! Findings as a comment for a pull request: errors in the open, the rest folded, and never longer
-//! than a comment may be. Where it is cut, the worst is kept.
+//! Writes findings as a pull request comment. Warnings and notes are collapsed, and truncation
+//! keeps the most severe findings.
 
 use std::io::{self, Write};
 
@@ -10,7 +10,7 @@ use crate::check::lint::Outcome;
 use crate::output::findings::{Look, named, summary};
 use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape, escape_html};
 
-/// The most bytes around the findings, with the sentence where the comment is cut.
+/// The bytes reserved for headings and the truncation notice.
 const RESERVE: usize = 2_000;
 
 pub(super) fn write(
@@ -19,7 +19,7 @@ pub(super) fn write(
     look: Look<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let worst = outcome.findings.iter().map(|of| of.severity).max();
+    let worst = outcome.findings.iter().map(|finding| finding.severity).max();
     let sign = match worst {
         Some(worst) if worst >= look.failing => "❌",
         Some(Severity::Error | Severity::Warning) => "⚠️",
@@ -43,7 +43,7 @@ pub(super) fn write(
         let mut entries = Vec::new();
         for finding in &all {
             let entry = entry(finding, sources, look);
-            // After the first that does not fit nothing follows: what is kept is the worst.
+            // Stop entirely, so that no less severe finding takes the space.
             if entry.len() > room {
                 room = 0;
                 break;
@@ -71,15 +71,15 @@ pub(super) fn write(
     if !left_out.is_empty() {
         writeln!(
             out,
-            "\n_Cut at {COMMENT_LIMIT} bytes, the worst first. Left out: {}. `cpcap lint` shows \
-             them._",
+            "\n_Truncated to {COMMENT_LIMIT} bytes. Not shown: {}. Run `cpcap lint` to see \
+             all._",
             left_out.join(", ")
         )?;
     }
     Ok(())
 }
 
-/// The lines of a finding: its message, its place, and its help.
+/// Formats a finding with its related locations and help.
 fn entry(finding: &Finding, sources: &Sources, look: Look<'_>) -> String {
     let place = |place: Place| {
         let source = sources.get(place.file);
@@ -92,13 +92,13 @@ fn entry(finding: &Finding, sources: &Sources, look: Look<'_>) -> String {
     self::finding(finding, &place(finding.place), &rule) + &details(finding, place)
 }
 
-/// What a finding says, its place and its rule.
+/// Formats the first line of a finding.
 pub(crate) fn finding(finding: &Finding, place: &str, rule: &str) -> String {
     let message = escape(&format!("{}{}", finding.lead(), finding.says()));
     format!("- {message} ({}, {rule})\n", escape(place))
 }
 
-/// The further places of a finding, and its help.
+/// Formats the related locations and help as nested list items.
 pub(crate) fn details(finding: &Finding, place: impl Fn(Place) -> String) -> String {
     let mut text = String::new();
     for related in &finding.related {

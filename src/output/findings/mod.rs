@@ -1,4 +1,4 @@
-//! Bytes out: one file a format, one signature for all. Nothing here decides anything.
+//! The output formats of `cpcap lint`, one per module.
 
 mod alike;
 mod checkout;
@@ -31,35 +31,35 @@ pub use human::failure;
 pub(crate) use human::near;
 pub use json::{Report as JsonReport, SCHEMA_VERSION};
 
-/// A format of `lint`.
+/// An output format for findings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub enum Format {
-    /// Excerpts of the source with the findings in them, for people.
+    /// Findings with source excerpts.
     #[default]
     Human,
-    /// One line a finding: place, severity, rule, message.
+    /// One line per finding.
     Compact,
-    /// One JSON object; its schema is printed by `cpcap schema lint`.
+    /// JSON, described by `cpcap schema lint`.
     Json,
     /// SARIF 2.1.0, for code scanning.
     Sarif,
-    /// Workflow commands of GitHub Actions: annotations of the changed lines.
+    /// GitHub Actions annotations.
     Github,
-    /// A code quality report of GitLab.
+    /// A GitLab Code Quality report.
     Gitlab,
-    /// JUnit XML, for services that show test results.
+    /// JUnit XML.
     Junit,
-    /// A comment for a pull request: errors first, details folded, under 60 KB.
+    /// A pull request comment of at most 60 KB.
     Markdown,
 }
 
-/// How output looks, decided once in `cli`.
+/// Display options for findings, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
 pub struct Look<'a> {
     pub color: bool,
     /// Width to wrap at, in columns.
     pub width: usize,
-    /// How many findings the human format shows at most; the rest is counted.
+    /// The maximum number of findings in the human format.
     pub max_findings: usize,
     /// Whether terminal hyperlinks may be written.
     pub links: bool,
@@ -67,11 +67,11 @@ pub struct Look<'a> {
     pub folded: bool,
     /// Whether findings are counted by rule.
     pub statistics: bool,
-    /// Whether nothing but findings is shown.
+    /// Omit the summary.
     pub quiet: bool,
-    /// The least severity that fails the run.
+    /// The minimum severity that fails the run.
     pub failing: Severity,
-    /// The checkout that a service shows findings in; without one, names stay as they are.
+    /// The checkout that paths are made relative to, if any.
     pub checkout: Option<&'a Checkout>,
 }
 
@@ -100,17 +100,17 @@ impl Look<'_> {
         }
     }
 
-    /// The name of a file for a service that knows nothing but the checkout.
+    /// Returns a file's path relative to the checkout root.
     fn name<'n>(&self, name: &'n str) -> Cow<'n, str> {
         self.checkout
             .map_or(Cow::Borrowed(name), |checkout| checkout.name(name))
     }
 }
 
-/// Writes an outcome in a format.
+/// Writes lint results in the given format.
 ///
 /// # Errors
-/// When the writer fails.
+/// Returns the writer's error.
 pub fn write(
     format: Format,
     outcome: &Outcome,
@@ -130,7 +130,7 @@ pub fn write(
     }
 }
 
-/// The summary as one line, without a line end.
+/// Formats the summary line, without a newline.
 #[must_use]
 pub fn summary(summary: &Summary) -> String {
     let Summary {
@@ -165,7 +165,7 @@ pub fn summary(summary: &Summary) -> String {
         }
     }
     if ignored > 0 {
-        line += &format!(", {ignored} silenced");
+        line += &format!(", {ignored} suppressed");
     }
     if let Some(fixes) = fixes {
         line += &format!("; fixed {}{}", counted(fixes), more(fixes));
@@ -192,7 +192,7 @@ pub fn summary(summary: &Summary) -> String {
     line
 }
 
-/// `3 fixable with --fix (2 more with --unsafe-fixes)`; none where nothing is.
+/// Returns `3 fixable with --fix (2 more with --unsafe-fixes)`, or `None` if nothing is fixable.
 fn fixable(Fixable { safe, doubtful }: Fixable) -> Option<String> {
     match (safe, doubtful) {
         (0, 0) => None,
@@ -204,7 +204,7 @@ fn fixable(Fixable { safe, doubtful }: Fixable) -> Option<String> {
     }
 }
 
-/// Counts that are not zero, with what they count.
+/// Formats the non-zero counts with their nouns.
 fn named(counts: &[(usize, &str)]) -> Vec<String> {
     counts
         .iter()
@@ -213,7 +213,7 @@ fn named(counts: &[(usize, &str)]) -> Vec<String> {
         .collect()
 }
 
-/// The fixes that `--fix` would make, as one line without a line end.
+/// Summarizes the changes that `--fix` would make, without a newline.
 #[must_use]
 pub fn would_fix(summary: &Summary) -> String {
     let fixes = summary.fixes.unwrap_or_default();
@@ -239,17 +239,17 @@ fn more(fixes: FixCounts) -> String {
     }
 }
 
-/// The skipped documents with their kinds, one line each, and the ways in which the rest was read.
+/// Writes the `--verbose` details: skipped documents and parser statistics.
 ///
 /// # Errors
-/// When the writer fails.
+/// Returns the writer's error.
 pub fn details(outcome: &Outcome, sources: &Sources, out: &mut dyn Write) -> io::Result<()> {
     for skipped in &outcome.skipped {
         let what = match (&skipped.api_version, &skipped.kind) {
-            (Some(version), Some(kind)) => format!("{kind} of {version}"),
+            (Some(version), Some(kind)) => format!("{kind} ({version})"),
             (_, Some(kind)) => format!("{kind} without apiVersion"),
-            (Some(version), None) => format!("an object of {version} without kind"),
-            (None, None) => "no Kubernetes object".to_owned(),
+            (Some(version), None) => format!("{version} object without a kind"),
+            (None, None) => "not a Kubernetes object".to_owned(),
         };
         let name = sources.get(skipped.file).name();
         writeln!(
@@ -268,8 +268,7 @@ pub fn details(outcome: &Outcome, sources: &Sources, out: &mut dyn Write) -> io:
     )
 }
 
-/// Everything that a finding says, for formats with one place for it: the field, the message, and
-/// what to do.
+/// Combines the field, message and help, for formats with a single message field.
 fn full_message(finding: &Finding) -> String {
     let field = finding.lead();
     let help = finding

@@ -15,10 +15,9 @@ use crate::output;
 #[derive(Clone, Copy, Debug)]
 pub struct Printed<'r, 'p, 'a> {
     pub rendered: &'r Rendered<'p, 'a>,
-    /// The texts of the run.
     pub sources: &'r Sources,
     pub shape: Shape,
-    /// Whether to say whose each entry is; only YAML can.
+    /// Annotate each entry with its origin. YAML only.
     pub provenance: bool,
 }
 
@@ -34,18 +33,18 @@ pub fn name(item: &Item<'_>, sources: &Sources) -> String {
     sanitize::prose(&text).into_owned()
 }
 
-/// The object as a JSON document.
+/// Returns pretty-printed JSON.
 ///
 /// # Errors
-/// Never in practice.
+/// Fails only if serialization does.
 pub fn json(printed: &Printed<'_, '_, '_>) -> io::Result<String> {
     output::json::text(&printed.rendered.value(printed.shape))
 }
 
-/// The object as a YAML document, under a comment that says what it is made of.
+/// Returns the object as YAML, with a header comment that lists its sources.
 ///
 /// # Errors
-/// Never in practice.
+/// Fails only if serialization does.
 pub fn yaml(printed: &Printed<'_, '_, '_>) -> io::Result<String> {
     let rendered = printed.rendered;
     let mut text = format!("# {}\n", name(rendered.item, printed.sources));
@@ -60,12 +59,12 @@ pub fn yaml(printed: &Printed<'_, '_, '_>) -> io::Result<String> {
     if !printed.provenance {
         return Ok(text + &document);
     }
-    text.push_str("# in the merged spec, what has no comment is the parent's\n");
+    text.push_str("# fields of the merged spec without a comment come from the parent\n");
     Ok(text + &yaml::annotate(document, &comments(rendered, printed.shape)))
 }
 
-/// The comments and their places: one for each entry of the merged lists, and for single fields
-/// that are not the parent's alone.
+/// Returns a provenance comment for each list entry, and for each field that the child contributes
+/// to.
 fn comments(rendered: &Rendered<'_, '_>, shape: Shape) -> Vec<(Vec<Step>, String)> {
     let key = |name: &&str| Step::Key((*name).to_owned());
     let root: Vec<Step> = shape.path().iter().map(key).collect();
@@ -135,7 +134,7 @@ fn comments(rendered: &Rendered<'_, '_>, shape: Shape) -> Vec<(Vec<Step>, String
         out.push((
             below(&root, &["caBundle"]),
             if both {
-                "both: the child's behind the parent's"
+                "both: the child's appended to the parent's"
             } else {
                 "child"
             }
@@ -162,7 +161,8 @@ fn comments(rendered: &Rendered<'_, '_>, shape: Shape) -> Vec<(Vec<Step>, String
     out
 }
 
-/// `dates`: of versions, whether they have an expiration date after merging.
+/// Adds the comments for one list. `dates` says which versions have an expiration date after
+/// merging.
 fn list(
     path: &[Step],
     entries: &[Entry],
@@ -184,7 +184,8 @@ fn list(
     }
 }
 
-/// Whose an entry is. `date`: of a version, whether it has an expiration date after merging.
+/// Describes an entry's origin. For a version, `date` says whether it has an expiration date after
+/// merging.
 fn word(source: Source, date: Option<bool>) -> String {
     let word = match (source, date) {
         (Source::Parent, _) => "parent",

@@ -1,5 +1,5 @@
-//! SARIF 2.1.0, the format of code scanning services: all rules, those that found something with
-//! their pages; results with fingerprints, related places and fixes.
+//! Writes SARIF 2.1.0 for code scanning services, with rule metadata, fingerprints, related
+//! locations and fixes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
@@ -18,9 +18,9 @@ use crate::output::json;
 
 const SCHEMA: &str =
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
-/// The name of our fingerprints; the number rises when their computation changes.
+/// The fingerprint key. Increment the version if the computation changes.
 const FINGERPRINT: &str = "cpcap/v1";
-/// The base of relative files: by this name services know the root of the checkout.
+/// The conventional base ID for the checkout root.
 const ROOT: &str = "%SRCROOT%";
 
 #[derive(Serialize)]
@@ -40,8 +40,8 @@ struct Run<'a> {
     results: Vec<SarifResult<'a>>,
 }
 
-/// The base of relative files. Its place on this machine stays private, and would differ between
-/// two runs.
+/// Describes a base ID. The URI is omitted, because it would leak a local path and vary between
+/// runs.
 #[derive(Serialize)]
 struct Base {
     description: Message,
@@ -87,7 +87,7 @@ struct Help {
 
 #[derive(Serialize)]
 struct Configuration {
-    /// Our severities are SARIF's levels.
+    /// cpcap's severities have the same names as SARIF levels.
     level: Severity,
 }
 
@@ -183,7 +183,7 @@ struct Content<'a> {
     text: &'a str,
 }
 
-/// Properties for which SARIF has no place.
+/// Finding properties without a SARIF equivalent.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Properties<'a> {
@@ -196,7 +196,7 @@ struct Properties<'a> {
     value: Option<&'a str>,
 }
 
-/// The texts of a run, and how their names are shown.
+/// The context for converting locations.
 #[derive(Clone, Copy)]
 struct Texts<'a> {
     sources: &'a Sources,
@@ -253,14 +253,14 @@ pub(super) fn write(
     )
 }
 
-/// A rule. Its whole page is only there where it is wanted: all pages together take over a
-/// megabyte.
+/// Describes a rule. Its documentation is included only if it has findings, because all pages
+/// together exceed a megabyte.
 fn descriptor(rule: &'static Rule, found: bool) -> Descriptor {
     let summary = || Message {
         text: rule.summary.to_owned(),
     };
     let text = format!(
-        "{} `cpcap explain {}` prints the page of this rule.",
+        "{} Run `cpcap explain {}` for details.",
         rule.summary, rule.name
     );
     Descriptor {
@@ -375,7 +375,7 @@ fn region(source: &Source, span: Span) -> Region {
     }
 }
 
-/// A file as a URI: absolute ones by themselves, others below the root.
+/// Converts a path to a `file:` URI, or to a URI relative to the checkout root.
 fn artifact(name: &str) -> Artifact {
     let encoded = encoded(name);
     match () {
@@ -394,7 +394,7 @@ fn artifact(name: &str) -> Artifact {
     }
 }
 
-/// Percent-encoded but for what every part of a URI may hold, and slashes.
+/// Percent-encodes everything except unreserved characters and slashes.
 fn encoded(name: &str) -> String {
     let mut uri = String::with_capacity(name.len());
     for byte in name.bytes() {

@@ -15,11 +15,11 @@ pub(super) struct Count<'a> {
     pub rule: &'a str,
     pub severity: Severity,
     pub count: usize,
-    /// How many of them have a fix.
+    /// The number of findings that have a fix.
     pub fixable: Fixable,
 }
 
-/// The counts of all rules with findings: most findings first, then by name.
+/// Counts findings per rule, sorted by descending count and then by name.
 pub(super) fn counts(findings: &[Finding]) -> Vec<Count<'_>> {
     let mut rules: BTreeMap<(&str, Reverse<Severity>), Vec<&Finding>> = BTreeMap::new();
     for finding in findings {
@@ -37,7 +37,7 @@ pub(super) fn counts(findings: &[Finding]) -> Vec<Count<'_>> {
             fixable: Fixable::of(findings.iter().copied()),
         })
         .collect();
-    counts.sort_by_key(|of| Reverse(of.count));
+    counts.sort_by_key(|total| Reverse(total.count));
     counts
 }
 
@@ -50,12 +50,12 @@ pub(super) fn write(outcome: &Outcome, look: Look<'_>, out: &mut dyn Write) -> i
         padding: (0, 2),
         ..Table::new(["Rule", "Findings", "Severity", "Fix"], Widths::Natural)
     };
-    for of in &counts {
+    for total in &counts {
         table.row([
-            Cell::from(of.rule),
-            Cell::from(of.count.to_string()),
-            Cell::new(of.severity.as_str(), Style::of(of.severity)),
-            Cell::from(fixable(of.fixable).unwrap_or_default()),
+            Cell::from(total.rule),
+            Cell::from(total.count.to_string()),
+            Cell::new(total.severity.as_str(), Style::of(total.severity)),
+            Cell::from(fixable(total.fixable).unwrap_or_default()),
         ]);
     }
     let mut document = Document::default();

@@ -1,4 +1,4 @@
-// The calendar: buttons for the time that is shown, and only words that fit their bar.
+// Adds zoom buttons to calendars, and keeps bar labels visible while scrolling.
 for (const calendar of document.querySelectorAll(".calendar")) {
   const section = calendar.closest("section");
   const scroll = calendar.querySelector(".cal-scroll");
@@ -16,7 +16,7 @@ for (const calendar of document.querySelectorAll(".calendar")) {
     bar: word.parentNode.querySelector(".cal-stage"),
     length: word.getComputedTextLength(),
   }));
-  /** Words stand where their bars come into view, and only where there is room for them. */
+  /** Moves each label to the visible start of its bar, and hides it if it does not fit. */
   const fit = () => {
     const edge = scroll.getBoundingClientRect().left;
     const bars = words.map(({ bar }) => bar.getBoundingClientRect());
@@ -26,7 +26,7 @@ for (const calendar of document.querySelectorAll(".calendar")) {
       word.classList.toggle("narrow", length + 10 > bars[at].width - hidden);
     }
   };
-  /** The dates stand above the part that scrolls, so that they stay in view. */
+  /** Scrolls the separate, sticky axis along with the chart. */
   const align = () => {
     axis.scrollLeft = scroll.scrollLeft;
     fit();

@@ -1,5 +1,5 @@
-//! The calendar of a profile: a drawing of the lives of its versions, and the same dates as tables.
-//! The drawing counts across in hundredths of its width, so that the script only changes that width.
+//! Draws the version calendar of a profile as an SVG timeline, with the same dates as tables.
+//! Horizontal positions are percentages, so zooming only changes the SVG's width.
 
 use std::collections::BTreeMap;
 
@@ -12,41 +12,40 @@ use crate::base::model::time::{SECONDS_PER_DAY as DAY, Time};
 use crate::base::sanitize::named;
 use crate::ops::maintain::{Calendar, Fate, Life, ProfileAnswer, StuckAnswer};
 
-/// Heights, in pixels; `calendar.css` has the same.
+/// Heights in pixels. Keep them in sync with `calendar.css`.
 const AXIS: usize = 36;
 const ROW: usize = 26;
 const BAR: usize = 16;
-/// No date farther from now is drawn: years of a mistyped date would leave no room for the others.
+/// More distant dates are not drawn, so that a mistyped year cannot squeeze the timeline.
 const FARTHEST: i64 = 12 * 365 * DAY;
-/// The fewest days drawn before and after now.
+/// The minimum time shown before and after the reference time.
 const AROUND: i64 = 120 * DAY;
 
-/// The calendar of a profile. `uses`: who uses what of it; `number`: its position in the page;
-/// `explain`: everything is named, instead of some.
+/// Renders a calendar. `number` is its index on the page, and `explain` lists all names in full.
 pub(super) fn draw(
-    of: &Calendar<'_>,
+    timeline: &Calendar<'_>,
     uses: Option<&ProfileUses<'_>>,
     number: usize,
     explain: bool,
 ) -> Markup {
     html! {
-        (drawing(&[(None, of)], uses, number))
+        (drawing(&[(None, timeline)], uses, number))
         h3 { "Dates" }
-        (of.dates(explain).html())
-        @let moves = of.moves(explain).html();
+        (timeline.dates(explain).html())
+        @let moves = timeline.moves(explain).html();
         @if !moves.0.is_empty() {
-            h3 { "Moves" }
+            h3 { "Updates" }
             (moves)
         }
     }
 }
 
-/// The calendars of two revisions below each other, along one axis.
+/// Draws two revisions above each other on a shared axis.
 pub(super) fn before_and_after([old, new]: &[Calendar<'_>; 2], number: usize) -> Markup {
     drawing(&[(Some("Before"), old), (Some("After"), new)], None, number)
 }
 
-/// A revision of a profile, and its heading where there are several.
+/// A calendar with an optional heading.
 type Part<'c, 'v> = (Option<&'static str>, &'c Calendar<'v>);
 
 fn drawing(parts: &[Part<'_, '_>], uses: Option<&ProfileUses<'_>>, number: usize) -> Markup {
@@ -72,17 +71,17 @@ fn drawing(parts: &[Part<'_, '_>], uses: Option<&ProfileUses<'_>>, number: usize
 }
 
 fn lives<'c, 'v>(parts: &[Part<'c, 'v>]) -> impl Iterator<Item = &'c Life<'v>> {
-    parts.iter().flat_map(|(_, of)| &of.lives)
+    parts.iter().flat_map(|(_, timeline)| &timeline.lives)
 }
 
-/// What the script and a check box change of the drawing.
+/// Renders the zoom buttons and the upgrade path toggle.
 fn tools(parts: &[Part<'_, '_>]) -> Markup {
     html! {
         div.cal-tools {
             @if lives(parts).any(|life| !life.targets.is_empty()) {
-                label.check { input.cal-moves type="checkbox"; " Show where maintenance moves" }
+                label.check { input.cal-moves type="checkbox"; " Show upgrade paths" }
             }
-            div.cal-zoom role="group" aria-label="Time shown" hidden {
+            div.cal-zoom role="group" aria-label="Time range" hidden {
                 @for (days, text) in [(92, "3 months"), (366, "1 year"), (1_096, "3 years"), (0, "All")] {
                     button type="button" data-days=(days) aria-pressed="false" { (text) }
                 }
@@ -91,8 +90,8 @@ fn tools(parts: &[Part<'_, '_>]) -> Markup {
     }
 }
 
-/// The stages that are drawn, each with its pattern.
-fn legend(parts: &[Part<'_, '_>], of: &ProfileAnswer<'_>, number: usize) -> Markup {
+/// Renders the legend for the classifications and symbols in use.
+fn legend(parts: &[Part<'_, '_>], profile: &ProfileAnswer<'_>, number: usize) -> Markup {
     let words = |life: &Life<'_>| {
         let later: Vec<&'static str> = life.changes.iter().map(|(_, to)| class(*to)).collect();
         std::iter::once(class(life.first))
@@ -116,16 +115,16 @@ fn legend(parts: &[Part<'_, '_>], of: &ProfileAnswer<'_>, number: usize) -> Mark
             @for fate in Fate::ALL.iter().filter(|fate| lives(parts).any(|life| life.fate == Some(**fate))) {
                 li { (sign(*fate)) " " (fate.as_str()) }
             }
-            @if parts.iter().any(|(_, of)| !of.profile.stuck.is_empty()) {
-                li { b.red { "✕" } " expires without a target" }
+            @if parts.iter().any(|(_, timeline)| !timeline.profile.stuck.is_empty()) {
+                li { b.red { "✕" } " expires with no upgrade path" }
             }
-            li { b.cal-today { "┃" } " " (of.start()) ": " (of.now) }
+            li { b.cal-today { "┃" } " " (profile.start()) ": " (profile.now) }
         }
         @if number == 0 { (patterns()) }
     }
 }
 
-/// The patterns of stages and the head of arrows, once for the page.
+/// Defines the fill patterns and the arrowhead, once per page.
 fn patterns() -> Markup {
     html! {
         svg.cal-patterns width="0" height="0" aria-hidden="true" {
@@ -146,21 +145,21 @@ fn patterns() -> Markup {
     }
 }
 
-/// A row of the drawing: the heading of a revision or of a list, or a version of a calendar.
+/// A timeline row: a revision heading, a component heading or a version.
 enum Row<'c, 'v> {
     Part(&'static str, bool),
     Heading(&'v str),
     Life(LifeRow<'c, 'v>),
 }
 
-/// A version of a calendar.
+/// The row of one version.
 struct LifeRow<'c, 'v> {
     life: &'c Life<'v>,
-    /// The position of its calendar among those that are drawn.
+    /// The index of its calendar in the drawing.
     part: usize,
-    /// When that was asked.
+    /// The reference time.
     now: Time,
-    /// What of it has no target, first of all.
+    /// The first case in which the version has no upgrade path.
     stuck: Option<&'c StuckAnswer<'v>>,
 }
 
@@ -186,7 +185,7 @@ fn rows<'c, 'v>(parts: &[Part<'c, 'v>]) -> Vec<Row<'c, 'v>> {
     rows
 }
 
-/// The sign of a difference; its word stands beside it.
+/// Renders the symbol for an added, removed or changed version.
 fn sign(fate: Fate) -> Markup {
     let (sign, class) = match fate {
         Fate::Added => ("+", "green"),
@@ -200,7 +199,7 @@ fn name(row: &Row<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
     let LifeRow { life, stuck, .. } = match row {
         Row::Part(text, is_empty) => {
             return html! {
-                div.cal-group.cal-part { (text) @if *is_empty { ": none of these" } }
+                div.cal-group.cal-part { (text) @if *is_empty { ": no versions" } }
             };
         }
         Row::Heading(text) => return html! { div.cal-group { (named(text)) } },
@@ -221,16 +220,16 @@ fn name(row: &Row<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
         div.cal-name title=(named(life.version)) {
             @if let Some(fate) = life.fate { (sign(fate)) " " }
             @if stuck.is_some() {
-                b.red title="expires without a target" { "✕" } " "
+                b.red title="expires with no upgrade path" { "✕" } " "
             }
             (named(life.version))
-            @if used > 0 { " " small { (count(used, "user")) } }
+            @if used > 0 { " " small { (count(used, "reference")) } }
             @if let Some(fate) = life.fate { " " small { (fate.as_str()) } }
         }
     }
 }
 
-/// The time that is drawn.
+/// The time range of the horizontal axis.
 struct Scale {
     from: i64,
     until: i64,
@@ -238,9 +237,9 @@ struct Scale {
 }
 
 impl Scale {
-    /// All dates near the time of the answer, and none after its range.
-    fn new(parts: &[Part<'_, '_>], of: &ProfileAnswer<'_>) -> Self {
-        let now = of.now.unix();
+    /// Covers all dates near the reference time, up to the end of the requested range.
+    fn new(parts: &[Part<'_, '_>], profile: &ProfileAnswer<'_>) -> Self {
+        let now = profile.now.unix();
         let near = |date: &i64| now.saturating_sub(*date).saturating_abs() < FARTHEST;
         let dates = lives(parts)
             .flat_map(|life| &life.changes)
@@ -255,12 +254,12 @@ impl Scale {
             until: last
                 .saturating_add(AROUND / 2)
                 .max(now.saturating_add(AROUND))
-                .min(of.range.1.unix()),
-            now: of.now,
+                .min(profile.range.1.unix()),
+            now: profile.now,
         }
     }
 
-    /// Where a time is, from 0 to 1.
+    /// Maps a time to a position from 0 to 1.
     #[allow(clippy::cast_precision_loss)]
     fn part(&self, time: i64) -> f64 {
         let time = time.clamp(self.from, self.until);
@@ -275,12 +274,12 @@ impl Scale {
         (self.from..=self.until).contains(&time.unix())
     }
 
-    /// The days that are drawn.
+    /// Returns the length of the range in days.
     fn days(&self) -> i64 {
         (self.until - self.from) / DAY
     }
 
-    /// The months that begin in the time that is drawn.
+    /// Returns the months that start within the range.
     fn months(&self) -> Vec<Month> {
         let first = Time::from_unix(self.from).date();
         let Some(mut year) = first.get(..4).and_then(|year| year.parse::<i64>().ok()) else {
@@ -328,13 +327,13 @@ impl Month {
     }
 }
 
-/// Hundredths of the width, with as many digits as a year of days needs on a screen.
+/// Formats a percentage precisely enough to distinguish days.
 fn percent(part: f64) -> String {
     let text = format!("{:.3}", part * 100.0);
     format!("{}%", text.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// The dates, in a drawing of their own, so that they stay in view above a long chart.
+/// Draws the axis as a separate SVG, so that it can stay visible while the chart scrolls.
 fn axis(scale: &Scale) -> Markup {
     let now = scale.across(scale.now);
     html! {
@@ -383,7 +382,7 @@ fn chart(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
     }
 }
 
-/// The bars of a version, and a cross where it ends without a target.
+/// Draws a version's bars, and a cross if it expires with no upgrade path.
 fn stages(row: &LifeRow<'_, '_>, top: usize, scale: &Scale) -> Markup {
     let life = row.life;
     let starts = std::iter::once((Time::MIN, life.first)).chain(life.changes.iter().copied());
@@ -400,7 +399,7 @@ fn stages(row: &LifeRow<'_, '_>, top: usize, scale: &Scale) -> Markup {
                 svg x=(percent(left)) y=(y) width=(percent(right - left)) height=(BAR) {
                     title { (span(life, stage, start, end)) }
                     @let cut = start > Time::MIN && start.unix() < scale.from;
-                    @let since = if cut { " since earlier" } else { "" };
+                    @let since = if cut { " (began earlier)" } else { "" };
                     (bar(class(stage), &format!("{}{since}", named(stage.as_str()))))
                 }
             }
@@ -418,7 +417,7 @@ fn stages(row: &LifeRow<'_, '_>, top: usize, scale: &Scale) -> Markup {
     }
 }
 
-/// A word at the edge, where a version still changes after the time that is drawn.
+/// Labels the right edge if the version changes again after the drawn range.
 fn later(life: &Life<'_>, top: usize, scale: &Scale) -> Markup {
     let is_later = life
         .changes
@@ -431,7 +430,7 @@ fn later(life: &Life<'_>, top: usize, scale: &Scale) -> Markup {
     }
 }
 
-/// `1.31.4 is deprecated from … until …`
+/// Returns a tooltip such as `1.31.4 deprecated from … until …`.
 fn span(life: &Life<'_>, stage: Current<'_>, start: Time, end: Time) -> String {
     let mut text = format!("{} {}", named(life.version), named(stage.as_str()));
     if start > Time::MIN {
@@ -443,7 +442,7 @@ fn span(life: &Life<'_>, stage: Current<'_>, start: Time, end: Time) -> String {
     text
 }
 
-/// A bar that fills its drawing: a pattern on a ground, and a word.
+/// Draws a labelled bar that fills its SVG viewport.
 fn bar(class: &str, word: &str) -> Markup {
     html! {
         rect class={ "cal-stage " (class) } width="100%" height="100%" rx="3" {}
@@ -461,10 +460,10 @@ fn class(stage: Current<'_>) -> &'static str {
     }
 }
 
-/// Where an arrow is across, where it starts and ends from above, and what it says.
+/// An arrow's x position, start y, end y and tooltip.
 type Arrow = (String, usize, usize, String);
 
-/// The moves that the ends of versions bring, side by side where they would cover each other.
+/// Draws the upgrade paths, offsetting arrows that would overlap.
 fn arrows(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
     let mut drawn: Vec<(Arrow, usize)> = Vec::new();
     let middle = |at: usize| at * ROW + ROW / 2;
@@ -479,7 +478,7 @@ fn arrows(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
         let key = (row.part, row.life.image, row.life.version);
         places.entry(key).or_insert(at);
     }
-    // Where the arrows at one date end below, in order.
+    // For each date, the sorted lower ends of its arrows.
     let mut ends: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (at, row) in lives() {
         let life = row.life;

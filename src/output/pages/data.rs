@@ -1,5 +1,5 @@
-//! The data of a page: the JSON of `cpcap table`, the names as they are shown, and the reasons of
-//! all pairs, with equal parts once.
+//! The JSON embedded in a profile page: table data, display names and deduplicated cell
+//! explanations.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,31 +15,30 @@ use crate::output::views::match_::reasons::{pairs, placed};
 use crate::output::views::match_::{Mark, ProfileView};
 use crate::output::views::table::{Column, Kind, Row, Sheet, Tables, names_of};
 
-/// Maximum number of different pairs of which a page has the reasons: others would make it slow to
-/// open.
+/// Above this number of distinct combinations, explanations are omitted so that the page opens
+/// quickly.
 const MOST_PAIRS: usize = 10_000;
 
-/// What the script reads.
+/// The data that `page.js` reads.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Data<'a> {
-    /// What `cpcap table --format json` prints for the tables of the page, in their order; without
-    /// artifacts, which the reasons have.
+    /// The page's tables in the `cpcap table` JSON format. Artifacts are in `reasons` instead.
     pub tables: Tables<'a>,
-    /// What the filters ask of each table, as it is shown.
+    /// The values that the filters match against, per table.
     pub shown: Vec<Shown>,
-    /// The reasons of the tables that have some, by the position of the table.
+    /// The cell explanations, by table index.
     pub reasons: BTreeMap<usize, Reasons>,
 }
 
-/// The texts of a table, as they are shown.
+/// The displayed row and column labels of a table.
 #[derive(Serialize)]
 pub(super) struct Shown {
     rows: Vec<Side>,
     columns: Vec<Side>,
 }
 
-/// The texts of a row or column that filters ask for: those of the JSON, but clean.
+/// The sanitized, filterable values of a row or column.
 #[derive(Default, Serialize)]
 struct Side {
     names: Vec<String>,
@@ -51,7 +50,7 @@ struct Side {
     architecture: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     classification: Option<String>,
-    /// The architectures of the flavor that artifacts are for.
+    /// The architectures of the row's flavor, in a region table.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     architectures: Vec<String>,
 }
@@ -72,7 +71,7 @@ impl Shown {
 impl Side {
     fn of_row(row: &Row<'_>) -> Self {
         let listed = row.listed.as_ref();
-        let says = listed.and_then(|of| of.says.as_ref());
+        let says = listed.and_then(|listed| listed.says.as_ref());
         let architectures = says.into_iter().flatten();
         let architectures = architectures.filter(|(name, _)| *name == ARCHITECTURE);
         Self {
@@ -82,10 +81,10 @@ impl Side {
                 .zip(&row.nth)
                 .map(|(name, number)| shown(name, *number))
                 .collect(),
-            image: listed.map(|of| shown(of.image, 1)),
+            image: listed.map(|listed| shown(listed.image, 1)),
             region: None,
             architecture: row.architecture.map(|name| shown(name, 1)),
-            classification: listed.map(|of| shown(of.classification.as_str(), 1)),
+            classification: listed.map(|listed| shown(listed.classification.as_str(), 1)),
             architectures: architectures
                 .flat_map(|(_, values)| values)
                 .map(|value| shown(value, 1))
@@ -104,7 +103,7 @@ impl Side {
             names: names_of(column),
             image,
             region,
-            classification: column.classification.map(|of| shown(of.as_str(), 1)),
+            classification: column.classification.map(|state| shown(state.as_str(), 1)),
             ..Self::default()
         }
     }
@@ -114,7 +113,7 @@ fn shown(name: &str, number: usize) -> String {
     crate::base::sanitize::named(&nth(name, number)).into_owned()
 }
 
-/// The reasons for the cells of a table. Machine types and versions are numbered as in the profile.
+/// The explanations for a table's cells. Machine types and versions are indexes in profile order.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Reasons {
@@ -122,60 +121,60 @@ pub(super) struct Reasons {
     rows: Vec<Vec<usize>>,
     /// The versions of each column.
     columns: Vec<Vec<usize>>,
-    /// The group of equal machine types that each machine type is in.
+    /// The equivalence group of each machine type.
     machine_groups: Vec<usize>,
-    /// The group of equal versions that each version is in.
+    /// The equivalence group of each version.
     version_groups: Vec<usize>,
     /// The architectures of each group of versions.
     architectures: Vec<Vec<String>>,
-    /// The document of each group of machine types, by group of versions.
+    /// The explanation's document index, by machine type group and version group.
     pairs: Vec<Vec<usize>>,
-    /// Why there are no documents.
+    /// The reason why explanations were omitted.
     #[serde(skip_serializing_if = "Option::is_none")]
     unexplained: Option<String>,
     #[serde(flatten)]
     shared: SharedData,
     /// The regions of the profile.
     regions: Vec<String>,
-    /// Positions of regions, for artifacts that are the same in several.
+    /// Sets of region indexes that share an artifact.
     region_sets: Vec<Vec<usize>>,
-    /// The same as a text.
+    /// The display name of each region set.
     region_names: Vec<String>,
-    /// The headings of a table of artifacts.
+    /// The column headings of the artifact table.
     headings: [&'static str; 2],
-    /// The sign before an artifact.
+    /// The symbol for an available artifact.
     sign: &'static str,
-    /// The texts that say that there is no artifact.
+    /// The indexes of the messages that report a missing artifact.
     lacking: BTreeSet<usize>,
-    /// What each version has: an artifact or the text that says why not, and the regions.
+    /// The distinct lookup outcomes of each version, as alternating results and region sets.
     artifacts: Vec<Vec<Vec<Piece>>>,
-    /// Which of these a group of machine types gets, by version.
+    /// The index into `artifacts`, by machine type group and version.
     outcomes: Vec<Vec<usize>>,
-    /// Why nothing is known of artifacts.
+    /// The reason why artifacts cannot be determined.
     #[serde(skip_serializing_if = "Option::is_none")]
     unknown: Option<String>,
 }
 
 fn too_many(pairs: usize) -> String {
     format!(
-        "The profile has {pairs} different pairs of machine types and versions, too many to \
-         explain each on a page; `cpcap match --explain` explains those that you name."
+        "The profile has {pairs} distinct combinations of machine type and version, too many to \
+         explain on this page. Use `cpcap match --explain` instead."
     )
 }
 
-/// Of artifacts: what there is, then where.
+/// An element of a lookup outcome.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(untagged)]
 pub(super) enum Piece {
     /// An artifact.
     Artifact(String),
-    /// The position of a text, or of regions.
+    /// The index of a message or a region set.
     At(usize),
 }
 
 impl Reasons {
-    /// The reasons of a table of machine types by versions. `unknown`: why nothing is known of
-    /// artifacts.
+    /// Explains every cell of a compatibility table. `unknown` says why artifacts cannot be
+    /// determined.
     pub fn new(sheet: &Sheet<'_>, view: &ProfileView<'_, '_, '_>, unknown: Option<String>) -> Self {
         let matcher = view.matcher;
         let mut shared = Shared::default();
@@ -222,7 +221,7 @@ impl Reasons {
             regions: view.regions.iter().map(|name| shown(name, 1)).collect(),
             region_sets: Vec::new(),
             region_names: Vec::new(),
-            headings: ["Region", "Artifact"],
+            headings: ["Region", "Provider image"],
             sign: Mark::Yes.symbol(),
             lacking: BTreeSet::new(),
             artifacts: Vec::new(),
@@ -247,7 +246,7 @@ impl Reasons {
             .versions()
             .iter()
             .enumerate()
-            .map(|(at, of)| ((*of.image.name, *of.version.version(), of.nth), at))
+            .map(|(at, version)| ((*version.image.name, *version.version.version(), version.nth), at))
             .collect();
         for row in &sheet.rows {
             let names = row.names.iter().zip(&row.nth);
@@ -262,7 +261,7 @@ impl Reasons {
         }
     }
 
-    /// Looks up the artifacts of an example of each group of machine types.
+    /// Looks up artifacts for one representative of each machine type group.
     fn look_up(&mut self, view: &ProfileView<'_, '_, '_>, examples: &[usize], shared: &mut Shared) {
         if view
             .artifacts
@@ -274,7 +273,7 @@ impl Reasons {
             .regions
             .iter()
             .enumerate()
-            .map(|(at, of)| (*of, at))
+            .map(|(at, region)| (*region, at))
             .collect();
         let mut sets: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
         self.outcomes = vec![Vec::new(); examples.len()];
@@ -321,7 +320,7 @@ impl Reasons {
     }
 }
 
-/// Whether the cells of a table have reasons: it must show machine types by versions.
+/// Returns whether this kind of table has cell explanations.
 pub(super) fn explains(kind: Kind) -> bool {
     matches!(kind, Kind::Versions | Kind::Flavors)
 }

@@ -1,4 +1,4 @@
-//! Findings on a page: what `cpcap lint` says, with excerpts, and links to the pages of rules.
+//! Renders lint findings as HTML, with source excerpts and links to the rule documentation.
 
 use maud::{Markup, html};
 
@@ -12,25 +12,24 @@ use crate::output::excerpt::Artist;
 use crate::output::findings::{alike, near};
 use crate::output::html::prose as text;
 
-/// Maximum number of findings of a page.
+/// The maximum number of findings on a page.
 const MOST: usize = 500;
 /// The width of an excerpt, in columns.
 const WIDTH: usize = 100;
 
-/// A list of findings, the worst first; a sentence where there are none. `hidden`: what is not
-/// among them.
+/// Lists findings, most severe first. `hidden` counts the suppressed and filtered ones.
 pub(super) fn list(findings: &[&Finding], hidden: Hidden, sources: &Sources) -> Markup {
     if findings.is_empty() {
         return match &kept_back(hidden)[..] {
             [] => html! { p { "No findings." } },
-            some => html! { p { "No findings here: " (some.join(", ")) "." } },
+            some => html! { p { "No findings to show: " (some.join(", ")) "." } },
         };
     }
     let mut shown: Vec<&Finding> = findings.to_vec();
     shown.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
     shown.truncate(MOST);
     let left_out = findings.len() - shown.len();
-    // The server reports some errors twice on update; once is enough for a person.
+    // The API server reports some errors twice on update. Show them once.
     shown.dedup();
     let look = Look {
         width: WIDTH,
@@ -88,7 +87,7 @@ fn entry(finding: &Finding, sources: &Sources, artist: &mut Artist<'_>) -> Marku
     }
 }
 
-/// The page of a rule, or how to read it.
+/// Links to a rule's documentation, or shows the command that prints it.
 fn rule(name: &str) -> Markup {
     match crate::docs_url(name) {
         Some(url) => html! { a href=(url) { (name) } },
@@ -104,11 +103,11 @@ fn color(severity: Severity) -> &'static str {
     }
 }
 
-/// `3 silenced`, `2 not shown`: what is not among the findings.
+/// Describes the findings that are not listed, such as `3 findings suppressed`.
 pub(super) fn kept_back(hidden: Hidden) -> Vec<String> {
     [
-        (hidden.silenced, "silenced"),
-        (hidden.not_shown, "not shown"),
+        (hidden.silenced, "suppressed"),
+        (hidden.not_shown, "hidden by --level"),
     ]
     .into_iter()
     .filter(|(some, _)| *some > 0)
@@ -116,11 +115,11 @@ pub(super) fn kept_back(hidden: Hidden) -> Vec<String> {
     .collect()
 }
 
-/// `2 errors, 1 warning, 3 silenced`, or that there are no findings.
+/// Returns a summary such as `2 errors, 1 warning`.
 pub(super) fn counted(findings: &[&Finding], hidden: Hidden) -> String {
     let counts = Severity::ALL.map(|severity| {
-        let of = findings.iter().filter(|of| of.severity == severity);
-        (of.count(), severity.as_str())
+        let matching = findings.iter().filter(|finding| finding.severity == severity);
+        (matching.count(), severity.as_str())
     });
     let mut named: Vec<String> = counts
         .iter()

@@ -1,4 +1,5 @@
-//! The pages of a report: one for each profile, and an index that says how each stands.
+//! Builds the site of `cpcap report`: one page per profile, and an index with each profile's
+//! status.
 
 use std::collections::BTreeMap;
 
@@ -19,39 +20,38 @@ use crate::output::html::prose as text;
 use crate::output::pages::profile::{Options, ProfilePage, Start};
 use crate::output::pages::{Section, calendar, findings, framed, profiles};
 
-/// The name of the index.
+/// The file name of the index page.
 pub(crate) const INDEX: &str = "index.html";
-/// The most characters of a profile's name in the name of its file.
+/// Profile names are truncated to this length in file names.
 const LONGEST: usize = 60;
-/// Hexadecimal digits that tell files apart.
+/// The length of the hash suffix that makes file names unique.
 const DIGITS: usize = 8;
-/// Names that some file systems give to devices.
+/// File names that Windows reserves for devices.
 const DEVICES: &[&str] = &["aux", "con", "nul", "prn"];
-/// The same with a digit behind them.
+/// Reserved when followed by a digit.
 const NUMBERED_DEVICES: &[&str] = &["com", "lpt"];
 
-/// A profile of a report.
+/// One profile in the report.
 pub(crate) struct Entry<'r, 't> {
     pub item: &'r Item<'t>,
-    /// What its page shows.
     pub page: ProfilePage<'t>,
-    /// Its versions through time; none where it could not be read.
+    /// `None` if the profile could not be read.
     pub calendar: Option<Calendar<'r>>,
-    /// Why cpcap could not judge all of it; nothing where it could.
+    /// The reasons why the profile could not be fully validated.
     pub unknown: Vec<String>,
 }
 
-/// What a report is about.
+/// The contents of a report.
 pub(crate) struct Told<'r, 't> {
     pub entries: Vec<Entry<'r, 't>>,
-    /// The findings, and how each profile stands.
+    /// The lint results.
     pub outcome: &'r Outcome,
     pub uses: &'r Uses<'r>,
-    /// What else could not be read, and why.
+    /// Error messages for other unreadable inputs.
     pub unread: &'r [String],
 }
 
-/// How a profile stands, from bad to good.
+/// A profile's status, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum State {
     Refused,
@@ -63,16 +63,16 @@ enum State {
 impl State {
     const ALL: [Self; 4] = [Self::Refused, Self::NotKnown, Self::Risky, Self::Clean];
 
-    /// `found`: what is shown, which other severities may have made worse.
+    /// `found` holds the displayed findings, whose severity the configuration may have raised.
     fn of(entry: &Entry<'_, '_>, answer: &Answer, found: &[&Finding]) -> Self {
-        // The server never sees what kubectl cannot read.
+        // A document that kubectl cannot parse never reaches the API server.
         if !entry.item.document.readable() {
             Self::NotKnown
         } else if answer.refused {
             Self::Refused
         } else if !entry.unknown.is_empty() {
             Self::NotKnown
-        } else if answer.doubtful || found.iter().any(|of| of.severity > Severity::Note) {
+        } else if answer.doubtful || found.iter().any(|finding| finding.severity > Severity::Note) {
             Self::Risky
         } else {
             Self::Clean
@@ -81,8 +81,8 @@ impl State {
 
     fn draw(self) -> Markup {
         let (class, text) = match self {
-            Self::Refused => ("bold red", "✗ refused"),
-            Self::NotKnown => ("bold", "? not known"),
+            Self::Refused => ("bold red", "✗ rejected"),
+            Self::NotKnown => ("bold", "? unknown"),
             Self::Risky => ("bold yellow", "! risky"),
             Self::Clean => ("bold green", "✓ clean"),
         };
@@ -91,17 +91,17 @@ impl State {
 
     fn meaning(self) -> &'static str {
         match self {
-            Self::Refused => "The server would refuse the profile.",
+            Self::Refused => "The API server would reject the profile.",
             Self::NotKnown => {
-                "cpcap could not judge all of it, so the server may refuse the profile."
+                "The profile could not be fully validated, so the API server may reject it."
             }
-            Self::Risky => "The server would accept it, and cpcap has errors or warnings.",
-            Self::Clean => "The server would accept it, and cpcap has no errors and no warnings.",
+            Self::Risky => "The API server would accept the profile, but cpcap found errors or warnings.",
+            Self::Clean => "The API server would accept the profile, and cpcap found no errors or warnings.",
         }
     }
 }
 
-/// The files of a report with their texts: a page for each profile, and the index.
+/// Returns the HTML of every page, by file name.
 pub(crate) fn report(
     told: Told<'_, '_>,
     sources: &Sources,
@@ -139,8 +139,8 @@ pub(crate) fn report(
         };
         let section = Section::new("findings", "Findings", body);
         let of_profile = uses.of(entry.item);
-        let calendar = entry.calendar.map(|of| {
-            let body = calendar::draw(&of, of_profile, 0, false);
+        let calendar = entry.calendar.map(|timeline| {
+            let body = calendar::draw(&timeline, of_profile, 0, false);
             Section::new("calendar", "Calendar", body)
         });
         let start = Start {
@@ -151,7 +151,7 @@ pub(crate) fn report(
         };
         files.insert(file, profiles(vec![entry.page], start, options));
     }
-    // The worst first; within a state, as people look for names.
+    // Worst status first, then by name in natural order.
     rows.sort_by(|(a, name, _), (b, other, _)| a.cmp(b).then_with(|| natural(name, other)));
     let others: Vec<&Finding> = others.into_iter().flatten().collect();
     let index = index(&rows, &others, outcome, unread, (sources, options.now));
@@ -166,7 +166,7 @@ fn row(
     hidden: Hidden,
     file: &str,
 ) -> Markup {
-    let of = |severity: Severity| found.iter().filter(|of| of.severity == severity).count();
+    let count_of = |severity: Severity| found.iter().filter(|finding| finding.severity == severity).count();
     let page = &entry.page;
     let sizes = page.sizes();
     let kept_back = findings::kept_back(hidden);
@@ -180,7 +180,7 @@ fn row(
                 }
                 @if !kept_back.is_empty() { " " small { (kept_back.join(", ")) } }
             }
-            @for severity in Severity::ALL { td.number { (of(severity)) } }
+            @for severity in Severity::ALL { td.number { (count_of(severity)) } }
             @match sizes {
                 Some(sizes) => { @for size in sizes { td.number { (size) } } },
                 None => { td.number { "–" } td.number { "–" } td.number { "–" } },
@@ -210,9 +210,9 @@ fn index(
                 thead {
                     tr {
                         th scope="col" { "Profile" }
-                        th scope="col" { "State" }
+                        th scope="col" { "Status" }
                         @for heading in headings { th.number scope="col" { (heading) } }
-                        th.number scope="col" { "Ambiguous pairs" }
+                        th.number scope="col" { "Ambiguous flavor matches" }
                         th scope="col" { "File" }
                     }
                 }
@@ -229,7 +229,7 @@ fn index(
     let mut sections = Vec::new();
     if !unread.is_empty() {
         let body = html! { ul { @for why in unread { li { (text(&prose(why))) } } } };
-        sections.push(Section::new("unread", "Not read", body));
+        sections.push(Section::new("unread", "Unreadable inputs", body));
     }
     sections.push(Section::new("profiles", "Profiles", body));
     if !others.is_empty() {
@@ -238,7 +238,7 @@ fn index(
     }
     let all: Vec<&Finding> = outcome.findings.iter().collect();
     let lead = format!(
-        "{} in {}; life cycles at {now}",
+        "{} in {}; classifications as of {now}",
         findings::counted(&all, outcome.answers.hidden),
         count(outcome.summary.files, "file")
     );
@@ -251,8 +251,7 @@ fn index(
     )
 }
 
-/// The names of the files: those of the profiles, as far as they are plain, and with digits where
-/// that does not tell them apart.
+/// Derives a file name from each profile name, adding a hash if it would be unsafe or not unique.
 fn file_names(entries: &[Entry<'_, '_>], sources: &Sources) -> Vec<String> {
     let plain: Vec<(String, bool)> = entries
         .iter()
@@ -281,8 +280,8 @@ fn file_names(entries: &[Entry<'_, '_>], sources: &Sources) -> Vec<String> {
     entries.iter().zip(&plain).map(name).collect()
 }
 
-/// A name of small letters, digits, hyphens and dots, and whether it can stand for the profile's
-/// name alone.
+/// Reduces a name to lowercase letters, digits, hyphens and dots. Also returns whether it is usable
+/// without a hash.
 fn plain(namespace: &str, name: &str) -> (String, bool) {
     let whole = if namespace.is_empty() {
         name.to_owned()
@@ -297,14 +296,14 @@ fn plain(namespace: &str, name: &str) -> (String, bool) {
         .collect();
     let plain = plain.trim_matches(['-', '.']);
     let stem = plain.split('.').next().unwrap_or_default();
-    let numbered = |device: &&str| stem.strip_prefix(*device).is_some_and(|of| of.len() == 1);
+    let numbered = |device: &&str| stem.strip_prefix(*device).is_some_and(|suffix| suffix.len() == 1);
     if plain.is_empty() || DEVICES.contains(&stem) || NUMBERED_DEVICES.iter().any(numbered) {
         return (
             format!("profile-{plain}").trim_end_matches('-').to_owned(),
             false,
         );
     }
-    // A name that ends like one with digits could be mistaken for it.
+    // A name that already ends like a hash suffix could collide with a generated one.
     let (_, end) = plain.rsplit_once('-').unwrap_or_default();
     let has_digits = end.len() == DIGITS && end.chars().all(|c| c.is_ascii_hexdigit());
     let is_alone = plain == whole && plain != "index" && !has_digits;

@@ -1,4 +1,4 @@
-//! The page of `cpcap maintain`: what windows do to Shoots, and the calendars of profiles.
+//! The HTML page of `cpcap maintain`: maintenance results per Shoot, and version calendars.
 
 use maud::{Markup, html};
 
@@ -14,16 +14,16 @@ use crate::output::Document;
 use crate::output::pages::{Section, calendar, page};
 use crate::output::views::uses::{Filter, View};
 
-/// The extent of a page.
+/// The level of detail.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Extent {
-    /// Why each version is not a target, also where a window succeeds, and all names.
+    /// List all names, and explain why each version is not a target.
     pub explain: bool,
-    /// No remarks.
+    /// Omit legends and explanations.
     pub quiet: bool,
 }
 
-/// The page. `uses`: who uses the profiles, as far as the files tell.
+/// Renders the page.
 pub(crate) fn maintain(
     report: &MaintainReport<'_>,
     calendars: &[Calendar<'_>],
@@ -38,16 +38,16 @@ pub(crate) fn maintain(
         sections.push(Section::new("shoots", "Shoots", body));
     }
     let several = calendars.len() > 1;
-    for (number, of) in calendars.iter().enumerate() {
-        let of_profile = uses.of(of.item);
+    for (number, timeline) in calendars.iter().enumerate() {
+        let of_profile = uses.of(timeline.item);
         let (id, heading) = match several {
             false => ("calendar".to_owned(), "Calendar".to_owned()),
             true => (
                 format!("calendar-{}", number + 1),
-                format!("Calendar of {}", named(&of.profile.name.to_string())),
+                format!("Calendar of {}", named(&timeline.profile.name.to_string())),
             ),
         };
-        let body = calendar::draw(of, of_profile, number, explain);
+        let body = calendar::draw(timeline, of_profile, number, explain);
         sections.push(Section::new(id, heading, body));
     }
     if uses.shoots + uses.children > 0 {
@@ -59,7 +59,7 @@ pub(crate) fn maintain(
         };
         sections.push(Section::new(
             "uses",
-            "Users",
+            "Usage",
             view.markdown().quiet(quiet).html(),
         ));
     }
@@ -71,17 +71,17 @@ pub(crate) fn maintain(
     };
     let lead = match calendars {
         [one] => format!("{}. {}.", one.profile.title(), one.profile.times()),
-        _ => format!("The time is {now}."),
+        _ => format!("As of {now}."),
     };
     page(&title, &lead, &sections, report)
 }
 
-/// What windows do to each Shoot: those that fail first, then those that must move, each by name.
+/// Lists the Shoots with failing maintenance first, then forced updates, each sorted by name.
 fn shoots(all: &[ShootAnswer<'_>], explain: bool, quiet: bool) -> Markup {
     let mut sorted: Vec<(Step, &ShootAnswer<'_>)> =
         all.iter().map(|shoot| (shoot.worst(), shoot)).collect();
     sorted.sort_by(|(a, one), (b, other)| {
-        let [one, other] = [one, other].map(|of| [of.namespace.unwrap_or_default(), of.name]);
+        let [one, other] = [one, other].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
         b.cmp(a).then_with(|| natural_all(one, other))
     });
     let text = |shoot: &ShootAnswer<'_>| {
@@ -90,12 +90,12 @@ fn shoots(all: &[ShootAnswer<'_>], explain: bool, quiet: bool) -> Markup {
         out.quiet(quiet).html()
     };
     let steps = [
-        (Step::Fails, "red", "fail"),
-        (Step::Forced, "yellow", "must move"),
-        (Step::Automatic, "green", "move without need"),
-        (Step::Stays, "dim", "stay"),
+        (Step::Fails, "red", "failing"),
+        (Step::Forced, "yellow", "force-updated"),
+        (Step::Automatic, "green", "auto-updated"),
+        (Step::Stays, "dim", "unchanged"),
     ];
-    let number = |step: Step| sorted.iter().filter(|(of, _)| *of == step).count();
+    let number = |step: Step| sorted.iter().filter(|(worst, _)| *worst == step).count();
     let there: Vec<_> = steps
         .iter()
         .filter(|(step, ..)| number(*step) > 0)
@@ -103,7 +103,7 @@ fn shoots(all: &[ShootAnswer<'_>], explain: bool, quiet: bool) -> Markup {
     html! {
         @if all.len() > 1 {
             p {
-                "Of " (count(all.len(), "Shoot")) ", the worst first:"
+                "Maintenance of " (count(all.len(), "Shoot")) ":"
                 @for (at, (step, class, what)) in there.iter().enumerate() {
                     @if at > 0 { "," }
                     " " b.(class) { (number(*step)) " " (what) }

@@ -1,5 +1,4 @@
-//! The tables of `cpcap table` as elements: real headings, a class and a sign for each cell, and
-//! counts on both sides.
+//! Renders a `cpcap table` table as accessible HTML, with row and column totals.
 
 use maud::{Markup, html};
 
@@ -10,7 +9,7 @@ use crate::output::views::table::{
     Column, Found, Kind, Mark, Mood, Row, Sheet, Words, group_of, listed_names, mood, notes,
 };
 
-/// A table with its caption and legend. `at`: its position among the tables of the page.
+/// Renders a table with its caption and legend. `at` is its index on the page.
 pub(super) fn draw(sheet: &Sheet<'_>, at: usize, words: &Words, quiet: bool) -> Markup {
     let mut legend = Document::default();
     legend.list(words.legend(sheet).into_iter().chain(notes(sheet)));
@@ -25,7 +24,7 @@ pub(super) fn draw(sheet: &Sheet<'_>, at: usize, words: &Words, quiet: bool) -> 
 fn table(sheet: &Sheet<'_>, at: usize, words: &Words) -> Markup {
     let second = Words::second_corner(sheet).or_else(|| {
         let known = sheet.rows.iter().any(|row| row.architecture.is_some());
-        known.then_some("Arch")
+        known.then_some("Architecture")
     });
     let groups: Vec<&[Column<'_>]> = sheet
         .columns
@@ -114,9 +113,9 @@ fn row_heading(words: &Words, row: &Row<'_>) -> Markup {
     }
 }
 
-/// The classes of a note: those of a classification that somebody should know of.
-fn note_class(of: Option<Current<'_>>) -> &'static str {
-    match of {
+/// Returns the CSS classes that highlight a classification.
+fn note_class(classification: Option<Current<'_>>) -> &'static str {
+    match classification {
         Some(Current::Known(Classification::Preview)) => "note preview",
         Some(Current::Known(Classification::Deprecated)) => "note deprecated",
         Some(Current::Known(Classification::Expired)) => "note expired",
@@ -153,7 +152,7 @@ fn cell(sheet: &Sheet<'_>, words: &Words, row: &Row<'_>, column: &Column<'_>) ->
     }
 }
 
-/// Whether a cell counts as one that fits, or as something that is there.
+/// Returns whether a cell counts as compatible or available in the totals.
 fn counts(mark: &Mark<'_>) -> bool {
     !matches!(
         mark,
@@ -164,12 +163,12 @@ fn counts(mark: &Mark<'_>) -> bool {
     )
 }
 
-/// The heading of the counts.
+/// Returns the heading of the totals.
 fn tally(kind: Kind) -> &'static str {
     match kind {
-        Kind::Versions | Kind::Flavors | Kind::Images => "Fit",
+        Kind::Versions | Kind::Flavors | Kind::Images => "Compatible",
         Kind::MachineTypes | Kind::VolumeTypes => "Available",
-        Kind::Regions => "Artifacts",
+        Kind::Regions => "Available",
     }
 }
 
@@ -189,21 +188,21 @@ fn count_of_column(sheet: &Sheet<'_>, column: &Column<'_>) -> (usize, usize) {
     of(rows)
 }
 
-/// How many of all names count.
+/// Returns the number of matching names and the total number of names.
 fn of(all: impl Iterator<Item = (usize, bool)>) -> (usize, usize) {
     all.fold((0, 0), |(some, all), (names, counts)| {
         (some + if counts { names } else { 0 }, all + names)
     })
 }
 
-/// `6 of 8`; none stands out.
+/// Renders `6 of 8`, highlighting zero.
 fn count((some, all): (usize, usize)) -> Markup {
     html! {
         td class=(if some == 0 { "count none" } else { "count" }) { (some) " of " (all) }
     }
 }
 
-/// The kind as JSON has it.
+/// Returns the table kind's name in JSON.
 fn kind(kind: Kind) -> &'static str {
     match kind {
         Kind::Versions => "versions",

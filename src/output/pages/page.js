@@ -1,8 +1,8 @@
-// Filters of tables, one row for each name, and the reasons of a cell. All data is in the page, and
-// only enters it as text. Without this script, the tables stand as they are.
+// Adds filters and cell explanations to the tables, which also work without this script. The data
+// is embedded in the page and is inserted only as text nodes.
 'use strict';
 
-/** What the address keeps behind its `#`: names and values. An address of a part of the page has none. */
+/** Page state, stored in the URL fragment. Plain section anchors leave it unchanged. */
 const address = {
   kept: new URLSearchParams(),
   read() {
@@ -16,7 +16,7 @@ const address = {
     }
     history.replaceState(null, '', `#${this.kept}`);
   },
-  /** Does something with what the address keeps, now and whenever somebody changes it. */
+  /** Calls `apply` with the state now and whenever the fragment changes. */
   follow(apply) {
     addEventListener('hashchange', () => this.read() && apply(this.kept));
     this.read();
@@ -28,7 +28,7 @@ const address = {
   const data = JSON.parse(document.getElementById('data').textContent);
   if (!data.tables) return;
 
-  /** Makes an element with properties and children; texts become text nodes. */
+  /** Creates an element. String children become text nodes. */
   const make = (name, properties = {}, ...children) => {
     const element = Object.assign(document.createElement(name), properties);
     element.append(...children);
@@ -37,9 +37,9 @@ const address = {
   const range = (length) => Array.from({ length }, (_, at) => at);
   const distinct = (values) => [...new Set(values)];
 
-  // --- The tables, as they were written.
+  // --- The unfiltered tables
 
-  /** A table with all that the script asks of its rows and columns. */
+  /** Each table's original elements, joined with its row and column data. */
   const sheets = [...document.querySelectorAll('table[data-sheet]')].map((table) => {
     const at = Number(table.dataset.sheet);
     const { file, document: number, table: { columns, rows } } = data.tables.tables[at];
@@ -66,7 +66,7 @@ const address = {
   if (!sheets.length) return;
   const main = sheets.find((sheet) => sheet.rows[0].machineTypes);
 
-  /** What is known of a machine type of a profile: architecture, use, and regions. */
+  /** The architecture, usability and regions of each machine type, by profile and name. */
   const machines = new Map();
   const machine = ({ profile }, name) => {
     const key = JSON.stringify([profile, name]);
@@ -83,7 +83,7 @@ const address = {
     }
   }
 
-  // --- The filter.
+  // --- Filtering
 
   const filter = { machine: '', image: '', arch: '', class: '', region: '', usable: false, each: false };
   const has = (text, part) => text.toLowerCase().includes(part.trim().toLowerCase());
@@ -96,7 +96,8 @@ const address = {
   const keepsVersion = (of, name) => has(`${of.image} ${name}`, filter.image)
     && (!filter.class || !of.classification || of.classification === filter.class);
 
-  /** Whether a version is for an architecture, and may have an artifact in a region, as far as that is known. */
+  /** Returns whether a version matches the architecture and region filters. Unknown values
+   * match. */
   const offers = ({ reasons }, column, at) => {
     if (!reasons) return true;
     const position = reasons.columns[column.index][at];
@@ -108,10 +109,10 @@ const address = {
     return !filter.region || !outcomes || outcomes.some((pieces) => pieces.some(
       (piece, index) => index % 2 === 0 && exists(piece) && isThere(pieces[index + 1])));
   };
-  /** Whether a row of artifacts is for an architecture. */
+  /** Returns whether a provider image row matches the architecture filter. */
   const isFor = ({ architectures }) => !filter.arch || !architectures || architectures.includes(filter.arch);
 
-  /** The names of a row that pass, by position. */
+  /** Returns the indexes of the row's names that match the filters. */
   const rowNames = (sheet, row) => range(row.names.length).filter((at) => {
     if (sheet.kind === 'regions') return keepsVersion(row, row.names[at]) && isFor(row);
     if (sheet.kind === 'volumeTypeAvailability') return !filter.usable || row.usable;
@@ -126,11 +127,11 @@ const address = {
     ? !filter.region || column.region === filter.region
     : sheet.kind === 'regions' || has(column.image, filter.image));
 
-  // --- Drawing.
+  // --- Rendering
 
   const label = (names) => (names.length <= 4 ? names.join(', ') : `${names.slice(0, 3).join(', ')}, … (${names.length})`);
 
-  /** Rows or columns as shown: each with its names, or one for each name. */
+  /** Returns the visible rows or columns, split by name if groups are expanded. */
   const shown = (all, names, nameless) => all.flatMap((of) => {
     if (!of.names.length) return nameless(of) ? [{ of, at: [] }] : [];
     const at = names(of);
@@ -138,7 +139,7 @@ const address = {
     return filter.each ? at.map((one) => ({ of, at: [one] })) : [{ of, at }];
   });
 
-  /** Gives a copy of a heading the names that are left. */
+  /** Updates a cloned heading to list only the matching names. */
   const named = (heading, { of, at }) => {
     if (at.length === of.names.length) return heading;
     heading.querySelector('.names').textContent = label(at.map((one) => of.names[one]));
@@ -155,7 +156,7 @@ const address = {
 
   const sum = (views) => views.reduce((total, { at }) => total + Math.max(at.length, 1), 0);
   const kinds = { regions: ['image version', 'region'], volumeTypeAvailability: ['volume type', 'zone'], machineTypeAvailability: ['machine type', 'zone'] };
-  /** Says above a table how much of it the filter leaves, where that is not all. */
+  /** Shows above a filtered table how many entries match. */
   const tell = (sheet) => {
     sheet.note ??= make('p', { className: 'remark shown' });
     const [rows, columns] = [sum(sheet.shownRows), sum(sheet.shownColumns)];
@@ -206,13 +207,13 @@ const address = {
     if (sheet.reasons && lines[0]?.cells[sides]) lines[0].cells[sides].tabIndex = 0;
   };
 
-  // --- Reasons.
+  // --- Cell explanations
 
   const panel = make('dialog', { id: 'reasons' });
   document.body.append(panel);
   panel.addEventListener('click', (event) => event.target === panel && panel.close());
 
-  /** A text of a shared document, with code between backticks. */
+  /** Converts text to nodes, turning backtick spans into code elements. */
   const prose = (text) => text.split('\n').flatMap((line, at) => [
     ...(at ? [make('br')] : []),
     ...line.split(/`([^`]+)`/).map((part, odd) => (odd % 2 ? make('code', {}, part) : part)),
@@ -229,7 +230,7 @@ const address = {
       make('thead', {}, line(reasons.lines[t[0]], true)), make('tbody', {}, ...t.slice(1).map((row) => line(reasons.lines[row], false)))));
   };
 
-  /** The artifacts of a version, by region. */
+  /** Renders the provider images of a version by region. */
   const artifacts = (reasons, machineType, version) => {
     const outcome = reasons.outcomes[reasons.machineGroups[machineType]]?.[version];
     const pieces = reasons.artifacts[version]?.[outcome] ?? [];
@@ -275,7 +276,7 @@ const address = {
     panel.scrollTop = 0;
   };
 
-  /** Where a cell stands among what is shown; nothing for headings and counts. */
+  /** Returns a cell's visible row and column, or null for headings and totals. */
   const placeOf = (sheet, cell) => {
     const line = cell?.parentElement;
     if (line?.parentElement !== sheet.table.tBodies[0] || cell.cellIndex < sheet.sides) return null;
@@ -316,7 +317,7 @@ const address = {
     });
   };
 
-  // --- The form, and the address.
+  // --- The filter form
 
   const status = make('output', {});
   const fields = {};

@@ -1,4 +1,4 @@
-//! The page of a profile: what fits what, and what is available where.
+//! The HTML page of a profile, with its compatibility and availability tables.
 
 use std::collections::BTreeMap;
 
@@ -16,42 +16,42 @@ use crate::output::pages::{Section, framed, matrix};
 use crate::output::views::match_::{Asking, ProfileView};
 use crate::output::views::table::{self as tables, Filters, Kind, Mark, Sheet, Subject, Words};
 
-/// How the page of a profile is built.
+/// The options for a profile page.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Options<'f> {
-    /// The table that comes first.
+    /// The kind of the first table.
     pub kind: Kind,
     pub filters: &'f Filters,
     pub now: Time,
-    /// Without legends.
+    /// Omit legends and explanations.
     pub quiet: bool,
 }
 
-/// What a page shows of a profile.
+/// The tables of one profile.
 pub(crate) struct ProfilePage<'t> {
     name: String,
     place: String,
     tables: Vec<(Kind, Result<Sheet<'t>, String>)>,
     reasons: Option<Reasons>,
-    /// Why there are no tables.
+    /// The reason why there are no tables.
     untold: Option<String>,
 }
 
-/// What comes first on the page of profiles.
+/// Additional content around the tables.
 #[derive(Default)]
 pub(crate) struct Start {
-    /// The page above, and what the link to it says.
+    /// The URL and label of the parent page.
     pub up: Option<(&'static str, &'static str)>,
-    /// What else the sentence at the top says.
+    /// A prefix for the subtitle.
     pub lead: String,
     pub sections: Vec<Section>,
-    /// What comes after the tables.
+    /// The sections after the tables.
     pub last: Vec<Section>,
 }
 
 impl<'t> ProfilePage<'t> {
-    /// The tables of a profile, and the reasons for what they say. `written`: the profile before the
-    /// server filled anything in; `first`: the first table, or why there is nothing to show of it.
+    /// Builds the remaining tables and the cell explanations. `written` is the profile before
+    /// defaulting.
     pub fn new(
         profile: &Usable<'t>,
         written: &CloudProfile<'t>,
@@ -86,7 +86,7 @@ impl<'t> ProfilePage<'t> {
         }
     }
 
-    /// A page without tables, and why it has none.
+    /// Creates a page that shows a reason instead of tables.
     pub fn untold(subject: Subject<'t>, why: String) -> Self {
         Self {
             name: subject.name.to_string(),
@@ -97,17 +97,17 @@ impl<'t> ProfilePage<'t> {
         }
     }
 
-    /// The kind and the names of the profile.
+    /// Returns the profile's kind and qualified name.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// The file of the profile, with its document where it is not the first.
+    /// Returns the profile's file, with the document index unless it is the first.
     pub fn place(&self) -> &str {
         &self.place
     }
 
-    /// How many machine types, image versions and ambiguous pairs of these there are.
+    /// Returns the number of machine types, image versions and ambiguous combinations.
     pub fn sizes(&self) -> Option<[usize; 3]> {
         let sheet = self.tables.first()?.1.as_ref().ok()?;
         let ambiguous = sheet.rows.iter().flat_map(|row| {
@@ -127,7 +127,7 @@ impl<'t> ProfilePage<'t> {
     }
 }
 
-/// The reasons for the cells of a table.
+/// Runs `match` on the whole profile to explain each cell.
 fn reasons<'t>(profile: &Usable<'t>, written: &CloudProfile<'t>, sheet: &Sheet<'_>) -> Reasons {
     let matcher = profile.matcher(Preview::default());
     let (catalog, regions) = (profile.catalog(), profile.regions());
@@ -151,7 +151,7 @@ fn reasons<'t>(profile: &Usable<'t>, written: &CloudProfile<'t>, sheet: &Sheet<'
     Reasons::new(sheet, &view, unknown)
 }
 
-/// The page of some profiles.
+/// Renders one page for one or more profiles.
 pub(crate) fn profiles(of: Vec<ProfilePage<'_>>, start: Start, options: Options<'_>) -> String {
     let words = Words::whole(false);
     let several = of.len() > 1;
@@ -159,10 +159,10 @@ pub(crate) fn profiles(of: Vec<ProfilePage<'_>>, start: Start, options: Options<
         [one] => one.name.clone(),
         several => crate::analysis::messages::count(several.len(), "profile"),
     };
-    let places: Vec<&str> = of.iter().map(|of| of.place.as_str()).collect();
+    let places: Vec<&str> = of.iter().map(|page| page.place.as_str()).collect();
     let mut lead = match several {
-        true => format!("Life cycles at {}", options.now),
-        false => format!("{}, life cycles at {}", places.join(", "), options.now),
+        true => format!("Classifications as of {}", options.now),
+        false => format!("{}, classifications as of {}", places.join(", "), options.now),
     };
     if !start.lead.is_empty() {
         lead = format!("{}; {lead}", start.lead);
@@ -219,11 +219,11 @@ pub(crate) fn profiles(of: Vec<ProfilePage<'_>>, start: Start, options: Options<
     framed(&title, &lead, start.up, &sections, &data)
 }
 
-/// A profile: its name, its file, and its tables with their addresses in the page.
+/// A profile's name, its file, and the URL fragment and heading of each table.
 type Listed = (String, String, Vec<(String, &'static str)>);
 
-/// The profiles of a page, one a row.
-fn overview(of: &[Listed]) -> Markup {
+/// Renders the list of profiles, with links to their tables.
+fn overview(profiles: &[Listed]) -> Markup {
     html! {
         div.scroll.sheet-box tabindex="0" {
             table.plain {
@@ -231,7 +231,7 @@ fn overview(of: &[Listed]) -> Markup {
                     tr { @for heading in ["Profile", "File", "Tables"] { th scope="col" { (heading) } } }
                 }
                 tbody {
-                    @for (name, place, links) in of {
+                    @for (name, place, links) in profiles {
                         tr {
                             th scope="row" { (line(name)) }
                             td { (line(place)) }
@@ -256,7 +256,7 @@ fn heading(kind: Kind) -> &'static str {
         Kind::Images => "Machine types by default version",
         Kind::MachineTypes => "Machine types by zone",
         Kind::VolumeTypes => "Volume types by zone",
-        Kind::Regions => "Artifacts by region",
+        Kind::Regions => "Provider images by region",
     }
 }
 

@@ -1,4 +1,4 @@
-// The filter of Shoots by a part of their headings.
+// Filters the list of Shoots by name or file.
 {
   const shoots = [...document.querySelectorAll(".shoot")];
   const list = document.querySelector(".shoots");

@@ -1,6 +1,5 @@
-//! JSON Schemas of the three kinds and the `providerConfig`s, for editors. The tables of strict
-//! decoding yield them. They refuse nothing that decoding accepts, and leave further checks (a 31st
-//! of June) to `cpcap lint`.
+//! Generates JSON Schemas for editors from the strict decoding tables. A schema never rejects what
+//! decoding accepts, and leaves semantic checks such as invalid dates to `cpcap lint`.
 
 mod words;
 
@@ -15,34 +14,34 @@ use crate::gardener::provider::part::{CONFIG_KIND, OTHER_KIND};
 use crate::gardener::provider::{self, Provider};
 
 const API_VERSION: &str = "core.gardener.cloud/v1beta1";
-/// The schema of files with anything in them.
+/// The name of the schema that covers every kind.
 const MANIFEST: &str = "manifest";
 
-/// The names of the schemas, each with a line about it.
+/// Returns the name and a one-line description of each schema.
 #[must_use]
 pub fn names() -> Vec<(String, String)> {
-    let kinds = kinds().map(|kind| (kind.to_lowercase(), format!("A {kind}, for editors")));
+    let kinds = kinds().map(|kind| (kind.to_lowercase(), format!("Editor schema for {kind} manifests")));
     let manifest = (
         MANIFEST.to_owned(),
-        "Files with any of these and other objects, each judged by its kind, for editors"
+        "Editor schema for any manifest, selected by its kind"
             .to_owned(),
     );
     let parts = parts().map(|(provider, kind, _)| {
         (
             part_name(provider, kind),
-            format!("The {kind} of {}, for editors", provider.title),
+            format!("Editor schema for {kind} ({})", provider.title),
         )
     });
     kinds.chain([manifest]).chain(parts).collect()
 }
 
-/// The schema of that name (draft 2020-12).
+/// Returns the named schema, in draft 2020-12 format.
 #[must_use]
 pub fn find(name: &str) -> Option<Json> {
     let mut schema = Schema::default();
     let (title, about, body) = if name == MANIFEST {
-        let about = "CloudProfiles, NamespacedCloudProfiles and Shoots, and lists of them; other \
-            objects may be anything.";
+        let about = "Validates CloudProfiles, NamespacedCloudProfiles, Shoots and lists of them. Other \
+         objects are not checked.";
         (
             "Gardener manifest".to_owned(),
             about.to_owned(),
@@ -55,17 +54,17 @@ pub fn find(name: &str) -> Option<Json> {
             schema.kind(kind),
         )
     } else {
-        let (provider, kind, of) =
+        let (provider, kind, api_type) =
             parts().find(|(provider, kind, _)| part_name(provider, kind) == name)?;
         let about = match kind {
-            CONFIG_KIND => "The content of `spec.providerConfig` of a profile.",
-            _ => "What `providerConfig` of a worker pool holds.",
+            CONFIG_KIND => "The `spec.providerConfig` of a profile.",
+            _ => "A provider-specific configuration in a Shoot.",
         };
         let header = header(provider.api_version, kind);
         (
             format!("{kind} of {}", provider.title),
             about.to_owned(),
-            json!([schema.object(Owner::Provider(provider), of), header]),
+            json!([schema.object(Owner::Provider(provider), api_type), header]),
         )
     };
     Some(json!({
@@ -77,7 +76,7 @@ pub fn find(name: &str) -> Option<Json> {
     }))
 }
 
-/// The kinds that people write; lists of them are printed by the server.
+/// Returns the top-level kinds, excluding List kinds.
 fn kinds() -> impl Iterator<Item = &'static str> {
     ROOTS
         .iter()
@@ -85,27 +84,27 @@ fn kinds() -> impl Iterator<Item = &'static str> {
         .filter(|kind| !kind.ends_with("List"))
 }
 
-/// The kinds of the providers with strict decoding and known fields.
+/// Returns the provider kinds whose fields are known.
 fn parts() -> impl Iterator<Item = (&'static Provider, &'static str, &'static Type)> {
     let known = provider::ALL
         .iter()
         .filter(|provider| provider.checks.decoding != Decoding::Nobody);
     known.flat_map(|provider| {
-        // An extension writes these kinds itself.
-        let written = |(kind, of): &&(&str, &'static Type)| {
-            !std::ptr::eq(*of, &raw const OTHER_KIND) && !kind.ends_with("Status")
+        // Skip the kinds that only the extension writes.
+        let written = |(kind, api_type): &&(&str, &'static Type)| {
+            !std::ptr::eq(*api_type, &raw const OTHER_KIND) && !kind.ends_with("Status")
         };
         let others = provider.others.iter().filter(written).copied();
         let all = provider
             .config
-            .map(|of| (CONFIG_KIND, of))
+            .map(|api_type| (CONFIG_KIND, api_type))
             .into_iter()
             .chain(others);
-        all.map(|(kind, of)| (*provider, kind, of))
+        all.map(|(kind, api_type)| (*provider, kind, api_type))
     })
 }
 
-/// The type of a `providerConfig`, or of what else a provider has in a Shoot, by its header.
+/// Looks up the type of a provider configuration by its `apiVersion` and `kind`.
 #[must_use]
 pub fn part(tree: &Tree<'_>, node: NodeId) -> Option<&'static Type> {
     let text = |name: &str| match tree.value(tree.get(node, name)?.value) {
@@ -115,26 +114,26 @@ pub fn part(tree: &Tree<'_>, node: NodeId) -> Option<&'static Type> {
     let (api_version, kind) = (text("apiVersion")?, text("kind")?);
     parts()
         .find(|(provider, known, _)| provider.api_version == api_version && *known == kind)
-        .map(|(.., of)| of)
+        .map(|(.., api_type)| api_type)
 }
 
-/// The description of a field of a type.
+/// Returns the description of a field.
 #[must_use]
-pub fn description(of: &Type, field: &str) -> Option<&'static str> {
-    words::field(of.name, field)
+pub fn description(api_type: &Type, field: &str) -> Option<&'static str> {
+    words::field(api_type.name, field)
 }
 
-/// The values that the server knows for a field; empty where any text can stand there.
+/// Returns the allowed values of an enumerated field.
 #[must_use]
-pub fn values(of: &Type, field: &str) -> &'static [&'static str] {
-    words::values(of.name, field).unwrap_or_default()
+pub fn values(api_type: &Type, field: &str) -> &'static [&'static str] {
+    words::values(api_type.name, field).unwrap_or_default()
 }
 
 fn part_name(provider: &Provider, kind: &str) -> String {
     format!("{}-{}", provider.name, kind.to_lowercase())
 }
 
-/// Whose type it is: names of types are unique only there.
+/// The namespace of a type name. Different providers reuse the same names.
 #[derive(Clone, Copy)]
 enum Owner {
     Core,
@@ -142,13 +141,13 @@ enum Owner {
 }
 
 impl Owner {
-    fn name(self, of: &Type) -> String {
+    fn name(self, api_type: &Type) -> String {
         match self {
-            Self::Core => of.name.to_owned(),
+            Self::Core => api_type.name.to_owned(),
             Self::Provider(provider) => format!(
                 "{}.{}",
                 provider.name,
-                of.name.rsplit('.').next().unwrap_or(of.name)
+                api_type.name.rsplit('.').next().unwrap_or(api_type.name)
             ),
         }
     }
@@ -160,15 +159,15 @@ struct Schema {
 }
 
 impl Schema {
-    /// The requirements of a schema for an object of a kind.
+    /// Returns the `allOf` subschemas for a kind.
     fn kind(&mut self, kind: &str) -> Json {
-        let Some(of) = root(kind) else {
+        let Some(api_type) = root(kind) else {
             return json!([]);
         };
-        let mut all = vec![self.object(Owner::Core, of), header(API_VERSION, kind)];
-        // No schema decodes a Shoot's own configurations, and the parent of a
-        // NamespacedCloudProfile is in another file.
-        if of
+        let mut all = vec![self.object(Owner::Core, api_type), header(API_VERSION, kind)];
+        // Only profiles have their `providerConfig` checked. A NamespacedCloudProfile gets its
+        // provider type from its parent, so it cannot be required to match.
+        if api_type
             .at(&["spec"])
             .is_some_and(|spec| spec.field("machineImages").is_some())
         {
@@ -177,17 +176,17 @@ impl Schema {
         Json::Array(all)
     }
 
-    /// the `providerConfig`s, each where its header names it. They are not part of the type of
-    /// `spec`, which also stands in a status, where nothing decodes them.
+    /// Returns one conditional subschema per provider. They are separate from the `spec` type,
+    /// which also appears in `status`, where `providerConfig` is not decoded.
     fn provider_parts(&mut self, typed: bool) -> Vec<Json> {
         let parts = parts().filter(|(_, kind, _)| *kind == CONFIG_KIND);
-        let one = |(provider, kind, of): (&'static Provider, &str, &'static Type)| {
+        let one = |(provider, kind, api_type): (&'static Provider, &str, &'static Type)| {
             let mut spec = json!({"properties": {"providerConfig": header(provider.api_version, kind)}, "required": ["providerConfig"]});
             if typed {
                 spec = json!({"properties": {"type": {"const": provider.name}, "providerConfig": header(provider.api_version, kind)},
                     "required": ["type", "providerConfig"]});
             }
-            let then = self.object(Owner::Provider(provider), of);
+            let then = self.object(Owner::Provider(provider), api_type);
             json!({
                 "if": {"properties": {"spec": spec}, "required": ["spec"]},
                 "then": {"properties": {"spec": {"properties": {"providerConfig": then}}}},
@@ -198,9 +197,9 @@ impl Schema {
 
     fn manifest(&mut self) -> Json {
         let mut all = Vec::new();
-        for (kind, of) in ROOTS {
+        for (kind, api_type) in ROOTS {
             let then = if kind.ends_with("List") {
-                self.object(Owner::Core, of)
+                self.object(Owner::Core, api_type)
             } else {
                 let body = self.kind(kind);
                 self.definitions.insert(
@@ -216,17 +215,17 @@ impl Schema {
         Json::Array(all)
     }
 
-    /// A reference to the definition of a type, which this function adds if it is missing.
-    fn object(&mut self, owner: Owner, of: &'static Type) -> Json {
-        let name = owner.name(of);
+    /// Returns a reference to a type, adding its definition on first use.
+    fn object(&mut self, owner: Owner, api_type: &'static Type) -> Json {
+        let name = owner.name(api_type);
         if !self.definitions.contains_key(&name) {
-            // A type may contain itself.
+            // The placeholder stops the recursion for self-referential types.
             self.definitions.insert(name.clone(), Json::Null);
-            let fields = of.fields.iter().map(|field| {
+            let fields = api_type.fields.iter().map(|field| {
                 let mut schema = self.shape(owner, &field.shape);
-                if let Some(values) = words::values(of.name, field.name) {
-                    // Decoding accepts other words: the list is for completion, and `cpcap lint`
-                    // refuses the rest.
+                if let Some(values) = words::values(api_type.name, field.name) {
+                    // The enum only drives completion. Decoding accepts other values, and `cpcap
+                    // lint` reports them.
                     schema = json!({"anyOf": [{"enum": values}, schema]});
                     if let Json::Object(list) = self.shape(owner, &Shape::List(&Shape::String))
                         && matches!(field.shape, Shape::List(_))
@@ -235,7 +234,7 @@ impl Schema {
                         schema = json!({"type": list["type"], "items": items});
                     }
                 }
-                if let Some(text) = words::field(of.name, field.name) {
+                if let Some(text) = words::field(api_type.name, field.name) {
                     schema["description"] = json!(text);
                 }
                 (field.name.to_owned(), schema)
@@ -251,7 +250,7 @@ impl Schema {
         reference(&name)
     }
 
-    /// Null leaves every field unset.
+    /// Converts a field type. Every field accepts null, which means unset.
     fn shape(&mut self, owner: Owner, shape: &Shape) -> Json {
         match shape {
             Shape::String => json!({"type": ["string", "null"]}),
@@ -272,34 +271,33 @@ impl Schema {
             Shape::Map(inner) => {
                 json!({"type": ["object", "null"], "additionalProperties": self.shape(owner, inner)})
             }
-            Shape::Object(of) => self.object(owner, of),
+            Shape::Object(api_type) => self.object(owner, api_type),
         }
     }
 }
 
-/// The blanks that the decoder drops around a quantity.
+/// The whitespace that the decoder trims from a quantity.
 macro_rules! blanks {
     () => {
         "[ \\x85\\xA0\u{1680}\u{2000}-\u{200A}\u{202F}\u{205F}\u{3000}]*"
     };
 }
 
-/// The pattern takes all that the reader of quantities does, but for exponents that do not fit.
-/// Patterns use only what ECMAScript, RE2 (kubeconform) and Rust share: no look-around, no classes
-/// by name.
+/// Matches every valid quantity, without checking the exponent's range. Patterns must work in
+/// ECMAScript, RE2 (kubeconform) and Rust, so they use no lookaround or named classes.
 const QUANTITY: &str = concat!(
     "^",
     blanks!(),
     "(",
     r"[+-]?([0-9]+\.?[0-9]*|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?",
-    // The server reads a quantity without a number as 0.
+    // The API server parses a quantity without digits as 0.
     r"|[+-]?\.?([KMGT]i|[numkMGTPE]|[eE](\+?[0-9]+|-0*[0-9]))",
     r"|[+-]\.?|\.",
     ")",
     blanks!(),
     "$",
 );
-/// The pattern takes all that Go does, whatever the calendar says.
+/// Matches every timestamp that Go accepts, without checking that the date exists.
 const TIME: &str = r"^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{1,2}:[0-9]{2}:[0-9]{2}([.,][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$";
 const DURATION: &str = r"^[+-]?(0|(([0-9]+\.?[0-9]*|\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$";
 
@@ -307,7 +305,7 @@ fn reference(name: &str) -> Json {
     json!({"$ref": format!("#/$defs/{name}")})
 }
 
-/// An object that calls itself so.
+/// Returns a schema that requires the given `apiVersion` and `kind`.
 fn header(api_version: &str, kind: &str) -> Json {
     json!({
         "type": "object",
@@ -321,13 +319,13 @@ mod tests {
     use super::{Owner, Schema, find, kinds, names, parts, words};
     use crate::base::model::schema::{Shape, Type, root};
 
-    /// All types below one, without what the server writes.
-    fn below(of: &'static Type, found: &mut Vec<&'static Type>) {
-        if found.iter().any(|other| std::ptr::eq(*other, of)) {
+    /// Collects all reachable types, skipping `status` and `metadata`.
+    fn below(api_type: &'static Type, found: &mut Vec<&'static Type>) {
+        if found.iter().any(|other| std::ptr::eq(*other, api_type)) {
             return;
         }
-        found.push(of);
-        for field in of
+        found.push(api_type);
+        for field in api_type
             .fields
             .iter()
             .filter(|field| !matches!(field.name, "status" | "metadata"))
@@ -358,9 +356,9 @@ mod tests {
         }
         let fields = types
             .iter()
-            .flat_map(|of| of.fields.iter().map(|field| (of.name, field.name)));
+            .flat_map(|api_type| api_type.fields.iter().map(|field| (api_type.name, field.name)));
         let silent: Vec<_> = fields
-            .filter(|(of, field)| words::field(of, field).is_none())
+            .filter(|(type_name, field)| words::field(type_name, field).is_none())
             .collect();
         assert!(silent.is_empty(), "{silent:?}");
     }
@@ -372,32 +370,32 @@ mod tests {
         types.extend(
             ["metadata", "status"]
                 .iter()
-                .filter_map(|name| root("CloudProfile").and_then(|of| of.at(&[name]))),
+                .filter_map(|name| root("CloudProfile").and_then(|api_type| api_type.at(&[name]))),
         );
-        parts().for_each(|(_, _, of)| below(of, &mut types));
-        for (of, field) in words::all() {
+        parts().for_each(|(_, _, api_type)| below(api_type, &mut types));
+        for (type_name, field) in words::all() {
             let found = types
                 .iter()
-                .any(|known| (known.name == of || of == "*") && known.field(field).is_some());
-            assert!(found, "no type {of} has a field {field}");
+                .any(|known| (known.name == type_name || type_name == "*") && known.field(field).is_some());
+            assert!(found, "no type {type_name} has a field {field}");
         }
     }
 
-    /// Two types of one name would be one definition.
+    /// Types with the same name would collapse into one definition.
     #[test]
     fn names_of_types_are_unique() {
-        for (provider, _, of) in parts() {
+        for (provider, _, api_type) in parts() {
             let mut types = Vec::new();
             parts()
                 .filter(|(other, ..)| std::ptr::eq(*other, provider))
-                .for_each(|(_, _, of)| below(of, &mut types));
+                .for_each(|(_, _, api_type)| below(api_type, &mut types));
             let mut names: Vec<String> = types
                 .iter()
-                .map(|of| Owner::Provider(provider).name(of))
+                .map(|api_type| Owner::Provider(provider).name(api_type))
                 .collect();
             names.sort();
             names.dedup();
-            assert_eq!(names.len(), types.len(), "{} {}", provider.name, of.name);
+            assert_eq!(names.len(), types.len(), "{} {}", provider.name, api_type.name);
         }
     }
 

@@ -1,4 +1,4 @@
-//! The changes of a NamespacedCloudProfile to its parent, for people.
+//! Shows how a NamespacedCloudProfile differs from its parent, for `cpcap render`.
 
 use serde_json::Value as Json;
 
@@ -9,13 +9,13 @@ use crate::gardener::merge::{Change, Changes, FieldChange, How};
 use crate::output::findings::rendered::name;
 use crate::output::{Color, Document, Span, Style};
 
-/// The changes of an object.
+/// Renders the differences as a tree.
 pub(crate) fn document(rendered: &Rendered<'_, '_>, sources: &Sources) -> Document {
     let mut pen = Pen::default();
     let changes = rendered.changes();
     pen.out.line([name(rendered.item, sources)]);
     pen.out
-        .line([format!("against {}", name(rendered.parent.item, sources))]);
+        .line([format!("compared with {}", name(rendered.parent.item, sources))]);
     pen.changes(&changes);
     match &rendered.provider_part {
         ProviderPart::Unknown => pen.line(
@@ -74,7 +74,7 @@ impl Pen {
 
     fn changes(&mut self, changes: &Changes) {
         if changes.is_empty() {
-            self.line(1, Mark::Same, "nothing changes");
+            self.line(1, Mark::Same, "no changes");
         }
         for (list, entries) in &changes.lists {
             self.out.line([format!("  {list}")]);
@@ -92,7 +92,7 @@ impl Pen {
         }
         if let Some(bundle) = changes.bundle {
             let behind = if bundle.parent > 0 {
-                format!(" behind the parent's {}", bundle.parent)
+                format!(" appended to the parent's {}", bundle.parent)
             } else {
                 String::new()
             };
@@ -102,8 +102,8 @@ impl Pen {
                 &format!("caBundle: {}{behind}", count(bundle.added, "certificate")),
             );
             if bundle.torn {
-                let torn = "caBundle: the parent's text has no final newline, so the two run \
-                    together and lose certificates";
+                let torn = "caBundle: the parent's bundle has no trailing newline, so concatenating them \
+                 corrupts certificates";
                 self.line(1, Mark::Lost, torn);
             }
         }
@@ -121,12 +121,12 @@ impl Pen {
                 self.line(
                     depth,
                     Mark::Replaced,
-                    &format!("{name}: replaced by one that says the same"),
+                    &format!("{name}: replaced by an identical entry"),
                 );
             }
             How::Replaced => self.line(depth, Mark::Replaced, &format!("{name}: replaced")),
             How::Adjusted if change.fields.is_empty() && change.versions.is_empty() => {
-                self.line(depth, Mark::Same, &format!("{name}: says the same"));
+                self.line(depth, Mark::Same, &format!("{name}: unchanged"));
             }
             How::Adjusted => self.line(depth, Mark::Changed, &format!("{name}:")),
         }
@@ -159,7 +159,7 @@ impl Pen {
     }
 }
 
-/// A value on one line.
+/// Formats a value in YAML flow style.
 fn value(json: &Json) -> String {
     match json {
         Json::String(text) if text.is_empty() => "\"\"".to_owned(),

@@ -1,4 +1,4 @@
-//! The settings that hold as JSON: types of their own, a contract.
+//! The versioned JSON format of `config`.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -7,56 +7,56 @@ use serde_json::{Map, Value};
 use crate::base::config::file::Schema;
 use crate::base::yaml::Step;
 
-/// The version of the contract of `cpcap config --format json`.
+/// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// Who says a setting.
+/// The source of a setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase", tag = "by")]
 pub enum Origin {
-    /// A flag.
+    /// A command-line flag.
     Flag {
         /// Its name, such as `--deny`.
         flag: String,
     },
     /// The configuration file.
     File {
-        /// The line, from 1.
+        /// The one-based line number.
         line: u32,
-        /// The column in characters, from 1.
+        /// The one-based column, in characters.
         column: u32,
     },
-    /// Nobody.
+    /// The built-in default.
     Default,
 }
 
-/// What `cpcap config --format json` prints.
+/// The output of `cpcap config --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SettingsReport<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     schema_version: u32,
-    /// The configuration file; left out where there is none.
+    /// The configuration file, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<&'a str>,
-    /// The settings, as a configuration file says them.
+    /// The effective settings, in the format of the configuration file.
     #[schemars(with = "Schema")]
     settings: &'a Map<String, Value>,
-    /// Where they come from; what is not named, as what names it.
+    /// The source of each setting. A path that is not listed has the source of its parent.
     origins: Vec<JsonOrigin<'a>>,
 }
 
-/// Where a setting comes from.
+/// The source of a setting.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonOrigin<'a> {
-    /// The keys and positions that lead to it in `settings`.
+    /// The path of the setting within `settings`.
     path: Vec<JsonStep<'a>>,
-    /// Who says it.
+    /// The source of a setting.
     #[serde(flatten)]
     origin: &'a Origin,
 }
 
-/// A key of an object, or a position in a list, from 0.
+/// An object key or a zero-based list index.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(untagged)]
 enum JsonStep<'a> {
@@ -64,7 +64,7 @@ enum JsonStep<'a> {
     Item(usize),
 }
 
-/// The settings as JSON.
+/// Builds the JSON output.
 #[must_use]
 pub fn json<'a>(
     file: Option<&'a str>,

@@ -7,14 +7,14 @@ use serde::Serialize;
 use crate::check::rules::Rule;
 use crate::output::{Block, Cell, Document, Style, Table, Widths};
 
-/// The version of the contract of `cpcap rules --format json`.
+/// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// What `cpcap rules --format json` prints.
+/// The output of `cpcap rules --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RuleList<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     schema_version: u32,
     /// The rules, by group.
     rules: Vec<JsonRule<'a>>,
@@ -25,22 +25,22 @@ pub struct RuleList<'a> {
 struct JsonRule<'a> {
     /// `group/name`
     name: &'a str,
-    /// Who would object.
+    /// The source of the requirement, such as static validation or a provider webhook.
     origin: &'a str,
-    /// How bad its findings are by default.
+    /// The default severity.
     severity: &'a str,
-    /// What it finds.
+    /// A one-line description.
     summary: &'a str,
-    /// The version of cpcap that brought it.
+    /// The cpcap version that introduced the rule.
     since: &'a str,
-    /// Its page, relative to the root of the repository.
+    /// The path of the rule's documentation, relative to the repository root.
     docs: String,
 }
 
 /// The rules as a table.
 pub(crate) fn document(rules: &[&Rule]) -> Document {
     let mut table = Table::new(
-        ["Rule", "Origin", "Severity", "What it finds"],
+        ["Rule", "Origin", "Severity", "Description"],
         Widths::Within,
     );
     for rule in rules {
@@ -57,7 +57,7 @@ pub(crate) fn document(rules: &[&Rule]) -> Document {
     document
 }
 
-/// The names of the rules, one on each line.
+/// Returns one rule name per line.
 #[must_use]
 pub fn names(rules: &[&Rule]) -> String {
     rules
@@ -71,7 +71,7 @@ pub fn names(rules: &[&Rule]) -> String {
 pub fn markdown(rules: &[&Rule]) -> String {
     let mut table = comfy_table::Table::new();
     table.load_style(ASCII_MARKDOWN);
-    table.set_header(["Rule", "Origin", "Severity", "Since", "What it finds"]);
+    table.set_header(["Rule", "Origin", "Severity", "Since", "Description"]);
     for rule in rules {
         let link = format!("[`{0}`](rules/{0}.md)", rule.name);
         let summary = rule.summary.replace('|', "\\|");
@@ -86,7 +86,7 @@ pub fn markdown(rules: &[&Rule]) -> String {
     format!("{table}\n")
 }
 
-/// The rules as JSON.
+/// Builds the JSON output.
 #[must_use]
 pub fn json(rules: &[&'static Rule]) -> RuleList<'static> {
     let rules = rules.iter().map(|rule| JsonRule {

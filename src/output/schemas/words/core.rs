@@ -1,16 +1,16 @@
-//! The fields of profiles and Shoots.
+//! Field descriptions for profiles and Shoots.
 
 use super::Of;
 
-const CLASSIFICATION: &str = "How far the version is recommended: preview, supported, deprecated \
-    or expired. Not together with `lifecycle`.";
+const CLASSIFICATION: &str = "The support level: preview, supported, deprecated or expired. Cannot be combined with \
+ `lifecycle`.";
 const EXPIRATION: &str =
-    "From when on the version is expired (RFC 3339). Not together with `lifecycle`.";
-const LIFECYCLE: &str = "The stages of the version, in order, each with the time at which it \
-    starts. Needs the feature gate VersionClassificationLifecycle, and takes the place of \
-    `classification` and `expirationDate`.";
-const CAPABILITIES: &str = "Which values of each capability are provided. What is left out takes \
-    all values of its definition.";
+    "The time after which the version is expired (RFC 3339). Cannot be combined with \
+     `lifecycle`.";
+const LIFECYCLE: &str = "The version's classification stages, in order of their start times. Replaces `classification` \
+ and `expirationDate`, and requires the VersionClassificationLifecycle feature gate.";
+const CAPABILITIES: &str = "The supported values of each capability. An omitted capability supports all values in \
+ `machineCapabilities`.";
 
 pub(super) static FIELDS: &[Of] = &[
     (
@@ -19,16 +19,16 @@ pub(super) static FIELDS: &[Of] = &[
             ("apiVersion", "The API group and version of this object."),
             ("kind", "The kind of this object."),
             ("metadata", "Name, labels and annotations."),
-            ("spec", "What is wanted."),
+            ("spec", "The desired state."),
             (
                 "status",
-                "What the server and the controllers write: not for people.",
+                "The observed state. Set by the API server and controllers.",
             ),
             ("capabilities", CAPABILITIES),
             (
                 "capabilityFlavors",
-                "The flavors of the version, one for each image artifact. Gardener takes one that \
-                 is compatible with the machine type.",
+                "The variants of this version, one per provider image. Gardener selects one \
+                 that is compatible with the machine type.",
             ),
             (
                 "architecture",
@@ -39,7 +39,7 @@ pub(super) static FIELDS: &[Of] = &[
                 "Configuration for the provider extension.",
             ),
             ("region", "The name of a region."),
-            ("regions", "The artifact in each region."),
+            ("regions", "The image ID in each region."),
         ],
     ),
     (
@@ -51,13 +51,13 @@ pub(super) static FIELDS: &[Of] = &[
             ),
             (
                 "namespace",
-                "The namespace of the project; a CloudProfile has none.",
+                "The project namespace. CloudProfiles are cluster-scoped.",
             ),
-            ("managedFields", "Written by the server."),
-            ("resourceVersion", "Written by the server."),
-            ("uid", "Written by the server."),
-            ("creationTimestamp", "Written by the server."),
-            ("generation", "Written by the server."),
+            ("managedFields", "Set by the API server."),
+            ("resourceVersion", "Set by the API server."),
+            ("uid", "Set by the API server."),
+            ("creationTimestamp", "Set by the API server."),
+            ("generation", "Set by the API server."),
         ],
     ),
     (
@@ -75,7 +75,7 @@ pub(super) static FIELDS: &[Of] = &[
         "v1beta1.AccessRestriction",
         &[(
             "name",
-            "The name of an access restriction that holds in the region.",
+            "The name of an access restriction that the region supports.",
         )],
     ),
     (
@@ -84,19 +84,19 @@ pub(super) static FIELDS: &[Of] = &[
             ("name", "The name of the zone."),
             (
                 "unavailableMachineTypes",
-                "Machine types that cannot be had in the zone.",
+                "Machine types that are not available in the zone.",
             ),
             (
                 "unavailableVolumeTypes",
-                "Volume types that cannot be had in the zone.",
+                "Volume types that are not available in the zone.",
             ),
         ],
     ),
     (
         "v1beta1.Bastion",
         &[
-            ("machineImage", "The image of bastions."),
-            ("machineType", "The machine type of bastions."),
+            ("machineImage", "The machine image for bastion hosts."),
+            ("machineType", "The machine type for bastion hosts."),
         ],
     ),
     (
@@ -105,7 +105,7 @@ pub(super) static FIELDS: &[Of] = &[
             ("name", "The name of an image in `spec.machineImages`."),
             (
                 "version",
-                "A version of the image that is supported; without one, Gardener chooses.",
+                "A supported version of the image. If omitted, Gardener selects one.",
             ),
         ],
     ),
@@ -116,10 +116,10 @@ pub(super) static FIELDS: &[Of] = &[
     (
         "v1beta1.CRI",
         &[
-            ("name", "The container runtime interface; only containerd."),
+            ("name", "The container runtime interface. Must be containerd."),
             (
                 "containerRuntimes",
-                "Further container runtimes that the image brings, such as gvisor.",
+                "Additional container runtimes that the image supports, such as gvisor.",
             ),
         ],
     ),
@@ -129,7 +129,7 @@ pub(super) static FIELDS: &[Of] = &[
             ("name", "The name of the capability."),
             (
                 "values",
-                "All values of the capability, the most preferred first.",
+                "All values of the capability, in order of preference.",
             ),
         ],
     ),
@@ -137,14 +137,14 @@ pub(super) static FIELDS: &[Of] = &[
         "v1beta1.CloudProfileControlPlane",
         &[(
             "allowZonePinning",
-            "Whether Shoots may name the zones of their control plane.",
+            "Whether Shoots may pin their control plane to specific zones.",
         )],
     ),
     (
         "v1beta1.CloudProfileMachineControllerManagerSettings",
         &[(
             "machineCreationTimeout",
-            "How long creating a machine may take before it counts as failed.",
+            "The timeout for creating a machine.",
         )],
     ),
     (
@@ -152,7 +152,8 @@ pub(super) static FIELDS: &[Of] = &[
         &[
             (
                 "kind",
-                "CloudProfile, or NamespacedCloudProfile in a Shoot of the same namespace.",
+                "CloudProfile, or NamespacedCloudProfile for a profile in the Shoot's \
+                 namespace.",
             ),
             ("name", "The name of the profile."),
         ],
@@ -163,41 +164,41 @@ pub(super) static FIELDS: &[Of] = &[
             ("caBundle", "Certificates (PEM) that nodes trust."),
             (
                 "kubernetes",
-                "The Kubernetes versions that Shoots may have.",
+                "The Kubernetes versions available to Shoots.",
             ),
             (
                 "machineImages",
-                "The images of machines, with their versions: the core part. `providerConfig` \
-                 maps them to artifacts.",
+                "The available machine images and their versions. `providerConfig` maps them to \
+                 provider images.",
             ),
             (
                 "machineTypes",
-                "The machine types that worker pools may have.",
+                "The machine types available to worker pools.",
             ),
             (
                 "providerConfig",
-                "`providerConfig`: which artifact of the provider each image version and flavor \
-                 is. Decoded by the provider extension.",
+                "Provider-specific configuration, including the provider image for each version \
+                 and flavor. Decoded by the provider extension.",
             ),
-            ("regions", "The regions that Shoots may be in."),
+            ("regions", "The regions available to Shoots."),
             (
                 "seedSelector",
-                "Which seeds may host the control planes of Shoots.",
+                "Selects the seeds that may host Shoot control planes.",
             ),
-            ("type", "The type of the provider, such as aws."),
+            ("type", "The provider type, such as aws."),
             (
                 "volumeTypes",
-                "The volume types that worker pools may have.",
+                "The volume types available to worker pools.",
             ),
-            ("bastion", "What bastions are made of."),
-            ("limits", "Limits of all Shoots of this profile."),
+            ("bastion", "The machine type and image for bastion hosts."),
+            ("limits", "Limits for each Shoot that uses this profile."),
             (
                 "machineCapabilities",
-                "The vocabulary: all capabilities by which images and machine types are matched, \
-                 the most significant first. It must define `architecture`. Without it, the \
-                 legacy format holds.",
+                "Defines the capabilities that match images to machine types, in order of \
+                 priority. Must include `architecture`. If omitted, the legacy architecture \
+                 fields apply.",
             ),
-            ("controlPlane", "Settings of control planes."),
+            ("controlPlane", "Control plane settings."),
         ],
     ),
     (
@@ -210,7 +211,7 @@ pub(super) static FIELDS: &[Of] = &[
     (
         "v1beta1.ExpirableVersion",
         &[
-            ("version", "The version, three numbers, as text in quotes."),
+            ("version", "The version, as a string in major.minor.patch format."),
             ("classification", CLASSIFICATION),
             ("expirationDate", EXPIRATION),
             ("lifecycle", LIFECYCLE),
@@ -225,7 +226,7 @@ pub(super) static FIELDS: &[Of] = &[
             ),
             (
                 "minVersionForUpdate",
-                "From which version of the image on nodes can be updated in place to this one.",
+                "The minimum image version that can be updated in place to this one.",
             ),
         ],
     ),
@@ -242,7 +243,7 @@ pub(super) static FIELDS: &[Of] = &[
             ("classification", "The classification in this stage."),
             (
                 "startTime",
-                "When the stage starts (RFC 3339); only the first may leave it out.",
+                "The start of the stage (RFC 3339). Optional only for the first stage.",
             ),
         ],
     ),
@@ -250,7 +251,7 @@ pub(super) static FIELDS: &[Of] = &[
         "v1beta1.Limits",
         &[(
             "maxNodesTotal",
-            "The most nodes that a Shoot may have, over all worker pools.",
+            "The maximum number of nodes in a Shoot, across all worker pools.",
         )],
     ),
     (
@@ -260,15 +261,15 @@ pub(super) static FIELDS: &[Of] = &[
             ("versions", "The versions of the image."),
             (
                 "updateStrategy",
-                "How far maintenance moves a worker pool: within its patch or minor versions, or \
-                 to any (major, the default).",
+                "The scope of automatic updates during maintenance: patch, minor or major (the \
+                 default).",
             ),
         ],
     ),
     (
         "v1beta1.MachineImageVersion",
         &[
-            ("version", "The version, as text in quotes."),
+            ("version", "The version, as a string."),
             ("classification", CLASSIFICATION),
             ("expirationDate", EXPIRATION),
             ("lifecycle", LIFECYCLE),
@@ -278,16 +279,16 @@ pub(super) static FIELDS: &[Of] = &[
             ),
             (
                 "architectures",
-                "The architectures of the version in the legacy format; amd64 by default. With a \
-                 vocabulary flavors say it.",
+                "The supported architectures in the legacy format. Defaults to amd64. With \
+                 `machineCapabilities`, use `capabilityFlavors` instead.",
             ),
             (
                 "kubeletVersionConstraint",
-                "Which kubelet versions the image works with, such as `< 1.30`.",
+                "The supported kubelet versions, such as `< 1.30`.",
             ),
             (
                 "inPlaceUpdates",
-                "Whether and from where nodes can be updated in place.",
+                "Support for in-place node updates.",
             ),
         ],
     ),
@@ -305,8 +306,8 @@ pub(super) static FIELDS: &[Of] = &[
             ),
             (
                 "architecture",
-                "The architecture in the legacy format; amd64 by default. With a vocabulary \
-                 `capabilities` say it.",
+                "The architecture in the legacy format. Defaults to amd64. With \
+                 `machineCapabilities`, use `capabilities` instead.",
             ),
             (
                 "machineControllerManager",
@@ -317,10 +318,10 @@ pub(super) static FIELDS: &[Of] = &[
     (
         "v1beta1.MachineTypeStorage",
         &[
-            ("class", "The class of the storage."),
-            ("size", "The size of the storage; or else `minSize`."),
-            ("type", "The type of the storage."),
-            ("minSize", "The least size of the storage; or else `size`."),
+            ("class", "The storage class."),
+            ("size", "The storage size. Cannot be combined with `minSize`."),
+            ("type", "The storage type."),
+            ("minSize", "The minimum storage size. Cannot be combined with `size`."),
         ],
     ),
     (
@@ -328,25 +329,26 @@ pub(super) static FIELDS: &[Of] = &[
         &[
             (
                 "caBundle",
-                "Certificates (PEM) that nodes trust, instead of the parent's.",
+                "Additional certificates (PEM) that nodes trust. Appended to the parent's \
+                 bundle.",
             ),
             (
                 "kubernetes",
-                "Other expiration dates for Kubernetes versions of the parent.",
+                "Overrides the expiration dates of the parent's Kubernetes versions.",
             ),
             (
                 "machineImages",
-                "Further images and versions, or other expiration dates for versions of the \
-                 parent.",
+                "Adds images and versions, or overrides the expiration dates of the parent's \
+                 versions.",
             ),
-            ("machineTypes", "Further machine types."),
-            ("volumeTypes", "Further volume types."),
+            ("machineTypes", "Additional machine types."),
+            ("volumeTypes", "Additional volume types."),
             (
                 "parent",
-                "The CloudProfile that is added to. It cannot be changed.",
+                "The CloudProfile to extend. Immutable.",
             ),
-            ("providerConfig", "`providerConfig` of what is added."),
-            ("limits", "Limits in place of the parent's."),
+            ("providerConfig", "Provider-specific configuration for the added entries."),
+            ("limits", "Overrides the parent's limits."),
         ],
     ),
     (
@@ -357,7 +359,7 @@ pub(super) static FIELDS: &[Of] = &[
             ("labels", "Labels of the region."),
             (
                 "accessRestrictions",
-                "Access restrictions that Shoots in the region may ask for.",
+                "Access restrictions that Shoots in the region may request.",
             ),
         ],
     ),
@@ -365,8 +367,8 @@ pub(super) static FIELDS: &[Of] = &[
         "v1beta1.SeedSelector",
         &[
             ("matchLabels", "Labels that a seed must have."),
-            ("matchExpressions", "Conditions on labels of a seed."),
-            ("providerTypes", "Types of providers of a seed; `*` is any."),
+            ("matchExpressions", "Label requirements that a seed must meet."),
+            ("providerTypes", "The allowed seed provider types. `*` allows any."),
         ],
     ),
     (
@@ -378,10 +380,10 @@ pub(super) static FIELDS: &[Of] = &[
                 "usable",
                 "Whether Shoots may use the volume type; true by default.",
             ),
-            ("minSize", "The least size of such volumes, a quantity."),
+            ("minSize", "The minimum volume size, such as 20Gi."),
         ],
     ),
-    // Shoots: what a profile decides.
+    // The Shoot fields that depend on a profile.
     (
         "v1beta1.ShootSpec",
         &[
@@ -392,7 +394,7 @@ pub(super) static FIELDS: &[Of] = &[
             ),
             (
                 "cloudProfileName",
-                "The name of a CloudProfile; retired, use `cloudProfile`.",
+                "The name of a CloudProfile. Deprecated: use `cloudProfile`.",
             ),
             ("region", "A region of the profile."),
             (
@@ -402,11 +404,11 @@ pub(super) static FIELDS: &[Of] = &[
             ("provider", "The provider and the worker pools."),
             (
                 "maintenance",
-                "When and what is updated without being asked.",
+                "The maintenance window and automatic update settings.",
             ),
             (
                 "accessRestrictions",
-                "Access restrictions of the region that the Shoot asks for.",
+                "The access restrictions that the Shoot requests. The region must support them.",
             ),
         ],
     ),
@@ -414,21 +416,21 @@ pub(super) static FIELDS: &[Of] = &[
         "v1beta1.Kubernetes",
         &[(
             "version",
-            "The Kubernetes version, as text in quotes; a beginning such as \"1.33\" gets the \
-             highest patch.",
+            "The Kubernetes version, as a string. A prefix such as \"1.33\" resolves to the \
+             highest patch version.",
         )],
     ),
     (
         "v1beta1.WorkerKubernetes",
         &[(
             "version",
-            "The Kubernetes version of the pool, where it differs from the control plane's.",
+            "The pool's Kubernetes version. Defaults to the control plane version.",
         )],
     ),
     (
         "v1beta1.Provider",
         &[
-            ("type", "The type of the provider: that of the profile."),
+            ("type", "The provider type. Must match the profile."),
             ("workers", "The worker pools."),
         ],
     ),
@@ -437,15 +439,15 @@ pub(super) static FIELDS: &[Of] = &[
         &[
             ("name", "The name of the worker pool."),
             ("machine", "The machine type and the image."),
-            ("minimum", "The least number of machines."),
-            ("maximum", "The largest number of machines."),
+            ("minimum", "The minimum number of machines."),
+            ("maximum", "The maximum number of machines."),
             (
                 "maxSurge",
-                "How many machines, a number or a percentage, an update may add.",
+                "The number or percentage of extra machines allowed during an update.",
             ),
             (
                 "maxUnavailable",
-                "How many machines, a number or a percentage, may be missing in an update.",
+                "The number or percentage of machines that may be unavailable during an update.",
             ),
             ("volume", "The volume of each machine."),
             ("zones", "The zones of the machines."),
@@ -466,7 +468,7 @@ pub(super) static FIELDS: &[Of] = &[
             ("type", "A machine type of the profile."),
             (
                 "image",
-                "An image of the profile; without one the default image.",
+                "A machine image from the profile. Defaults to the first compatible one.",
             ),
         ],
     ),
@@ -476,8 +478,8 @@ pub(super) static FIELDS: &[Of] = &[
             ("name", "The name of an image of the profile."),
             (
                 "version",
-                "The version, as text in quotes; without one or with a beginning of one the \
-                 highest that fits.",
+                "The version, as a string. A missing version or a prefix resolves to the \
+                 highest compatible one.",
             ),
         ],
     ),
@@ -493,11 +495,11 @@ pub(super) static FIELDS: &[Of] = &[
         &[
             (
                 "kubernetesVersion",
-                "Whether maintenance moves the Kubernetes version.",
+                "Whether maintenance updates the Kubernetes version automatically.",
             ),
             (
                 "machineImageVersion",
-                "Whether maintenance moves the image versions.",
+                "Whether maintenance updates machine image versions automatically.",
             ),
         ],
     ),

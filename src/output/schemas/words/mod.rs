@@ -1,6 +1,5 @@
-//! The descriptions of fields in editors: one description by type and field, with the words of
-//! `docs/gardener/README.md#words`, and the values where the server has a closed list. A type `*`
-//! stands for all that have no entry of their own.
+//! Field descriptions and enumerated values for editors, keyed by type and field. The type `*` is
+//! the fallback.
 
 mod core;
 mod provider;
@@ -14,41 +13,42 @@ fn fields() -> impl Iterator<Item = &'static Of> {
 pub fn kind(kind: &str) -> &'static str {
     match kind {
         "CloudProfile" => {
-            "The catalogue of one infrastructure provider: what Shoots may be made of. \
-             Cluster-scoped."
+            "The versions, machine images, machine types and regions that one infrastructure \
+             provider offers to Shoots. Cluster-scoped."
         }
-        "NamespacedCloudProfile" => "A project's addition to one CloudProfile, its parent.",
-        "Shoot" => "A cluster; its worker pools name a machine type and an image of a profile.",
+        "NamespacedCloudProfile" => "Extends a parent CloudProfile for one project.",
+        "Shoot" => "A Kubernetes cluster managed by Gardener. Its worker pools use machine types and \
+         images from a profile.",
         _ => "",
     }
 }
 
-pub fn field(of: &str, field: &str) -> Option<&'static str> {
+pub fn field(type_name: &str, field: &str) -> Option<&'static str> {
     let find = |name: &str| {
         fields()
-            .find(|(of, _)| *of == name)?
+            .find(|(type_name, _)| *type_name == name)?
             .1
             .iter()
             .find(|(known, _)| *known == field)
             .map(|(_, text)| *text)
     };
-    find(of).or_else(|| find("*"))
+    find(type_name).or_else(|| find("*"))
 }
 
-/// The values that the server knows for a field.
-pub fn values(of: &str, field: &str) -> Option<&'static [&'static str]> {
+/// Returns the allowed values of an enumerated field.
+pub fn values(type_name: &str, field: &str) -> Option<&'static [&'static str]> {
     VALUES
         .iter()
-        .find(|(known, name, _)| *known == of && *name == field)
+        .find(|(known, name, _)| *known == type_name && *name == field)
         .map(|(.., values)| *values)
 }
 
-/// Everything that is described or listed, for tests.
+/// Returns every type and field that has a description or values.
 #[cfg(test)]
 pub fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
     let fields =
-        fields().flat_map(|(of, fields)| fields.iter().map(move |(field, _)| (*of, *field)));
-    fields.chain(VALUES.iter().map(|(of, field, _)| (*of, *field)))
+        fields().flat_map(|(type_name, fields)| fields.iter().map(move |(field, _)| (*type_name, *field)));
+    fields.chain(VALUES.iter().map(|(type_name, field, _)| (*type_name, *field)))
 }
 
 const ARCHITECTURES: &[&str] = &["amd64", "arm64"];

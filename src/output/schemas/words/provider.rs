@@ -1,5 +1,4 @@
-//! The fields of `providerConfig`, for all providers: where several have a field of one name, it
-//! means the same.
+//! Field descriptions for `providerConfig`. A field name has the same meaning in all providers.
 
 use super::Of;
 
@@ -9,12 +8,11 @@ pub(super) static FIELDS: &[Of] = &[
         &[
             (
                 "machineImages",
-                "For each image version of the core part, and each of its flavors, the artifact \
-                 of the provider.",
+                "Maps each version and flavor in `spec.machineImages` to a provider image.",
             ),
             (
                 "machineTypes",
-                "Traits of machine types that only the provider knows.",
+                "Provider-specific properties of machine types.",
             ),
             (
                 "countUpdateDomains",
@@ -24,34 +22,34 @@ pub(super) static FIELDS: &[Of] = &[
                 "countFaultDomains",
                 "The number of fault domains in each region.",
             ),
-            ("cloudConfiguration", "Which cloud of the provider it is."),
-            ("constraints", "What Shoots may choose from."),
-            ("dnsServers", "The DNS servers of the networks of Shoots."),
-            ("dhcpDomain", "The domain that DHCP names."),
-            ("keystoneURL", "The URL of Keystone, for all regions."),
-            ("keystoneURLs", "The URL of Keystone in each region."),
+            ("cloudConfiguration", "The cloud instance to use."),
+            ("constraints", "The options available to Shoots."),
+            ("dnsServers", "The DNS servers for Shoot networks."),
+            ("dhcpDomain", "The DHCP domain of the nodes."),
+            ("keystoneURL", "The Keystone URL for all regions."),
+            ("keystoneURLs", "The Keystone URL for each region."),
             (
                 "keystoneCACert",
-                "The certificate (PEM) of the authority that signed Keystone's.",
+                "The CA certificate (PEM) for Keystone.",
             ),
             (
                 "keystoneForceInsecure",
-                "Whether Keystone's certificate is not checked.",
+                "Whether to skip TLS verification for Keystone.",
             ),
-            ("requestTimeout", "How long a request may take."),
+            ("requestTimeout", "The timeout for API requests."),
             (
                 "rescanBlockStorageOnResize",
-                "Whether a volume is scanned again when it grows.",
+                "Whether to rescan a block device after resizing it.",
             ),
             (
                 "ignoreVolumeAZ",
                 "Whether the zones of volumes are ignored.",
             ),
-            ("nodeVolumeAttachLimit", "The most volumes of a node."),
-            ("useSNAT", "Whether routers translate source addresses."),
+            ("nodeVolumeAttachLimit", "The maximum number of volumes attached to a node."),
+            ("useSNAT", "Whether routers use source NAT."),
             (
                 "serverGroupPolicies",
-                "The policies for server groups that worker pools may have.",
+                "The server group policies available to worker pools.",
             ),
             (
                 "resolvConfOptions",
@@ -63,7 +61,7 @@ pub(super) static FIELDS: &[Of] = &[
     (
         "v1alpha1.MachineImages",
         &[
-            ("name", "The name of the image in the core part."),
+            ("name", "The image name in `spec.machineImages`."),
             ("versions", "The versions of the image."),
         ],
     ),
@@ -72,10 +70,10 @@ pub(super) static FIELDS: &[Of] = &[
         &[
             (
                 "version",
-                "The version in the core part, letter for letter.",
+                "The version, exactly as written in `spec.machineImages`.",
             ),
-            ("image", "The image at the provider."),
-            ("regions", "The artifact in each region."),
+            ("image", "The provider's image name or path."),
+            ("regions", "The image ID in each region."),
             ("urn", "The URN of a marketplace image."),
             ("id", "The ID of the image."),
             (
@@ -92,14 +90,14 @@ pub(super) static FIELDS: &[Of] = &[
             ),
             (
                 "skipMarketplaceAgreement",
-                "Whether the terms of the marketplace need not be accepted.",
+                "Whether to skip accepting the marketplace agreement.",
             ),
         ],
     ),
     (
         "v1alpha1.MachineImageFlavor",
         &[
-            ("image", "The image at the provider."),
+            ("image", "The provider's image name or path."),
             ("urn", "The URN of a marketplace image."),
             ("id", "The ID of the image."),
             (
@@ -112,7 +110,7 @@ pub(super) static FIELDS: &[Of] = &[
             ),
             (
                 "skipMarketplaceAgreement",
-                "Whether the terms of the marketplace need not be accepted.",
+                "Whether to skip accepting the marketplace agreement.",
             ),
         ],
     ),
@@ -133,7 +131,7 @@ pub(super) static FIELDS: &[Of] = &[
     (
         "v1alpha1.MachineType",
         &[
-            ("name", "The name of the machine type in the core part."),
+            ("name", "The machine type name in `spec.machineTypes`."),
             (
                 "acceleratedNetworking",
                 "Whether the machine type supports accelerated networking.",
@@ -165,11 +163,12 @@ pub(super) static FIELDS: &[Of] = &[
             ("domain", "The domain in which the pool can be used."),
             (
                 "defaultFloatingSubnet",
-                "The subnet that is taken where none is named.",
+                "The default floating subnet.",
             ),
             (
                 "nonConstraining",
-                "Whether a pool without region or domain can be used beside those with one.",
+                "Whether a pool without a region or domain can be used in addition to more \
+                 specific ones.",
             ),
             (
                 "loadBalancerClasses",
@@ -180,15 +179,15 @@ pub(super) static FIELDS: &[Of] = &[
     (
         "v1alpha1.KeyStoneURL",
         &[
-            ("url", "The URL of Keystone in the region."),
-            ("caCert", "The certificate (PEM) of its authority."),
+            ("url", "The Keystone URL for the region."),
+            ("caCert", "The CA certificate (PEM) for Keystone."),
         ],
     ),
     (
         "v1alpha1.LoadBalancerClass",
         &[
             ("name", "The name of the class."),
-            ("purpose", "What the class is for: default, private or vpn."),
+            ("purpose", "The purpose of the class: default, private or vpn."),
             ("floatingSubnetID", "The ID of the floating subnet."),
             ("floatingSubnetTags", "The tags of the floating subnet."),
             ("floatingSubnetName", "The name of the floating subnet."),
@@ -205,12 +204,12 @@ pub(super) static FIELDS: &[Of] = &[
         &[
             ("name", "The name of the storage class."),
             ("default", "Whether it is the default."),
-            ("provisioner", "Who makes the volumes."),
+            ("provisioner", "The volume provisioner."),
             ("parameters", "Parameters for the provisioner."),
             ("annotations", "Annotations of the storage class."),
             ("labels", "Labels of the storage class."),
-            ("reclaimPolicy", "What becomes of a released volume."),
-            ("volumeBindingMode", "When a volume is made and bound."),
+            ("reclaimPolicy", "The reclaim policy for released volumes."),
+            ("volumeBindingMode", "When volumes are provisioned and bound."),
         ],
     ),
 ];

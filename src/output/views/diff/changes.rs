@@ -1,4 +1,4 @@
-//! The effects of an edit, for commands that compute it themselves.
+//! Presents the effects of an edit by `add` or `retire` as a `diff` report.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use crate::base::source::Sources;
 use crate::ops::diff::{Diff, Verdict};
 use crate::output::views::diff::{End, Findings, View};
 
-/// The change as `cpcap diff` sees it.
+/// Owns the lists that a [`View`] borrows.
 #[derive(Debug)]
 pub struct Changes<'a> {
     diff: &'a Diff<'a>,

@@ -1,4 +1,4 @@
-//! The JSON of `diff`, a contract with a version.
+//! The versioned JSON format of `diff`.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -18,74 +18,70 @@ use crate::ops::diff::{ChangedObject, Open, State, Verdict, Why};
 use crate::ops::risk::{Risk, RiskKind};
 use crate::output::views::diff::{End, View, messages};
 
-/// The version of the contract. It rises when a part changes its meaning or goes; parts may come
-/// without it.
+/// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// What `cpcap diff --format json` prints.
+/// The output of `cpcap diff --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DiffReport<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     schema_version: u32,
-    /// The exit code: 0 the server would accept the change, or that is not known; 1 it would refuse
-    /// it, or all later updates of a Shoot, a removed profile is in use, or there is impact of a
-    /// denied kind, or, where that is denied, it is not known; 2 something could not be read, or nothing tells which objects
-    /// are the same.
+    /// The exit code. 0: accepted or unknown. 1: rejected, or denied by a `--deny-*` flag. 2:
+    /// unreadable input, or objects that cannot be matched between the revisions.
     exit_code: u8,
-    /// What the server would say: `accepted`, as far as profiles, versions and worker pools of
-    /// Shoots decide, `refused` (also where a removed profile is in use, or a machine type goes
-    /// that a pool names, so that the server fails on every update of its Shoot), or `notKnown`: nothing speaks against the change, and something that decides is not
-    /// known (`unreadable`, `unchecked`, `notKnown`).
+    /// `accepted`: all offline checks pass. `refused`: the API server would reject the change, or
+    /// the change deletes a profile in use or blocks Shoot updates. `notKnown`: see `unreadable`,
+    /// `unchecked` and `notKnown`.
     #[schemars(with = "String", extend("enum" = Verdict::CODES))]
     verdict: Verdict,
-    /// What else keeps the verdict from being known.
+    /// Other reasons why the verdict is unknown.
     not_known: Vec<NotKnown<'a>>,
-    /// The documents that cannot be read: nothing of them is compared.
+    /// Documents that could not be read and were not compared.
     unreadable: Vec<JsonFinding<'a>>,
-    /// What the server would refuse; empty: it accepts the change, as far as it could be checked.
+    /// The errors that the API server would return.
     refused: Vec<JsonFinding<'a>>,
-    /// What the server may refuse, and could not be checked, as a profile is not among the files.
+    /// Checks that could not be run, usually because a profile is not in the input.
     unchecked: Vec<JsonFinding<'a>>,
-    /// What else the rules say of the change.
+    /// Findings that do not affect the verdict.
     notes: Vec<JsonFinding<'a>>,
     /// The objects that are added, removed or changed, or whose parent changes.
     objects: Vec<JsonObject<'a>>,
-    /// How many impacts there are of each kind.
+    /// The number of impacts of each kind.
     counts: BTreeMap<&'static str, usize>,
-    /// The kinds among them that fail the run (`--deny-impact`).
+    /// The impact kinds that occurred and match `--deny-impact`.
     denied: Vec<&'static str>,
-    /// How many Shoots and worker pools that are known the impacts concern, each counted once.
+    /// The number of distinct Shoots and worker pools that are affected.
     concerned: Concerned,
 }
 
-/// Something that decides and is not known.
+/// A reason why the verdict is unknown.
 #[derive(Debug, Serialize, JsonSchema)]
 struct NotKnown<'a> {
-    /// Why: `ambiguousPairing` (nothing tells which objects of one name are the same; they are not
-    /// compared), `ambiguousReference` (several profiles of one name are equally near to those who
-    /// refer to it), `missingProfiles` (something goes that Shoots may use whose
-    /// NamespacedCloudProfiles are not among the files), `noShoots` (something goes that a Shoot may
-    /// use, and there is none among the files, or the change removes all), `removedUsers` (the change
-    /// removes something together with those who use it), `unnamedVersions` (a version goes that
-    /// Shoots or worker pools may have stored which name none, or only its beginning), or
-    /// `unreadable` (no file tells values that decide, of the object or of those who may use it).
+    /// The reason:
+    ///
+    /// - `ambiguousPairing`: objects with the same name cannot be matched, and are not compared.
+    /// - `ambiguousReference`: several profiles with the same name are equally close.
+    /// - `missingProfiles`: a removed entry may be used through a missing NamespacedCloudProfile.
+    /// - `noShoots`: an entry is removed, and the input has no Shoots for the profile.
+    /// - `removedUsers`: an entry is removed together with the objects that use it.
+    /// - `unnamedVersions`: Shoots without a full version may be running a removed one.
+    /// - `unreadable`: a relevant value cannot be determined.
     #[schemars(with = "String", extend("enum" = Why::CODES))]
     reason: &'a Why,
     /// The object.
     object: Name<'a>,
-    /// The places: of the objects of that name, then of those who refer to it, or of the values that
-    /// could not be read.
+    /// The locations of the object, followed by those of its referrers or of the unreadable values.
     places: Vec<JsonPlace<'a>>,
-    /// The same as a sentence.
+    /// A human-readable description of the reason.
     message: String,
 }
 
-/// How many are concerned.
+/// The number of distinct Shoots and worker pools that are affected.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct Concerned {
-    /// Shoots, those of the worker pools among them.
+    /// Shoots, including those with an affected worker pool.
     shoots: usize,
     /// Worker pools.
     worker_pools: usize,
@@ -96,40 +92,40 @@ struct Concerned {
 struct JsonFinding<'a> {
     /// The rule.
     rule: &'a str,
-    /// Who would object.
+    /// The component that would report the problem.
     origin: &'a str,
     /// The object.
     object: Name<'a>,
     /// The path as the API server prints it.
     field: &'a FieldPath,
-    /// Where.
+    /// The source location.
     place: JsonPlace<'a>,
-    /// What is wrong.
+    /// The error message.
     message: Cow<'a, str>,
-    /// What to do.
+    /// A suggested fix.
     #[serde(skip_serializing_if = "Option::is_none")]
     help: Option<&'a str>,
-    /// Further places, such as those who must move first.
+    /// Related locations, such as the Shoots that must be updated first.
     related: Vec<Related<'a>>,
 }
 
-/// A further place.
+/// A related location.
 #[derive(Debug, Serialize, JsonSchema)]
 struct Related<'a> {
-    /// Where.
+    /// The source location.
     place: JsonPlace<'a>,
-    /// What is there.
+    /// A description of the location.
     text: &'a str,
 }
 
-/// A place in a file.
+/// A source location.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonPlace<'a> {
-    /// The file; of a revision, `REVISION:PATH`.
+    /// The file path, or `REVISION:PATH` for a file in git.
     file: &'a str,
-    /// The line, from 1.
+    /// The one-based line number.
     line: u32,
-    /// The column in characters, from 1.
+    /// The one-based column, in characters.
     column: u32,
 }
 
@@ -145,41 +141,40 @@ struct Name<'a> {
     /// Its name.
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<&'a str>,
-    /// Its file, which tells objects of one name in two landscapes apart; left out where a place
-    /// says it.
+    /// The file, which distinguishes objects with the same name. Omitted if a location is given.
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<&'a str>,
 }
 
-/// An object and what becomes of it.
+/// A changed object.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct JsonObject<'a> {
     #[serde(flatten)]
     name: Name<'a>,
-    /// What became of it; `parent`: only its parent changes; `renamed`: it is new, and compared
-    /// with the only one of its kind on the old side, which has another name.
+    /// The type of change. `parent`: only its parent changed. `renamed`: it was compared with the
+    /// only old object of its kind, which has a different name.
     #[schemars(with = "String", extend("enum" = State::CODES))]
     change: State,
-    /// The object of another name that it was compared with; only where `change` is `renamed`.
+    /// The old object. Present only if `change` is `renamed`.
     #[serde(skip_serializing_if = "Option::is_none")]
     compared_with: Option<Name<'a>>,
-    /// Who refers to it although it is removed: Shoots must move first, as its finalizer keeps it
-    /// as long as there are some. Where it is `renamed`: who refers to the other.
+    /// The objects that still refer to a removed profile, or to the old name of a renamed one. A
+    /// finalizer blocks deletion while Shoots do.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     in_use: Vec<Name<'a>>,
-    /// Fields of a Shoot that change, and that cpcap does not look at.
+    /// The changed fields whose effect is not analyzed.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     not_judged: &'a [String],
-    /// What that does, the worst first; of a Shoot, worker pool by worker pool.
+    /// The impacts, most severe first. For a Shoot, they are ordered by worker pool.
     impacts: Vec<JsonImpact<'a>>,
 }
 
-/// One difference.
+/// One effect of the change.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct JsonImpact<'a> {
-    /// What becomes different.
+    /// The kind of impact.
     #[schemars(with = "String", extend("enum" = Kind::CODES))]
     kind: Kind,
     /// The harm to the Shoots in `pools`. Omitted if the impact harms no Shoot in the input.
@@ -189,63 +184,62 @@ struct JsonImpact<'a> {
     /// The expiration date after which the harm occurs. Omitted if it is immediate.
     #[serde(skip_serializing_if = "Option::is_none")]
     risk_date: Option<String>,
-    /// Why; the first is the most likely.
+    /// The causes, most likely first.
     #[schemars(with = "Vec<String>")]
     causes: &'a [Cause],
-    /// The list of the entry that is concerned.
+    /// The list that contains the affected entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     list: Option<List>,
-    /// The name of the entry that is concerned; of an image version with its image.
+    /// The name of the affected entry. An image version includes its image name.
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<String>,
-    /// The machine types concerned.
+    /// The affected machine types.
     machine_types: &'a [&'a str],
-    /// The volume types concerned.
+    /// The affected volume types.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     volume_types: &'a [&'a str],
-    /// The image versions concerned, each with each machine type.
+    /// The affected image versions. The impact applies to every combination with `machineTypes`.
     image_versions: Vec<ImageVersion<'a>>,
-    /// The regions concerned; empty: all.
+    /// The affected regions. Empty means all.
     regions: &'a [&'a str],
-    /// What it was; left out: nothing, or told with each image version.
+    /// The old value. Omitted if there was none or if it is given per image version.
     #[serde(skip_serializing_if = "Option::is_none")]
     before: Option<&'a str>,
-    /// What it will be; left out: nothing, or told with each image version.
+    /// The new value. Omitted if there is none or if it is given per image version.
     #[serde(skip_serializing_if = "Option::is_none")]
     after: Option<&'a str>,
-    /// Why a version that gets `stuck` has no way on.
+    /// For `stuck`: the reason why there is no upgrade path.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     fault: Option<Fault>,
-    /// Only pools that are updated in place get `stuck`.
+    /// For `stuck`: only pools with in-place updates are affected.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     in_place: bool,
-    /// Only pools with these Kubernetes versions get `stuck`; left out: whatever they have.
+    /// For `stuck`: only pools with these Kubernetes versions are affected. Omitted if all are.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     kubernetes: &'a [&'a str],
-    /// Of `impossible`: the entry is no longer listed. That is told once, and is no `removed`.
+    /// For `impossible`: the entry was removed. No separate `removed` impact is reported.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     gone: bool,
-    /// What becomes refused: `newPools` (new worker pools, and those that change in this),
-    /// `everyUpdate` (every update of a Shoot that has such a pool), `webhook` (every update of Shoots with such a
-    /// pool, by a webhook of the extension of the provider), or `change` (the change of the Shoot
-    /// itself: see `refused`).
+    /// The requests that are rejected: `newPools` (creating such a pool or switching to it),
+    /// `everyUpdate` (any update of the Shoot), `webhook` (any update, by the provider webhook) or
+    /// `change` (this change to the Shoot; see `refused`).
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = Refusal::CODES))]
     refuses: Option<Refusal>,
-    /// Why there is no artifact: of `noArtifact` any more, of `maintenance` for the version that
-    /// pools move to in these regions.
+    /// The reason why the provider image is missing. For `maintenance`, it refers to the target
+    /// version.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(extend("enum" = NoArtifact::CODES))]
     no_artifact: Option<&'a str>,
-    /// The place on the old side.
+    /// The location in the old revision.
     #[serde(skip_serializing_if = "Option::is_none")]
     old: Option<JsonPlace<'a>>,
-    /// The place on the new side.
+    /// The location in the new revision.
     #[serde(skip_serializing_if = "Option::is_none")]
     new: Option<JsonPlace<'a>>,
-    /// The worker pools concerned, of the Shoots that are known.
+    /// The affected worker pools of the Shoots in the input.
     pools: Vec<JsonPool<'a>>,
 }
 
@@ -254,24 +248,24 @@ struct JsonImpact<'a> {
 struct ImageVersion<'a> {
     /// The image.
     image: &'a str,
-    /// The version; left out: the image as a whole.
+    /// The version. Omitted if the whole image is affected.
     #[serde(skip_serializing_if = "str::is_empty")]
     version: &'a str,
-    /// Of an `artifact`: which are replaced, each for all of the machine types.
+    /// The changed provider images. Each applies to all of `machineTypes`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     artifacts: Vec<Artifact<'a>>,
 }
 
-/// An artifact of the provider that another takes the place of.
+/// A changed provider image, such as an AMI.
 #[derive(Debug, Serialize, JsonSchema)]
 struct Artifact<'a> {
-    /// The region; left out: all.
+    /// The region. Omitted if the change applies to all regions.
     #[serde(skip_serializing_if = "str::is_empty")]
     region: &'a str,
-    /// What it was; left out: there was none.
+    /// The old image, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     before: Option<&'a str>,
-    /// What it will be; left out: there is none.
+    /// The new image, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     after: Option<&'a str>,
 }
@@ -283,14 +277,14 @@ struct JsonPool<'a> {
     namespace: &'a str,
     /// The Shoot.
     shoot: &'a str,
-    /// The pool; left out: the object as a whole.
+    /// The pool name. Omitted if the whole Shoot is affected.
     #[serde(skip_serializing_if = "str::is_empty")]
     pool: &'a str,
     /// The file of the Shoot.
     file: &'a str,
 }
 
-/// The answer as JSON.
+/// Builds the JSON output.
 #[must_use]
 pub fn json(view: View<'_>) -> DiffReport<'_> {
     let concerned = view.count_affected();
@@ -370,16 +364,16 @@ fn findings<'v>(all: &'v [&'v Finding], sources: &'v Sources) -> Vec<JsonFinding
     all.iter().map(|one| finding(one, sources)).collect()
 }
 
-fn finding<'v>(of: &'v Finding, sources: &'v Sources) -> JsonFinding<'v> {
+fn finding<'v>(finding: &'v Finding, sources: &'v Sources) -> JsonFinding<'v> {
     JsonFinding {
-        rule: of.rule,
-        origin: of.origin.as_str(),
-        object: name(&of.subject),
-        field: &of.field,
-        place: place(of.place, sources),
-        message: of.says(),
-        help: of.help.as_deref(),
-        related: of
+        rule: finding.rule,
+        origin: finding.origin.as_str(),
+        object: name(&finding.subject),
+        field: &finding.field,
+        place: place(finding.place, sources),
+        message: finding.says(),
+        help: finding.help.as_deref(),
+        related: finding
             .related
             .iter()
             .map(|label| Related {
@@ -390,14 +384,14 @@ fn finding<'v>(of: &'v Finding, sources: &'v Sources) -> JsonFinding<'v> {
     }
 }
 
-fn object<'v>(of: &'v ChangedObject<'v>, sources: &'v Sources) -> JsonObject<'v> {
+fn object<'v>(object: &'v ChangedObject<'v>, sources: &'v Sources) -> JsonObject<'v> {
     JsonObject {
-        name: name_with_file(of.item),
-        change: of.state,
-        compared_with: of.other.map(name_with_file),
-        in_use: of.lost.all().map(|item| name_with_file(item)).collect(),
-        not_judged: &of.not_judged,
-        impacts: of
+        name: name_with_file(object.item),
+        change: object.state,
+        compared_with: object.other.map(name_with_file),
+        in_use: object.lost.all().map(|item| name_with_file(item)).collect(),
+        not_judged: &object.not_judged,
+        impacts: object
             .classify_impacts()
             .into_iter()
             .map(|(one, risk)| impact(one, risk, sources))
@@ -405,30 +399,30 @@ fn object<'v>(of: &'v ChangedObject<'v>, sources: &'v Sources) -> JsonObject<'v>
     }
 }
 
-fn impact<'v>(of: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) -> JsonImpact<'v> {
-    let stuck = of.stuck();
+fn impact<'v>(impact: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) -> JsonImpact<'v> {
+    let stuck = impact.stuck();
     JsonImpact {
-        kind: of.kind(),
+        kind: impact.kind(),
         risk: risk.map(|risk| risk.kind),
         risk_date: risk.and_then(|risk| risk.date).map(|date| date.to_string()),
-        causes: &of.causes,
-        list: of.list(),
-        name: of.entry.as_ref().map(ToString::to_string),
-        machine_types: &of.machine_types,
-        volume_types: &of.volume_types,
-        image_versions: image_versions(of),
-        regions: &of.regions,
-        before: of.before.as_deref(),
-        after: of.after.as_deref(),
-        fault: stuck.map(|of| of.fault),
-        in_place: stuck.is_some_and(|of| of.in_place),
-        kubernetes: stuck.map_or(&[], |of| &of.kubernetes),
-        gone: of.is_gone(),
-        refuses: of.refusal(),
-        no_artifact: of.missing().map(|missing| missing.why.code()),
-        old: of.old.map(|at| place(at, sources)),
-        new: of.new.map(|at| place(at, sources)),
-        pools: of
+        causes: &impact.causes,
+        list: impact.list(),
+        name: impact.entry.as_ref().map(ToString::to_string),
+        machine_types: &impact.machine_types,
+        volume_types: &impact.volume_types,
+        image_versions: image_versions(impact),
+        regions: &impact.regions,
+        before: impact.before.as_deref(),
+        after: impact.after.as_deref(),
+        fault: stuck.map(|stuck| stuck.fault),
+        in_place: stuck.is_some_and(|stuck| stuck.in_place),
+        kubernetes: stuck.map_or(&[], |stuck| &stuck.kubernetes),
+        gone: impact.is_gone(),
+        refuses: impact.refusal(),
+        no_artifact: impact.missing().map(|missing| missing.why.code()),
+        old: impact.old.map(|at| place(at, sources)),
+        new: impact.new.map(|at| place(at, sources)),
+        pools: impact
             .pools
             .iter()
             .map(|pool| JsonPool {
@@ -441,8 +435,8 @@ fn impact<'v>(of: &'v Impact<'v>, risk: Option<Risk>, sources: &'v Sources) -> J
     }
 }
 
-fn image_versions<'v>(of: &'v Impact<'v>) -> Vec<ImageVersion<'v>> {
-    let mut all: Vec<ImageVersion<'v>> = of
+fn image_versions<'v>(impact: &'v Impact<'v>) -> Vec<ImageVersion<'v>> {
+    let mut all: Vec<ImageVersion<'v>> = impact
         .images
         .iter()
         .map(|(image, version)| ImageVersion {
@@ -451,7 +445,7 @@ fn image_versions<'v>(of: &'v Impact<'v>) -> Vec<ImageVersion<'v>> {
             artifacts: Vec::new(),
         })
         .collect();
-    for moved in of.moves() {
+    for moved in impact.moves() {
         if let Some(version) = all.get_mut(moved.image) {
             let (before, after) = (moved.before.as_deref(), moved.after.as_deref());
             version.artifacts.push(Artifact {

@@ -1,5 +1,4 @@
-//! The artifact of a pair's workers: the provider's artifact in the regions of the question, equal
-//! ones together.
+//! Shows the provider image (artifact) that workers get in each requested region.
 
 use crate::analysis::messages::{alike, artifacts};
 use crate::gardener::matching::Verdict;
@@ -10,23 +9,23 @@ use crate::output::views::match_::pen::{Mark, Pen, item, machine_name, version_n
 use crate::output::views::match_::{Look, ProfileView};
 use crate::output::{Document, Span, Style};
 
-/// Maximum number of versions of one group shown with their artifacts.
+/// The maximum number of versions per group whose artifacts are shown.
 const SHOWN: usize = 3;
-/// Maximum number of artifacts of one version named.
+/// The maximum number of artifacts listed per version.
 const SHOWN_ARTIFACTS: usize = 3;
 
-/// Where artifacts are looked up.
+/// The context for artifact lookups.
 #[derive(Clone, Copy, Debug)]
 pub struct Lookup<'m, 'a, 't> {
     /// Looks artifacts up in `providerConfig`.
     pub catalog: &'m Catalog<'a, 't>,
-    /// The regions that were asked for, or all of the profile.
+    /// The requested regions, or all regions of the profile.
     pub regions: &'m [&'m str],
-    /// Why `providerConfig` cannot be read, where it cannot.
+    /// The error, if `providerConfig` cannot be decoded.
     pub undecodable: Option<&'m Undecodable>,
 }
 
-/// The answers for a machine type and a version, by position.
+/// Looks up the artifacts for a machine type index and a version index.
 pub(super) fn of<'m, 't>(
     profile: &ProfileView<'m, '_, 't>,
     machine: usize,
@@ -41,7 +40,7 @@ pub(super) fn of<'m, 't>(
     )
 }
 
-/// The same for an image and the text of a version.
+/// Looks up the artifacts for an image name and a version string.
 pub(super) fn of_text<'m, 't>(
     profile: &ProfileView<'m, '_, 't>,
     machine: usize,
@@ -81,7 +80,7 @@ pub(super) fn write(
             out,
             2,
             Mark::No,
-            &format!("No artifact: {}.", artifacts::undecodable(why)),
+            &format!("No provider image: {}.", artifacts::undecodable(why)),
         );
     }
     let shown = if pen.look.expand {
@@ -97,18 +96,17 @@ pub(super) fn write(
         out.paragraph(
             2,
             format!(
-                "… and the artifacts of {} more; --expand shows them.",
+                "… and {} more; use --expand to show their provider images.",
                 versions.len() - shown
             ),
         );
     }
 }
 
-/// Maximum number of places shown for one kind of workers in an editor.
+/// The maximum number of lines per machine type group in an editor hover.
 const SHOWN_PLACES: usize = 12;
 
-/// The artifacts of the versions that were asked for in all places, by the machine types that get
-/// them: for editors.
+/// Renders the artifacts of the requested versions for an editor hover, grouped by machine type.
 pub(crate) fn by_machine_type(profile: &ProfileView<'_, '_, '_>, look: Look) -> Option<Document> {
     let pen = Pen { look };
     let mut out = Document::default();
@@ -119,8 +117,8 @@ pub(crate) fn by_machine_type(profile: &ProfileView<'_, '_, '_>, look: Look) -> 
     for group in profile.answers.machines.iter().filter(|group| group.usable) {
         let versions = group.images.iter().flat_map(|image| &image.groups);
         let fitting: Vec<usize> = versions
-            .filter(|of| of.verdict == Verdict::Fits)
-            .flat_map(|of| of.versions.iter().copied())
+            .filter(|versions| versions.verdict == Verdict::Fits)
+            .flat_map(|versions| versions.versions.iter().copied())
             .collect();
         for machine in &group.machines {
             let mut said = Vec::new();
@@ -175,16 +173,16 @@ pub(super) fn lines(
     }
 }
 
-/// The artifact, or why there is none.
+/// Describes the result of a lookup.
 pub(super) fn said(found: &Result<Artifact<'_>, NoArtifact>) -> (Mark, String) {
     match found {
         Ok(artifact) => (Mark::Yes, artifacts::name(artifact)),
         Err(NoArtifact::Elsewhere) => (Mark::Beware, artifacts::reason(&NoArtifact::Elsewhere)),
-        Err(why) => (Mark::No, format!("no artifact: {}", artifacts::reason(why))),
+        Err(why) => (Mark::No, format!("no provider image: {}", artifacts::reason(why))),
     }
 }
 
-/// One line for artifacts that are too many to name.
+/// Summarizes a long list of artifacts in one line.
 fn folded(version: &str, answers: &[InRegions<'_, '_>], out: &mut Document) {
     let found: Vec<&InRegions<'_, '_>> = answers
         .iter()
@@ -196,8 +194,8 @@ fn folded(version: &str, answers: &[InRegions<'_, '_>], out: &mut Document) {
         .and_then(|answer| Some((answer.regions.first()?, answer.found.as_ref().ok()?)));
     if let Some((region, artifact)) = first {
         let text = format!(
-            "{version}: an artifact in {regions} regions, such as {} in {region}; --region names \
-             one, --expand all",
+            "{version}: available in {regions} regions, such as {} in {region}; use --region or \
+             --expand for details",
             artifacts::name(artifact)
         );
         item(out, 2, Mark::Yes, &text);
@@ -218,8 +216,7 @@ pub(super) fn may_exist(found: &Result<Artifact<'_>, NoArtifact>) -> bool {
     matches!(found, Ok(_) | Err(NoArtifact::Elsewhere))
 }
 
-/// Whether the provider's webhook refuses Shoots with a version that has no artifact in any of the
-/// regions.
+/// Returns whether the provider webhook rejects the version in every requested region.
 pub(super) fn refused(profile: &ProfileView<'_, '_, '_>, machine: usize, version: usize) -> bool {
     let lookup = profile
         .artifacts

@@ -1,4 +1,4 @@
-//! The bastion of a profile: what it gets, by what that is chosen, and where it cannot be started.
+//! Shows which machine type and image a bastion uses, why, and where it cannot start.
 
 use crate::analysis::messages::artifacts::undecodable;
 use crate::analysis::messages::bastion as say;
@@ -9,20 +9,20 @@ use crate::output::Document;
 use crate::output::views::match_::pen::{Mark, Pen, item, version_name};
 use crate::output::views::match_::{ProfileView, artifacts, regions};
 
-/// A bastion that the extension can name.
+/// A bastion whose machine type and image version are determined.
 pub(super) struct Named<'m, 't> {
-    /// Position of the machine type.
+    /// An index into `Matcher::machines`.
     pub machine: usize,
-    /// Position of the version among all.
+    /// An index into `Matcher::versions`.
     pub index: usize,
     pub image: &'t str,
-    /// The version as the extension looks it up.
+    /// The normalized version that the extension looks up.
     pub version: String,
-    /// The artifacts that it gets, region by region.
+    /// The artifacts by region.
     pub artifacts: Vec<InRegions<'m, 't>>,
 }
 
-/// The bastion, where the choice ends at one.
+/// Returns `None` if no machine type or version could be selected.
 pub(super) fn named<'m, 't>(
     profile: &ProfileView<'m, '_, 't>,
     bastion: &Bastion<'_>,
@@ -40,7 +40,7 @@ pub(super) fn named<'m, 't>(
     })
 }
 
-/// The regions of the question where no zone has the machine type.
+/// Returns the requested regions in which no zone offers the machine type.
 pub(super) fn unavailable<'t>(
     profile: &ProfileView<'_, '_, 't>,
     bastion: &Bastion<'_>,
@@ -50,14 +50,15 @@ pub(super) fn unavailable<'t>(
         .map_or_else(Vec::new, |machine| regions::lacking(profile, machine.index))
 }
 
-/// Whether a bastion can be started in any of the regions; where nothing is known of artifacts,
-/// they count as being there.
+/// Returns whether a bastion can start in any requested region. Unknown artifacts are assumed to
+/// exist.
 pub(super) fn works(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>) -> bool {
     named(profile, bastion)
         .is_some_and(|named| regions::start(profile, named.machine, &named.artifacts))
 }
 
-/// Whether the named version does not fit the machine type: no check compares them.
+/// Returns whether the configured version is incompatible with the machine type, which Gardener
+/// does not validate.
 pub(super) fn misfits(profile: &ProfileView<'_, '_, '_>, named: &Named<'_, '_>) -> bool {
     let matcher = profile.matcher;
     matcher.verdict(
@@ -66,7 +67,7 @@ pub(super) fn misfits(profile: &ProfileView<'_, '_, '_>, named: &Named<'_, '_>) 
     ) != Verdict::Fits
 }
 
-/// Writes the answer for people.
+/// Writes the result as text.
 pub(super) fn write(
     profile: &ProfileView<'_, '_, '_>,
     bastion: &Bastion<'_>,
@@ -80,7 +81,7 @@ pub(super) fn write(
     let (mark, but) = match &named {
         _ if !works(profile, bastion) && profile.regions.is_empty() => {
             let but = if profile.in_regions {
-                ", but the profile has no region that was asked for"
+                ", but the profile has none of the requested regions"
             } else {
                 ", but cannot start"
             };
@@ -121,8 +122,7 @@ pub(super) fn write(
                 out,
                 2,
                 Mark::Beware,
-                "The machine type is not usable (usable: false); Gardener takes it for a bastion \
-                 anyway.",
+                "The machine type has usable: false, but Gardener still uses it for bastions.",
             );
         }
     }
@@ -144,7 +144,7 @@ pub(super) fn write(
         let written = *matcher.versions()[named.index].version.version();
         if written != named.version {
             let text = format!(
-                "The profile has the version as {written}; the extension looks it up as {}.",
+                "The profile lists the version as {written}; the extension looks it up as {}.",
                 named.version
             );
             item(out, 2, Mark::Beware, &text);
@@ -154,7 +154,8 @@ pub(super) fn write(
                 out,
                 2,
                 Mark::Beware,
-                "The version does not fit the machine type, which nobody checks.",
+                "The version is incompatible with the machine type. Gardener does not validate \
+                 this.",
             );
         }
         if let Some(lookup) = profile.artifacts {
@@ -163,7 +164,7 @@ pub(super) fn write(
                     out,
                     2,
                     Mark::No,
-                    &format!("No artifact: {}.", undecodable(why)),
+                    &format!("No provider image: {}.", undecodable(why)),
                 ),
                 None => artifacts::lines(lookup, &named.version, &named.artifacts, pen, out),
             }
@@ -175,7 +176,8 @@ pub(super) fn write(
             2,
             Mark::No,
             &format!(
-                "The machine type is not available in any zone of {}, which nobody checks.",
+                "The machine type is not available in any zone of {}. Gardener does not \
+                 validate this.",
                 pen.names(&lacking)
             ),
         );
@@ -185,7 +187,7 @@ pub(super) fn write(
     }
 }
 
-/// Writes what was passed over, and why.
+/// Lists the candidates, with the reason why each was skipped.
 fn candidates(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>, out: &mut Document) {
     let matcher = profile.matcher;
     if bastion.machine.is_none_or(|machine| machine.by != By::Name) {
@@ -227,7 +229,7 @@ fn candidates(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>, out: &mu
     }
 }
 
-/// The compared versions, with their images, and the reason why each is not chosen.
+/// Returns the image index, version index and skip reason of each candidate version.
 pub(super) fn versions<'t>(
     profile: &ProfileView<'_, '_, 't>,
     bastion: &Bastion<'_>,
@@ -245,9 +247,9 @@ pub(super) fn versions<'t>(
         Some(image) => 0..image.index + 1,
         None => 0..matcher.profile().machine_images.len(),
     };
-    let of = |image: usize| matcher.range_of(image).map(move |version| (image, version));
+    let image_versions = |image: usize| matcher.range_of(image).map(move |version| (image, version));
     images
-        .flat_map(of)
+        .flat_map(image_versions)
         .map(|(image, version)| {
             (
                 image,
@@ -258,7 +260,7 @@ pub(super) fn versions<'t>(
         .collect()
 }
 
-/// Writes the answer for scripts: machine type, image and version, where a bastion can be started.
+/// Writes `MACHINE-TYPE IMAGE VERSION` for `--quiet`, if a bastion can start.
 pub(super) fn quiet(
     profile: &ProfileView<'_, '_, '_>,
     bastion: &Bastion<'_>,

@@ -1,4 +1,4 @@
-//! The machine type beside the flavors of a version, capability by capability.
+//! The table that compares a machine type's capabilities with each flavor of a version.
 
 use std::collections::BTreeSet;
 
@@ -10,13 +10,13 @@ use crate::output::views::match_::words;
 use crate::output::wrap::width;
 use crate::output::{Block, Cell, Color, Document, Span, Style, Table, Widths};
 
-/// The greatest width of a column before it wraps.
+/// Wider columns wrap.
 const WIDEST: usize = 30;
-/// A default that is longer is counted, not listed.
+/// Longer lists of defaulted values are replaced by their count.
 const LONG_DEFAULT: usize = 20;
 const INDENT: usize = 4;
 
-/// Writes the table; too many capabilities for the width are shown one block below the other.
+/// Writes the table, split into several blocks if it is wider than the terminal.
 pub(super) fn write(comparison: &Comparison<'_>, legacy: bool, pen: Pen, out: &mut Document) {
     let labels = labels(comparison, legacy);
     let label_width = labels
@@ -35,7 +35,7 @@ pub(super) fn write(comparison: &Comparison<'_>, legacy: bool, pen: Pen, out: &m
             width: natural_width(comparison, index),
         })
         .collect();
-    // Where not all columns fit beside each other, the list leaves out those without a restriction.
+    // To save space, omit the capabilities that neither side restricts.
     let (shown, unrestricted): (Vec<Column>, Vec<Column>) = if total(&all) <= room {
         (all, Vec::new())
     } else {
@@ -56,7 +56,7 @@ pub(super) fn write(comparison: &Comparison<'_>, legacy: bool, pen: Pen, out: &m
         out.paragraph(
             INDENT,
             format!(
-                "Not named on either side, so all values fit: {}",
+                "Not restricted by either side: {}",
                 and(&names)
             ),
         );
@@ -91,7 +91,7 @@ fn restricted(comparison: &Comparison<'_>, index: usize) -> bool {
             .any(|side| side.origin != ValuesOrigin::Defaulted)
 }
 
-/// The columns in blocks that are no wider than the room.
+/// Splits the columns into blocks that fit the available width.
 fn blocks(columns: &[Column], room: usize) -> Vec<&[Column]> {
     let mut blocks = Vec::new();
     let mut rest = columns;
@@ -125,7 +125,7 @@ fn natural_width(comparison: &Comparison<'_>, index: usize) -> usize {
     cells.max().unwrap_or(0).min(WIDEST).max(name)
 }
 
-/// The rows with their marks: the machine type, what the worker pool asks for, then the flavors.
+/// Returns the row labels: the machine type, the worker pool's requirements, then the flavors.
 fn labels(comparison: &Comparison<'_>, legacy: bool) -> Vec<(String, Option<Mark>)> {
     let mut labels = vec![("machine type".to_owned(), None)];
     if comparison.worker.is_some() {
@@ -134,8 +134,8 @@ fn labels(comparison: &Comparison<'_>, legacy: bool) -> Vec<(String, Option<Mark
     for (index, flavor) in comparison.flavors.iter().enumerate() {
         let (mark, says) = match &comparison.selection.selected {
             _ if !flavor.fits() => (Mark::No, ""),
-            Selected::One(taken) if *taken == index => (Mark::Yes, " taken"),
-            Selected::Ambiguous(ties) if ties.contains(&index) => (Mark::Beware, " ties"),
+            Selected::One(taken) if *taken == index => (Mark::Yes, " selected"),
+            Selected::Ambiguous(ties) if ties.contains(&index) => (Mark::Beware, " ambiguous"),
             _ => (Mark::Yes, ""),
         };
         let name = if legacy {
@@ -182,7 +182,7 @@ fn block(
     out.push(Block::Table(table));
 }
 
-/// The demand of a worker pool; without one, any value of the machine type fits.
+/// Formats a worker pool's requirement for one capability.
 fn asked_text(asked: Option<&str>) -> String {
     asked.map_or_else(|| "any".to_owned(), |value| words::values(&[value]))
 }
@@ -218,7 +218,7 @@ fn colour(mark: Mark) -> Style {
     }
 }
 
-/// The meaning of the signs in the table.
+/// Explains the symbols that appear in the table.
 fn legend(comparison: &Comparison<'_>, legacy: bool, out: &mut Document) {
     let flavors = comparison.flavors.iter().flat_map(|flavor| &flavor.values);
     let origins: BTreeSet<ValuesOrigin> = comparison
@@ -229,15 +229,15 @@ fn legend(comparison: &Comparison<'_>, legacy: bool, out: &mut Document) {
         .collect();
     if origins.contains(&ValuesOrigin::Defaulted) {
         let text = if legacy {
-            "* not named, which means amd64"
+            "* not set; defaults to amd64"
         } else {
-            "* not named, so every value of the definition counts"
+            "* not set; defaults to all values in machineCapabilities"
         };
         out.paragraph(INDENT, Span::new(text, Style::DIMMED));
     }
     if origins.contains(&ValuesOrigin::Converted) {
-        let text = "† from the legacy architectures, as the server converts a profile that gets \
-            machineCapabilities";
+        let text = "† converted from the legacy architectures by the API server when machineCapabilities \
+         is added";
         out.paragraph(INDENT, Span::new(text, Style::DIMMED));
     }
 }

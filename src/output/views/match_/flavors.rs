@@ -1,4 +1,4 @@
-//! What becomes of one flavor of a version, for editors.
+//! The editor hover for one flavor of an image version.
 
 use crate::analysis::messages::{artifacts, capabilities};
 use crate::gardener::matching::Matcher;
@@ -6,8 +6,7 @@ use crate::output::views::match_::Look;
 use crate::output::views::match_::pen::{Mark, Pen, item, machine_name, version_name};
 use crate::output::{Document, Span, Style};
 
-/// The machine types that get a flavor, those that it fits and that get another one, and whether
-/// nobody gets it.
+/// Lists the machine types that select a flavor, and those that prefer a different one.
 pub(crate) fn flavor(
     matcher: &Matcher<'_, '_>,
     version: usize,
@@ -16,11 +15,11 @@ pub(crate) fn flavor(
 ) -> Document {
     let pen = Pen { look };
     let mut out = Document::default();
-    let of = &matcher.versions()[version];
-    let written = of.version.capability_flavors.get(flavor);
+    let image_version = &matcher.versions()[version];
+    let written = image_version.version.capability_flavors.get(flavor);
     let heading = format!(
         "Flavor {flavor} of {} {}: {}",
-        *of.image.name,
+        *image_version.image.name,
         version_name(matcher, version),
         written.map_or_else(String::new, |written| capabilities(&written.capabilities))
     );
@@ -29,9 +28,9 @@ pub(crate) fn flavor(
         let all = machines.iter().map(|at| machine_name(matcher, *at));
         pen.names(&all.collect::<Vec<_>>())
     };
-    let found = matcher.flavor_use(of, flavor);
+    let found = matcher.flavor_use(image_version, flavor);
     if !found.wins.is_empty() {
-        let text = format!("wins for {}", names(&found.wins));
+        let text = format!("selected for {}", names(&found.wins));
         item(&mut out, 2, Mark::Yes, &text);
     }
     for (tied, machines) in &found.ties {
@@ -39,19 +38,19 @@ pub(crate) fn flavor(
         if tied.contains(&flavor) {
             item(&mut out, 2, Mark::Beware, &format!("for {names}: {tie}"));
         } else {
-            let text = format!("fits {names}, but others are preferred: {tie}");
+            let text = format!("compatible with {names}, but other flavors are preferred: {tie}");
             item(&mut out, 2, Mark::Idle, &text);
         }
     }
     for lost in &found.loses {
         let because = lost.deciding.map_or_else(String::new, |bit| {
             format!(
-                ", which lists the preferred value {} of {}",
+                " because it lists the preferred value {} of {}",
                 bit.value, bit.capability
             )
         });
         let text = format!(
-            "fits {}, but loses to flavor {}{because}",
+            "compatible with {}, but flavor {} is selected{because}",
             names(&lost.machines),
             lost.winner
         );
@@ -60,7 +59,7 @@ pub(crate) fn flavor(
     let may_win = |(tied, _): &(Vec<usize>, _)| tied.contains(&flavor);
     if found.wins.is_empty() && !found.ties.iter().any(may_win) {
         let why = if found.loses.is_empty() && found.ties.is_empty() {
-            "it fits no usable machine type"
+            "it is not compatible with any usable machine type"
         } else {
             artifacts::NEVER_PREFERRED
         };

@@ -1,5 +1,5 @@
-//! Everything that fits a machine type, or an image: what a selection list would offer, and in one
-//! line each why the rest is missing from it.
+//! Lists everything compatible with a machine type or an image, with a one-line reason for each
+//! exclusion.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use crate::output::views::match_::versions::{self, Listed, chosen};
 use crate::output::views::match_::{ProfileView, pairs, regions, words};
 use crate::output::{Document, Span, Style};
 
-/// The images that fit each machine type.
+/// Lists the compatible images of each machine type.
 pub(super) fn images(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &mut Document) {
     let all = 0..profile
         .answers
@@ -30,14 +30,14 @@ pub(super) fn images(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &mut Docu
             entry(profile, group, image, name, pen, out);
         }
         if group.images.is_empty() {
-            item(out, 2, Mark::No, "The profile has no image.");
+            item(out, 2, Mark::No, "The profile has no images.");
         }
         pairs::sentence(profile, group, None, &group.default, 2, out);
     }
     hint(profile, "--image NAME", out);
 }
 
-/// The machine types that each image fits.
+/// Lists the compatible machine types of each image.
 pub(super) fn machine_types(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &mut Document) {
     let groups = &profile.answers.machines;
     let images = groups.first().map_or(0, |group| group.images.len());
@@ -60,16 +60,15 @@ pub(super) fn machine_types(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &m
     hint(profile, "--machine-type NAME", out);
 }
 
-/// The line of a list for a group of machine types and an image: the versions that fit, the
-/// default, and the marks or the reason.
+/// The displayed result for one image: compatible versions, default version, and symbols or reason.
 type Shown = (Vec<usize>, Option<usize>, String);
-/// Machine types with equal lines in a list: whether they are usable, the regions that lack them,
-/// the version of a pool without image, and the images.
+/// The key that groups machine types with identical output: usability, unavailable regions, default
+/// image and per-image results.
 type Alike<'t> = (bool, Vec<&'t str>, Sentence, Vec<Shown>);
-/// The sentence about a pool without image.
+/// The description of the default image.
 type Sentence = Option<(Mark, String)>;
 
-/// Groups of machine types with equal lines, with the names of all their members.
+/// Merges the machine type groups with identical output, and returns their members' names.
 fn alike<'v, 'm, 'a, 't>(
     profile: &'v ProfileView<'m, 'a, 't>,
     images: std::ops::Range<usize>,
@@ -122,7 +121,7 @@ fn alike<'v, 'm, 'a, 't>(
     named.collect()
 }
 
-/// The marks of the versions, so that only machine types with the same ones are shown together.
+/// Returns the status symbols of the versions, for use in the grouping key.
 fn marks(
     profile: &ProfileView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
@@ -201,7 +200,7 @@ fn entry(
         out.paragraph(
             6,
             format!(
-                "Versions marked {} have no artifact in {regions}.",
+                "Versions marked {} have no provider image in {regions}.",
                 Mark::No.symbol()
             ),
         );
@@ -209,7 +208,7 @@ fn entry(
     if !unclear.is_empty() {
         out.paragraph(
             6,
-            "Versions marked ! have several flavors that tie: creating machines fails.",
+            "Versions marked ! have ambiguous flavors, so machine creation fails.",
         );
     }
     let name = *matcher.profile().machine_images[image.image].name;
@@ -220,7 +219,7 @@ fn entry(
     }
 }
 
-/// Why an image is not offered.
+/// Explains why no version of an image can be used.
 fn reason(
     profile: &ProfileView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
@@ -245,12 +244,12 @@ fn reason(
             *matcher.versions()[version].version.version(),
             matcher.current(version, profile.answers.now),
         );
-        return format!("only versions that are not active fit, such as {name}, which is {state}");
+        return format!("only inactive versions are compatible, such as {name}, which is {state}");
     }
     let compared = matcher.compare(profile.origins, group.machines[0], newest.versions[0]);
     let why = if newest.verdict == Verdict::OtherArchitecture {
         format!(
-            "the flavors name only {}",
+            "the flavors support only {}",
             words::values(&matcher.versions()[newest.versions[0]].architectures)
         )
     } else {
@@ -262,7 +261,7 @@ fn reason(
         format!("{why} ({})", count(all, "version"))
     } else {
         let name = *matcher.versions()[newest.versions[0]].version.version();
-        format!("none of {} fits; {name}: {why}", count(all, "version"))
+        format!("none of {} is compatible; {name}: {why}", count(all, "version"))
     }
 }
 

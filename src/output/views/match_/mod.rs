@@ -1,5 +1,5 @@
-//! The answers of `cpcap match`: for people, for scripts (`quiet`) and as JSON. Everything shown
-//! here is worked out in `matching`; nothing is decided again.
+//! Renders the results of `cpcap match` as text, `--quiet` lines and JSON. `gardener::matching`
+//! computes them.
 
 mod artifacts;
 mod bastion;
@@ -34,42 +34,41 @@ use pen::Pen;
 pub(crate) use versions::life;
 pub use view::Asking;
 
-/// More pairs than these are listed, not shown in full.
+/// Above this number of machine type and image combinations, a list replaces the full comparison.
 const MOST_PAIRS: usize = 20;
 
-/// A profile and the answer to what was asked of it.
+/// The result of the query for one profile.
 #[derive(Debug)]
 pub struct ProfileView<'m, 'a, 't> {
-    /// The kind and the names of the profile.
     pub name: ProfileName<'m>,
-    /// The path of the spec that is shown.
+    /// The field path of the displayed spec.
     pub root: &'m str,
-    /// The file that it stands in.
+    /// The file that contains the profile.
     pub file: &'m str,
-    /// Position of its document in the file, from 0.
+    /// The zero-based index of the YAML document in the file.
     pub document: usize,
-    /// The path to it when it is an item of a list (`items[2]`), else empty.
+    /// The profile's path within a List, such as `items[2]`. Empty at the top level.
     pub prefix: &'m FieldPath,
     pub matcher: &'m Matcher<'a, 't>,
-    /// The sources of its values.
+    /// Records which values are explicit, defaulted or converted.
     pub origins: Origins<'a, 't>,
-    /// The version that was asked for as a Shoot would write it, where one was.
+    /// The requested version or version prefix.
     pub version: Option<&'m str>,
-    /// The look-up of artifacts; none where cpcap does not know the provider.
+    /// `None` if the provider is not supported.
     pub artifacts: Option<Lookup<'m, 'a, 't>>,
-    /// The regions that were asked for, or all of the profile.
+    /// The requested regions, or all regions of the profile.
     pub regions: &'m [&'m str],
-    /// Whether a region was asked for: then only what can be started there fits.
+    /// Whether `--region` was given. If so, only versions that can start there count as compatible.
     pub in_regions: bool,
-    /// The answer; empty where the bastion was asked for.
+    /// Empty with `--bastion`.
     pub answers: Answers<'m, 'a, 't>,
-    /// The bastion, where that was asked for.
+    /// Set with `--bastion`.
     pub bastion: Option<Bastion<'t>>,
 }
 
 impl ProfileView<'_, '_, '_> {
-    /// Whether a new worker pool can use anything of what was asked for; of a bastion, whether one
-    /// can be started in any of the regions.
+    /// Returns whether a new worker pool can use any requested combination, or whether the bastion
+    /// can start.
     #[must_use]
     pub fn any_fits(&self) -> bool {
         if let Some(bastion) = &self.bastion {
@@ -81,7 +80,7 @@ impl ProfileView<'_, '_, '_> {
             .any(|group| self.fitting(group).next().is_some())
     }
 
-    /// The versions that fit the machine types of a group, in the order of the images.
+    /// Returns the versions that are compatible with a machine type group, in image order.
     fn fitting<'g>(
         &'g self,
         group: &'g MachineGroup<'_, '_, '_>,
@@ -93,7 +92,7 @@ impl ProfileView<'_, '_, '_> {
         fitting.filter(|version| self.serves(group.machines[0], *version))
     }
 
-    /// Whether a version that fits a machine type can be started where that was asked for.
+    /// Returns whether a compatible version can start in a requested region.
     fn serves(&self, machine: usize, version: usize) -> bool {
         !self.in_regions || regions::start(self, machine, &artifacts::of(self, machine, version))
     }
@@ -104,13 +103,13 @@ pub struct Look {
     pub color: bool,
     /// Width to wrap at, in columns.
     pub width: usize,
-    /// Name every version and machine type.
+    /// List every version and machine type.
     pub expand: bool,
-    /// Show every pair in full, and the rows of bits.
+    /// Show every comparison in full, including the bit table.
     pub explain: bool,
 }
 
-/// The columns of the lines for scripts.
+/// The optional columns of `--quiet` output.
 #[derive(Clone, Copy, Debug)]
 pub struct Columns {
     /// The name of the profile comes first.
@@ -119,7 +118,7 @@ pub struct Columns {
     pub machine_type: bool,
 }
 
-/// The answers as a document.
+/// Renders the results for a terminal.
 #[must_use]
 pub(crate) fn text(profiles: &[ProfileView<'_, '_, '_>], look: Look) -> Document {
     let mut out = Document::default();
@@ -142,7 +141,6 @@ pub(crate) fn text(profiles: &[ProfileView<'_, '_, '_>], look: Look) -> Document
                 .map_or(0, |group| group.images.len()),
         );
         match profile.answers.asked {
-            // An explanation covers each pair.
             _ if look.explain => pairs::write(profile, pen, &mut out),
             Asked::Pairs if machines * images <= MOST_PAIRS => pairs::write(profile, pen, &mut out),
             Asked::MachineType => listing::images(profile, pen, &mut out),
@@ -153,8 +151,8 @@ pub(crate) fn text(profiles: &[ProfileView<'_, '_, '_>], look: Look) -> Document
     out
 }
 
-/// The answers for scripts: one line for each image version (or, where images were asked for, each
-/// machine type) that fits.
+/// Renders `--quiet` output: one line per compatible image version, or per machine type if only
+/// images were requested.
 #[must_use]
 pub fn quiet(profiles: &[ProfileView<'_, '_, '_>], columns: Columns) -> String {
     let mut out = String::new();
@@ -184,7 +182,7 @@ pub fn quiet(profiles: &[ProfileView<'_, '_, '_>], columns: Columns) -> String {
                 quiet_versions(profile, columns, &lead, &mut lines);
             }
         }
-        // Entries with one name are one name to a script.
+        // Duplicate entries in the profile would repeat a line.
         let mut known = BTreeSet::new();
         for line in lines.lines().filter(|line| known.insert(*line)) {
             out.push_str(line);

@@ -1,5 +1,5 @@
-//! Pairs of machine type and image in full: the versions, the comparison, and which flavor is
-//! taken.
+//! The detailed result for a machine type and an image: versions, capability comparison and
+//! selected flavor.
 
 use crate::gardener::matching::{ImageAnswer, MachineGroup, Verdict, VersionGroup};
 use crate::output::views::match_::pen::{Mark, Pen, item};
@@ -7,8 +7,7 @@ use crate::output::views::match_::versions::{self, Listed, chosen};
 use crate::output::views::match_::{ProfileView, artifacts, comparison, regions, rows, words};
 use crate::output::{Document, Span};
 
-/// The remark on a machine type that is not usable.
-pub(super) const UNUSABLE: &str = "not usable (usable: false), so no Shoot can have it";
+pub(super) const UNUSABLE: &str = "not usable (usable: false), so new worker pools are rejected";
 
 pub(super) fn write(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &mut Document) {
     for group in &profile.answers.machines {
@@ -64,7 +63,7 @@ fn pair(
     sentence(profile, group, Some(name), &image.default, 0, out);
 }
 
-/// Whether a new worker pool can use anything of an image.
+/// Summarizes whether a new worker pool can use any version of an image.
 pub(super) fn status(
     profile: &ProfileView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
@@ -73,7 +72,7 @@ pub(super) fn status(
     let (mark, status) = by_capabilities(profile, group, image);
     let machine = group.machines[0];
     let mut fitting = image.fitting.iter();
-    // A region of the question counts only for what can start there.
+    // With `--region`, a version must also be able to start there.
     if image.fitting.is_empty() || fitting.any(|version| profile.serves(machine, *version)) {
         (mark, status.to_owned())
     } else {
@@ -100,18 +99,18 @@ fn by_capabilities(
     } else if image.groups.is_empty() {
         (Mark::No, "the image has no versions")
     } else if clear {
-        (Mark::Yes, "fits")
+        (Mark::Yes, "compatible")
     } else if !fitting.is_empty() {
         (
             Mark::Beware,
-            "fits, but flavors tie, and creating machines fails",
+            "compatible, but the flavors are ambiguous, so machine creation fails",
         )
     } else if any(Verdict::Fits) {
-        (Mark::Idle, "fits, but no fitting version is active")
+        (Mark::Idle, "compatible only with inactive versions")
     } else if any(Verdict::UnknownArchitecture) {
-        (Mark::No, "the machine type has no single architecture")
+        (Mark::No, "the machine type does not have exactly one architecture")
     } else {
-        (Mark::No, "does not fit")
+        (Mark::No, "incompatible")
     }
 }
 
@@ -146,8 +145,8 @@ fn version_group(
     }
 }
 
-/// Whether equal machine types and equal versions fit, capability by capability, and which flavor
-/// is taken.
+/// Writes the capability comparison and the flavor selection for a machine type group and a version
+/// group.
 pub(super) fn compared(
     profile: &ProfileView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
@@ -168,19 +167,19 @@ pub(super) fn compared(
                 out,
                 2,
                 Mark::No,
-                &format!("Does not fit: {}.", words::why_not(&compared, legacy)),
+                &format!("Incompatible: {}.", words::why_not(&compared, legacy)),
             );
         }
         Verdict::UnknownArchitecture => {
-            let text = "The capabilities fit, but the machine type has no single architecture, \
-                and admission refuses every worker pool of it.";
+            let text = "The capabilities match, but the API server rejects worker pools whose machine type \
+             does not have exactly one architecture.";
             item(out, 2, Mark::No, text);
         }
         Verdict::OtherArchitecture => {
             let of_version = &matcher.versions()[version];
             let text = format!(
-                "The capabilities fit, but admission uses the architectures of the flavors, {}: \
-                 {} is not among them.",
+                "The capabilities match, but the API server also checks the flavors' \
+                 architectures, and {} does not include {}.",
                 words::values(&of_version.architectures),
                 matcher.machines()[machine].architecture.unwrap_or_default()
             );
@@ -189,7 +188,7 @@ pub(super) fn compared(
         Verdict::Fits if compared.flavors.is_empty() => {
             out.paragraph(
                 2,
-                "The version lists no flavors, so it fits every machine type.",
+                "The version has no flavors, so it is compatible with every machine type.",
             );
         }
         Verdict::Fits => {}
@@ -202,7 +201,7 @@ pub(super) fn compared(
     }
 }
 
-/// The mark of versions that are equal, were they active.
+/// Returns the status of a version group, ignoring its classification.
 pub(super) fn mark(
     profile: &ProfileView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,

@@ -1,4 +1,4 @@
-//! Marks, and names folded where they are many.
+//! Status symbols and formatting helpers for `match` output.
 
 use std::borrow::Borrow;
 
@@ -7,22 +7,22 @@ use crate::gardener::matching::Matcher;
 use crate::output::views::match_::Look;
 use crate::output::{Block, Color, Document, Paragraph, Span, Style};
 
-/// How many names of a list are shown before it is folded.
+/// Longer lists of names are abbreviated.
 const SHOWN_NAMES: usize = 6;
 
-/// Says what the text looks like.
+/// Applies the display options.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pen {
     pub look: Look,
 }
 
-/// How something stands; each has a symbol, so that colour is never needed.
+/// A compatibility status. Each has its own symbol, so the output is readable without colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Mark {
     Yes,
-    /// It fits, but there is something to know.
+    /// Compatible, with a caveat.
     Beware,
-    /// It fits, but not now.
+    /// Compatible, but expired or not yet available.
     Idle,
     No,
 }
@@ -52,7 +52,7 @@ impl Mark {
 }
 
 impl Pen {
-    /// Names as a list for people, folded where they are many.
+    /// Joins names, abbreviating a long list unless `--expand` is set.
     pub fn names<S: Borrow<str>>(self, names: &[S]) -> String {
         if names.len() <= SHOWN_NAMES || self.look.expand {
             return names.join(", ");
@@ -66,7 +66,7 @@ impl Pen {
     }
 }
 
-/// A paragraph, wrapped; its first line begins with a symbol, the others with as many blanks.
+/// Writes a paragraph with a status symbol and a hanging indent.
 pub(super) fn item(out: &mut Document, indent: usize, mark: Mark, text: &str) {
     let lead = vec![mark.span(), " ".into()];
     out.push(Block::Paragraph(Paragraph {
@@ -78,18 +78,18 @@ pub(super) fn item(out: &mut Document, indent: usize, mark: Mark, text: &str) {
     }));
 }
 
-/// A line that is not wrapped.
+/// Writes an indented line.
 pub(super) fn push(out: &mut Document, indent: usize, line: &str) {
     out.line([" ".repeat(indent) + line]);
 }
 
-/// A machine type for people.
+/// Returns a machine type's name, numbered if it is a duplicate.
 pub(super) fn machine_name(matcher: &Matcher<'_, '_>, index: usize) -> String {
     let machine = &matcher.machines()[index];
     nth(*machine.machine_type.name, machine.nth).into_owned()
 }
 
-/// A version for people.
+/// Returns a version string, numbered if it is a duplicate.
 pub(super) fn version_name(matcher: &Matcher<'_, '_>, index: usize) -> String {
     let version = &matcher.versions()[index];
     nth(*version.version.version(), version.nth).into_owned()

@@ -1,11 +1,11 @@
-//! The answers about all pairs of a profile one by one, for a form that shows each on demand.
+//! Explains individual combinations, for the detail panel of HTML tables.
 
 use crate::gardener::matching::{ImageAnswer, MachineGroup, VersionGroup};
 use crate::output::views::match_::pen::{Mark, Pen};
 use crate::output::views::match_::{Look, ProfileView, artifacts, pairs};
 use crate::output::{Document, Span};
 
-/// Nothing is cut to a width or folded.
+/// Disables wrapping and abbreviation.
 const PEN: Pen = Pen {
     look: Look {
         color: false,
@@ -15,7 +15,7 @@ const PEN: Pen = Pen {
     },
 };
 
-/// Equal machine types and equal versions.
+/// A group of equivalent machine types with a group of equivalent versions.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Pair<'p, 'm, 'a, 't> {
     group: &'p MachineGroup<'m, 'a, 't>,
@@ -23,7 +23,7 @@ pub(crate) struct Pair<'p, 'm, 'a, 't> {
     versions: &'p VersionGroup,
 }
 
-/// The pairs of an answer, machine types first.
+/// Returns all combinations, ordered by machine type.
 pub(crate) fn pairs<'p, 'm, 'a, 't>(
     profile: &'p ProfileView<'m, 'a, 't>,
 ) -> impl Iterator<Item = Pair<'p, 'm, 'a, 't>> {
@@ -40,17 +40,17 @@ pub(crate) fn pairs<'p, 'm, 'a, 't>(
 }
 
 impl Pair<'_, '_, '_, '_> {
-    /// The machine types, by position.
+    /// Returns indexes into `Matcher::machines`.
     pub fn machines(&self) -> &[usize] {
         &self.group.machines
     }
 
-    /// The versions, by position.
+    /// Returns indexes into `Matcher::versions`.
     pub fn versions(&self) -> &[usize] {
         &self.versions.versions
     }
 
-    /// Why they fit or do not, and which flavor is taken.
+    /// Explains the compatibility result and the flavor selection.
     pub fn reasons(&self, profile: &ProfileView<'_, '_, '_>) -> Document {
         let mut out = Document::default();
         if self.group.usable {
@@ -67,8 +67,7 @@ impl Pair<'_, '_, '_, '_> {
     }
 }
 
-/// The artifacts of a machine type and a version, by position, in all regions; or why there is
-/// none.
+/// Describes the artifact lookup for a machine type and a version in each group of regions.
 pub(crate) fn placed<'m>(
     profile: &ProfileView<'m, '_, '_>,
     machine: usize,

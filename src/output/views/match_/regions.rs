@@ -1,5 +1,4 @@
-//! The regions that were asked for: where a machine type is available, and where something can be
-//! started.
+//! Checks whether machine types and artifacts are available in the requested regions.
 
 use crate::gardener::matching::without;
 use crate::gardener::provider::lookup::InRegions;
@@ -7,7 +6,7 @@ use crate::output::Document;
 use crate::output::views::match_::pen::{Mark, Pen, item};
 use crate::output::views::match_::{ProfileView, artifacts};
 
-/// The regions that count where no zone has a machine type.
+/// Returns the requested regions in which no zone offers the machine type.
 pub(super) fn lacking<'t>(profile: &ProfileView<'_, '_, 't>, machine: usize) -> Vec<&'t str> {
     let name = *profile.matcher.machines()[machine].machine_type.name;
     without(profile.matcher.profile(), name)
@@ -16,15 +15,14 @@ pub(super) fn lacking<'t>(profile: &ProfileView<'_, '_, 't>, machine: usize) -> 
         .collect()
 }
 
-/// Whether what gets these artifacts can be started on a machine type in any of the regions that
-/// count; where nothing is known of artifacts, they count as being there.
+/// Returns whether a requested region has both the machine type and an artifact. Unknown artifacts
+/// are assumed to exist.
 pub(super) fn start(
     profile: &ProfileView<'_, '_, '_>,
     machine: usize,
     answers: &[InRegions<'_, '_>],
 ) -> bool {
-    // A profile without regions is refused for that; one without those that were asked for has
-    // nothing there.
+    // Without `--region`, an empty region list is a validation error that `lint` reports.
     if profile.regions.is_empty() && profile.in_regions {
         return false;
     }
@@ -41,23 +39,22 @@ pub(super) fn start(
     }
 }
 
-/// Why nothing can be started on a machine type in any of the regions that were asked for.
+/// Explains why no machine can start in the requested regions.
 pub(super) fn nowhere(profile: &ProfileView<'_, '_, '_>, machine: usize) -> String {
     let (all, lacking) = (profile.regions, lacking(profile, machine));
     let names = all.join(", ");
     if all.is_empty() {
-        "does not fit: the profile has no region that was asked for".to_owned()
+        "unavailable: the profile has none of the requested regions".to_owned()
     } else if lacking.len() == all.len() {
-        format!("does not fit in {names}: the machine type is available in no zone there")
+        format!("unavailable in {names}: no zone offers the machine type")
     } else if lacking.is_empty() {
-        format!("does not fit in {names}: no artifact")
+        format!("unavailable in {names}: no provider image")
     } else {
-        format!("does not fit in {names}: no artifact where the machine type is available")
+        format!("unavailable in {names}: no region has both the machine type and a provider image")
     }
 }
 
-/// Says in which of the regions that were asked for a machine type is not available, where it is
-/// in others.
+/// Reports the requested regions that lack a machine type, unless all of them do.
 pub(super) fn line(
     profile: &ProfileView<'_, '_, '_>,
     machine: usize,
@@ -68,7 +65,7 @@ pub(super) fn line(
     let lacking = lacking(profile, machine);
     if profile.in_regions && !lacking.is_empty() && lacking.len() < profile.regions.len() {
         let text = format!(
-            "The machine type is available in no zone of {}.",
+            "The machine type is not available in any zone of {}.",
             pen.names(&lacking)
         );
         item(out, indent, Mark::No, &text);

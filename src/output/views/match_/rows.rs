@@ -1,5 +1,5 @@
-//! The rows of bits: capability values as columns, 0 and 1 for the machine type and every flavor,
-//! and where flavors drop out.
+//! The bit table of `--explain`: one column per capability value, one row for the machine type and
+//! each flavor.
 
 use crate::gardener::capability::{Bit, Row, Selection};
 use crate::output::Document;
@@ -15,7 +15,7 @@ struct Column<'t> {
     width: usize,
 }
 
-/// Writes the rows of a machine type and the flavors of a version; both by position.
+/// Writes the table for a machine type index and a version index.
 pub(super) fn write(
     profile: &ProfileView<'_, '_, '_>,
     (machine, version): (usize, usize),
@@ -86,8 +86,7 @@ pub(super) fn write(
     }
 }
 
-/// The columns, in blocks that are no wider than the room. The last column of a capability is as
-/// wide as its name needs.
+/// Splits the columns into blocks that fit the available width.
 fn blocks<'t>(bits: &[(usize, Bit<'t>)], room: usize) -> Vec<Vec<Column<'t>>> {
     let mut blocks: Vec<Vec<Column<'_>>> = vec![Vec::new()];
     let mut used = 0;
@@ -128,7 +127,7 @@ fn blocks<'t>(bits: &[(usize, Bit<'t>)], room: usize) -> Vec<Vec<Column<'t>>> {
     blocks
 }
 
-/// The names of the capabilities, each over its columns.
+/// Returns the header line, with each capability name above its columns.
 fn names(block: &[Column<'_>]) -> String {
     let groups = block.chunk_by(|a, b| a.bit.capability == b.bit.capability);
     let name = |group: &[Column<'_>]| {
@@ -138,7 +137,7 @@ fn names(block: &[Column<'_>]) -> String {
     groups.map(name).collect::<Vec<_>>().join(" ")
 }
 
-/// Makes room for the capability's name, which stands in its first column and runs over the others.
+/// Widens the last column of a capability until the capability's name fits above them.
 fn widen(columns: &mut [Column<'_>]) {
     let Some(name) = columns.first().map(|column| width(column.bit.capability)) else {
         return;

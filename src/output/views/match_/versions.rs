@@ -1,5 +1,4 @@
-//! Versions with their classification now and the dates at which it changes, folded where they are
-//! many.
+//! Lists versions with their current classification and upcoming changes.
 
 use std::collections::BTreeSet;
 
@@ -13,29 +12,29 @@ use crate::output::views::match_::pen::{Mark, Pen, version_name};
 use crate::output::wrap::width;
 use crate::output::{Document, Span};
 
-/// Maximum number of versions of one classification shown one by one.
+/// Longer runs of versions with the same classification are summarized.
 const SHOWN: usize = 3;
 
-/// A line: the mark, the version or the fold, and the remark.
+/// One version, or a summary of several.
 struct Line {
     mark: Mark,
     version: String,
     says: String,
 }
 
-/// The versions of a list, and their form.
+/// The versions to list, and how to annotate them.
 pub(super) struct Listed<'l> {
-    /// The versions, the newest first.
+    /// Version indexes, newest first.
     pub versions: &'l [usize],
-    /// The mark of those that are active.
+    /// The status of the active versions.
     pub mark: Mark,
-    /// The version that a Shoot gets by default, marked where it is among them.
+    /// The version to label as the default.
     pub default: Option<usize>,
-    /// The property that they share, such as the flavors, for the line that folds them.
+    /// The shared property to mention in a summary line, such as `flavors`.
     pub same: Option<&'static str>,
 }
 
-/// Writes the lines of the versions.
+/// Writes one line per version or summary.
 pub(super) fn write(
     profile: &ProfileView<'_, '_, '_>,
     listed: &Listed<'_>,
@@ -45,7 +44,7 @@ pub(super) fn write(
 ) {
     let (matcher, now) = (profile.matcher, profile.answers.now);
     let mut lines = Vec::new();
-    // Versions of one classification together, the best first.
+    // Group by classification, most useful first.
     let mut states: Vec<Current<'_>> = Vec::new();
     for version in listed.versions {
         let state = matcher.current(*version, now);
@@ -152,7 +151,7 @@ fn folded(
     }
 }
 
-/// The order of versions: the most likely wanted ones first.
+/// Returns the display order of a classification.
 fn rank(state: Current<'_>) -> usize {
     match state {
         Current::Known(Classification::Supported) => 0,
@@ -188,7 +187,7 @@ fn upcoming<'t>(version: &ExpirableVersion<'t>, now: Time) -> Vec<(Time, Current
         .collect()
 }
 
-/// The classification now, since when, and what comes.
+/// Describes the current classification, its start date and all upcoming changes.
 pub(crate) fn life(version: &ExpirableVersion<'_>, now: Time) -> String {
     let mut text = word(version.classification_at(now));
     let changes = version.transitions();
@@ -201,7 +200,7 @@ pub(crate) fn life(version: &ExpirableVersion<'_>, now: Time) -> String {
     text
 }
 
-/// A time, or only its day where that begins with it.
+/// Formats a time, omitting the time of day at midnight.
 fn date(time: Time) -> String {
     let text = time.to_string();
     text.strip_suffix("T00:00:00Z")
@@ -209,7 +208,7 @@ fn date(time: Time) -> String {
         .unwrap_or(text)
 }
 
-/// The position of the version that a Shoot gets, where it gets one.
+/// Returns the index of the default version, if there is one.
 pub(super) fn chosen(
     matcher: &Matcher<'_, '_>,
     default: &Result<Default<'_, '_, '_>, DefaultFault>,

@@ -1,4 +1,4 @@
-//! A profile and the answer to a question about it, as commands and editors show it.
+//! Runs a `match` query against a profile, for commands and the language server.
 
 use super::{Lookup, ProfileView};
 use crate::analysis::resolution::usable::Usable;
@@ -7,27 +7,26 @@ use crate::base::model::time::Time;
 use crate::gardener::matching::{Asked, Matcher, Named, Origins, Question, ask, bastion};
 use crate::gardener::provider::lookup::Catalog;
 
-/// What is asked.
+/// The parameters of a query.
 #[derive(Clone, Copy, Debug)]
 pub struct Asking<'q> {
-    /// Which side the question names.
+    /// Whether machine types, images or both were requested.
     pub asked: Asked,
-    /// The version, or the beginning of one, that a Shoot would have; none: any.
+    /// The requested version or version prefix.
     pub version: Option<&'q str>,
-    /// The regions that were asked for, or all of the profile.
+    /// The requested regions, or all regions of the profile.
     pub regions: &'q [&'q str],
-    /// Whether a region was asked for.
+    /// Whether `--region` was given. If so, only versions that can start there count as compatible.
     pub in_regions: bool,
-    /// Whether the bastion is asked for.
+    /// Whether `--bastion` was given.
     pub bastion: bool,
-    /// The time that decides which versions are active.
+    /// The reference time for classifications.
     pub now: Time,
 }
 
 impl<'m, 'a, 't> ProfileView<'m, 'a, 't> {
-    /// The answer of a profile. `written`: the same before the server filled anything in; `catalog`:
-    /// its artifacts, where cpcap knows the provider; `named`: what it has of the names; `file`: the
-    /// name of its text.
+    /// Runs the query. `written` is the profile before defaulting, and `named` holds the entries
+    /// that match the requested names.
     #[must_use]
     pub fn new(
         (profile, written): (&'m Usable<'t>, &'a CloudProfile<'t>),

@@ -1,4 +1,4 @@
-//! The sentences of the answer.
+//! The messages of `match` output.
 
 use crate::analysis::messages::and;
 use crate::analysis::messages::artifacts::{flavors, tie};
@@ -12,7 +12,7 @@ use crate::output::views::match_::versions::chosen;
 use crate::output::views::match_::{ProfileView, artifacts, regions};
 use crate::output::{Document, Span, Style};
 
-/// The heading of a profile.
+/// Writes the heading for a profile.
 pub(super) fn profile(profile: &ProfileView<'_, '_, '_>, out: &mut Document) {
     let place = crate::analysis::messages::place(profile.file, profile.document);
     let place = if profile.prefix.is_root() {
@@ -23,7 +23,7 @@ pub(super) fn profile(profile: &ProfileView<'_, '_, '_>, out: &mut Document) {
     out.paragraph(
         0,
         Span::new(
-            format!("{} ({place}) at {}", profile.name, profile.answers.now),
+            format!("{} ({place}) as of {}", profile.name, profile.answers.now),
             Style::BOLD,
         ),
     );
@@ -35,7 +35,7 @@ pub(super) fn profile(profile: &ProfileView<'_, '_, '_>, out: &mut Document) {
         out.paragraph(
             0,
             format!(
-                "For a worker pool that asks for {} (a preview).",
+                "For a worker pool that requires {} (preview feature).",
                 and(&asked)
             ),
         );
@@ -43,12 +43,12 @@ pub(super) fn profile(profile: &ProfileView<'_, '_, '_>, out: &mut Document) {
     if profile.matcher.vocabulary().is_empty() {
         out.paragraph(
             0,
-            "Legacy format, without machineCapabilities: only the architecture decides.",
+            "Legacy format (no machineCapabilities): only the architecture is compared.",
         );
     }
 }
 
-/// The machine types of a group.
+/// Returns the machine type names of a group.
 pub(super) fn machines<'t>(
     profile: &ProfileView<'_, '_, 't>,
     group: &MachineGroup<'_, '_, '_>,
@@ -60,7 +60,7 @@ pub(super) fn machines<'t>(
         .collect()
 }
 
-/// The machine types of a group for people.
+/// Returns the machine type names of a group, with duplicates numbered.
 pub(super) fn machine_names(
     profile: &ProfileView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
@@ -71,7 +71,7 @@ pub(super) fn machine_names(
         .collect()
 }
 
-/// A list of values as it is written in YAML.
+/// Formats values as a YAML flow sequence.
 pub(super) fn values(values: &[&str]) -> String {
     format!("[{}]", values.join(", "))
 }
@@ -83,7 +83,7 @@ fn capitalised(text: &str) -> String {
     })
 }
 
-/// Why no flavor fits, in one clause.
+/// Explains in one clause why no flavor is compatible.
 pub(super) fn why_not(comparison: &Comparison<'_>, legacy: bool) -> String {
     let everywhere = |index: &usize| {
         comparison
@@ -101,23 +101,23 @@ pub(super) fn why_not(comparison: &Comparison<'_>, legacy: bool) -> String {
             let asked = comparison.worker.as_ref().and_then(|asked| asked[index]);
             if let Some(asked) = asked {
                 if machine.contains(&asked) {
-                    format!("no flavor has {name} {asked}, which the worker pool asks for")
+                    format!("no flavor has {name} {asked}, which the worker pool requires")
                 } else {
                     format!(
-                        "the machine type has no {name} {asked}, which the worker pool asks for"
+                        "the machine type has no {name} {asked}, which the worker pool requires"
                     )
                 }
             } else if machine.is_empty() && legacy {
                 "the machine type has no architecture".to_owned()
             } else if machine.is_empty() {
-                format!("the machine type's {name} is an empty list, which fits nothing")
+                format!("the machine type's {name} is an empty list, which matches nothing")
             } else if legacy {
                 let version = comparison
                     .flavors
                     .first()
                     .map_or(&[][..], |flavor| &flavor.values[index].values);
                 format!(
-                    "{name} {} is not among {}",
+                    "{name} {} is not in {}",
                     machine.join(", "),
                     values(version)
                 )
@@ -140,16 +140,17 @@ pub(super) fn why_not(comparison: &Comparison<'_>, legacy: bool) -> String {
                 .zip(&comparison.capabilities)
                 .filter(|(clash, _)| **clash);
             format!(
-                "flavor {index} by {}",
+                "flavor {index} differs in {}",
                 and(&clashing
                     .map(|(_, name)| (*name).to_owned())
                     .collect::<Vec<_>>())
             )
         });
-    format!("each flavor fails: {}", and(&each.collect::<Vec<_>>()))
+    format!("no flavor matches: {}", and(&each.collect::<Vec<_>>()))
 }
 
-/// The flavor that Gardener takes, step by step, and the different choice of the operator guide.
+/// Explains flavor selection step by step, and warns if the operator guide predicts a different
+/// result.
 pub(super) fn selection(
     profile: &ProfileView<'_, '_, '_>,
     machine: usize,
@@ -160,11 +161,12 @@ pub(super) fn selection(
     let selection = &comparison.selection;
     match &selection.compatible[..] {
         [] => {}
-        [one] => out.paragraph(2, format!("Gardener takes flavor {one}: no other fits.")),
+        [one] => out.paragraph(2, format!("Gardener selects flavor {one}, the only compatible one.")),
         _ if selection.steps.is_empty() => outcome(&selection.selected, out),
         several => {
             let text = format!(
-                "{} fit; their values are compared in the order of machineCapabilities:",
+                "{} are compatible; their values are compared in the order of \
+                 machineCapabilities:",
                 capitalised(&flavors(several))
             );
             out.paragraph(2, text);
@@ -187,7 +189,7 @@ pub(super) fn selection(
 fn outcome(selected: &Selected, out: &mut Document) {
     match selected {
         Selected::Nothing => {}
-        Selected::One(one) => out.paragraph(2, format!("Gardener takes flavor {one}.")),
+        Selected::One(one) => out.paragraph(2, format!("Gardener selects flavor {one}.")),
         Selected::Ambiguous(ties) => {
             item(
                 out,
@@ -210,9 +212,9 @@ fn step(
     let (one, other) = (step.kept.len() == 1, step.dropped.len() == 1);
     let lists = if one { "lists" } else { "list" };
     let not = if other {
-        "does not and drops out"
+        "does not and is eliminated"
     } else {
-        "do not and drop out"
+        "do not and are eliminated"
     };
     let also = match matcher.tie_break(version, step) {
         TieBreak::Preferred => String::new(),
@@ -255,17 +257,17 @@ fn differs(taken: &Selection<'_>, documented: &Selection<'_>, out: &mut Document
         )
     });
     let text = format!(
-        "The operator guide documents another rule, by which {} would win{by}: it compares only \
-         the most preferred value that each flavor has for a capability. Gardener compares all \
-         values and takes {}.",
+        "According to the operator guide, {} would be selected{by}, because it compares only \
+         each flavor's most preferred value per capability. Gardener actually compares all \
+         values and selects {}.",
         name(&documented.selected),
         name(&taken.selected)
     );
     item(out, 2, Mark::Beware, &text);
 }
 
-/// The version of a Shoot that leaves the image or the version open; nothing where it keeps its
-/// own. `image`: the one it names.
+/// Describes how a pool's image or version is defaulted. `image` is the name in the Shoot, if any.
+/// Returns `None` if nothing is defaulted.
 pub(super) fn default(
     profile: &ProfileView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
@@ -275,7 +277,7 @@ pub(super) fn default(
     let shoot = match (image, profile.version.filter(|version| !version.is_empty())) {
         (Some(image), None) => format!("A pool with image {image} and no version"),
         (Some(image), Some(version)) => format!("A pool with image {image} and version {version}"),
-        (None, None) => "A pool without image".to_owned(),
+        (None, None) => "A pool without an image".to_owned(),
         (None, Some(version)) => format!("A pool with version {version} and no image"),
     };
     match default {
@@ -294,7 +296,7 @@ pub(super) fn default(
             Some(match state {
                 Current::Known(Classification::Expired | Classification::Unavailable) => (
                     Mark::No,
-                    format!("{text}, which is {state}: admission then refuses it."),
+                    format!("{text}, which is {state}, so the API server rejects it."),
                 ),
                 _ if matches!(
                     profile
@@ -306,19 +308,19 @@ pub(super) fn default(
                 {
                     (
                         Mark::Beware,
-                        format!("{text}, whose flavors tie: creating machines fails."),
+                        format!("{text}, whose flavors are ambiguous, so machine creation fails."),
                     )
                 }
                 _ if !serves(profile, group, default) && profile.regions.is_empty() => (
                     Mark::No,
-                    format!("{text}, but the profile has no region that was asked for."),
+                    format!("{text}, but the profile has none of the requested regions."),
                 ),
                 _ if !serves(profile, group, default)
                     && regions::lacking(profile, group.machines[0]).len()
                         == profile.regions.len() =>
                 {
                     let regions = profile.regions.join(", ");
-                    let effect = "the server refuses the Shoot with any zone there";
+                    let effect = "the API server rejects the Shoot in every zone";
                     (
                         Mark::No,
                         format!(
@@ -332,36 +334,36 @@ pub(super) fn default(
                         artifacts::refused(profile, group.machines[0], version)
                     });
                     if refused {
-                        let effect = "the webhook of the extension refuses the Shoot";
+                        let effect = "the provider webhook rejects the Shoot";
                         (
                             Mark::No,
-                            format!("{text}, which has no artifact in {regions}: {effect}."),
+                            format!("{text}, which has no provider image in {regions}: {effect}."),
                         )
                     } else {
                         (
                             Mark::Beware,
                             format!(
-                                "{text}, which has no artifact in {regions}: creating machines \
-                                 fails there."
+                                "{text}, which has no provider image in {regions}: machine \
+                                 creation fails."
                             ),
                         )
                     }
                 }
                 _ if *only_deprecated => (
                     Mark::Beware,
-                    format!("{text}, which is {state}: nothing better fits."),
+                    format!("{text}, which is {state}: no supported version is compatible."),
                 ),
                 _ => (Mark::Yes, format!("{text}.")),
             })
         }
         Err(fault) => Some((
             Mark::No,
-            format!("{shoot} is refused: {}.", refusal(fault, image.is_some())),
+            format!("{shoot} is rejected: {}.", refusal(fault, image.is_some())),
         )),
     }
 }
 
-/// Whether what a pool gets can be started in a region that was asked for.
+/// Returns whether the default version can start in a requested region.
 fn serves(
     profile: &ProfileView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
@@ -374,27 +376,28 @@ fn serves(
 fn refusal(fault: &DefaultFault, named: bool) -> String {
     match fault {
         DefaultFault::NoImages => "the profile has no images".to_owned(),
-        DefaultFault::NoSuchImage => "there is no such image".to_owned(),
-        DefaultFault::NoImageFits => "no image has a version that fits".to_owned(),
+        DefaultFault::NoSuchImage => "the image is not in the profile".to_owned(),
+        DefaultFault::NoImageFits => "no image has a compatible version".to_owned(),
         DefaultFault::NotAVersion => {
-            "this is neither a version nor the beginning of one".to_owned()
+            "this is not a version or a version prefix".to_owned()
         }
         DefaultFault::NoCandidate { preview: 0, .. } if named => {
-            "none of its versions fits".to_owned()
+            "the image has no compatible version".to_owned()
         }
         DefaultFault::NoCandidate { preview: 1.., .. } if named => {
-            "only versions in preview fit, which Shoots must name".to_owned()
+            "only preview versions are compatible, and they must be specified explicitly".to_owned()
         }
         DefaultFault::NoCandidate { image, preview: 0 } => {
-            format!("no version of {image} fits, and the server tries no other image")
+            format!("{image} has no compatible version, and the API server does not try other images")
         }
         DefaultFault::NoCandidate { image, .. } => {
-            format!("of {image} only versions in preview fit, which Shoots must name")
+            format!("only preview versions of {image} are compatible, and they must be specified \
+             explicitly")
         }
     }
 }
 
-/// The sign after a list that says where its values come from.
+/// Returns the footnote symbol for defaulted or converted values.
 pub(super) fn origin_sign(origin: ValuesOrigin) -> &'static str {
     match origin {
         ValuesOrigin::Written => "",

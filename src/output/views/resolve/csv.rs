@@ -1,4 +1,4 @@
-//! The answer as comma-separated values: one line for each worker pool; quoted as RFC 4180 says.
+//! The CSV format of `resolve`: one RFC 4180 record per worker pool.
 
 use crate::analysis::messages::artifacts::flavor_cell;
 use crate::ops::resolve::{Admitted, ShootView, Value};
@@ -9,7 +9,7 @@ const HEADING: &str = "file,namespace,shoot,profile,pool,kubernetes,kubernetes_r
                        image_rule,version,version_rule,classification,flavor,artifact,admitted,reasons,\
                        shoot_admitted,shoot_reasons";
 
-/// Shoots as the server has them, as CSV.
+/// Renders resolved Shoots as CSV.
 #[must_use]
 pub fn csv(views: &[ShootView<'_>]) -> String {
     let mut out = format!("{HEADING}\n");
@@ -17,7 +17,7 @@ pub fn csv(views: &[ShootView<'_>]) -> String {
         let of_shoot: Vec<String> = view.refusals(None).map(words::refusal).collect();
         let of_shoot = of_shoot.join("; ");
         for (at, pool) in view.pools.iter().enumerate() {
-            let rule = |of: Value<'_>| of.rule.map_or("", |rule| rule.code());
+            let rule = |field: Value<'_>| field.rule.map_or("", |rule| rule.code());
             let reasons = view.refusals(Some(at)).map(words::refusal);
             let beside = words::unknown(pool.admitted)
                 .map(str::to_owned)

@@ -1,4 +1,4 @@
-//! The JSON of `resolve`, a contract with a version.
+//! The versioned JSON format of `resolve`.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -15,17 +15,16 @@ use crate::gardener::shoot::{FillRule, Filled};
 use crate::ops::resolve::{Admitted, PoolView, Refusal, ShootView, Value};
 use crate::output::views::resolve::words;
 
-/// The version of the contract. It rises when a part changes its meaning or goes; parts may come
-/// without it.
+/// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// What `cpcap resolve --format json` prints.
+/// The output of `cpcap resolve --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ResolveReport<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     schema_version: u32,
-    /// The clock.
+    /// The reference time for classifications, in RFC 3339 format.
     now: String,
     /// The Shoots.
     shoots: Vec<JsonShoot<'a>>,
@@ -42,26 +41,26 @@ struct JsonShoot<'a> {
     name: &'a str,
     /// The file.
     file: &'a str,
-    /// Position of the document in the file, from 0.
+    /// The zero-based index of the YAML document in the file.
     document: usize,
     /// Its profile.
     profile: JsonProfile<'a>,
-    /// Whether it is known that the server admits it, as far as that depends on its profile.
+    /// Whether the Shoot passes all offline checks. False if the result is unknown.
     admitted: bool,
-    /// The same with its third answer.
+    /// The admission result, which can also be `unknown`.
     #[schemars(with = "String", extend("enum" = Admitted::CODES))]
     verdict: Admitted,
-    /// Why that is not known, for people.
+    /// A human-readable reason for an `unknown` verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     not_known: Option<&'static str>,
-    /// Why not, all of it.
+    /// All admission errors.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     refusals: Vec<JsonRefusal<'a>>,
     /// The Kubernetes version of the control plane.
     kubernetes: Value<'a>,
     /// The worker pools.
     pools: Vec<JsonPool<'a>>,
-    /// Everything that the server fills in.
+    /// All values that the API server defaults.
     filled: Vec<JsonFilled>,
 }
 
@@ -84,12 +83,12 @@ struct JsonProfile<'a> {
 struct JsonPool<'a> {
     /// Its name.
     name: &'a str,
-    /// Whether the pool was judged, and nothing that the server refuses is about it.
+    /// Whether the pool was validated and has no admission errors.
     admitted: bool,
-    /// The same with its third answer.
+    /// The admission result, which can also be `unknown`.
     #[schemars(with = "String", extend("enum" = Admitted::CODES))]
     verdict: Admitted,
-    /// Why that is not known, for people.
+    /// A human-readable reason for an `unknown` verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     not_known: Option<&'static str>,
     /// Its Kubernetes version: its own, or the control plane's.
@@ -102,53 +101,54 @@ struct JsonPool<'a> {
     image: Value<'a>,
     /// The version of its image.
     version: Value<'a>,
-    /// How the version is classified; left out where the profile does not list it.
+    /// The version's classification. Omitted if the profile does not list the version.
     #[serde(skip_serializing_if = "Option::is_none")]
     classification: Option<&'a str>,
-    /// The flavor that the pool gets, by position; left out where flavors play no part or tie.
+    /// The index of the flavor that is used in the Shoot's region. Omitted if there are no flavors
+    /// or they are ambiguous.
     #[serde(skip_serializing_if = "Option::is_none")]
     flavor: Option<usize>,
-    /// The flavors that selection cannot tell apart: creating machines fails.
+    /// Equally preferred flavors. The API server accepts them, but machine creation fails.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     tied_flavors: &'a [usize],
-    /// The provider's artifact.
+    /// The provider image, such as an AMI.
     #[serde(skip_serializing_if = "Option::is_none")]
     artifact: Option<&'a str>,
-    /// Why the pool gets no artifact, for people.
+    /// A human-readable reason why no provider image is found.
     #[serde(skip_serializing_if = "Option::is_none")]
     no_artifact: Option<String>,
 }
 
-/// A value that the server fills in.
+/// A value that the API server defaults.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonFilled {
-    /// The field.
+    /// The field path.
     field: String,
     /// The value, as text.
     value: String,
-    /// The rule.
+    /// The defaulting rule.
     #[schemars(with = "String", extend("enum" = FillRule::CODES))]
     rule: FillRule,
 }
 
-/// Why the server refuses a Shoot.
+/// An admission error.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonRefusal<'a> {
-    /// The worker pool concerned.
+    /// The affected worker pool.
     #[serde(skip_serializing_if = "Option::is_none")]
     pool: Option<&'a str>,
-    /// The rule of `cpcap lint` that says so.
+    /// The `cpcap lint` rule that reports the error.
     rule: &'a str,
-    /// The field.
+    /// The field path.
     field: &'a FieldPath,
-    /// The type of the server's error, where it has one.
+    /// The API server's error type, if any.
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
     error_type: Option<&'a str>,
-    /// Why.
+    /// The error message.
     message: &'a str,
 }
 
-/// Shoots as the server has them, as JSON.
+/// Builds the JSON output.
 #[must_use]
 pub fn json<'v>(views: &'v [ShootView<'_>], now: Time) -> ResolveReport<'v> {
     ResolveReport {
@@ -179,30 +179,30 @@ fn shoot<'v>(view: &'v ShootView<'_>) -> JsonShoot<'v> {
         admitted: view.admitted == Admitted::Yes,
         verdict: view.admitted,
         not_known: words::unknown(view.admitted),
-        refusals: view.refusals.iter().map(|of| refusal(view, of)).collect(),
+        refusals: view.refusals.iter().map(|error| refusal(view, error)).collect(),
         kubernetes: view.kubernetes,
         pools: view.pools.iter().map(pool).collect(),
         filled: view.filled.iter().map(filled).collect(),
     }
 }
 
-fn pool<'v>(of: &'v PoolView<'_>) -> JsonPool<'v> {
-    let (flavor, tied_flavors) = of.flavor.map_or((None, &[][..]), Selected::parts);
+fn pool<'v>(pool: &'v PoolView<'_>) -> JsonPool<'v> {
+    let (flavor, tied_flavors) = pool.flavor.map_or((None, &[][..]), Selected::parts);
     JsonPool {
-        name: of.name,
-        admitted: of.admitted == Admitted::Yes,
-        verdict: of.admitted,
-        not_known: words::unknown(of.admitted),
-        kubernetes: of.kubernetes,
-        machine_type: of.machine_type,
-        architecture: of.architecture,
-        image: of.image,
-        version: of.version,
-        classification: of.classification.map(Current::as_str),
+        name: pool.name,
+        admitted: pool.admitted == Admitted::Yes,
+        verdict: pool.admitted,
+        not_known: words::unknown(pool.admitted),
+        kubernetes: pool.kubernetes,
+        machine_type: pool.machine_type,
+        architecture: pool.architecture,
+        image: pool.image,
+        version: pool.version,
+        classification: pool.classification.map(Current::as_str),
         flavor,
         tied_flavors,
-        artifact: of.artifact.as_ref().and_then(|found| found.as_deref().ok()),
-        no_artifact: of
+        artifact: pool.artifact.as_ref().and_then(|found| found.as_deref().ok()),
+        no_artifact: pool
             .artifact
             .as_ref()
             .and_then(|found| found.as_ref().err())
@@ -210,28 +210,28 @@ fn pool<'v>(of: &'v PoolView<'_>) -> JsonPool<'v> {
     }
 }
 
-fn filled(of: &Filled<'_>) -> JsonFilled {
+fn filled(default: &Filled<'_>) -> JsonFilled {
     JsonFilled {
-        field: whole_path(of),
-        value: words::value(of.value),
-        rule: of.rule,
+        field: whole_path(default),
+        value: words::value(default.value),
+        rule: default.rule,
     }
 }
 
-fn refusal<'v>(view: &'v ShootView<'_>, of: &'v Refusal) -> JsonRefusal<'v> {
+fn refusal<'v>(view: &'v ShootView<'_>, error: &'v Refusal) -> JsonRefusal<'v> {
     JsonRefusal {
-        pool: of
+        pool: error
             .pool
             .and_then(|at| view.pools.get(at))
             .map(|pool| pool.name),
-        rule: of.rule,
-        field: &of.field,
-        error_type: of.error_type.map(ErrorType::as_str),
-        message: &of.message,
+        rule: error.rule,
+        field: &error.field,
+        error_type: error.error_type.map(ErrorType::as_str),
+        message: &error.message,
     }
 }
 
-/// The whole path of a filled field.
+/// Returns the full path of a defaulted field.
 fn whole_path(filled: &Filled<'_>) -> String {
     let mut text = String::new();
     for step in &filled.path {

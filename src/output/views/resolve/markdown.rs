@@ -1,10 +1,10 @@
-//! The answer as Markdown: one table a Shoot.
+//! The Markdown format of `resolve`: one table per Shoot.
 
 use crate::ops::resolve::ShootView;
 use crate::output::views::resolve::words;
 use crate::output::{Block, Document, Entry, Table, Widths};
 
-/// Shoots as the server has them, as Markdown.
+/// Renders resolved Shoots for Markdown.
 pub(crate) fn document(views: &[ShootView<'_>]) -> Document {
     let mut out = Document::default();
     for view in views {

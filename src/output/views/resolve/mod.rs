@@ -1,4 +1,4 @@
-//! The answers of `cpcap resolve`, one file a form.
+//! Renders the results of `cpcap resolve`.
 
 mod csv;
 mod json;

@@ -1,13 +1,13 @@
-//! The answer for a terminal.
+//! The text format of `resolve`.
 
 use crate::ops::resolve::{Admitted, Refusal, ShootView};
 use crate::output::views::resolve::words;
 use crate::output::{Block, Color, Document, Grid, Paragraph, Row, Span, Style};
 
-/// How far pools stand below their Shoot, and reasons below their pool.
+/// The indentation of pools, and of the details below each pool.
 const INDENT: usize = 2;
 
-/// Shoots as the server has them, for a terminal.
+/// Renders the results for a terminal.
 pub(crate) fn document(views: &[ShootView<'_>]) -> Document {
     let mut out = Document::default();
     for (at, view) in views.iter().enumerate() {
@@ -20,7 +20,7 @@ pub(crate) fn document(views: &[ShootView<'_>]) -> Document {
     out
 }
 
-/// One worker pool of a Shoot, by position.
+/// Renders the worker pool at index `at`.
 pub(crate) fn pool(view: &ShootView<'_>, at: usize) -> Document {
     let mut out = Document::default();
     shoot(view, Some(at), &mut out);
@@ -37,7 +37,7 @@ fn legend(views: &[ShootView<'_>], out: &mut Document) {
     }
 }
 
-/// A Shoot; `only`: of its worker pools only this one.
+/// Writes a Shoot with all its pools, or only the one at index `only`.
 fn shoot(view: &ShootView<'_>, only: Option<usize>, out: &mut Document) {
     out.heading(words::title(view));
     out.wrapped(0, words::subtitle(view));
@@ -77,18 +77,18 @@ fn shoot(view: &ShootView<'_>, only: Option<usize>, out: &mut Document) {
     }));
     out.wrapped(0, words::verdict(view));
     view.refusals(None)
-        .for_each(|of| out.push(paragraph(INDENT, refusal(of))));
-    // What is wrong with a pool that is not shown is a reason, too.
+        .for_each(|error| out.push(paragraph(INDENT, refusal(error))));
+    // Errors in hidden pools also explain the verdict.
     let hidden = view.pools.iter().enumerate();
     for (at, pool) in hidden.filter(|(at, _)| only.is_some_and(|only| only != *at)) {
-        let told = |of| format!("✗ worker pool `{}`: {}", pool.name, words::refusal(of));
+        let told = |error| format!("✗ worker pool `{}`: {}", pool.name, words::refusal(error));
         view.refusals(Some(at))
-            .for_each(|of| out.push(paragraph(INDENT, told(of))));
+            .for_each(|error| out.push(paragraph(INDENT, told(error))));
     }
 }
 
-fn refusal(of: &Refusal) -> String {
-    format!("✗ {}", words::refusal(of))
+fn refusal(error: &Refusal) -> String {
+    format!("✗ {}", words::refusal(error))
 }
 
 fn paragraph(indent: usize, text: String) -> Block {

@@ -1,4 +1,4 @@
-//! The words of all forms.
+//! The messages and table cells that all `resolve` formats share.
 
 use crate::analysis::messages::{self, artifacts};
 use crate::base::model::lifecycle::{Classification, Current};
@@ -6,30 +6,30 @@ use crate::base::sanitize::named as clean;
 use crate::gardener::shoot::{FillRule, FilledValue, Unjudged};
 use crate::ops::resolve::{Admitted, PoolView, Refusal, ShootView, Unknown, Value};
 
-/// A rule, as a clause.
+/// Describes a defaulting rule.
 pub(crate) fn clause(rule: FillRule) -> &'static str {
     match rule {
         FillRule::Fixed => "the default",
-        FillRule::HighestSupported => "the highest supported version that begins so",
-        FillRule::OfMachineType => "that of the machine type",
-        FillRule::DefaultArchitecture => "the default, because the machine type names none",
-        FillRule::FirstImage => "the first of the profile with a version that fits",
+        FillRule::HighestSupported => "the highest supported version with this prefix",
+        FillRule::OfMachineType => "from the machine type",
+        FillRule::DefaultArchitecture => "the default, because the machine type specifies none",
+        FillRule::FirstImage => "the profile's first image with a compatible version",
         FillRule::HighestVersion {
             only_deprecated: false,
-        } => "the highest that fits, is not in preview and not deprecated",
+        } => "the highest compatible version that is not in preview or deprecated",
         FillRule::HighestVersion {
             only_deprecated: true,
-        } => "the highest that fits and is not in preview; all of these are deprecated",
+        } => "the highest compatible version that is not in preview (all are deprecated)",
     }
 }
 
-/// A value that was filled in, with the rule, as a sentence.
-pub(crate) fn filled(of: Value<'_>) -> Option<String> {
-    let clause = clause(of.rule?);
-    Some(format!("The server fills in {}: {clause}", of.value))
+/// Describes a defaulted value. Returns `None` for an explicit one.
+pub(crate) fn filled(field: Value<'_>) -> Option<String> {
+    let clause = clause(field.rule?);
+    Some(format!("Defaults to {}: {clause}", field.value))
 }
 
-/// A value that was filled in.
+/// Formats a defaulted value.
 pub(super) fn value(value: FilledValue<'_>) -> String {
     match value {
         FilledValue::Text(text) => text.to_owned(),
@@ -38,7 +38,7 @@ pub(super) fn value(value: FilledValue<'_>) -> String {
     }
 }
 
-/// How the values of a pool that the table shows were filled in; none where nothing was.
+/// Explains the defaulted cells of a pool, if it has any.
 pub(super) fn rules(pool: &PoolView<'_>) -> Option<String> {
     let own = pool.kubernetes.rule.filter(|_| pool.own_kubernetes);
     let rules = [
@@ -54,16 +54,16 @@ pub(super) fn rules(pool: &PoolView<'_>) -> Option<String> {
     (!clauses.is_empty()).then(|| clauses.join("; "))
 }
 
-/// A value with a mark where it was filled in.
-fn marked(of: Value<'_>) -> String {
-    if of.value.is_empty() {
+/// Formats a value, with an asterisk if it is defaulted.
+fn marked(field: Value<'_>) -> String {
+    if field.value.is_empty() {
         return String::new();
     }
-    let mark = of.rule.map_or("", |_| "*");
-    format!("{}{mark}", clean(of.value))
+    let mark = field.rule.map_or("", |_| "*");
+    format!("{}{mark}", clean(field.value))
 }
 
-/// The meaning of the mark; nothing where no shown value has it.
+/// Explains the asterisk, if any displayed value has one.
 pub(super) fn legend(views: &[ShootView<'_>]) -> Option<&'static str> {
     let is_marked = |view: &ShootView<'_>| {
         view.kubernetes.rule.is_some() || view.pools.iter().any(|pool| rules(pool).is_some())
@@ -71,11 +71,10 @@ pub(super) fn legend(views: &[ShootView<'_>]) -> Option<&'static str> {
     views
         .iter()
         .any(is_marked)
-        .then_some("* filled in by the server")
+        .then_some("* defaulted by the API server")
 }
 
-/// The cells of a pool: name, Kubernetes, machine type, architecture, image, version, flavor,
-/// artifact, admitted.
+/// Returns a pool's table cells, in the order of [`HEADING`].
 pub(super) fn cells(view: &ShootView<'_>, at: usize, pool: &PoolView<'_>) -> [String; 9] {
     let mut version = marked(pool.version);
     match pool.classification {
@@ -96,13 +95,13 @@ pub(super) fn cells(view: &ShootView<'_>, at: usize, pool: &PoolView<'_>) -> [St
         match pool.admitted {
             Admitted::Yes => "yes",
             Admitted::No => "no",
-            Admitted::Unknown(_) => "not known",
+            Admitted::Unknown(_) => "unknown",
         }
         .to_owned(),
     ]
 }
 
-/// The heading of the cells.
+/// The column headings.
 pub(super) const HEADING: [&str; 9] = [
     "Pool",
     "Kubernetes",
@@ -111,11 +110,11 @@ pub(super) const HEADING: [&str; 9] = [
     "Image",
     "Version",
     "Flavor",
-    "Artifact",
+    "Image ID",
     "Admitted",
 ];
 
-/// The provider's artifact, or why there is none.
+/// Returns the artifact, or the reason why it is missing.
 pub(super) fn artifact(pool: &PoolView<'_>) -> String {
     artifacts::cell(pool.artifact.as_ref())
 }
@@ -130,10 +129,10 @@ pub(super) fn title(view: &ShootView<'_>) -> String {
     )
 }
 
-/// The profile, the time, and the control plane.
+/// Describes the profile, the reference time and the control plane version.
 pub(super) fn subtitle(view: &ShootView<'_>) -> String {
     let profile = format!(
-        "{} ({}) at {}",
+        "{} ({}) as of {}",
         view.profile,
         messages::place(view.profile_place.file, view.profile_place.document),
         view.now
@@ -149,18 +148,18 @@ pub(super) fn subtitle(view: &ShootView<'_>) -> String {
     )
 }
 
-/// Whether the server admits the Shoot, as far as that was judged.
+/// States the admission result.
 pub(super) fn verdict(view: &ShootView<'_>) -> &'static str {
     match view.admitted {
         Admitted::Yes => {
-            "The server admits the Shoot, as far as its profile and worker pools decide."
+            "The API server would accept the Shoot (checks that need a cluster were not run)."
         }
-        Admitted::No => "The server refuses the Shoot.",
-        Admitted::Unknown(_) => "cpcap does not know whether the server admits the Shoot.",
+        Admitted::No => "The API server would reject the Shoot.",
+        Admitted::Unknown(_) => "Cannot determine whether the API server would accept the Shoot.",
     }
 }
 
-/// Why it is not known whether the server admits something.
+/// Explains an unknown admission result.
 pub(super) fn unknown(admitted: Admitted) -> Option<&'static str> {
     let Admitted::Unknown(why) = admitted else {
         return None;
@@ -168,40 +167,38 @@ pub(super) fn unknown(admitted: Admitted) -> Option<&'static str> {
     Some(match why {
         Unknown::Unjudged(Unjudged::Profile) => "not checked: its profile is unknown",
         Unknown::Unjudged(Unjudged::Mutator) => {
-            "not checked: the server refuses the Shoot while it fills in defaults"
+            "not checked: the API server rejects the Shoot during defaulting"
         }
-        Unknown::Unjudged(Unjudged::Move) => "not checked: the Shoot may not move to this profile",
+        Unknown::Unjudged(Unjudged::Move) => "not checked: the Shoot is not allowed to switch to this profile",
         Unknown::Unjudged(Unjudged::ProviderType) => {
-            "not checked: the profile has another provider type"
+            "not checked: the profile has a different provider type"
         }
         Unknown::Unjudged(Unjudged::KubernetesVersion) => {
-            "not checked: the Kubernetes version of the Shoot is undetermined"
+            "not checked: the Shoot's Kubernetes version cannot be determined"
         }
         Unknown::Unsaid => {
-            "not known: something may be wrong that `cpcap lint` cannot show, because it depends \
-             on unreadable values"
+            "unknown: a possible error depends on values that could not be read"
         }
-        Unknown::Unread => "not checked in full: cpcap could not read everything of the profile",
+        Unknown::Unread => "not fully checked: part of the profile could not be read",
         Unknown::Copies => {
-            "not known: the Shoot or its profile stands in its file several times, and it is not \
-             known which one stays"
+            "unknown: the Shoot or its profile is defined more than once in the same file"
         }
-        Unknown::Pools => "cpcap does not know whether the server admits all worker pools",
+        Unknown::Pools => "some worker pools could not be checked",
     })
 }
 
-/// The meaning of flavors that selection cannot choose between, for a pool.
+/// Explains a pool's ambiguous flavors, if it has any.
 pub(super) fn tie(pool: &PoolView<'_>) -> Option<String> {
     let (_, tied) = pool.flavor?.parts();
     (!tied.is_empty()).then(|| artifacts::tie(tied))
 }
 
-/// A refusal: the field and the message.
-pub(super) fn refusal(of: &Refusal) -> String {
-    format!("{}: {}", of.field, of.message)
+/// Formats an admission error as `field: message`.
+pub(super) fn refusal(error: &Refusal) -> String {
+    format!("{}: {}", error.field, error.message)
 }
 
-/// Remarks on a pool that are not refusals.
+/// Returns the warnings for a pool.
 pub(super) fn beside(pool: &PoolView<'_>) -> Vec<String> {
     unknown(pool.admitted)
         .map(str::to_owned)

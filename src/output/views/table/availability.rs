@@ -1,4 +1,4 @@
-//! Availability: machine types or volume types by regions and zones.
+//! Builds the table of machine type or volume type availability by zone.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ struct Place<'p, 't> {
     region: &'p Region<'t>,
     region_index: usize,
     zone: Option<&'p Zone<'t>>,
-    /// The number among the zones with its name in regions with one name, from 1.
+    /// The one-based occurrence of this region and zone name.
     nth: usize,
     unavailable: BTreeSet<&'t str>,
 }
@@ -116,7 +116,7 @@ fn sheet<'t>(
     Ok(sheet)
 }
 
-/// A column for the zones of a region in which the same is available.
+/// Creates one column per group of zones with identical availability in a region.
 fn columns<'t>(places: &[Place<'_, 't>], by_key: &[Vec<bool>], expand: bool) -> Vec<Column<'t>> {
     let mut columns: Vec<Column<'t>> = Vec::new();
     let mut known: BTreeMap<(usize, Vec<bool>), usize> = BTreeMap::new();

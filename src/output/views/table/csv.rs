@@ -1,5 +1,4 @@
-//! Tables as comma-separated values for spreadsheets: one line for each pair, quoted as RFC 4180
-//! says (`docs/output.md`).
+//! The CSV format of `table`: one RFC 4180 record per cell.
 
 use std::collections::BTreeMap;
 use std::io::{self, BufWriter, Write};
@@ -8,13 +7,12 @@ use crate::output::csv::{self, yes_or_no};
 use crate::output::views::table::json::fit;
 use crate::output::views::table::{Column, Found, Kind, Mark, Placed, Row, Sheet};
 
-/// Writes tables that were built with all rows and columns expanded: one heading, then one line for
-/// each pair.
+/// Writes a header and one record per cell. The tables must have been built with `expand`.
 ///
 /// # Errors
-/// When the writer fails.
+/// Returns the writer's error.
 pub fn write(sheets: &[Sheet<'_>], out: &mut dyn Write) -> io::Result<()> {
-    // A line has a few parts; each would be a call through the trait object.
+    // Buffering avoids a dynamic call for each part of a record.
     let mut out = BufWriter::with_capacity(1 << 16, out);
     let Some(first) = sheets.first() else {
         return Ok(());
@@ -42,7 +40,7 @@ fn heading(kind: Kind) -> &'static str {
     }
 }
 
-/// Each line is the text of its row, of its column and of its cell. These three are computed once.
+/// Writes the records, formatting each row, column and distinct cell only once.
 fn lines(sheet: &Sheet<'_>, out: &mut impl Write) -> io::Result<()> {
     if sheet.kind == Kind::Regions {
         return sheet
@@ -71,7 +69,7 @@ fn lines(sheet: &Sheet<'_>, out: &mut impl Write) -> io::Result<()> {
     Ok(())
 }
 
-/// The lines of a version and flavor, one for each region.
+/// Writes one record per region for a version and flavor.
 fn artifacts(sheet: &Sheet<'_>, row: &Row<'_>, out: &mut impl Write) -> io::Result<()> {
     let Some(listed) = &row.listed else {
         return Ok(());
@@ -123,7 +121,7 @@ fn artifacts(sheet: &Sheet<'_>, row: &Row<'_>, out: &mut impl Write) -> io::Resu
         .map(|part| names.iter().map(part).collect::<Vec<String>>().join(" "));
         field(&mut line, &fields);
         field(&mut line, &values);
-        // The last comma is the end of the line.
+        // Replace the trailing comma.
         line.pop();
         line.push('\n');
         out.write_all(line.as_bytes())?;
@@ -178,16 +176,16 @@ fn capabilities(says: &[(&str, Vec<&str>)]) -> String {
     parts.join(";")
 }
 
-/// The last fields of a line and its end.
+/// Formats the last fields of a record, including the newline.
 fn cell_text(kind: Kind, mark: &Mark<'_>) -> String {
     let fit = |mark: &Mark<'_>| {
-        let of = fit(mark);
-        let flavor = of.flavor.map_or_else(String::new, |of| of.to_string());
+        let result = fit(mark);
+        let flavor = result.flavor.map_or_else(String::new, |index| index.to_string());
         let (tied, documented) = (
-            numbers(&of.ambiguous_flavors),
-            numbers(&of.documented_flavors),
+            numbers(&result.ambiguous_flavors),
+            numbers(&result.documented_flavors),
         );
-        format!("{},{flavor},{tied},{documented}\n", of.compatible)
+        format!("{},{flavor},{tied},{documented}\n", result.compatible)
     };
     match (kind, mark) {
         (
@@ -195,13 +193,13 @@ fn cell_text(kind: Kind, mark: &Mark<'_>) -> String {
             Mark::Default {
                 version,
                 classification,
-                fit: of,
+                fit: result,
             },
         ) => {
             let mut text = String::new();
             field(&mut text, version);
             field(&mut text, classification.as_str());
-            text + &fit(of)
+            text + &fit(result)
         }
         (Kind::Versions, _) => fit(mark),
         (Kind::Images, _) => format!(",,{}", fit(mark)),
@@ -214,7 +212,7 @@ fn cell_text(kind: Kind, mark: &Mark<'_>) -> String {
     }
 }
 
-/// Numbers of flavors, from 0, between blanks.
+/// Joins flavor indexes with spaces.
 fn numbers(flavors: &[usize]) -> String {
     let numbers: Vec<String> = flavors.iter().map(ToString::to_string).collect();
     numbers.join(" ")

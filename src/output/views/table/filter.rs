@@ -1,4 +1,4 @@
-//! The machine types, images and versions of a table, and the message when nothing is left.
+//! Filters the machine types, images and versions of a table.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -11,31 +11,31 @@ use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::matching::{Machine, Matcher, NamePattern, Version, VersionPattern};
 use crate::output::views::table::Kind;
 
-/// How many names an error lists when none is near.
+/// The number of names that an error lists when it has no suggestion.
 const NAMES: usize = 5;
-/// The most names among which a near one is sought: each comparison costs.
+/// Limits the cost of searching for a suggestion.
 const MOST_CANDIDATES: usize = 2000;
 
-/// The filters of a table; an empty list lets everything pass.
+/// The table filters. An empty list matches everything.
 #[derive(Clone, Debug, Default)]
 pub struct Filters {
     pub machine_types: Vec<NamePattern>,
     pub images: Vec<NamePattern>,
-    /// Versions of images, or their beginnings.
+    /// Image versions or version prefixes.
     pub versions: Vec<VersionPattern>,
     pub classifications: Vec<Classification>,
     /// The architecture of machine types and versions.
     pub architecture: Option<String>,
-    /// Only what Shoots may use.
+    /// Exclude types with `usable: false`.
     pub usable: bool,
 }
 
-/// Nothing is left to show.
+/// The table would have no rows or no columns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Empty {
-    /// The thing that is missing, as a noun.
+    /// The kind of entry that is missing, such as `machine type`.
     pub what: &'static str,
-    /// The flags that it would have to pass; none where the profile has none at all.
+    /// The flags that excluded all entries. Empty if the profile has none.
     pub flags: Vec<String>,
 }
 
@@ -43,19 +43,19 @@ impl fmt::Display for Empty {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.flags[..] {
             [] => write!(f, "it has no {}s", self.what),
-            [one] => write!(f, "no {} passes {one}", self.what),
+            [one] => write!(f, "no {} matches {one}", self.what),
             [first @ .., last] => {
-                write!(f, "no {} passes {} and {last}", self.what, first.join(", "))
+                write!(f, "no {} matches {} and {last}", self.what, first.join(", "))
             }
         }
     }
 }
 
 impl Filters {
-    /// The flag that means nothing for a table of that kind, and why.
+    /// Returns the first flag that does not apply to this kind of table, with the reason.
     #[must_use]
     pub fn out_of_place(&self, kind: Kind) -> Option<(&'static str, &'static str)> {
-        let by_image = "with --by image the version is the one that a Shoot gets, chosen among all";
+        let by_image = "--by image always selects the default from all versions";
         let by_zone = "availability does not depend on images";
         let volumes = "the table shows volume types";
         let set = [
@@ -80,7 +80,7 @@ impl Filters {
             .map(|(flag, _)| (*flag, why))
     }
 
-    /// The machine types that pass.
+    /// Returns the matching machine types.
     pub(super) fn machines<'m, 'a, 't>(
         &self,
         matcher: &'m Matcher<'a, 't>,
@@ -117,7 +117,7 @@ impl Filters {
         })
     }
 
-    /// The positions of the versions that pass.
+    /// Returns the indexes of the matching versions.
     pub(super) fn versions(
         &self,
         matcher: &Matcher<'_, '_>,
@@ -170,7 +170,7 @@ impl Filters {
         })
     }
 
-    /// The positions of the versions that are named, image by image; none where all are meant.
+    /// Applies `--version` to each image separately. Returns `None` if the flag is absent.
     fn named_versions(&self, all: &[Version<'_, '_>]) -> Option<BTreeSet<usize>> {
         if self.versions.is_empty() {
             return None;
@@ -195,12 +195,12 @@ impl Filters {
     }
 }
 
-/// Whether a name matches one of the patterns; no pattern matches all.
+/// Returns whether any pattern matches. An empty list matches every name.
 pub(super) fn passes(patterns: &[NamePattern], name: &str) -> bool {
     patterns.is_empty() || patterns.iter().any(|pattern| pattern.matches(name))
 }
 
-/// Whether Shoots may use a machine or volume type; defaulting says yes.
+/// `usable` defaults to true.
 pub(super) fn is_usable(usable: Option<bool>) -> bool {
     usable != Some(false)
 }
@@ -218,7 +218,8 @@ fn has_architecture(matcher: &Matcher<'_, '_>, machine: &Machine<'_, '_>, name: 
     }
 }
 
-/// A message for each pattern that matches nothing in any of the profiles, with near names.
+/// Returns an error message, with suggestions, for each pattern that matches nothing in any
+/// profile.
 #[must_use]
 pub fn unmatched(filters: &Filters, profiles: &[&CloudProfile<'_>]) -> Vec<String> {
     let images = || {
@@ -249,22 +250,22 @@ pub fn unmatched(filters: &Filters, profiles: &[&CloudProfile<'_>]) -> Vec<Strin
         .versions
         .iter()
         .filter(|pattern| pattern.among(&versions).is_empty());
-    // Where no image matches, the message says that and leaves versions out.
+    // If no image matches, `versions` is empty and only the image is reported.
     all.extend(unknown.map(|pattern| missing("version", pattern.text(), &versions)));
     all.into_iter().flatten().collect()
 }
 
-/// The message for a pattern that matches nothing; none where there is nothing to match.
+/// Describes an unmatched pattern. Returns `None` if there were no candidates.
 fn missing(what: &str, pattern: &str, names: &[&str]) -> Option<String> {
     let lead = if pattern.contains(['*', '?', '[']) {
         format!("no {what} matches `{pattern}`")
     } else {
-        format!("there is no {what} `{pattern}`")
+        format!("unknown {what} `{pattern}`")
     };
     (!names.is_empty()).then(|| format!("{lead}; {}", hint(pattern, what, names)))
 }
 
-/// The name that was most likely meant, else some of those that there are.
+/// Suggests the closest name, or lists some available ones.
 fn hint(pattern: &str, what: &str, names: &[&str]) -> String {
     let candidates = || {
         names
@@ -308,5 +309,5 @@ fn hint(pattern: &str, what: &str, names: &[&str]) -> String {
     } else {
         String::new()
     };
-    format!("{what}s are {}{more}", shown.join(", "))
+    format!("available {what}s: {}{more}", shown.join(", "))
 }

@@ -43,7 +43,7 @@ pub(super) fn flavors<'t>(
         machine_rows(&machines, options.expand),
         Vec::new(),
     );
-    // The first key of each class of versions; a class without flavors has one.
+    // Each version class has one column key per flavor, or a single key if it has no flavors.
     let mut first_keys = vec![0; matcher.version_classes()];
     let mut examples: Vec<Option<usize>> = vec![None; matcher.version_classes()];
     for (at, version) in matcher.versions().iter().enumerate() {
@@ -95,7 +95,7 @@ fn text<'t>(flavor: &Flavor<'t>) -> FlavorText<'t> {
         .collect()
 }
 
-/// The cells of each machine class: all flavors of all version classes.
+/// Computes the cells for every machine class and every flavor of every version class.
 fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Vec<Mark<'t>> {
     let mut marks = Vec::new();
     let mut machines: Vec<Option<&Machine<'_, 't>>> = vec![None; matcher.machine_classes()];
@@ -123,7 +123,7 @@ fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Ve
     marks
 }
 
-/// The cell of an answer.
+/// Converts a matching result to a cell.
 pub(super) fn mark<'t>(answer: &Answer) -> Mark<'t> {
     match &answer.selected {
         _ if !answer.compatible => Mark::Unfit,
@@ -144,7 +144,7 @@ pub(super) fn mark<'t>(answer: &Answer) -> Mark<'t> {
     }
 }
 
-/// A row for each class of machine types.
+/// Creates one row per machine class.
 pub(super) fn machine_rows<'t>(machines: &[&Machine<'_, 't>], expand: bool) -> Vec<Row<'t>> {
     let row = |machine: &&Machine<'_, 't>| Row {
         names: vec![machine.machine_type.name.value],
@@ -157,8 +157,8 @@ pub(super) fn machine_rows<'t>(machines: &[&Machine<'_, 't>], expand: bool) -> V
     rows(machines.iter().map(row), expand)
 }
 
-/// A column for each class of versions and classification within an image. Versions with one
-/// classification only stand together, so that a column never hides a life cycle.
+/// Creates one column per image, version class and classification, so that merging never hides a
+/// different classification.
 fn version_columns<'t>(
     matcher: &Matcher<'_, 't>,
     positions: &[usize],
@@ -221,8 +221,8 @@ fn new_column<'t>(
     }
 }
 
-/// The place of each version among all versions of its image; none for those of images with a
-/// version that cannot be read.
+/// Returns each version's sort position within its image, or `None` if the image has an invalid
+/// version.
 pub(super) fn ranks(matcher: &Matcher<'_, '_>) -> Vec<Option<usize>> {
     let versions = matcher.versions();
     let mut ranks = vec![None; versions.len()];
@@ -253,11 +253,11 @@ pub(super) fn ranks(matcher: &Matcher<'_, '_>) -> Vec<Option<usize>> {
     ranks
 }
 
-/// The lowest and the highest of some versions, where they follow each other without a gap.
+/// Returns the lowest and highest member, if the members are consecutive versions.
 pub(super) fn range(members: &[usize], ranks: &[Option<usize>]) -> Option<(usize, usize)> {
-    let of = |member: usize| ranks[members[member]];
-    let lowest = (0..members.len()).min_by_key(|member| of(*member))?;
-    let highest = (0..members.len()).max_by_key(|member| of(*member))?;
-    let span = of(highest)?.checked_sub(of(lowest)?)?;
+    let rank = |member: usize| ranks[members[member]];
+    let lowest = (0..members.len()).min_by_key(|member| rank(*member))?;
+    let highest = (0..members.len()).max_by_key(|member| rank(*member))?;
+    let span = rank(highest)?.checked_sub(rank(lowest)?)?;
     (members.len() > 1 && span + 1 == members.len()).then_some((lowest, highest))
 }

@@ -1,4 +1,4 @@
-//! Machine types by images: the version that a Shoot gets when it names the image alone.
+//! Builds the table of default versions by machine type and image.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use crate::output::views::table::filter::passes;
 use crate::output::views::table::fits::{machine_rows, mark};
 use crate::output::views::table::{Column, Empty, Filters, Mark, Options, Sheet, bare};
 
-/// The architecture of a worker whose machine type names none.
+/// Applies when the machine type specifies no architecture.
 const DEFAULT_ARCHITECTURE: &str = "amd64";
 
 pub(super) fn sheet<'t>(
@@ -16,7 +16,7 @@ pub(super) fn sheet<'t>(
     options: Options,
 ) -> Result<Sheet<'t>, Empty> {
     let machines = filters.machines(matcher)?;
-    // Only what makes no image fail is left of the filters here: those by version do not apply.
+    // Version filters do not apply to this table. This only checks that some image matches.
     filters.versions(matcher, options.now)?;
     let mut known = BTreeMap::new();
     let images = matcher.profile().machine_images.iter().enumerate();

@@ -1,5 +1,4 @@
-//! Tables as JSON, a contract with a version: own types, not a dump of the inner ones
-//! (`docs/output.md`).
+//! The versioned JSON format of `table`, independent of the internal types.
 
 use std::collections::BTreeMap;
 
@@ -9,16 +8,16 @@ use serde::Serialize;
 use crate::base::model::time::Time;
 use crate::output::views::table::{Column, Found, Kind, Listed, Mark, Placed, Row, Sheet};
 
-/// The version of the contract of `cpcap table --format json`.
+/// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// What `cpcap table --format json` prints.
+/// The output of `cpcap table --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Tables<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     schema_version: u32,
-    /// The clock that life cycles were read by.
+    /// The reference time for classifications, in RFC 3339 format.
     now: String,
     /// The tables, one for each profile.
     tables: Vec<JsonTable<'a>>,
@@ -27,19 +26,19 @@ pub struct Tables<'a> {
 /// The table of a profile.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonTable<'a> {
-    /// The file.
+    /// The file that contains the profile.
     file: &'a str,
-    /// Position of the document in the file, from 0.
+    /// The zero-based index of the YAML document in the file.
     document: usize,
     /// The profile's name.
     profile: &'a str,
     /// The namespace of a NamespacedCloudProfile.
     #[serde(skip_serializing_if = "Option::is_none")]
     namespace: Option<&'a str>,
-    /// The parent of a NamespacedCloudProfile, into which it was merged.
+    /// The parent that a NamespacedCloudProfile was merged with.
     #[serde(skip_serializing_if = "Option::is_none")]
     parent: Option<&'a str>,
-    /// Whether the profile has no `machineCapabilities`, so that the architecture decides alone.
+    /// Whether the profile has no `machineCapabilities`, so that only architectures are compared.
     legacy: bool,
     /// Rows and columns.
     table: Content<'a>,
@@ -84,9 +83,9 @@ enum Content<'a> {
         /// The rows.
         rows: Vec<AvailabilityRow<'a>>,
     },
-    /// Artifacts of image versions by regions.
+    /// Provider images by image version and region.
     Regions {
-        /// The columns; a single one without regions where artifacts are the same in all.
+        /// The columns. Providers with global images have a single column without regions.
         columns: Vec<RegionColumn<'a>>,
         /// The rows.
         rows: Vec<ListedRow<'a>>,
@@ -100,20 +99,20 @@ struct VersionColumn<'a> {
     image: &'a str,
     /// The versions.
     versions: &'a [&'a str],
-    /// Their classification at that time.
+    /// The classification at the reference time.
     classification: &'a str,
 }
 
-/// A flavor of versions of an image with the same flavors and the same classification.
+/// One flavor of a group of equivalent versions.
 #[derive(Debug, Serialize, JsonSchema)]
 struct FlavorColumn<'a> {
     /// The versions.
     #[serde(flatten)]
     versions: VersionColumn<'a>,
-    /// The number of the flavor, from 0 as in paths; absent where the versions have none.
+    /// The zero-based flavor index. Omitted if the versions have no flavors.
     #[serde(skip_serializing_if = "Option::is_none")]
     flavor: Option<usize>,
-    /// The flavor's capabilities as written; those left out take all values.
+    /// The flavor's capabilities as written. An omitted capability supports all values.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     capabilities: Vec<JsonCapability<'a>>,
 }
@@ -134,65 +133,64 @@ struct ImageColumn<'a> {
     image: &'a str,
 }
 
-/// Zones of a region in which the same is available.
+/// Zones of one region with identical availability.
 #[derive(Debug, Serialize, JsonSchema)]
 struct ZoneColumn<'a> {
     /// The region.
     region: &'a str,
-    /// The zones; none where the region has none.
+    /// The zones. Empty for a region without zones.
     zones: &'a [&'a str],
 }
 
-/// Regions in which the same rows have artifacts.
+/// Regions with identical cells.
 #[derive(Debug, Serialize, JsonSchema)]
 struct RegionColumn<'a> {
     /// The regions.
     regions: &'a [&'a str],
 }
 
-/// Versions of an image with a flavor, or an architecture of the legacy format, that have artifacts in
-/// the same regions.
+/// One flavor or legacy architecture of the image versions that are available in the same regions.
 #[derive(Debug, Serialize, JsonSchema)]
 struct ListedRow<'a> {
     /// The versions.
     #[serde(flatten)]
     versions: VersionColumn<'a>,
-    /// The position of the flavor in `capabilityFlavors` of `providerConfig`; absent in the old
-    /// format, and for what is not listed.
+    /// The index in `capabilityFlavors` of `providerConfig`. Omitted for legacy and missing
+    /// entries.
     #[serde(skip_serializing_if = "Option::is_none")]
     flavor: Option<usize>,
-    /// The flavor's capabilities as written, or what the legacy format stands for; absent where an
-    /// artifact is for all machine types.
+    /// The capabilities as written, or as implied by the legacy format. Absent if the image applies
+    /// to all machine types.
     #[serde(skip_serializing_if = "Option::is_none")]
     capabilities: Option<Vec<JsonCapability<'a>>>,
     /// The cells.
     cells: Vec<JsonFound>,
-    /// The artifacts of all versions, equal ones together.
+    /// The provider images of these versions, with identical ones merged.
     artifacts: Vec<PlacedArtifact<'a>>,
 }
 
-/// What a region has.
+/// The availability of a provider image in a region.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 enum JsonFound {
-    /// No artifact.
+    /// The region has no image.
     None,
-    /// An artifact.
+    /// The region has an image.
     Artifact,
-    /// None of its own, but the one for all such regions.
+    /// The region falls back to the global image.
     Global,
-    /// One without a name.
+    /// The entry has an empty image reference.
     Nameless,
 }
 
-/// An artifact of a version.
+/// The provider image of a version in a group of regions.
 #[derive(Debug, Serialize, JsonSchema)]
 struct PlacedArtifact<'a> {
     /// The version.
     version: &'a str,
-    /// The regions; none where artifacts are the same in all.
+    /// The regions. Empty for providers with global images.
     regions: &'a [&'a str],
-    /// The fields of `providerConfig` that name it.
+    /// The `providerConfig` fields that identify the image.
     artifact: BTreeMap<&'static str, &'a str>,
 }
 
@@ -202,7 +200,7 @@ struct PlacedArtifact<'a> {
 struct MachineRow<'a, Cell> {
     /// The machine types.
     machine_types: &'a [&'a str],
-    /// Their architecture, where it can be determined.
+    /// The architecture, if it can be determined.
     #[serde(skip_serializing_if = "Option::is_none")]
     architecture: Option<&'a str>,
     /// Whether Shoots may use them.
@@ -222,51 +220,50 @@ struct AvailabilityRow<'a> {
     cells: Vec<bool>,
 }
 
-/// How a machine type and a version fit. Flavors are numbered from 0, as in paths.
+/// The compatibility of a machine type and a version. Flavor indexes are zero-based.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Fit {
-    /// Whether the version fits.
+    /// Whether the version is compatible.
     pub compatible: bool,
-    /// The flavor that is taken; absent where none fits, the version has none, or selection is
-    /// ambiguous.
+    /// The selected flavor. Omitted if the version is incompatible, has no flavors or has ambiguous
+    /// ones.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub flavor: Option<usize>,
-    /// The flavors that selection cannot tell apart.
+    /// Equally preferred flavors. The API server accepts them, but machine creation fails.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ambiguous_flavors: Vec<usize>,
-    /// The flavors that the rule of the operator guide leaves, where it does not take the same
-    /// flavor.
+    /// The result of the operator guide's selection rule, if it differs.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub documented_flavors: Vec<usize>,
 }
 
-/// How a machine type and a flavor fit.
+/// The compatibility of a machine type and a flavor.
 #[derive(Debug, Serialize, JsonSchema)]
 struct FlavorFit {
-    /// Whether the flavor fits.
+    /// Whether the flavor is compatible.
     compatible: bool,
-    /// Whether it is taken: `yes`, `no`, or `ambiguous` where selection cannot tell it from
-    /// another.
+    /// Whether the flavor is selected. `ambiguous` means that another flavor is equally preferred.
     #[schemars(extend("enum" = ["yes", "no", "ambiguous"]))]
     selected: &'static str,
 }
 
-/// The version that a Shoot gets which names the image alone.
+/// The default version for a pool that specifies only the image name.
 #[derive(Debug, Serialize, JsonSchema)]
 struct DefaultVersion<'a> {
-    /// The version; absent where there is none.
+    /// The default version, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     version: Option<&'a str>,
-    /// Its classification at that time.
+    /// The classification at the reference time.
     #[serde(skip_serializing_if = "Option::is_none")]
     classification: Option<&'a str>,
-    /// How it fits; without a version, whether some version fits that is never taken by default.
+    /// The compatibility of the default version. Without a default, whether any version is
+    /// compatible.
     #[serde(flatten)]
     fit: Fit,
 }
 
-/// Tables as JSON.
+/// Builds the JSON output.
 #[must_use]
 pub fn json<'a>(sheets: &'a [Sheet<'_>], now: Time) -> Tables<'a> {
     Tables {

@@ -1,4 +1,4 @@
-//! Tables as Markdown: one table a profile, as wide as it is.
+//! The Markdown format of `table`: one table per profile, with no width limit.
 
 use crate::output::views::table::names::{group_of, listed_names, notes};
 use crate::output::views::table::words::Words;

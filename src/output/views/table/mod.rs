@@ -42,54 +42,53 @@ pub enum Kind {
     Images,
     MachineTypes,
     VolumeTypes,
-    /// Image versions, by the flavors or architectures of `providerConfig`, by regions.
+    /// Provider images by version, flavor and region.
     Regions,
 }
 
-/// How a table is built.
+/// The options for building a table.
 #[derive(Clone, Copy, Debug)]
 pub struct Options {
     pub kind: Kind,
-    /// One row and one column for each name, also where several are the same.
+    /// Do not merge identical rows or columns.
     pub expand: bool,
     pub now: Time,
 }
 
-/// How a table looks, decided once in `cli`.
+/// Terminal display options, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
 pub struct Look {
     /// Width of the terminal, in columns.
     pub width: usize,
-    /// Nothing but ASCII in what cpcap adds; names stay as they are.
+    /// Use ASCII symbols. Names from manifests are unchanged.
     pub ascii: bool,
 }
 
-/// The profile of a table.
+/// Identifies the profile that a table describes.
 #[derive(Clone, Copy, Debug)]
 pub struct Subject<'t> {
     pub file: &'t str,
-    /// Position of the document in the file, from 0.
+    /// The zero-based index of the YAML document in the file.
     pub document: usize,
-    /// The kind and the names of the profile.
     pub name: ProfileName<'t>,
 }
 
-/// A table as every format reads it.
+/// A table, independent of its output format.
 #[derive(Debug)]
 pub struct Sheet<'t> {
     pub subject: Subject<'t>,
     pub kind: Kind,
-    /// The clock that life cycles were read by.
+    /// The reference time for classifications.
     pub now: Time,
-    /// The profile has no vocabulary.
+    /// Whether the profile has no `machineCapabilities`, so that only architectures are compared.
     pub legacy: bool,
     pub rows: Vec<Row<'t>>,
     pub columns: Vec<Column<'t>>,
-    /// The flavors of the columns, each once; only in a table by flavors.
+    /// The distinct flavors of the columns. Used only by [`Kind::Flavors`].
     pub flavors: Vec<FlavorText<'t>>,
-    /// The cells, by the keys of rows and columns.
+    /// The cells, indexed by row key and column key.
     marks: Vec<Mark<'t>>,
-    /// How many column keys there are.
+    /// The number of column keys.
     keys: usize,
 }
 
@@ -99,13 +98,13 @@ pub struct Sheet<'t> {
 pub struct Row<'t> {
     /// Their names, in the order of the profile.
     pub names: Vec<&'t str>,
-    /// The number of each among the entries with its name, from 1.
+    /// The one-based occurrence of each name, which distinguishes duplicates.
     pub nth: Vec<usize>,
     /// Whether Shoots may use them.
     pub usable: bool,
-    /// Their architecture, where it is known and the table depends on it.
+    /// The architecture, if it is known and relevant.
     pub architecture: Option<&'t str>,
-    /// Only in a table by regions, where the names are versions: what they are versions of.
+    /// The image and flavor. Used only by [`Kind::Regions`], where the names are versions.
     pub listed: Option<Box<Listed<'t>>>,
     key: usize,
 }
@@ -114,49 +113,48 @@ pub struct Row<'t> {
 /// the same types, or regions with the same artifacts.
 #[derive(Clone, Debug)]
 pub struct Column<'t> {
-    /// The image or the region; empty in a table by regions.
+    /// The image or region name. Empty for [`Kind::Regions`].
     pub group: &'t str,
-    /// The versions, zones or regions, in the order of the profile; none in a table by images, for
-    /// a region without zones, and where artifacts are the same in all regions.
+    /// The versions, zones or regions in profile order. Empty for an image column, a region without
+    /// zones, or global images.
     pub names: Vec<&'t str>,
-    /// The number of each among the entries with its name, from 1.
+    /// The one-based occurrence of each name, which distinguishes duplicates.
     pub nth: Vec<usize>,
-    /// The number of the group among the images or regions with its name; always 1 where the names
-    /// count for all groups with this name.
+    /// The one-based occurrence of the group's name. Always 1 if `nth` already counts across
+    /// groups.
     pub group_nth: usize,
-    /// Position in `names` of the lowest and the highest version, where no other version of the
-    /// image lies between them.
+    /// The indexes of the lowest and highest version, if the versions are consecutive.
     pub range: Option<(usize, usize)>,
     /// The classification of all these versions.
     pub classification: Option<Current<'t>>,
-    /// The flavor of these versions: its position, and that of what it says in the sheet's list.
+    /// The flavor's index in the version, and its index in [`Sheet::flavors`].
     pub flavor: Option<(usize, usize)>,
     key: usize,
 }
 
-/// The text of a flavor: its capabilities as written; those left out take all values.
+/// The flavor's capabilities as written. An omitted capability supports all values.
 pub type FlavorText<'t> = Vec<(&'t str, Vec<&'t str>)>;
 
-/// A cell. Flavors are positions in the list of the version.
+/// The value of a cell. Flavors are indexes into `capabilityFlavors`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Mark<'t> {
     Unfit,
-    /// Fits; there are no flavors to choose among.
+    /// The version is compatible and has no flavors.
     Fits,
-    /// Fits, and this flavor is taken.
+    /// The version is compatible, and one flavor is selected.
     Flavor {
-        /// The flavor that is taken.
+        /// The selected flavor.
         taken: usize,
-        /// The choice by the rule of the operator guide, where it differs.
+        /// The result of the operator guide's selection rule, if it differs.
         documented: Vec<usize>,
     },
-    /// Fits, but selection cannot choose between these flavors.
+    /// The version is compatible, but these flavors are equally preferred.
     Ambiguous(Vec<usize>),
-    /// This flavor fits and is taken.
+    /// The flavor is selected.
     Taken,
-    /// This flavor fits, and another is taken.
+    /// The flavor is compatible, but a different one is selected.
     Passed,
-    /// This flavor fits, and selection cannot choose between it and another.
+    /// The flavor is one of several equally preferred ones.
     Tied,
     /// The version that a Shoot gets by default.
     Default {
@@ -164,7 +162,7 @@ pub enum Mark<'t> {
         classification: Current<'t>,
         fit: Box<Mark<'t>>,
     },
-    /// Some version fits, but none that is ever taken by default.
+    /// There are compatible versions, but none can be the default.
     NoDefault,
     Available,
     Unavailable,
@@ -177,12 +175,12 @@ impl<'t> Sheet<'t> {
         &self.marks[self.index(row, column)]
     }
 
-    /// The position of a cell's mark among all marks: cells that share one are equal.
+    /// Returns a cell's index in `marks`. Equivalent cells share an index.
     fn index(&self, row: &Row<'t>, column: &Column<'t>) -> usize {
         row.key * self.keys + column.key
     }
 
-    /// All marks that occur, each once.
+    /// Returns the values of the visible cells, once per index.
     fn occurring(&self) -> impl Iterator<Item = &Mark<'t>> {
         let mut used = vec![false; self.marks.len()];
         for key in once_each(self.rows.iter().map(|row| row.key)) {
@@ -198,10 +196,10 @@ impl<'t> Sheet<'t> {
     }
 }
 
-/// Builds the table of a profile, which must be as the server stores it.
+/// Builds the table for a defaulted profile.
 ///
 /// # Errors
-/// Where nothing is left to show.
+/// Fails if the table would be empty.
 pub fn sheet<'t>(
     profile: &CloudProfile<'t>,
     subject: Subject<'t>,
@@ -215,10 +213,10 @@ pub fn sheet<'t>(
         Kind::Images => images::sheet(&matcher, filters, options)?,
         Kind::MachineTypes => availability::machine_types(&matcher, filters, options)?,
         Kind::VolumeTypes => availability::volume_types(&matcher, filters, options)?,
-        // Without `providerConfig` cpcap knows no artifacts: see `regions`.
+        // This table needs `providerConfig`, so `regions` builds it.
         Kind::Regions => {
             return Err(Empty {
-                what: "artifact",
+                what: "provider image",
                 flags: Vec::new(),
             });
         }
@@ -227,10 +225,10 @@ pub fn sheet<'t>(
     Ok(sheet)
 }
 
-/// Builds the table of a profile that Shoots can refer to.
+/// Builds any kind of table for a resolved profile.
 ///
 /// # Errors
-/// Why there is none.
+/// Fails if the table would be empty or the provider images are unknown.
 pub fn of_profile<'t>(
     profile: &Usable<'t>,
     subject: Subject<'t>,
@@ -244,13 +242,13 @@ pub fn of_profile<'t>(
     if let Some(why) = artifacts::unnamed(profile) {
         return Err(why);
     }
-    let is_there = profile.artifacts.as_ref().is_some_and(|of| of.is_there);
+    let is_there = profile.artifacts.as_ref().is_some_and(|mapping| mapping.is_there);
     let catalog = profile.catalog().filter(|_| is_there);
     let catalog = catalog.ok_or("it has no spec.providerConfig to name the artifacts")?;
     regions(&catalog, subject, filters, options).map_err(|reason| reason.to_string())
 }
 
-/// A sheet without its subject.
+/// Creates a table without cells or a subject.
 fn bare<'t>(
     matcher: &Matcher<'_, 't>,
     options: Options,
@@ -274,7 +272,7 @@ fn bare<'t>(
     }
 }
 
-/// Puts equal rows together, in the order of the first of each kind.
+/// Merges identical rows, in order of first appearance.
 fn rows<'t>(all: impl Iterator<Item = Row<'t>>, expand: bool) -> Vec<Row<'t>> {
     let mut rows: Vec<Row<'t>> = Vec::new();
     let mut known = BTreeMap::new();
@@ -295,7 +293,7 @@ fn rows<'t>(all: impl Iterator<Item = Row<'t>>, expand: bool) -> Vec<Row<'t>> {
 }
 
 impl Row<'_> {
-    /// Whether a row of a table by regions is about the same versions as the one before.
+    /// Returns whether this row shows another flavor of the previous row's versions.
     fn goes_on(&self, before: &Self) -> bool {
         match (&self.listed, &before.listed) {
             (Some(own), Some(other)) => {

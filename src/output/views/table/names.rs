@@ -1,4 +1,4 @@
-//! The names of columns, flavors and rows by regions for people.
+//! Display names for columns, flavors and rows.
 
 use std::fmt::Write as _;
 
@@ -8,10 +8,10 @@ use crate::gardener::capability::ARCHITECTURE;
 use crate::output::Entry;
 use crate::output::views::table::{Column, Kind, Listed, Sheet};
 
-/// How many zones a heading spells out.
+/// The maximum number of zones listed in a heading.
 const ZONES: usize = 4;
 
-/// The names of a column; of several entries with one name, which of them each is.
+/// Returns the names in a column, with duplicates numbered.
 pub(crate) fn names_of(column: &Column<'_>) -> Vec<String> {
     let names = column.names.iter().zip(&column.nth);
     names
@@ -24,13 +24,13 @@ pub(crate) fn group_of(column: &Column<'_>) -> String {
     clean(&nth(column.group, column.group_nth)).into_owned()
 }
 
-/// Whether the heading of a column names all zones that it stands for: they have no order that
-/// could make a range.
+/// Returns whether the heading lists all its zones. Unlike versions, zones cannot be shown as a
+/// range.
 pub(crate) fn lists_all(column: &Column<'_>) -> bool {
     column.classification.is_none() && column.names.len() <= ZONES
 }
 
-/// The columns whose heading does not name all that they stand for, with all of it.
+/// Returns footnotes that spell out the abbreviated headings.
 pub(crate) fn notes(sheet: &Sheet<'_>) -> Vec<Entry> {
     if sheet.kind == Kind::Regions && sheet.columns.len() == 1 {
         return Vec::new();
@@ -38,7 +38,7 @@ pub(crate) fn notes(sheet: &Sheet<'_>) -> Vec<Entry> {
     let mut notes = Vec::new();
     let mut last: Option<(&str, &[&str])> = None;
     for column in &sheet.columns {
-        // Flavors of the same versions stand side by side.
+        // Adjacent flavor columns of the same versions share one footnote.
         if column.names.len() <= 2
             || column.range.is_some()
             || lists_all(column)
@@ -61,8 +61,8 @@ pub(crate) fn notes(sheet: &Sheet<'_>) -> Vec<Entry> {
     notes
 }
 
-/// The subjects of the rows in a table by regions, each with its flavor where another row of the
-/// same versions looks the same; none in other tables.
+/// Returns the flavor label of each row in a region table. Labels that would be identical get the
+/// flavor index.
 pub(crate) fn listed_names(sheet: &Sheet<'_>) -> Vec<String> {
     let mut names = Vec::new();
     for rows in sheet.rows.chunk_by(|before, row| row.goes_on(before)) {
@@ -82,7 +82,7 @@ pub(crate) fn listed_names(sheet: &Sheet<'_>) -> Vec<String> {
     names
 }
 
-/// The subject of a row in a table by regions: `amd64; storageAccess NVMe, SCSI`.
+/// Formats a flavor label such as `amd64; storageAccess NVMe, SCSI`.
 fn listed_text(listed: &Listed<'_>) -> String {
     let Some(says) = &listed.says else {
         return "any".to_owned();
@@ -126,7 +126,7 @@ pub(crate) fn flavor_text(says: &[(&str, Vec<&str>)]) -> String {
     text
 }
 
-/// `a` to `z`, then `aa` and on.
+/// Returns a spreadsheet-style label: `a` to `z`, then `aa`.
 pub(crate) fn letter(mut at: usize) -> String {
     let mut letters = Vec::new();
     loop {

@@ -1,5 +1,4 @@
-//! The regions where each image version has an artifact: versions, by the flavors or architectures
-//! of the `providerConfig`, by regions.
+//! Builds the table of provider images by version, flavor and region.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,55 +12,54 @@ use crate::output::views::table::{
     Column, Empty, Filters, FlavorText, Mark, Options, Row, Sheet, Subject, bare,
 };
 
-/// The subject of a row in a table by regions, beside the versions.
+/// The image, flavor and artifacts of a row in a region table.
 #[derive(Clone, Debug)]
 pub struct Listed<'t> {
     pub image: &'t str,
-    /// Position in the versions of the lowest and the highest, where no other version of the image
-    /// lies between them.
+    /// The indexes of the lowest and highest version, if the versions are consecutive.
     pub range: Option<(usize, usize)>,
     /// The classification of all these versions.
     pub classification: Current<'t>,
-    /// The position in `capabilityFlavors` of `providerConfig`; none in the legacy format.
+    /// The index in `capabilityFlavors` of `providerConfig`. `None` in the legacy format.
     pub flavor: Option<usize>,
-    /// The capabilities of the flavor, or those that the legacy format stands for; none where an
-    /// artifact is for all machine types.
+    /// The capabilities as written, or as implied by the legacy format. Absent if the image applies
+    /// to all machine types.
     pub says: Option<FlavorText<'t>>,
     pub artifacts: Vec<Placed<'t>>,
 }
 
-/// An artifact of a version in some regions.
+/// The provider image of a version in a group of regions.
 #[derive(Clone, Debug)]
 pub struct Placed<'t> {
     pub version: &'t str,
-    /// The regions; none where artifacts are the same in all.
+    /// The regions. Empty for providers with global images.
     pub regions: Vec<&'t str>,
     /// The content of the cell.
     pub found: Found,
-    /// The fields that name it.
+    /// The `providerConfig` fields that identify the image.
     pub names: Names<'t>,
 }
 
-/// The fields that name an artifact, with what they say.
+/// The field names and values that identify an artifact.
 pub type Names<'t> = Vec<(&'static str, &'t str)>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Found {
     None,
-    /// One of its own, or the one of all regions.
+    /// The region has its own image, or the provider's images are global.
     Artifact,
-    /// The one for regions that have none of their own.
+    /// The region falls back to the global image.
     Global,
-    /// An artifact whose entry has no name.
+    /// The entry has an empty image reference.
     Nameless,
 }
 
 codes!(Found { Self::None => "none", Self::Artifact => "artifact", Self::Global => "global", Self::Nameless => "nameless" });
 
-/// How a row looks: by position, the regions with something.
+/// The non-empty cells of a row, by region index.
 type Pattern = Vec<(usize, Found)>;
 
-/// Versions of one image and classification look the same where all of their lines do.
+/// The key that merges versions: image, classification, and the flavor and pattern of every row.
 type Kind<'t> = (
     usize,
     &'t str,
@@ -71,7 +69,7 @@ type Kind<'t> = (
 /// Builds the table.
 ///
 /// # Errors
-/// Where nothing is left to show.
+/// Fails if the table would be empty.
 pub fn sheet<'t>(
     catalog: &Catalog<'_, 't>,
     subject: Subject<'t>,
@@ -128,10 +126,10 @@ pub fn sheet<'t>(
         match known.get(&kind).filter(|_| !options.expand) {
             Some(group) => {
                 members[*group].push(position);
-                for ((row, listed), (more, of)) in groups[*group].iter_mut().zip(rows) {
+                for ((row, listed), (more, added)) in groups[*group].iter_mut().zip(rows) {
                     row.names.extend(more.names);
                     row.nth.extend(more.nth);
-                    listed.artifacts.extend(of.artifacts);
+                    listed.artifacts.extend(added.artifacts);
                 }
             }
             None => {
@@ -157,7 +155,7 @@ pub fn sheet<'t>(
             .map(|name| format!("--architecture {name}"))
             .collect();
         return Err(Empty {
-            what: "artifact",
+            what: "provider image",
             flags,
         });
     }
@@ -188,7 +186,7 @@ pub fn sheet<'t>(
     Ok(sheet)
 }
 
-/// The regions of the profile, each once.
+/// Returns the profile's distinct region names.
 fn regions<'t>(catalog: &Catalog<'_, 't>) -> Vec<&'t str> {
     let mut known = BTreeSet::new();
     catalog
@@ -235,10 +233,10 @@ fn row<'t>(
     let says = line.capabilities.as_ref().map(|capabilities| {
         capabilities
             .iter()
-            .map(|of| {
+            .map(|capability| {
                 (
-                    *of.name,
-                    of.values.iter().map(|value| value.value).collect(),
+                    *capability.name,
+                    capability.values.iter().map(|value| value.value).collect(),
                 )
             })
             .collect::<FlavorText<'t>>()
@@ -280,8 +278,8 @@ fn found_at(pattern: &Pattern, region: usize) -> Found {
         .map_or(Found::None, |at| pattern[at].1)
 }
 
-/// A column for the regions that have the same in all rows; a single one where all regions are the
-/// same. The keys are positions of regions.
+/// Creates one column per group of regions with identical cells. Its key is the first region's
+/// index.
 fn columns<'t>(regions: &[&'t str], by_key: &[Pattern], expand: bool) -> Vec<Column<'t>> {
     let column = |names: Vec<&'t str>, key| Column {
         group: "",

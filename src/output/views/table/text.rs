@@ -1,5 +1,5 @@
-//! Tables for a terminal of some width. Columns that do not fit stand in further blocks below;
-//! names that are too long wrap.
+//! The text format of `table`. Long names wrap, and columns that do not fit continue in blocks
+//! below.
 
 use std::ops::Range;
 
@@ -11,11 +11,11 @@ use crate::output::views::table::{Column, Kind, Look, Mark, Sheet};
 use crate::output::wrap::{Long, width};
 use crate::output::{Block, Cell, Color, Document, Style, Table, Widths};
 
-/// The widest heading of a column; longer ones wrap, unless there is room for all columns.
+/// Longer headings wrap, unless all columns fit.
 const HEADING: usize = 16;
-/// The narrowest room for the names of the rows.
+/// The minimum width available for row names.
 const NAMES: usize = 16;
-/// Blank columns around a cell.
+/// The total horizontal padding of a cell.
 const PADDING: usize = 2;
 
 pub(crate) fn document(sheets: &[Sheet<'_>], look: Look) -> Document {
@@ -52,20 +52,19 @@ fn wrap(text: &str, most: usize) -> Vec<String> {
     crate::output::wrap::wrap(text, most, most, Long::Breaks)
 }
 
-/// Everything about a table that its blocks share.
+/// The layout that all blocks of a table share.
 struct Page<'p, 't> {
     sheet: &'p Sheet<'t>,
     words: &'p Words,
     look: Look,
     /// The names of the rows, wrapped.
     names: Vec<String>,
-    /// A second column beside the names: the architectures where they differ, or the flavors of a
-    /// table by regions.
+    /// An optional second label column, for architectures or flavors.
     seconds: Option<(&'static str, Vec<String>)>,
-    /// The lines of all cells, by mark.
+    /// The wrapped text of each distinct cell.
     cells: Vec<String>,
     columns: Vec<Heading>,
-    /// Width of what stands before the columns.
+    /// The total width of the label columns.
     left: usize,
 }
 
@@ -78,8 +77,7 @@ struct Heading {
 }
 
 impl<'p, 't> Page<'p, 't> {
-    /// Takes the room that there is: where not all columns fit side by side, names of rows and
-    /// headings get narrow.
+    /// Tries successively narrower row names and headings until the table fits.
     fn new(sheet: &'p Sheet<'t>, words: &'p Words, look: Look) -> Self {
         let headings = sheet
             .columns
@@ -114,7 +112,7 @@ impl<'p, 't> Page<'p, 't> {
         page
     }
 
-    /// With names of rows and headings of some width at most.
+    /// Lays out the table with the given maximum widths for row names and headings.
     fn with(
         sheet: &'p Sheet<'t>,
         words: &'p Words,
@@ -178,7 +176,7 @@ impl<'p, 't> Page<'p, 't> {
                 .sum::<usize>()
     }
 
-    /// Gives the name of a group that has one column in a block the room that is left there.
+    /// Uses the spare width of each block to avoid wrapping the names of single-column groups.
     fn widen(&mut self) {
         for block in self.blocks() {
             let used: usize = self.columns[block.clone()]
@@ -271,7 +269,7 @@ impl<'p, 't> Page<'p, 't> {
                 .iter()
                 .zip(&self.sheet.columns[block])
                 .map(|(heading, column)| {
-                    // Classifications of neighbours stand on one line.
+                    // Align the classifications of adjacent columns.
                     let blank = vec![String::new(); lines - heading.names.len()];
                     Cell::lines(
                         heading.names.iter().chain(&blank).chain(&heading.rest),
@@ -282,7 +280,7 @@ impl<'p, 't> Page<'p, 't> {
         header
     }
 
-    /// The lines above the headings: the images or regions, each over all its columns.
+    /// Returns the header lines in which each image or region spans its columns.
     fn groups(&self, block: Range<usize>) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
         let mut start = self.left;
@@ -298,8 +296,7 @@ impl<'p, 't> Page<'p, 't> {
                 .iter()
                 .map(|column| column.width + PADDING)
                 .sum();
-            // A table by images has the names of the images as headings, one by regions those of
-            // the regions.
+            // In these tables, the images or regions are the column headings themselves.
             if !matches!(self.sheet.kind, Kind::Images | Kind::Regions) {
                 self.group(group, start, room, end - at, &mut lines);
             }
@@ -319,7 +316,7 @@ impl<'p, 't> Page<'p, 't> {
     ) {
         let mut text = wrap(&clean(group), room - PADDING);
         if let Some(last) = text.last_mut().filter(|_| columns > 1) {
-            // The name alone would not show how far it reaches.
+            // A rule shows which columns the name spans.
             let left = (room - PADDING).saturating_sub(width(last) + 1);
             if left > 0 {
                 last.push(' ');
@@ -337,7 +334,7 @@ impl<'p, 't> Page<'p, 't> {
     }
 }
 
-/// The heading of a column, wrapped where it is wider than `most`.
+/// Lays out a column heading, wrapping it at `most`.
 fn heading(
     sheet: &Sheet<'_>,
     words: &Words,
@@ -390,7 +387,7 @@ fn heading(
     }
 }
 
-/// The second column of the left side with its heading.
+/// Returns the heading and cells of the second label column.
 fn seconds(sheet: &Sheet<'_>, most: usize) -> Option<(&'static str, Vec<String>)> {
     if let Some(heading) = Words::second_corner(sheet) {
         let text = |name: String| wrap(&name, most).join("\n");

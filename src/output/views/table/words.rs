@@ -1,5 +1,4 @@
-//! How the forms for people name rows, columns and cells: symbols, titles and the legend of the
-//! symbols that occur.
+//! Symbols, titles and legends for the text, Markdown and HTML tables.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -11,25 +10,25 @@ use crate::output::Entry;
 use crate::output::views::table::names::{flavor_text, letter, lists_all, names_of};
 use crate::output::views::table::{Column, Found, Kind, Mark, Row, Sheet};
 
-/// How many names of a row are spelled out.
+/// The number of names shown in an abbreviated row label.
 const NAMES: usize = 3;
-/// How many flavors of a tie are spelled out in a cell of a terminal.
+/// The maximum number of ambiguous flavors listed in a cell.
 const FLAVORS: usize = 4;
 
-/// Additions of cpcap to the names: symbols that do not depend on colour, with or without Unicode.
+/// A Unicode or ASCII symbol set. The symbols are readable without colour.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Words {
     yes: &'static str,
     no: &'static str,
     taken: &'static str,
     instead_of: &'static str,
-    /// Between the lowest and the highest version.
+    /// The separator in a version range.
     pub(crate) to: &'static str,
     more: &'static str,
     by: &'static str,
-    /// Fills the line of a group.
+    /// The character for horizontal rules.
     pub(crate) rule: &'static str,
-    /// How many flavors of a tie are spelled out in a cell.
+    /// The maximum number of ambiguous flavors listed in a cell.
     flavors: usize,
 }
 
@@ -56,11 +55,11 @@ const ASCII: Words = Words {
     flavors: FLAVORS,
 };
 
-/// How a cell is to be taken, for colours.
+/// The colour category of a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mood {
     Good,
-    /// It works, with something to know.
+    /// Compatible, with a caveat.
     Mixed,
     No,
     /// A mistake in the profile.
@@ -72,7 +71,7 @@ impl Words {
         if ascii { ASCII } else { UNICODE }
     }
 
-    /// The same with all flavors of a tie in a cell.
+    /// Like [`Self::new`], but lists all ambiguous flavors.
     pub(crate) fn whole(ascii: bool) -> Self {
         Self {
             flavors: usize::MAX,
@@ -80,7 +79,7 @@ impl Words {
         }
     }
 
-    /// The lines of a cell.
+    /// Formats a cell as one or more lines.
     pub(crate) fn cell(&self, mark: &Mark<'_>) -> Vec<String> {
         match mark {
             Mark::Fits | Mark::Available | Mark::Listed(Found::Artifact) => {
@@ -130,7 +129,7 @@ impl Words {
         text
     }
 
-    /// The regions of a column.
+    /// Formats the heading of a region column.
     pub(crate) fn regions(&self, sheet: &Sheet<'_>, column: &Column<'_>) -> Vec<String> {
         match column.names.len() {
             0 => vec!["all regions".to_owned()],
@@ -139,7 +138,7 @@ impl Words {
         }
     }
 
-    /// The name of a row: some names of those that stand together, and how many they are.
+    /// Formats a row label with its note.
     pub(crate) fn row(&self, row: &Row<'_>) -> String {
         if let Some(listed) = &row.listed {
             let names = self.row_names(row);
@@ -152,7 +151,7 @@ impl Words {
         text
     }
 
-    /// What is said of all names of a row: a classification, or that Shoots may not use them.
+    /// Returns the row's classification, `not usable`, or an empty string.
     pub(crate) fn note(row: &Row<'_>) -> String {
         match &row.listed {
             Some(listed) => counted(listed.classification, row.names.len()),
@@ -161,7 +160,7 @@ impl Words {
         }
     }
 
-    /// Some names of those that stand together in a row, or the range of its versions.
+    /// Formats the names in a row as an abbreviated list or a version range.
     pub(crate) fn row_names(&self, row: &Row<'_>) -> String {
         let name = |at: usize| clean(&nth(row.names[at], row.nth[at])).into_owned();
         if let Some((lowest, highest)) = row.listed.as_ref().and_then(|listed| listed.range) {
@@ -183,8 +182,7 @@ impl Words {
         text
     }
 
-    /// The versions or zones of a column, on two lines at most: one name, a range, or the first of
-    /// some.
+    /// Formats the versions or zones of a column in at most two lines.
     pub(crate) fn names(&self, column: &Column<'_>) -> Vec<String> {
         let mut names = names_of(column);
         match (names.len(), column.range) {
@@ -206,19 +204,19 @@ impl Words {
         }
     }
 
-    /// The classification of a column, and of how many versions.
+    /// Returns the column's classification with the number of versions.
     pub(crate) fn classification(column: &Column<'_>) -> Option<String> {
         Some(counted(column.classification?, column.names.len()))
     }
 
-    /// The flavor of a column: its number, and the letter under which the legend says what it is.
+    /// Returns the column's flavor index with its legend letter.
     pub(crate) fn flavor(column: &Column<'_>) -> Option<String> {
         column
             .flavor
             .map(|(flavor, says)| format!("flavor {} ({})", flavor, letter(says)))
     }
 
-    /// The heading of the rows.
+    /// Returns the heading of the row labels.
     pub(crate) fn corner(sheet: &Sheet<'_>) -> &'static str {
         match sheet.kind {
             Kind::VolumeTypes => "Volume type",
@@ -227,12 +225,12 @@ impl Words {
         }
     }
 
-    /// The heading of what stands beside the rows of a table by regions.
+    /// Returns the heading of the second label column in a region table.
     pub(crate) fn second_corner(sheet: &Sheet<'_>) -> Option<&'static str> {
         let by_architecture = |row: &Row<'_>| {
             row.listed
                 .as_ref()
-                .and_then(|of| of.says.as_ref())
+                .and_then(|listed| listed.says.as_ref())
                 .is_none_or(|says| says.len() == 1)
         };
         let architectures = sheet.legacy && sheet.rows.iter().all(by_architecture);
@@ -247,7 +245,7 @@ impl Words {
         )
     }
 
-    /// The subject of the table, with counts.
+    /// Describes the table's dimensions.
     pub(crate) fn subtitle(&self, sheet: &Sheet<'_>) -> String {
         if sheet.kind == Kind::Regions {
             let starts = |at: &usize| *at == 0 || !sheet.rows[*at].goes_on(&sheet.rows[*at - 1]);
@@ -262,7 +260,7 @@ impl Words {
                 count(regions, "region")
             };
             return format!(
-                "Artifacts of {} {} {by}, life cycles at {}",
+                "Provider images of {} {} {by}, classifications as of {}",
                 count(versions, "image version"),
                 self.by,
                 sheet.now
@@ -312,10 +310,10 @@ impl Words {
                 );
             }
         };
-        format!("{types} {} {by}, life cycles at {}", self.by, sheet.now)
+        format!("{types} {} {by}, classifications as of {}", self.by, sheet.now)
     }
 
-    /// The meaning of each symbol that occurs in a table.
+    /// Explains the symbols that appear in the table.
     pub(crate) fn legend(&self, sheet: &Sheet<'_>) -> Vec<Entry> {
         let mut meanings = BTreeSet::new();
         for mark in sheet.occurring() {
@@ -340,7 +338,7 @@ impl Words {
         let columns = sheet.columns.iter();
         let columns = columns.flat_map(|column| column.nth.iter().chain([&column.group_nth]));
         if rows.chain(columns).any(|nth| *nth > 1) {
-            let text = "the nth entry of the profile with this name";
+            let text = "the nth occurrence of a duplicate name";
             legend.push(Entry::sign("#n", text));
         }
         let says = sheet.flavors.iter().enumerate();
@@ -355,67 +353,64 @@ impl Words {
         let (symbol, text) = match meaning {
             Meaning::Default => (
                 "version".to_owned(),
-                "the version of a Shoot that names only the image",
+                "the default for a pool that specifies only the image name",
             ),
             Meaning::Flavor => (
                 format!("{yes}n"),
-                "fits, and Gardener takes flavor n of the version (`capabilityFlavors[n]`)",
+                "compatible; Gardener selects `capabilityFlavors[n]`",
             ),
             Meaning::DiffersTied => {
-                let symbol = format!("{yes}n{}m,k", self.instead_of);
+                let symbol = format!("{yes} flavor n{}m,k", self.instead_of);
                 (
                     symbol,
-                    "fits, and flavor n is taken, where the rule of the operator guide cannot tell \
-                     m and k apart",
+                    "compatible; Gardener selects flavor n, but by the operator guide m and k \
+                     would be ambiguous",
                 )
             }
             Meaning::Differs => {
-                let symbol = format!("{yes}n{}m", self.instead_of);
+                let symbol = format!("{yes} flavor n{}m", self.instead_of);
                 (
                     symbol,
-                    "fits, and Gardener takes flavor n; the rule of the operator guide would take \
-                     m",
+                    "compatible; Gardener selects flavor n, but the operator guide predicts m",
                 )
             }
             Meaning::Fits if sheet.legacy => (
                 yes.to_owned(),
-                "fits by architecture: the profile has no machineCapabilities",
+                "compatible architecture (the profile has no machineCapabilities)",
             ),
-            Meaning::Fits => (yes.to_owned(), "fits: the version has no flavors"),
-            Meaning::Taken => (taken.to_owned(), "fits, and Gardener takes it"),
-            Meaning::Passed => ("o".to_owned(), "fits, but Gardener prefers another flavor"),
+            Meaning::Fits => (yes.to_owned(), "compatible (the version has no flavors)"),
+            Meaning::Taken => (taken.to_owned(), "compatible and selected"),
+            Meaning::Passed => ("o".to_owned(), "compatible, but Gardener prefers a different flavor"),
             Meaning::Ambiguous => (
                 "?n,m".to_owned(),
-                "ambiguous: fits, but selection cannot choose between flavors n and m, and \
-                 workers fail at run time",
+                "ambiguous: flavors n and m are equally preferred, so machine creation fails",
             ),
             Meaning::Tied => (
                 "?".to_owned(),
-                "ambiguous: fits, but selection cannot choose between it and another, and workers \
-                 fail at run time",
+                "ambiguous: another flavor is equally preferred, so machine creation fails",
             ),
             Meaning::NoDefault => (
                 "o".to_owned(),
-                "some version fits, but only if the Shoot names it",
+                "no default; the pool must specify a compatible version",
             ),
-            Meaning::Unfit if sheet.kind == Kind::Images => (no.to_owned(), "no version fits"),
-            Meaning::Unfit => (no.to_owned(), "does not fit"),
+            Meaning::Unfit if sheet.kind == Kind::Images => (no.to_owned(), "no compatible version"),
+            Meaning::Unfit => (no.to_owned(), "incompatible"),
             Meaning::Available => (yes.to_owned(), "available"),
             Meaning::Unavailable => (no.to_owned(), "not available"),
             Meaning::Expired => (
                 "expired".to_owned(),
-                "the default, which the server then refuses",
+                "the default version has expired, so the API server rejects the pool",
             ),
-            Meaning::Artifact => (yes.to_owned(), "has an artifact"),
+            Meaning::Artifact => (yes.to_owned(), "has a provider image"),
             Meaning::Global => (
                 "global".to_owned(),
-                "the region has no own artifact: workers get the one for all such regions",
+                "no regional image; workers use the global one",
             ),
             Meaning::Nameless => (
                 "?".to_owned(),
-                "has an entry without an artifact name: creating machines fails",
+                "the image reference is empty, so machine creation fails",
             ),
-            Meaning::NoArtifact => (no.to_owned(), "has no artifact"),
+            Meaning::NoArtifact => (no.to_owned(), "has no provider image"),
         };
         Entry::sign(symbol, text)
     }
@@ -431,7 +426,7 @@ fn counted(classification: Current<'_>, names: usize) -> String {
     }
 }
 
-/// The meaning of a symbol, in the order of the legend.
+/// A legend entry, in display order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Meaning {
     Default,
@@ -478,7 +473,7 @@ impl Meaning {
     }
 }
 
-/// How a cell is to be taken.
+/// Returns the colour category of a cell.
 pub(crate) fn mood(mark: &Mark<'_>) -> Mood {
     match mark {
         Mark::Default { classification, .. } if *classification != Classification::Supported => {

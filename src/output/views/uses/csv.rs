@@ -1,5 +1,4 @@
-//! The list as comma-separated values: one line for each use, and one for each unused entry; quoted
-//! as RFC 4180 says.
+//! The CSV format of `uses`: one RFC 4180 record per use or unused entry.
 
 use crate::analysis::uses::{Entry, How, ProfileUses, User};
 use crate::output::csv::{line, yes_or_no};
@@ -7,7 +6,7 @@ use crate::output::views::uses::{View, words};
 
 const HEADING: &str = "file,kind,namespace,profile,what,image,name,presence,user_kind,user_namespace,user,worker_pool,relation,through_child,written,may_be_used,user_file";
 
-/// The list as CSV.
+/// Renders usage as CSV.
 #[must_use]
 pub fn csv(view: View<'_>) -> String {
     let mut out = format!("{HEADING}\n");

@@ -1,4 +1,4 @@
-//! The JSON of `uses`, a contract with a version.
+//! The versioned JSON format of `uses`.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -9,25 +9,24 @@ use crate::analysis::uses::{
 };
 use crate::output::views::uses::{View, words};
 
-/// The version of the contract. It rises when a part changes its meaning or goes; parts may come
-/// without it.
+/// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// What `cpcap uses --format json` prints. Only the given files are known.
+/// The output of `cpcap uses --format json`. It covers only the objects in the input.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct UsesReport<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     schema_version: u32,
-    /// What was read.
+    /// The number of objects in the input that could use a profile.
     known: Known,
     /// The CloudProfiles and NamespacedCloudProfiles, in the order of the files.
     profiles: Vec<Profile<'a>>,
-    /// Objects that refer to a profile which is not among the files.
+    /// Objects whose profile is not in the input.
     dangling: Vec<Reference<'a>>,
 }
 
-/// How many possible users were read; others are not known.
+/// The number of objects in the input that could use a profile.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct Known {
@@ -43,7 +42,7 @@ struct Known {
 struct Profile<'a> {
     #[serde(flatten)]
     object: Object<'a>,
-    /// Position of the document in the file, from 0.
+    /// The zero-based index of the YAML document in the file.
     document: usize,
     /// The parent of a NamespacedCloudProfile.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -52,7 +51,7 @@ struct Profile<'a> {
     namespaced_cloud_profiles: Vec<Object<'a>>,
     /// The Shoots that refer to it, or to one of its NamespacedCloudProfiles.
     shoots: Vec<Shoot<'a>>,
-    /// What it lists, and what is used of it although it does not list it.
+    /// The profile's entries, and entries that are used but not listed.
     entries: Vec<JsonEntry<'a>>,
 }
 
@@ -67,26 +66,25 @@ struct Object<'a> {
     namespace: Option<&'a str>,
     /// Its name.
     name: &'a str,
-    /// The file that it stands in, which tells objects of one name in two landscapes apart.
+    /// The file, which distinguishes objects with the same name.
     file: &'a str,
 }
 
-/// A Shoot of a profile.
+/// A Shoot that uses the profile.
 #[derive(Debug, Serialize, JsonSchema)]
 struct Shoot<'a> {
     #[serde(flatten)]
     object: Object<'a>,
-    /// The NamespacedCloudProfile that it refers to; left out where it refers to the profile
-    /// itself.
+    /// The NamespacedCloudProfile that the Shoot refers to. Omitted for a direct reference.
     #[serde(skip_serializing_if = "Option::is_none")]
     through: Option<&'a str>,
 }
 
-/// An entry of a list of the profile.
+/// A version, image, machine type or volume type.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct JsonEntry<'a> {
-    /// What it is.
+    /// The kind of entry.
     #[schemars(with = "String", extend("enum" = What::CODES))]
     what: What,
     /// The image of an image version.
@@ -94,44 +92,42 @@ struct JsonEntry<'a> {
     image: Option<&'a str>,
     /// Its name or version.
     name: &'a str,
-    /// `listed`; `missing`: used, but the profile does not list it; `prefix`: the beginning of a
-    /// version, for which the server takes a listed one.
+    /// `listed`: in the profile. `missing`: used but not in the profile. `prefix`: a version prefix
+    /// that the API server resolves.
     #[schemars(with = "String", extend("enum" = Presence::CODES))]
     presence: Presence,
-    /// Who uses it; empty: nobody of the given files.
+    /// The objects in the input that use the entry.
     users: Vec<JsonUser<'a>>,
-    /// Whether more may use it than the files tell: Shoots or worker pools that name no version, or only
-    /// its beginning; Shoots whose NamespacedCloudProfile is not among the files; objects that cpcap
-    /// could not read, or that do not say so. Left out where it is false.
+    /// Whether other objects may also use the entry: Shoots without a full version, Shoots whose
+    /// NamespacedCloudProfile is missing, or unreadable or incomplete objects. Omitted if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schemars(default)]
     may_be_used: bool,
 }
 
-/// A user of an entry.
+/// An object that uses an entry.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct JsonUser<'a> {
     #[serde(flatten)]
     object: Object<'a>,
-    /// The worker pool of a Shoot; left out for the Shoot as a whole.
+    /// The worker pool. Omitted if the use applies to the whole Shoot.
     #[serde(skip_serializing_if = "Option::is_none")]
     worker_pool: Option<&'a str>,
     /// Whether the Shoot refers to a NamespacedCloudProfile of this parent.
     #[serde(skip_serializing_if = "Option::is_none")]
     through_child: Option<bool>,
-    /// What a NamespacedCloudProfile does to the entry: `adjusts` its date or update strategy,
-    /// `extends` the image by versions, `replaces` it whole.
+    /// How a NamespacedCloudProfile overrides the entry: `adjusts` its date or update strategy,
+    /// `extends` the image with versions, or `replaces` it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = Relation::CODES))]
     relation: Option<Relation>,
-    /// What the Shoot says where that is only the beginning of the version: the server makes this
-    /// one of it by the profile.
+    /// The version prefix in the Shoot that resolves to this version.
     #[serde(skip_serializing_if = "Option::is_none")]
     written: Option<&'a str>,
 }
 
-/// A reference that leads to no profile of the given files.
+/// An object whose profile is not in the input.
 #[derive(Debug, Serialize, JsonSchema)]
 struct Reference<'a> {
     #[serde(flatten)]
@@ -140,16 +136,16 @@ struct Reference<'a> {
     profile: Referred<'a>,
 }
 
-/// What a reference says.
+/// A profile reference.
 #[derive(Debug, Serialize, JsonSchema)]
 struct Referred<'a> {
-    /// The kind, as written or by default.
+    /// The kind, after defaulting.
     kind: &'a str,
     /// The name.
     name: &'a str,
 }
 
-/// The list as JSON.
+/// Builds the JSON output.
 #[must_use]
 pub fn json(view: View<'_>) -> UsesReport<'_> {
     UsesReport {
@@ -158,7 +154,7 @@ pub fn json(view: View<'_>) -> UsesReport<'_> {
             namespaced_cloud_profiles: view.uses.children,
             shoots: view.uses.shoots,
         },
-        profiles: view.profiles().map(|of| profile(of, &view)).collect(),
+        profiles: view.profiles().map(|usage| profile(usage, &view)).collect(),
         dangling: view.uses.dangling.iter().map(reference).collect(),
     }
 }
@@ -177,52 +173,52 @@ fn object<'v>(item: &'v Item<'v>) -> Object<'v> {
     }
 }
 
-fn profile<'v>(of: &'v ProfileUses<'v>, view: &View<'v>) -> Profile<'v> {
+fn profile<'v>(usage: &'v ProfileUses<'v>, view: &View<'v>) -> Profile<'v> {
     let shoot = |shoot: &'v ShootOf<'v>| Shoot {
         object: object(shoot.item),
         through: shoot.through.map(|child| *child.object.meta.name),
     };
     Profile {
-        object: object(of.item),
-        document: of.item.document.index,
-        parent: of.parent,
-        namespaced_cloud_profiles: of.children.iter().map(|item| object(item)).collect(),
-        shoots: of.shoots.iter().map(shoot).collect(),
-        entries: view.entries(of).map(entry).collect(),
+        object: object(usage.item),
+        document: usage.item.document.index,
+        parent: usage.parent,
+        namespaced_cloud_profiles: usage.children.iter().map(|item| object(item)).collect(),
+        shoots: usage.shoots.iter().map(shoot).collect(),
+        entries: view.entries(usage).map(entry).collect(),
     }
 }
 
-fn entry<'v>(of: &'v Entry<'v>) -> JsonEntry<'v> {
+fn entry<'v>(entry: &'v Entry<'v>) -> JsonEntry<'v> {
     JsonEntry {
-        what: of.key.what,
-        image: set(of.key.image),
-        name: of.key.name,
-        presence: of.presence,
-        users: of.users.iter().map(user).collect(),
-        may_be_used: of.is_open(),
+        what: entry.key.what,
+        image: set(entry.key.image),
+        name: entry.key.name,
+        presence: entry.presence,
+        users: entry.users.iter().map(user).collect(),
+        may_be_used: entry.is_open(),
     }
 }
 
-fn user<'v>(of: &'v User<'v>) -> JsonUser<'v> {
-    let (relation, through_child) = match of.how {
+fn user<'v>(user: &'v User<'v>) -> JsonUser<'v> {
+    let (relation, through_child) = match user.how {
         How::Child(relation) => (Some(relation), None),
         How::Shoot { through_child, .. } => (None, Some(through_child)),
     };
     JsonUser {
-        object: object(of.item),
-        worker_pool: words::pool(of),
+        object: object(user.item),
+        worker_pool: words::pool(user),
         through_child,
         relation,
-        written: of.written,
+        written: user.written,
     }
 }
 
-fn reference<'v>(of: &'v Dangling<'v>) -> Reference<'v> {
+fn reference<'v>(dangling: &'v Dangling<'v>) -> Reference<'v> {
     Reference {
-        object: object(of.item),
+        object: object(dangling.item),
         profile: Referred {
-            kind: of.kind,
-            name: of.name,
+            kind: dangling.kind,
+            name: dangling.name,
         },
     }
 }

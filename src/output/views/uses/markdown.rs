@@ -1,4 +1,4 @@
-//! The list as Markdown: one table a profile.
+//! The Markdown format of `uses`: one table per profile.
 
 use crate::output::views::uses::{View, words};
 use crate::output::{Block, Document, Table, Widths};
@@ -9,7 +9,7 @@ pub(super) fn document(view: View<'_>) -> Document {
         document.heading(words::title(profile));
         document.paragraph(0, words::subtitle(profile, &view));
         let mut table = Table::new(
-            ["What", "Name", "NamespacedCloudProfiles", "Shoots"],
+            ["Entry type", "Name", "NamespacedCloudProfiles", "Shoots"],
             Widths::Natural,
         );
         for entry in view.entries(profile) {

@@ -1,5 +1,4 @@
-//! The lists of `cpcap uses`: what of a profile who uses. One file a form; the answers come from
-//! `uses`.
+//! Renders the results of `cpcap uses`: the objects that use each profile entry.
 
 mod csv;
 mod json;
@@ -27,17 +26,17 @@ pub struct View<'v> {
     pub uses: &'v Uses<'v>,
     pub sources: &'v Sources,
     pub filter: Filter,
-    /// All users and entries are named to people, instead of some.
+    /// Print lists of names in full.
     pub expand: bool,
 }
 
 impl<'v> View<'v> {
-    /// The list for a terminal.
+    /// Renders usage for a terminal.
     pub(crate) fn text(self) -> Document {
         text::document(self)
     }
 
-    /// Who uses an entry, in one sentence.
+    /// Describes the usage of one entry in a sentence.
     pub(crate) fn sentence(self, entry: &Entry<'_>) -> String {
         words::sentence(entry, self)
     }
@@ -46,12 +45,12 @@ impl<'v> View<'v> {
         markdown::document(self)
     }
 
-    /// The profiles that were asked for.
+    /// Returns the requested profiles, excluding context.
     fn profiles(&self) -> impl Iterator<Item = &'v ProfileUses<'v>> + use<'v> {
         self.uses.profiles.iter().filter(|profile| profile.asked)
     }
 
-    /// The entries of a profile that are listed.
+    /// Returns the entries that match the filter.
     fn entries(
         &self,
         profile: &'v ProfileUses<'v>,

@@ -1,14 +1,13 @@
-//! The list for a terminal: the used entries of each profile, list by list with their users, and
-//! the unused ones folded below.
+//! The text format of `uses`: the used entries of each profile, then a summary of the unused ones.
 
 use crate::analysis::messages::{count, first};
 use crate::analysis::uses::{Entry, Presence, ProfileUses, What};
 use crate::output::views::uses::{Filter, View, words};
 use crate::output::{Block, Color, Document, Paragraph, Span, Style};
 
-/// Maximum number of unused entries of a list named before the rest is counted.
+/// Longer lists of unused entries are abbreviated.
 const NAMED: usize = 12;
-/// A name takes no more columns before its users stand in the next line.
+/// Wider names get their own line.
 const WIDEST_NAME: usize = 32;
 const INDENT: usize = 4;
 
@@ -33,7 +32,7 @@ fn list(title: &str, document: &mut Document) {
     document.line([Span::from("  "), Span::new(title, Style::UNDERLINED)]);
 }
 
-/// The used entries. Entries that a list lacks stand at its end.
+/// Writes the used entries by kind, with unlisted ones last.
 fn used(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
     let mut used: Vec<(&Entry<'_>, Span)> = view
         .entries(profile)
@@ -86,16 +85,16 @@ fn name(entry: &Entry<'_>) -> Span {
     )
 }
 
-/// The unused entries, one line for each list.
+/// Writes one line per kind of unused entry.
 fn unused(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
     if view.filter == Filter::Used {
         return;
     }
     let mut last = None;
     let mut any = false;
-    let of = |open| What::ALL.into_iter().map(move |what| (what, open));
+    let all_kinds = |open| What::ALL.into_iter().map(move |what| (what, open));
     let remarks = std::iter::once(None).chain(words::OPEN.map(Some));
-    for (what, open) in remarks.flat_map(of) {
+    for (what, open) in remarks.flat_map(all_kinds) {
         let names: Vec<String> = profile
             .entries
             .iter()
@@ -108,8 +107,8 @@ fn unused(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
         }
         if !any || last != open {
             match open {
-                Some(why) => list(&format!("No known user; {why}"), document),
-                None => list("Not used by the given files", document),
+                Some(why) => list(&format!("Usage unknown: {why}"), document),
+                None => list("Not used in the input", document),
             }
         }
         (any, last) = (true, open);
@@ -128,6 +127,6 @@ fn unused(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
         }));
     }
     if !any && view.filter == Filter::Unused {
-        document.line(["  everything in it is used"]);
+        document.line(["  all entries are in use"]);
     }
 }

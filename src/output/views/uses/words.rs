@@ -1,4 +1,4 @@
-//! The words that all forms for people share.
+//! The messages that the text and Markdown formats of `uses` share.
 
 use std::collections::BTreeMap;
 
@@ -7,14 +7,13 @@ use crate::analysis::messages::{commas, count, place};
 use crate::analysis::uses::{CONTROL_PLANE, Entry, How, Presence, ProfileUses, User, What};
 use crate::output::views::uses::View;
 
-/// Maximum number of names before the rest is counted.
+/// Longer lists of names are abbreviated.
 const NAMED: usize = 3;
 
-/// The caveat of every answer.
-pub(super) const CAVEAT: &str = "cpcap knows only the given files: a NamespacedCloudProfile or \
-    Shoot elsewhere may use more.";
+/// The note at the end of every report.
+pub(super) const CAVEAT: &str = "Only the input was searched. Other Shoots and NamespacedCloudProfiles may use more entries.";
 
-/// The name of a list, in the singular.
+/// Returns the noun for a kind of entry.
 pub(super) fn singular(what: What) -> &'static str {
     match what {
         What::KubernetesVersion => "Kubernetes version",
@@ -25,7 +24,7 @@ pub(super) fn singular(what: What) -> &'static str {
     }
 }
 
-/// The heading of a list.
+/// Returns the heading for a kind of entry.
 pub(super) fn plural(what: What) -> &'static str {
     match what {
         What::KubernetesVersion => "Kubernetes versions",
@@ -49,7 +48,7 @@ pub(super) fn title(profile: &ProfileUses<'_>) -> String {
     )
 }
 
-/// The file, and who uses the profile as a whole.
+/// Returns the profile's file and the number of objects that refer to it.
 pub(super) fn subtitle(profile: &ProfileUses<'_>, view: &View<'_>) -> String {
     let file = view.sources.get(profile.item.file).name();
     let through = profile
@@ -72,8 +71,8 @@ pub(super) fn subtitle(profile: &ProfileUses<'_>, view: &View<'_>) -> String {
     let place = place(file, profile.item.document.index);
     if users.is_empty() {
         match profile.hides_users || profile.may_have_child {
-            true => format!("{place}: no user is known for certain"),
-            false => format!("{place}: used by nobody"),
+            true => format!("{place}: usage cannot be determined"),
+            false => format!("{place}: not used in the input"),
         }
     } else {
         format!("{place}: used by {}", users.join(" and "))
@@ -90,19 +89,16 @@ pub(super) fn entry(entry: &Entry<'_>) -> String {
     }
 }
 
-/// The remark on a version that is left open.
-const MAY_BE_USED: &str = "may be used by those who name no version, or only its beginning";
+const MAY_BE_USED: &str = "may be used by Shoots that do not specify a full version";
 
-/// The remark on an entry that something unread may use.
-const HIDDEN: &str = "may be used by objects that cpcap could not read, or that do not say so";
+const HIDDEN: &str = "may be used by unreadable or incomplete objects";
 
-/// The remark on an entry that Shoots of an unknown profile may use.
-const BY_CHILD: &str = "may be used by Shoots whose NamespacedCloudProfile is not among the files";
+const BY_CHILD: &str = "may be used by Shoots whose NamespacedCloudProfile is not in the input";
 
-/// All remarks on an entry of which the users are not all known.
+/// The reasons why usage can be uncertain, from narrowest to broadest.
 pub(super) const OPEN: [&str; 3] = [MAY_BE_USED, BY_CHILD, HIDDEN];
 
-/// The remark on an entry of which the users are not all known: the one that leaves most open.
+/// Returns the broadest reason why an entry's usage is uncertain.
 pub(super) fn open(entry: &Entry<'_>) -> Option<&'static str> {
     let all = [
         entry.may_be_used,
@@ -113,19 +109,19 @@ pub(super) fn open(entry: &Entry<'_>) -> Option<&'static str> {
     all.find_map(|(remark, is_so)| is_so.then_some(remark))
 }
 
-/// The remark on an entry that the profile does not simply list.
+/// Returns a note for an entry that is not listed in the profile.
 pub(super) fn presence(presence: Presence) -> Option<&'static str> {
     match presence {
         Presence::Listed => None,
         Presence::Missing => Some("not in the profile"),
-        Presence::Prefix => Some("the beginning of a version"),
+        Presence::Prefix => Some("version prefix"),
     }
 }
 
-/// The names of users, each with its place where another has the same name.
+/// Disambiguates objects with the same name by their file.
 struct Who<'v> {
     view: View<'v>,
-    /// The number of users with each name.
+    /// The number of objects with each name.
     known: BTreeMap<String, usize>,
 }
 
@@ -140,7 +136,7 @@ impl<'v> Who<'v> {
         Self { view, known }
     }
 
-    /// The name, and its place where that tells it from others.
+    /// Returns an object's name, and its location if the name is not unique.
     fn of(&self, user: &Item<'_>) -> (String, Option<String>) {
         let name = user.object.qualified();
         let several = self.known.get(&name).is_some_and(|number| *number > 1);
@@ -152,7 +148,7 @@ impl<'v> Who<'v> {
     }
 }
 
-/// All users in one text: NamespacedCloudProfiles, then Shoots.
+/// Lists the NamespacedCloudProfiles, then the Shoots.
 pub(super) fn users(users: &[User<'_>], view: View<'_>) -> String {
     let (children, shoots) = (children(users, view), shoots(users, view));
     if children.is_empty() || shoots.is_empty() {
@@ -162,10 +158,10 @@ pub(super) fn users(users: &[User<'_>], view: View<'_>) -> String {
     }
 }
 
-/// Who uses an entry: `Used by garden-x/a (pool1)`.
+/// Returns a sentence such as `Used by garden-x/a (pool1)`.
 pub(super) fn sentence(entry: &Entry<'_>, view: View<'_>) -> String {
     let used = match entry.users.is_empty() {
-        true => "Used by nobody among the files".to_owned(),
+        true => "Not used in the input".to_owned(),
         false => format!("Used by {}", users(&entry.users, view)),
     };
     match open(entry) {
@@ -174,7 +170,7 @@ pub(super) fn sentence(entry: &Entry<'_>, view: View<'_>) -> String {
     }
 }
 
-/// The NamespacedCloudProfiles among the users: `garden-x/a (adjusts)`.
+/// Lists the NamespacedCloudProfiles, such as `garden-x/a (adjusts)`.
 pub(super) fn children(users: &[User<'_>], view: View<'_>) -> String {
     let mut all: Vec<(&Item<'_>, &str)> = Vec::new();
     for user in users {
@@ -198,7 +194,7 @@ pub(super) fn children(users: &[User<'_>], view: View<'_>) -> String {
     list(all.len(), "NamespacedCloudProfile", view.expand, named)
 }
 
-/// The Shoots among the users with their pools: `garden-x/a (pool1, pool2)`.
+/// Lists the Shoots with their pools, such as `garden-x/a (pool1, pool2)`.
 pub(super) fn shoots(users: &[User<'_>], view: View<'_>) -> String {
     let expand = view.expand;
     let of_shoots: Vec<&User<'_>> = users
@@ -227,7 +223,7 @@ pub(super) fn shoots(users: &[User<'_>], view: View<'_>) -> String {
         let written = group
             .iter()
             .find_map(|user| user.written)
-            .map(|written| format!("made of {written}"));
+            .map(|written| format!("resolved from {written}"));
         let pools = (!pools.is_empty()).then(|| format!("{}{more}", pools[..shown].join(", ")));
         let inside: Vec<String> = place.into_iter().chain(pools).chain(written).collect();
         if inside.is_empty() {
@@ -239,7 +235,7 @@ pub(super) fn shoots(users: &[User<'_>], view: View<'_>) -> String {
     list(groups().count(), "Shoot", expand, named)
 }
 
-/// The worker pool of a user.
+/// Returns the worker pool that a use refers to.
 pub(super) fn pool<'t>(user: &User<'t>) -> Option<&'t str> {
     match user.how {
         How::Shoot { pool, .. } => pool.filter(|pool| !pool.is_empty()),
@@ -247,12 +243,12 @@ pub(super) fn pool<'t>(user: &User<'t>) -> Option<&'t str> {
     }
 }
 
-/// Whether a Shoot as a whole uses an entry.
+/// Returns whether the use is by the control plane rather than a pool.
 fn is_whole(user: &User<'_>) -> bool {
     matches!(user.how, How::Shoot { pool: None, .. })
 }
 
-/// Names, or some of them and how many there are.
+/// Joins names, abbreviating a long list.
 fn list(total: usize, what: &str, expand: bool, names: impl Iterator<Item = String>) -> String {
     if expand || total <= NAMED {
         return commas(&names.collect::<Vec<_>>());
@@ -266,7 +262,7 @@ fn list(total: usize, what: &str, expand: bool, names: impl Iterator<Item = Stri
     )
 }
 
-/// The remark on references that lead to no profile.
+/// Lists the objects whose profile is missing, if any.
 pub(super) fn dangling(view: &View<'_>) -> Option<String> {
     let all = &view.uses.dangling;
     if all.is_empty() {
@@ -290,7 +286,7 @@ pub(super) fn dangling(view: &View<'_>) -> Option<String> {
         "refer to profiles that are"
     };
     Some(format!(
-        "{} {lead} not among the files: {}",
+        "{} {lead} not in the input: {}",
         count(all.len(), "object"),
         list(all.len(), "object", view.expand, names)
     ))

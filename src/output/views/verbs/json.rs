@@ -1,53 +1,53 @@
-//! The verbs as JSON: types of their own, a contract.
+//! The versioned JSON format of `verbs`.
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::Needs;
 
-/// The version of the contract of `cpcap verbs --format json`.
+/// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// What `cpcap verbs --format json` prints.
+/// The output of `cpcap verbs --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct VerbsReport<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     schema_version: u32,
-    /// The NamespacedCloudProfiles, in the order of files and documents.
+    /// The NamespacedCloudProfiles, in input order.
     objects: Vec<JsonObject<'a>>,
 }
 
 /// A NamespacedCloudProfile.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonObject<'a> {
-    /// The file as named.
+    /// The file path.
     file: &'a str,
-    /// The position of the document in the file, from 0.
+    /// The zero-based index of the YAML document in the file.
     document: usize,
-    /// `metadata.namespace`; left out where it is missing.
+    /// `metadata.namespace`, if set.
     #[serde(skip_serializing_if = "str::is_empty")]
     namespace: &'a str,
-    /// `metadata.name`; left out where it is missing.
+    /// `metadata.name`, if set.
     #[serde(skip_serializing_if = "str::is_empty")]
     name: &'a str,
-    /// Whether applying it creates or updates.
+    /// Whether applying the manifest creates or updates the object.
     #[schemars(extend("enum" = ["create", "update"]))]
     operation: &'a str,
-    /// The custom verbs that this needs on `namespacedcloudprofiles` of `core.gardener.cloud`.
+    /// The required custom verbs on `namespacedcloudprofiles.core.gardener.cloud`.
     verbs: Vec<JsonVerb>,
 }
 
 /// A custom verb.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonVerb {
-    /// The field of which setting or changing needs it.
+    /// The field that requires the verb.
     field: String,
     /// The verb.
     verb: &'static str,
 }
 
-/// The verbs as JSON.
+/// Builds the JSON output.
 #[must_use]
 pub fn json<'a>(needs: &'a [Needs<'_>]) -> VerbsReport<'a> {
     let objects = needs.iter().map(|needs| JsonObject {

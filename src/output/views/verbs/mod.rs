@@ -1,5 +1,5 @@
-//! The custom verbs that objects need: as a table, as JSON, and as the RBAC objects that grant
-//! them.
+//! Renders the custom RBAC verbs that NamespacedCloudProfiles require, as a table, JSON or RBAC
+//! manifests.
 
 mod json;
 mod rbac;
@@ -12,7 +12,7 @@ pub use json::{VerbsReport, json};
 pub use rbac::{Subject, rbac};
 pub(crate) use text::document;
 
-/// A NamespacedCloudProfile and what applying it needs.
+/// The verbs that are required to apply a NamespacedCloudProfile.
 #[derive(Debug)]
 pub struct Needs<'a> {
     pub item: &'a Item<'a>,
@@ -22,11 +22,12 @@ pub struct Needs<'a> {
     pub verbs: Vec<Verb>,
 }
 
-/// The remark on the spelling, where it matters.
+/// Returns a warning about the spelling of the machine images verb, if it is required.
 fn spelling(needs: &[Needs<'_>]) -> Option<&'static str> {
     let mixed = |verb: &Verb| verb.field == "machineImages";
     let matters = needs.iter().any(|needs| needs.verbs.iter().any(mixed));
     matters.then_some(
-        "GEP-25 spells it modify-spec-machineImages; the server checks modify-spec-machineimages.",
+        "GEP-25 spells it modify-spec-machineImages; the API server checks \
+         modify-spec-machineimages.",
     )
 }

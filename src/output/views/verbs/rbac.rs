@@ -32,10 +32,10 @@ impl Subject {
     }
 }
 
-/// The objects as YAML; nothing where no verb is needed.
+/// Returns the manifests as YAML, or an empty string if no verb is required.
 ///
 /// # Errors
-/// Never in practice.
+/// Fails only if serialization does.
 pub fn rbac(needs: &[Needs<'_>], name: &str, subjects: &[&Subject]) -> io::Result<String> {
     let mut namespaces: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for needs in needs.iter().filter(|needs| !needs.verbs.is_empty()) {
@@ -48,21 +48,20 @@ pub fn rbac(needs: &[Needs<'_>], name: &str, subjects: &[&Subject]) -> io::Resul
     let mut comments = Vec::new();
     if subjects.is_empty() {
         comments.push(
-            "Replace the subject REPLACE-ME, or name one with --user, --group or \
-            --service-account.",
+            "Replace the subject REPLACE-ME, or pass --user, --group or --service-account.",
         );
     }
     comments.extend(spelling(needs));
     if namespaces.contains_key("") {
         comments.push(
-            "Some objects name no namespace: apply their Role and RoleBinding in the \
-            one that they will have (kubectl -n).",
+            "Some objects have no namespace. Apply their Role and RoleBinding to the target \
+             namespace with kubectl -n.",
         );
     }
     let subjects: Vec<Json> = if subjects.is_empty() {
         vec![placeholder.json()]
     } else {
-        subjects.iter().map(|of| of.json()).collect()
+        subjects.iter().map(|subject| subject.json()).collect()
     };
     let mut documents = Vec::new();
     for (namespace, verbs) in &namespaces {

@@ -1,4 +1,4 @@
-//! The verbs as a table.
+//! The text format of `verbs`.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +13,10 @@ pub(crate) fn document(needs: &[Needs<'_>]) -> Document {
         return document;
     }
     let mut known = BTreeMap::new();
-    for of in needs {
-        *known.entry(of.item.key()).or_insert(0) += 1;
+    for required in needs {
+        *known.entry(required.item.key()).or_insert(0) += 1;
     }
-    let mut table = Table::new(["Object", "To", "Field", "Verb"], Widths::Natural);
+    let mut table = Table::new(["Object", "Operation", "Field", "Verb"], Widths::Natural);
     for needs in needs {
         let meta = &needs.item.object.meta;
         let name = if meta.name.is_empty() {
@@ -25,7 +25,7 @@ pub(crate) fn document(needs: &[Needs<'_>]) -> Document {
             (*meta.name).to_owned()
         };
         let object = qualified(*meta.namespace, &name);
-        // Two landscapes may have objects of one name.
+        // Objects in different landscapes can have the same name.
         let repeated = known
             .get(&needs.item.key())
             .is_some_and(|number| *number > 1);

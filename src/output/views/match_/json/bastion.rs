@@ -1,4 +1,4 @@
-//! The JSON of a bastion.
+//! The JSON output of `match --bastion`.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -8,91 +8,92 @@ use crate::analysis::messages::bastion as say;
 use crate::gardener::matching::{Bastion, By, Chosen, NoBastion, Passed, Unfit, passed};
 use crate::output::views::match_::{Look, ProfileView, bastion as answer};
 
-/// What a bastion gets. What the choice did not come to is left out.
+/// The selection for a bastion. Fields that could not be determined are omitted.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct JsonBastion<'a> {
-    /// Whether one can be started in any of the regions.
+    /// Whether a bastion can start in any requested region.
     works: bool,
     /// The machine type.
     #[serde(skip_serializing_if = "Option::is_none")]
     machine_type: Option<JsonChosen<'a>>,
-    /// Its architecture.
+    /// The machine type's architecture.
     #[serde(skip_serializing_if = "Option::is_none")]
     architecture: Option<&'a str>,
     /// The image.
     #[serde(skip_serializing_if = "Option::is_none")]
     image: Option<JsonChosen<'a>>,
-    /// The version as the profile has it.
+    /// The version as listed in the profile.
     #[serde(skip_serializing_if = "Option::is_none")]
     version: Option<JsonChosen<'a>>,
-    /// The version as the extension looks it up: always three numbers.
+    /// The version that the extension looks up, normalized to three components.
     #[serde(skip_serializing_if = "Option::is_none")]
     canonical_version: Option<String>,
-    /// Whether the version fits the machine type; of a version that is named nobody asks.
+    /// Whether the version is compatible with the machine type. Gardener does not check this for a
+    /// configured version.
     #[serde(skip_serializing_if = "Option::is_none")]
     fits: Option<bool>,
-    /// Why no bastion can be told.
+    /// The reason why no bastion can be selected.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = NoBastion::CODES))]
     reason: Option<NoBastion<'a>>,
-    /// The same for people.
+    /// A human-readable description of the reason.
     #[serde(skip_serializing_if = "Option::is_none")]
     message: Option<String>,
-    /// What it gets, region by region; left out where cpcap does not know the provider.
+    /// The provider images by region. Omitted if the provider is not supported.
     #[serde(skip_serializing_if = "Option::is_none")]
     artifacts: Option<Vec<JsonArtifact<'a>>>,
-    /// The regions in no zone of which the machine type is available.
+    /// The regions in which no zone offers the machine type.
     unavailable_in: Vec<&'a str>,
-    /// The architectures that a smaller machine type must have to be taken instead of one before
-    /// it; empty: any.
+    /// The architectures that a smaller machine type needs in order to replace an earlier
+    /// candidate. Empty means any.
     wanted_architectures: Vec<&'a str>,
-    /// What was looked at; only with `--explain`.
+    /// The candidates that were considered. Present only with `--explain`.
     #[serde(skip_serializing_if = "Option::is_none")]
     candidates: Option<Candidates<'a>>,
 }
 
-/// What was chosen.
+/// A selected machine type, image or version.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonChosen<'a> {
-    /// Its name.
+    /// The selected name or version.
     name: &'a str,
-    /// By what: `spec.bastion` names it; it is the first usable machine type, or one with fewer
-    /// CPUs; the first image with a supported version that fits, or the highest such version.
+    /// The selection rule: set in `spec.bastion`, first usable machine type, fewer CPUs, first
+    /// image with a compatible supported version, or highest such version.
     #[schemars(with = "String", extend("enum" = By::CODES))]
     by: By,
 }
 
-/// What was looked at.
+/// The candidates that were considered.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct Candidates<'a> {
-    /// The machine types; none where one is named.
+    /// The candidate machine types. Empty if `spec.bastion` specifies one.
     machine_types: Vec<MachineCandidate<'a>>,
-    /// The image versions, up to the last of the image that is chosen.
+    /// The candidate versions, up to and including those of the selected image.
     versions: Vec<VersionCandidate<'a>>,
 }
 
-/// A machine type that was looked at.
+/// A candidate machine type.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct MachineCandidate<'a> {
     /// The machine type.
     machine_type: &'a str,
-    /// Why it is not taken; left out of the one that is.
+    /// The reason why it was skipped. Omitted for the selected machine type.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = Passed::CODES))]
     reason: Option<Passed>,
 }
 
-/// An image version that was looked at.
+/// A candidate image version.
 #[derive(Debug, Serialize, JsonSchema)]
 struct VersionCandidate<'a> {
     /// The image.
     image: &'a str,
     /// The version.
     version: &'a str,
-    /// Why it cannot be taken; left out where it can.
+    /// The reason why it is not eligible, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = Unfit::CODES))]
     reason: Option<Unfit<'a>>,

@@ -1,4 +1,4 @@
-//! The JSON of `match`, a contract with a version: own types, not a dump of the inner ones.
+//! The versioned JSON format of `match`, independent of the internal types.
 
 mod bastion;
 
@@ -19,26 +19,25 @@ use crate::output::views::match_::{Look, ProfileView, regions, words};
 
 use bastion::JsonBastion;
 
-/// The version of the contract. It rises when a part changes its meaning or goes; parts may come
-/// without it.
+/// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// What `cpcap match --format json` prints.
+/// The output of `cpcap match --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MatchReport<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     schema_version: u32,
-    /// The time that the answer is for, RFC 3339.
+    /// The reference time for classifications, in RFC 3339 format.
     now: String,
-    /// Whether a new worker pool can use anything of what was asked for, or a bastion can be
-    /// started; then the exit code is 0.
+    /// Whether a new worker pool can use any requested combination, or the bastion can start. If
+    /// so, the exit code is 0.
     fits: bool,
-    /// The profiles that have something of what was asked for.
+    /// The profiles that contain a requested entry.
     profiles: Vec<JsonProfile<'a>>,
 }
 
-/// A profile and the answer to what was asked of it.
+/// The result of the query for one profile.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct JsonProfile<'a> {
@@ -50,23 +49,24 @@ struct JsonProfile<'a> {
     namespace: Option<&'a str>,
     /// The profile's name.
     name: &'a str,
-    /// The parent of a NamespacedCloudProfile, into which it was merged.
+    /// The parent that a NamespacedCloudProfile was merged with.
     #[serde(skip_serializing_if = "Option::is_none")]
     parent: Option<&'a str>,
-    /// The file that it stands in.
+    /// The file that contains the profile.
     file: &'a str,
-    /// Position of the document in the file, from 0.
+    /// The zero-based index of the YAML document in the file.
     document: usize,
-    /// Whether capabilities decide, or the legacy architectures.
+    /// Whether the profile uses capabilities or the legacy architecture fields.
     #[schemars(extend("enum" = ["capabilities", "legacy"]))]
     format: &'a str,
     /// `spec.machineCapabilities`, in order of preference; empty in the legacy format.
     machine_capabilities: Vec<Definition<'a>>,
-    /// The answers. Each holds for every machine type in it together with every version in it.
+    /// The results. Each applies to every combination of its machine types and versions.
     answers: Vec<JsonAnswer<'a>>,
-    /// What Shoots get that leave the image or the version open.
+    /// The defaults for worker pools that omit the image or version.
     defaults: Vec<JsonDefault<'a>>,
-    /// What a bastion gets; only with `--bastion`, and then answers and defaults are empty.
+    /// The bastion selection. Present only with `--bastion`, which leaves `answers` and `defaults`
+    /// empty.
     #[serde(skip_serializing_if = "Option::is_none")]
     bastion: Option<JsonBastion<'a>>,
 }
@@ -80,40 +80,39 @@ struct Definition<'a> {
     values: Vec<&'a str>,
 }
 
-/// Machine types and versions of an image.
+/// The result for a group of machine types and a group of image versions.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct JsonAnswer<'a> {
-    /// The machine types; nothing tells them apart.
+    /// Machine types that are equivalent for matching.
     machine_types: Vec<&'a str>,
     /// The image.
     image: &'a str,
-    /// The versions, the newest first; only their life cycles differ.
+    /// Versions that differ only in their lifecycle, newest first.
     versions: Vec<JsonVersion<'a>>,
     /// Whether a new worker pool can use any of the versions now: the verdict is `fits`, the
     /// machine types are usable, and a version is active.
     fits: bool,
-    /// What admission says of the machine types and versions, whatever the time.
+    /// The admission result, ignoring classifications.
     #[schemars(with = "String", extend("enum" = Verdict::CODES))]
     verdict: Verdict,
-    /// Whether the machine types are usable; with others admission refuses a Shoot.
+    /// Whether the machine types are usable. The API server rejects new pools with unusable ones.
     usable: bool,
-    /// The regions, of those that were asked for, in no zone of which the machine types are
-    /// available; left out where there are none.
+    /// The requested regions in which no zone offers the machine types. Omitted if empty.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     unavailable_in: Vec<&'a str>,
-    /// What the machine types have, after defaulting.
+    /// The machine types' capabilities after defaulting.
     machine_type: Vec<JsonSide<'a>>,
-    /// The flavors, in the order of the profile. In the legacy format one, which stands for the
-    /// version's architectures.
+    /// The flavors in profile order. In the legacy format, a single flavor represents the version's
+    /// architectures.
     flavors: Vec<JsonFlavor<'a>>,
-    /// The selection among the flavors; left out in the legacy format.
+    /// The flavor selection, independent of the region. Omitted in the legacy format.
     #[serde(skip_serializing_if = "Option::is_none")]
     selection: Option<JsonSelection<'a>>,
-    /// The selection that the operator guide documents, where it ends differently.
+    /// The selection according to the operator guide, if its result differs.
     #[serde(skip_serializing_if = "Option::is_none")]
     documented: Option<JsonSelection<'a>>,
-    /// The rows of bits; only with `--explain`.
+    /// The bit table. Present only with `--explain`.
     #[serde(skip_serializing_if = "Option::is_none")]
     rows: Option<JsonRows<'a>>,
 }
@@ -124,110 +123,109 @@ struct JsonAnswer<'a> {
 struct JsonVersion<'a> {
     /// The version.
     version: &'a str,
-    /// Its path.
+    /// The field path.
     field: String,
     /// Its classification now; usually `unavailable`, `preview`, `supported`, `deprecated` or
     /// `expired`.
     classification: &'a str,
     /// Whether it is neither expired nor unavailable.
     active: bool,
-    /// All changes of its classification, past ones too.
+    /// All past and future classification changes.
     changes: Vec<Change<'a>>,
-    /// What workers get, region by region; left out where cpcap does not know the provider.
+    /// The provider images by region. Omitted if the provider is not supported.
     #[serde(skip_serializing_if = "Option::is_none")]
     artifacts: Option<Vec<JsonArtifact<'a>>>,
 }
 
-/// What workers get in some regions.
+/// The provider image for a group of regions.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct JsonArtifact<'a> {
-    /// The regions; of a provider whose artifacts are the same everywhere all that were asked for.
+    /// The regions. For a provider with global images, all requested regions.
     regions: Vec<&'a str>,
-    /// The fields of `providerConfig` that name the artifact; left out where there is none.
+    /// The `providerConfig` fields that identify the image. Omitted if no image is found.
     #[serde(skip_serializing_if = "Option::is_none")]
     artifact: Option<BTreeMap<&'static str, &'a str>>,
-    /// The position of the flavor in `capabilityFlavors` of `providerConfig`; left out in the old
-    /// format.
+    /// The index in `capabilityFlavors` of `providerConfig`. Omitted in the legacy format.
     #[serde(skip_serializing_if = "Option::is_none")]
     flavor: Option<usize>,
-    /// Why there is none.
+    /// The reason why no image is found.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(extend("enum" = NoArtifact::CODES))]
     reason: Option<&'static str>,
-    /// The same for people.
+    /// A human-readable description of the reason.
     #[serde(skip_serializing_if = "Option::is_none")]
     message: Option<String>,
 }
 
-/// A change of a classification.
+/// A classification change.
 #[derive(Debug, Serialize, JsonSchema)]
 struct Change<'a> {
-    /// When, RFC 3339; it takes effect just after.
+    /// The time after which it takes effect, in RFC 3339 format.
     time: String,
-    /// To what.
+    /// The new classification.
     classification: &'a str,
 }
 
-/// The values that one side has for a capability.
+/// The values of one capability for a machine type or flavor.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonSide<'a> {
     /// The capability.
     capability: &'a str,
     /// The values.
     values: Vec<&'a str>,
-    /// Where they come from: written down; left out, so that all values count; or taken from the
-    /// legacy architectures when the profile got its vocabulary.
+    /// Whether the values are explicit, defaulted to all defined values, or converted from legacy
+    /// architectures.
     #[schemars(with = "String", extend("enum" = ValuesOrigin::CODES))]
     origin: ValuesOrigin,
 }
 
-/// A flavor beside the machine types.
+/// A flavor compared with the machine types.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonFlavor<'a> {
-    /// Its position in `capabilityFlavors`, from 0.
+    /// The zero-based index in `capabilityFlavors`.
     index: usize,
-    /// Whether it fits.
+    /// Whether the flavor is compatible.
     compatible: bool,
-    /// What it has, after defaulting.
+    /// The flavor's capabilities after defaulting.
     capabilities: Vec<JsonSide<'a>>,
     /// The capabilities in which it has no value in common with the machine types.
     clashes: Vec<&'a str>,
 }
 
-/// A selection among flavors; numbers are positions in `capabilityFlavors`.
+/// A flavor selection. Numbers are indexes into `capabilityFlavors`.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonSelection<'a> {
-    /// The flavors to choose from.
+    /// The compatible flavors.
     compatible: Vec<usize>,
-    /// The eliminations.
+    /// The elimination steps, in order.
     steps: Vec<JsonStep<'a>>,
-    /// The flavor that is taken; left out where none is.
+    /// The selected flavor, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     selected: Option<usize>,
-    /// Flavors that cannot be told apart: the server admits them, and creating machines fails.
+    /// Equally preferred flavors. The API server accepts them, but machine creation fails.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     ambiguous: Vec<usize>,
 }
 
-/// An elimination.
+/// An elimination step.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonStep<'a> {
     /// The capability.
     capability: &'a str,
-    /// The value; flavors that do not list it drop out.
+    /// The value that a flavor must list to remain a candidate.
     value: &'a str,
-    /// Whether it is the best value that any of the flavors has for the capability, or a further
+    /// Whether this is the candidates' most preferred value for the capability, or an additional
     /// one.
     #[schemars(with = "String", extend("enum" = TieBreak::CODES))]
     rule: TieBreak,
-    /// The flavors that stay.
+    /// The remaining flavors.
     kept: Vec<usize>,
-    /// The flavors that drop out.
+    /// The eliminated flavors.
     dropped: Vec<usize>,
 }
 
-/// Rows of bits, one character for each column.
+/// Capabilities as bit strings, with one character per column.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct JsonRows<'a> {
@@ -239,7 +237,7 @@ struct JsonRows<'a> {
     flavors: Vec<String>,
 }
 
-/// A column of the rows.
+/// A column of the bit table.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonColumn<'a> {
     /// The capability.
@@ -248,28 +246,28 @@ struct JsonColumn<'a> {
     value: &'a str,
 }
 
-/// What a Shoot gets that leaves the image or the version open.
+/// The default for a worker pool that omits the image or version.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct JsonDefault<'a> {
     /// The machine types of the worker pool.
     machine_types: Vec<&'a str>,
-    /// The image that the Shoot names; left out where it names none.
+    /// The image that the pool specifies, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     image: Option<&'a str>,
-    /// The version, or the beginning of one, that the Shoot has; left out where it has none.
+    /// The version or version prefix that the pool specifies, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     version: Option<&'a str>,
-    /// What it gets; left out where it keeps what it has, or is refused.
+    /// The defaulted version. Omitted if the pool is unchanged or rejected.
     #[serde(skip_serializing_if = "Option::is_none")]
     gets: Option<Gets<'a>>,
-    /// Why the server refuses the Shoot; left out where it does not.
+    /// The reason why the API server rejects the Shoot, if it does.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = DefaultFault::CODES))]
     refused: Option<&'a DefaultFault>,
 }
 
-/// The image version that a Shoot gets.
+/// A defaulted image version.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct Gets<'a> {
@@ -279,13 +277,13 @@ struct Gets<'a> {
     version: &'a str,
     /// Its classification now.
     classification: &'a str,
-    /// Whether nothing better than a deprecated version fits.
+    /// Whether all compatible candidates are deprecated.
     only_deprecated: bool,
-    /// Whether admission then accepts it: not what is expired or unavailable.
+    /// Whether admission accepts the version. It rejects expired and unavailable ones.
     admitted: bool,
 }
 
-/// The answers as JSON.
+/// Builds the JSON output.
 #[must_use]
 pub fn json<'v>(
     profiles: &'v [ProfileView<'_, '_, '_>],
@@ -341,7 +339,7 @@ fn profile<'v>(view: &'v ProfileView<'_, '_, '_>, look: Look) -> JsonProfile<'v>
         bastion: view
             .bastion
             .as_ref()
-            .map(|of| bastion::bastion(view, of, look)),
+            .map(|selection| bastion::bastion(view, selection, look)),
     }
 }
 
