@@ -13,7 +13,11 @@ pub use crate::{
 
 #[doc(hidden)]
 pub mod table {
-    pub use crate::output::views::{config as settings, match_ as matching, table as matrix, *};
+    pub use crate::output::views::{config as settings, match_ as matching, *};
+
+    pub mod matrix {
+        pub use crate::{ops::table::*, output::views::table::*};
+    }
 }
 
 /// Re-exports [`crate::analysis::landscape`].

@@ -9,3 +9,4 @@ pub mod migrate;
 pub mod resolve;
 pub mod retire;
 pub mod risk;
+pub mod table;

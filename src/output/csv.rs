@@ -1,14 +1,18 @@
 //! Writes RFC 4180 CSV.
 
-/// Adds a field, in quotes where it needs them.
+/// Appends a field, quoted if necessary. A value that a spreadsheet would evaluate as a formula gets
+/// a leading apostrophe.
 pub(crate) fn field(out: &mut String, value: &str) {
+    let guard = if is_formula(value) { "'" } else { "" };
     if value.contains([',', '"', '\n', '\r']) {
-        out.push('"');
-        out.push_str(&value.replace('"', "\"\""));
-        out.push('"');
+        out.extend(["\"", guard, &value.replace('"', "\"\""), "\""]);
     } else {
-        out.push_str(value);
+        out.extend([guard, value]);
     }
+}
+
+fn is_formula(value: &str) -> bool {
+    value.starts_with(['\t', '\r']) || value.trim_start().starts_with(['=', '+', '-', '@'])
 }
 
 /// Appends comma-separated fields.

@@ -16,6 +16,7 @@ use crate::base::finding::Severity;
 use crate::base::sanitize;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::output::Look;
+use crate::output::runner_commands::escape_runner_commands;
 use crate::output::wrap::{Long, width, wrap};
 
 /// Lines of context around a label.
@@ -56,16 +57,16 @@ pub(crate) struct Title<'e> {
 
 impl Title<'_> {
     /// Formats the title, wrapping it if necessary.
-    fn text(self, most: usize) -> String {
+    fn text(self, limit: usize) -> String {
         let of_input = sanitize::line(self.of_input);
         if self.own.is_empty() || of_input.is_empty() {
             return format!("{}{of_input}", self.own);
         }
-        if self.own_width + 1 + width(&of_input) <= most {
+        if self.own_width + 1 + width(&of_input) <= limit {
             return format!("{} {of_input}", self.own);
         }
-        let room = most.saturating_sub(2);
-        let lines = wrap(&of_input, room, room, Long::RunsOver);
+        let available = limit.saturating_sub(2);
+        let lines = wrap(&of_input, available, available, Long::RunsOver);
         format!("{}\n  {}", self.own, lines.join("\n  "))
     }
 }
@@ -121,9 +122,9 @@ impl<'a> Artist<'a> {
                 .filter(|start| line.contains(start))
                 .unwrap_or(line.start);
             let column = source.text().get(cut..hook).map_or(0, width);
-            let room = self.width.saturating_sub(LABEL_GUTTER + column);
-            let room = room.max(NARROWEST);
-            let lines = wrap(&sanitize::text(text), room, room, Long::RunsOver);
+            let available = self.width.saturating_sub(LABEL_GUTTER + column);
+            let available = available.max(NARROWEST);
+            let lines = wrap(&sanitize::text(text), available, available, Long::RunsOver);
             LabeledSpan::new_with_span(Some(lines.join("\n")), span_of(source, *span))
         };
         let first = LabeledSpan::new_primary_with_span(None, span_of(source, excerpt.place.span));
@@ -146,9 +147,14 @@ impl<'a> Artist<'a> {
             .render_report(out, &picture)
             .map_err(|_| io::Error::other("an excerpt could not be drawn"))?;
         // Remove miette's blank line after the title, to keep long reports compact.
-        if let Some(blank) = out[start..].find("\n\n").filter(|_| excerpt.title.is_some()) {
+        if let Some(blank) = out[start..]
+            .find("\n\n")
+            .filter(|_| excerpt.title.is_some())
+        {
             out.remove(start + blank);
         }
+        let drawn = escape_runner_commands(out.split_off(start));
+        out.push_str(&drawn);
         Ok(())
     }
 }

@@ -42,9 +42,9 @@ struct Columns {
 
 impl Grid {
     pub(super) fn write(&self, look: Look, out: &mut String) {
-        let says = |column: usize| self.cells().any(|cells| !cells[column].text.is_empty());
+        let has_content = |column: usize| self.cells().any(|cells| !cells[column].text.is_empty());
         let shown: Vec<bool> = (0..self.heading.len())
-            .map(|at| !self.optional.contains(&at) || says(at))
+            .map(|at| !self.optional.contains(&at) || has_content(at))
             .collect();
         let mut columns = Some(self.columns(&shown, look.width));
         if self.folds && columns.as_ref().is_some_and(|columns| !columns.fits) {
@@ -95,9 +95,9 @@ impl Grid {
 
     /// Starts from the content widths and shrinks the widest columns, splitting short words only as
     /// a last resort.
-    fn columns(&self, shown: &[bool], most: usize) -> Columns {
+    fn columns(&self, shown: &[bool], limit: usize) -> Columns {
         let mut widths: Vec<usize> = self.heading.iter().map(|text| width(text)).collect();
-        let mut least: Vec<usize> = self
+        let mut minimums: Vec<usize> = self
             .heading
             .iter()
             .map(|text| narrowest(text, false))
@@ -105,7 +105,7 @@ impl Grid {
         for cells in self.cells() {
             for (at, cell) in cells.iter().enumerate() {
                 widths[at] = widths[at].max(width(&cell.text));
-                least[at] = least[at].max(narrowest(&cell.text, at == self.names));
+                minimums[at] = minimums[at].max(narrowest(&cell.text, at == self.names));
             }
         }
         for (width, shown) in widths.iter_mut().zip(shown) {
@@ -117,20 +117,20 @@ impl Grid {
                 .filter(|shown| **shown)
                 .count()
                 .saturating_sub(1);
-        let room = most.saturating_sub(self.indent + gaps);
-        narrow(&mut widths, &least, room);
-        let fits = widths.iter().sum::<usize>() <= room;
+        let available = limit.saturating_sub(self.indent + gaps);
+        narrow(&mut widths, &minimums, available);
+        let fits = widths.iter().sum::<usize>() <= available;
         let mut broken = vec![NARROWEST; widths.len()];
-        broken[self.names] = least[self.names];
-        narrow(&mut widths, &broken, room);
+        broken[self.names] = minimums[self.names];
+        narrow(&mut widths, &broken, available);
         Columns { widths, fits }
     }
 
     /// Writes a row, wrapping wide cells.
     fn line(&self, columns: &Columns, cells: &[Span], look: Look, out: &mut String) {
-        let shown = |(cell, most): (&Span, &usize)| {
-            if *most > 0 {
-                wrap(&cell.text, *most, *most, Long::Breaks)
+        let shown = |(cell, limit): (&Span, &usize)| {
+            if *limit > 0 {
+                wrap(&cell.text, *limit, *limit, Long::Breaks)
             } else {
                 Vec::new()
             }
@@ -138,17 +138,17 @@ impl Grid {
         let wrapped: Vec<Vec<String>> = cells.iter().zip(&columns.widths).map(shown).collect();
         for at in 0..wrapped.iter().map(Vec::len).max().unwrap_or(0) {
             let mut line = " ".repeat(self.indent);
-            for ((lines, cell), most) in wrapped
+            for ((lines, cell), limit) in wrapped
                 .iter()
                 .zip(cells)
                 .zip(&columns.widths)
-                .filter(|(_, most)| **most > 0)
+                .filter(|(_, limit)| **limit > 0)
             {
                 let text = lines.get(at).map_or("", String::as_str);
                 line.push_str(&painted(text, cell.style, look));
                 line.extend(std::iter::repeat_n(
                     ' ',
-                    most.saturating_sub(width(text)) + GAP.len(),
+                    limit.saturating_sub(width(text)) + GAP.len(),
                 ));
             }
             out.push_str(line.trim_end());
@@ -162,23 +162,23 @@ impl Grid {
         for (at, ((heading, cell), _)) in
             lines.filter(|(_, ((_, cell), shown))| **shown && !cell.text.is_empty())
         {
-            let (first, behind) = if at == 0 {
+            let (first, label_width) = if at == 0 {
                 (self.indent, 0)
             } else {
                 (2 * self.indent, LABEL)
             };
-            let room = look.width.saturating_sub(first + behind);
-            if at == self.names && width(&cell.text) > room {
+            let available = look.width.saturating_sub(first + label_width);
+            if at == self.names && width(&cell.text) > available {
                 below(first, format!("{heading}: {}", cell.text), look, out);
                 continue;
             }
-            for (n, line) in wrap(&cell.text, room, room, Long::Breaks)
+            for (n, line) in wrap(&cell.text, available, available, Long::Breaks)
                 .iter()
                 .enumerate()
             {
                 let label = if at > 0 && n == 0 { *heading } else { "" };
                 out.push_str(&format!(
-                    "{:first$}{label:behind$}{}\n",
+                    "{:first$}{label:label_width$}{}\n",
                     "",
                     painted(line, cell.style, look)
                 ));
@@ -198,13 +198,13 @@ fn below(indent: usize, text: String, look: Look, out: &mut String) {
     terminal::block(&Block::Paragraph(paragraph), look, out);
 }
 
-fn narrow(widths: &mut [usize], least: &[usize], room: usize) {
-    while widths.iter().sum::<usize>() > room {
-        let gives = widths
+fn narrow(widths: &mut [usize], minimums: &[usize], available: usize) {
+    while widths.iter().sum::<usize>() > available {
+        let shrinkable = widths
             .iter_mut()
-            .zip(least)
-            .filter(|(width, least)| **width > **least);
-        match gives.max_by_key(|(width, _)| **width) {
+            .zip(minimums)
+            .filter(|(width, minimums)| **width > **minimums);
+        match shrinkable.max_by_key(|(width, _)| **width) {
             Some((widest, _)) => *widest -= 1,
             None => break,
         }

@@ -112,9 +112,9 @@ fn timed(text: &str) -> Markup {
 }
 
 fn grid(grid: &Grid) -> Markup {
-    let says = |column: usize| grid.cells().any(|cells| !cells[column].text.is_empty());
+    let has_content = |column: usize| grid.cells().any(|cells| !cells[column].text.is_empty());
     let shown: Vec<usize> = (0..grid.heading.len())
-        .filter(|at| !grid.optional.contains(at) || says(*at))
+        .filter(|at| !grid.optional.contains(at) || has_content(*at))
         .collect();
     html! {
         div.scroll tabindex="0" {

@@ -94,6 +94,8 @@ fn escape_cell(text: &str) -> String {
 
 /// Escapes only the characters that would act as markup, so that the source stays readable.
 fn escaped(text: &str, code: &[Range<usize>], cell: bool) -> String {
+    let (text, code) = quote_references(text, code);
+    let text = text.as_str();
     let mut plain = vec![true; text.len()];
     code.iter()
         .for_each(|range| plain[range.clone()].fill(false));
@@ -176,15 +178,69 @@ fn opener(text: &str) -> Option<usize> {
 /// them.
 pub(crate) fn escape_comment(text: &str) -> String {
     let text = sanitize::prose(text);
+    let (text, spans) = quote_references(&text, &code(&text));
     let mut escaped = String::with_capacity(text.len());
     let mut at = 0;
-    for code in code(&text) {
+    for code in spans {
         plain(&text[at..code.start], &mut escaped);
         escaped.push_str(&text[code.clone()]);
         at = code.end;
     }
     plain(&text[at..], &mut escaped);
     escaped
+}
+
+/// Wraps mentions, issue references and URLs in code spans, and returns the new text with all its
+/// code spans. Escaping is not enough, because GitHub and GitLab link them after rendering.
+fn quote_references(text: &str, code: &[Range<usize>]) -> (String, Vec<Range<usize>>) {
+    let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"@#!_-./:".contains(c);
+    let (mut out, mut spans) = (String::with_capacity(text.len()), Vec::new());
+    let mut position = 0;
+    for span in code
+        .iter()
+        .cloned()
+        .chain(std::iter::once(text.len()..text.len()))
+    {
+        for piece in text[position..span.start].split_inclusive(is_separator) {
+            let word = piece.trim_end_matches(|c| is_separator(c) || matches!(c, '.' | ':'));
+            if is_reference(word) {
+                // Adjacent backticks would merge into a longer delimiter.
+                if out.ends_with('`') {
+                    out.push(' ');
+                }
+                spans.push(out.len()..out.len() + word.len() + 2);
+                out.extend(["`", word, "`"]);
+                if text[position + word.len()..].starts_with('`') {
+                    out.push(' ');
+                }
+                out.push_str(&piece[word.len()..]);
+            } else {
+                out.push_str(piece);
+            }
+            position += piece.len();
+        }
+        position = span.end;
+        if !span.is_empty() {
+            spans.push(out.len()..out.len() + span.len());
+            out.push_str(&text[span]);
+        }
+    }
+    (out, spans)
+}
+
+/// Returns whether a word contains `@name`, `#1`, `!1`, `GH-1` or a URL.
+fn is_reference(word: &str) -> bool {
+    let bytes = word.as_bytes();
+    (0..bytes.len()).any(|start| {
+        matches!(
+            bytes[start..],
+            [b'@', _, ..]
+                | [b'#' | b'!', b'0'..=b'9', ..]
+                | [b'G' | b'g', b'H' | b'h', b'-', b'0'..=b'9', ..]
+                | [b':', b'/', b'/', ..]
+                | [b'w', b'w', b'w', b'.', ..]
+        )
+    })
 }
 
 /// Returns the ranges of single-backtick code spans, including their delimiters.
@@ -221,9 +277,7 @@ fn plain(text: &str, escaped: &mut String) {
             '<' => escaped.push_str("&lt;"),
             '>' => escaped.push_str("&gt;"),
             '&' => escaped.push_str("&amp;"),
-            // A name must not call people.
-            '@' => escaped.push_str("&#64;"),
-            '\\' | '|' | '*' | '_' | '[' | ']' | '#' | '`' => escaped.extend(['\\', c]),
+            '\\' | '|' | '*' | '_' | '[' | ']' | '#' | '`' | '~' | '$' => escaped.extend(['\\', c]),
             _ => escaped.push(c),
         }
     }
@@ -337,7 +391,7 @@ mod tests {
             ("an open `<img>", "an open \\`&lt;img&gt;"),
             ("two ``<b>`` of them", "two \\`\\`&lt;b&gt;\\`\\` of them"),
             ("`a``<b>`", "`a``<b>`"),
-            ("@me `@you`", "&#64;me `@you`"),
+            ("@me `@you`", "`@me` `@you`"),
         ] {
             assert_eq!(escape_comment(text), escaped, "{text}");
         }

@@ -14,6 +14,7 @@ pub(crate) mod json;
 pub(crate) mod markdown;
 #[doc(hidden)]
 pub mod pages;
+pub(crate) mod runner_commands;
 #[doc(hidden)]
 pub mod schemas;
 mod terminal;
@@ -349,9 +350,9 @@ impl Document {
     }
 
     /// Adds explanatory text that `--quiet` omits, such as a legend.
-    pub fn remark(&mut self, say: impl FnOnce(&mut Self)) {
+    pub fn remark(&mut self, write: impl FnOnce(&mut Self)) {
         let mut remark = Self::default();
-        say(&mut remark);
+        write(&mut remark);
         if !remark.blocks.is_empty() {
             self.push(Block::Remark(remark.blocks));
         }
@@ -405,9 +406,9 @@ impl Document {
     }
 
     /// Adds the blocks that the closure writes as one list item.
-    pub fn item(&mut self, mark: Mark, say: impl FnOnce(&mut Self)) {
+    pub fn item(&mut self, mark: Mark, write: impl FnOnce(&mut Self)) {
         let mut item = Self::default();
-        say(&mut item);
+        write(&mut item);
         let blocks = item.blocks.into_iter();
         self.blocks.extend(blocks.enumerate().map(|(at, block)| {
             let mark = if at == 0 { mark } else { Mark::Below };
@@ -425,7 +426,7 @@ impl Document {
 
     /// Renders the document for a terminal.
     pub fn text(&self, look: Look) -> String {
-        terminal::text(&self.blocks, look)
+        runner_commands::escape_runner_commands(terminal::text(&self.blocks, look))
     }
 
     pub fn markdown(&self) -> String {

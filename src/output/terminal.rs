@@ -159,17 +159,17 @@ fn escapes(style: Style) -> owo_colors::Style {
 }
 
 /// Writes a definition list in two columns.
-fn list(entries: &[Entry], most: usize, out: &mut String) {
+fn list(entries: &[Entry], limit: usize, out: &mut String) {
     let longest = entries
         .iter()
         .map(|entry| width(&entry.term))
         .max()
         .unwrap_or(0)
-        .min(most / 2);
-    let room = most.saturating_sub(longest + 3);
+        .min(limit / 2);
+    let available = limit.saturating_sub(longest + 3);
     for entry in entries {
         let mut terms = wrap(&entry.term, longest, longest, Long::Breaks).into_iter();
-        let mut texts = wrap(&entry.text, room, room, Long::Breaks).into_iter();
+        let mut texts = wrap(&entry.text, available, available, Long::Breaks).into_iter();
         loop {
             let (term, text) = match (terms.next(), texts.next()) {
                 (None, None) => break,
@@ -208,16 +208,16 @@ fn stacked(table: &Table, look: Look, out: &mut String) {
         .max();
     let (first, rest) = (indent + HANGING, labels.unwrap_or(0) + HANGING);
     for row in &table.rows {
-        let texts = |cell: &Cell, room: usize| -> Vec<String> {
+        let texts = |cell: &Cell, available: usize| -> Vec<String> {
             cell.lines
                 .lines()
-                .flat_map(|line| wrap(line, room, room, Long::RunsOver))
+                .flat_map(|line| wrap(line, available, available, Long::RunsOver))
                 .map(|line| painted(&line, cell.style, look))
                 .collect()
         };
         for (at, cell) in row.iter().enumerate() {
-            let behind = if at == 0 { indent } else { first + rest };
-            for (n, text) in texts(cell, look.width.saturating_sub(behind))
+            let offset = if at == 0 { indent } else { first + rest };
+            for (n, text) in texts(cell, look.width.saturating_sub(offset))
                 .iter()
                 .enumerate()
             {
@@ -226,7 +226,7 @@ fn stacked(table: &Table, look: Look, out: &mut String) {
                         let label = if n == 0 { heading.lines.as_str() } else { "" };
                         push(first, &(padded(label, rest) + text), out);
                     }
-                    None => push(behind, text, out),
+                    None => push(offset, text, out),
                 }
             }
         }
@@ -235,8 +235,8 @@ fn stacked(table: &Table, look: Look, out: &mut String) {
 
 fn table(source: &Table, look: Look, out: &mut String) {
     let fixed = matches!(source.widths, Widths::Fixed(_));
-    let room = look.width.saturating_sub(source.indent);
-    let fits = |needs: &[usize]| fixed || needs.iter().sum::<usize>() <= room;
+    let available = look.width.saturating_sub(source.indent);
+    let fits = |needs: &[usize]| fixed || needs.iter().sum::<usize>() <= available;
     let words = needs(source, |line| line.split(' ').map(width).max().unwrap_or(0));
     if !fits(&words) {
         return stacked(source, look, out);
@@ -256,7 +256,7 @@ fn table(source: &Table, look: Look, out: &mut String) {
         Widths::Natural | Widths::Within if within => {
             table
                 .set_content_arrangement(ContentArrangement::Dynamic)
-                .set_width(columns(room));
+                .set_width(columns(available));
         }
         Widths::Natural | Widths::Within => {}
         Widths::Fixed(_) => {
@@ -265,7 +265,12 @@ fn table(source: &Table, look: Look, out: &mut String) {
                 .set_width(u16::MAX);
         }
     }
-    let cells = |cells: &[Cell]| cells.iter().map(|content| cell(content, look)).collect::<Vec<_>>();
+    let cells = |cells: &[Cell]| {
+        cells
+            .iter()
+            .map(|content| cell(content, look))
+            .collect::<Vec<_>>()
+    };
     table.set_header(cells(&source.header));
     table.add_rows(source.rows.iter().map(|row| cells(row)));
     for (at, column) in table.column_iter_mut().enumerate() {

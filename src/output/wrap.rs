@@ -90,7 +90,7 @@ struct Lines {
 }
 
 impl Lines {
-    fn room(&self) -> usize {
+    fn available(&self) -> usize {
         if self.done.is_empty() {
             self.first
         } else {
@@ -99,16 +99,16 @@ impl Lines {
     }
 
     fn add(&mut self, piece: &str) {
-        if width(&self.line) + width(piece.trim_end()) > self.room() && !self.line.is_empty() {
+        if width(&self.line) + width(piece.trim_end()) > self.available() && !self.line.is_empty() {
             self.end();
         }
         // Only a piece that begins a line can be too long for it.
         let is_long = self.long == Long::Breaks
             && self.line.is_empty()
-            && width(piece.trim_end()) > self.room();
+            && width(piece.trim_end()) > self.available();
         let mut rest = piece;
         while let Some((line, more)) = rest
-            .split_at_checked(fitting(rest, self.room()))
+            .split_at_checked(fitting(rest, self.available()))
             .filter(|(_, more)| is_long && !more.trim().is_empty())
         {
             self.line.push_str(line);
@@ -126,11 +126,11 @@ impl Lines {
 }
 
 /// Returns the byte length of the longest prefix that fits, which has at least one character.
-fn fitting(text: &str, most: usize) -> usize {
+fn fitting(text: &str, limit: usize) -> usize {
     let mut used = 0;
     for (at, c) in text.char_indices() {
         used += width(c.encode_utf8(&mut [0; 4]));
-        if used > most && at > 0 {
+        if used > limit && at > 0 {
             return at;
         }
     }

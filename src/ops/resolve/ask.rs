@@ -216,6 +216,7 @@ fn view<'v>(
         now: settings.now,
         kubernetes: rules.of(None, KUBERNETES, *stored.kubernetes_version),
         admitted,
+        fallbacks: super::FlavorFallback::for_pools(profile, &stored, &pools),
         pools,
         by_pool: by_pool(&refusals),
         filled,

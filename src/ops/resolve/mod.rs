@@ -2,6 +2,7 @@
 //! image reference.
 
 mod ask;
+mod fallback;
 mod write;
 
 use std::collections::BTreeMap;
@@ -25,6 +26,7 @@ use crate::ops::maintain::{Artifact, Place};
 
 pub(crate) use ask::resolve_one;
 pub use ask::{Resolved, resolve, resolve_snapshot};
+pub(crate) use fallback::FlavorFallback;
 pub use write::NotWritten;
 
 /// A Shoot after defaulting.
@@ -58,6 +60,8 @@ pub struct ShootView<'v> {
     pub refusals: Vec<Refusal>,
     /// Indices into `refusals`, by pool.
     by_pool: BTreeMap<Option<usize>, Vec<usize>>,
+    /// One entry per pool.
+    fallbacks: Vec<Option<FlavorFallback>>,
 }
 
 /// A value and, if it is a default, the rule that selected it.
@@ -273,6 +277,20 @@ impl<'v> PoolView<'v> {
 }
 
 impl<'v> ShootView<'v> {
+    /// Returns the flavor that the pool at this index gets in the Shoot's region. It differs from
+    /// [`PoolView::flavor`] if the preferred flavor has no artifact there.
+    #[must_use]
+    pub fn used_flavor(&self, pool: usize) -> Option<Selected> {
+        match self.flavor_fallback(pool) {
+            Some(fallback) => Some(Selected::One(fallback.used)),
+            None => self.pools.get(pool)?.flavor.cloned(),
+        }
+    }
+
+    pub(crate) fn flavor_fallback(&self, pool: usize) -> Option<&FlavorFallback> {
+        self.fallbacks.get(pool)?.as_ref()
+    }
+
     /// The errors of one pool or, for `None`, those outside any pool.
     pub(crate) fn refusals(&self, pool: Option<usize>) -> impl Iterator<Item = &Refusal> {
         self.by_pool

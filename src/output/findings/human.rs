@@ -29,7 +29,7 @@ pub(super) fn write(
         statistics::write(outcome, look, out)?;
         return closing(outcome, look, out);
     }
-    let mut artist = Artist::new(sources, look.of_output());
+    let mut renderer = Artist::new(sources, look.of_output());
     let groups = look.folded.then(|| fold(&outcome.findings));
     let findings: Vec<&Finding> = match &groups {
         Some(groups) => groups.iter().map(|group| group.first).collect(),
@@ -64,7 +64,7 @@ pub(super) fn write(
         }
         text.clear();
         let whose = whose(one.first, outcome);
-        draw(one.first, &whose, sources, look, &mut artist, &mut text)?;
+        draw(one.first, &whose, sources, look, &mut renderer, &mut text)?;
         out.write_all(text.as_bytes())?;
         let mut more = Document::default();
         for line in one.more(sources) {
@@ -246,10 +246,10 @@ fn write_behind(line: &str, look: Look<'_>, out: &mut dyn Write) -> io::Result<(
     out.write_all(behind.text(look.of_output()).as_bytes())
 }
 
-/// Selects up to `most` findings, preferring higher severities.
-fn shown(findings: &[Alike<'_>], most: usize) -> Vec<bool> {
-    let mut shown = vec![findings.len() <= most; findings.len()];
-    let mut left = if findings.len() <= most { 0 } else { most };
+/// Selects up to `limit` findings, preferring higher severities.
+fn shown(findings: &[Alike<'_>], limit: usize) -> Vec<bool> {
+    let mut shown = vec![findings.len() <= limit; findings.len()];
+    let mut left = if findings.len() <= limit { 0 } else { limit };
     for severity in Severity::ALL {
         for (finding, shown) in findings.iter().zip(&mut shown) {
             if left > 0 && finding.first.severity == severity {
@@ -279,7 +279,7 @@ fn draw(
     whose: &str,
     sources: &Sources,
     look: Look<'_>,
-    artist: &mut Artist<'_>,
+    renderer: &mut Artist<'_>,
     out: &mut String,
 ) -> io::Result<()> {
     let (labels, far) = near(finding, sources);
@@ -298,10 +298,10 @@ fn draw(
         place: finding.place,
         labels: &labels,
     };
-    artist.draw(&excerpt, out)?;
+    renderer.draw(&excerpt, out)?;
     far.into_iter().try_for_each(|label| {
         let (message, place) = (label.text.as_str(), label.place);
-        artist.draw(
+        renderer.draw(
             &Excerpt {
                 message,
                 title: None,

@@ -260,12 +260,14 @@ fn json_folded(outcome: &Outcome) -> Vec<JsonFolded<'_>> {
 }
 
 fn json_counts(outcome: &Outcome) -> Vec<JsonCount<'_>> {
-    let counts = counts(&outcome.findings).into_iter().map(|total| JsonCount {
-        rule: total.rule,
-        severity: total.severity,
-        count: total.count,
-        fixable: total.fixable,
-    });
+    let counts = counts(&outcome.findings)
+        .into_iter()
+        .map(|total| JsonCount {
+            rule: total.rule,
+            severity: total.severity,
+            count: total.count,
+            fixable: total.fixable,
+        });
     counts.collect()
 }
 

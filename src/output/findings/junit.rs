@@ -1,7 +1,7 @@
 //! Writes JUnit XML, with one suite per file and one test per finding. A clean file is one passing
 //! test. A finding below the failure threshold passes, with its message as output.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write};
 
 use crate::base::finding::Finding;
@@ -53,25 +53,40 @@ pub(super) fn write(
                 "    <testcase name=\"no findings\" classname=\"{name}\"/>"
             )?;
         }
+        let mut titles = HashMap::new();
         for finding in findings {
-            test_case(finding, &name, fails(&finding), sources, out)?;
+            let title = unique_title(finding, sources, &mut titles);
+            test_case(finding, &title, &name, fails(&finding), sources, out)?;
         }
         writeln!(out, "  </testsuite>")?;
     }
     writeln!(out, "</testsuites>")
 }
 
-/// Writes one test. `file` must already be escaped.
+/// Returns an escaped test name. Repeated names are numbered, because GitLab drops duplicates.
+fn unique_title(finding: &Finding, sources: &Sources, seen: &mut HashMap<String, usize>) -> String {
+    let at = sources
+        .get(finding.place.file)
+        .position(finding.place.span.start);
+    let title = attribute(&format!("{} at {}:{}", finding.rule, at.line, at.column));
+    let count = seen.entry(title.clone()).or_default();
+    *count += 1;
+    if *count == 1 {
+        title
+    } else {
+        format!("{title} ({count})")
+    }
+}
+
+/// Writes one test. `title` and `file` must already be escaped.
 fn test_case(
     finding: &Finding,
+    title: &str,
     file: &str,
     fails: bool,
     sources: &Sources,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let source = sources.get(finding.place.file);
-    let at = source.position(finding.place.span.start);
-    let title = attribute(&format!("{} at {}:{}", finding.rule, at.line, at.column));
     let place = sources.place_of(finding.place);
     let body = text(&format!(
         "{}: {}[{}] {}",

@@ -19,7 +19,11 @@ pub(super) fn write(
     look: Look<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let worst = outcome.findings.iter().map(|finding| finding.severity).max();
+    let worst = outcome
+        .findings
+        .iter()
+        .map(|finding| finding.severity)
+        .max();
     let sign = match worst {
         Some(worst) if worst >= look.failing => "❌",
         Some(Severity::Error | Severity::Warning) => "⚠️",
@@ -32,7 +36,7 @@ pub(super) fn write(
             escape(&summary(&outcome.summary))
         )?;
     }
-    let mut room = COMMENT_LIMIT - RESERVE;
+    let mut available = COMMENT_LIMIT - RESERVE;
     let mut left_out = Vec::new();
     for severity in Severity::ALL {
         let all: Vec<&Finding> = outcome
@@ -44,11 +48,11 @@ pub(super) fn write(
         for finding in &all {
             let entry = entry(finding, sources, look);
             // Stop entirely, so that no less severe finding takes the space.
-            if entry.len() > room {
-                room = 0;
+            if entry.len() > available {
+                available = 0;
                 break;
             }
-            room -= entry.len();
+            available -= entry.len();
             entries.push(entry);
         }
         left_out.push((all.len() - entries.len(), severity.as_str()));

@@ -10,6 +10,7 @@ mod gitlab;
 mod human;
 mod json;
 mod junit;
+mod line_hash;
 pub(crate) mod markdown;
 pub mod rendered;
 mod sarif;
@@ -24,12 +25,14 @@ use crate::base::sanitize;
 use crate::base::source::Sources;
 use crate::check::lint::{FixCounts, Fixable, Outcome, Summary};
 use crate::output;
+use crate::output::runner_commands::escape_runner_commands;
 
 pub(crate) use alike::{Alike, alike};
 pub use checkout::Checkout;
 pub use human::failure;
 pub(crate) use human::near;
 pub use json::{Report as JsonReport, SCHEMA_VERSION};
+pub(crate) use sarif::truncation_warning as sarif_truncation_warning;
 
 /// An output format for findings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
@@ -255,9 +258,9 @@ pub fn details(outcome: &Outcome, sources: &Sources, out: &mut dyn Write) -> io:
         writeln!(
             out,
             "skipped: {} (document {}): {}",
-            sanitize::line(name),
+            escape_runner_commands(sanitize::line(name).into_owned()),
             skipped.document,
-            sanitize::line(&what)
+            escape_runner_commands(sanitize::line(&what).into_owned())
         )?;
     }
     let readers = outcome.readers;

@@ -1,7 +1,7 @@
 //! Writes SARIF 2.1.0 for code scanning services, with rule metadata, fingerprints, related
 //! locations and fixes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::io::{self, Write};
 
 use serde::Serialize;
@@ -13,6 +13,7 @@ use crate::check::lint::Outcome;
 use crate::check::rules::{self, Rule};
 use crate::output::findings::checkout::has_drive;
 use crate::output::findings::fingerprint::fingerprints;
+use crate::output::findings::line_hash::LineHashes;
 use crate::output::findings::{Look, full_message};
 use crate::output::json;
 
@@ -20,6 +21,8 @@ const SCHEMA: &str =
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
 /// The fingerprint key. Increment the version if the computation changes.
 const FINGERPRINT: &str = "cpcap/v1";
+/// GitHub rejects a run with more results.
+const MAX_RESULTS: usize = 25_000;
 /// The conventional base ID for the checkout root.
 const ROOT: &str = "%SRCROOT%";
 
@@ -38,6 +41,20 @@ struct Run<'a> {
     column_kind: &'static str,
     original_uri_base_ids: BTreeMap<&'static str, Base>,
     results: Vec<SarifResult<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    invocations: Option<[Invocation; 1]>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Invocation {
+    execution_successful: bool,
+    tool_execution_notifications: [Notification; 1],
+}
+
+#[derive(Serialize)]
+struct Notification {
+    message: Message,
 }
 
 /// Describes a base ID. The URI is omitted, because it would leak a local path and vary between
@@ -75,7 +92,18 @@ struct Descriptor {
 
 #[derive(Serialize)]
 struct Message {
+    #[serde(serialize_with = "serialize_message")]
     text: String,
+}
+
+/// Escapes placeholders and embedded links (SARIF 2.1.0, sections 3.11.5 and 3.11.6).
+fn serialize_message<S: serde::Serializer>(text: &str, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(
+        &text
+            .replace('{', "{{")
+            .replace('}', "}}")
+            .replace("](", "] ("),
+    )
 }
 
 #[derive(Serialize)]
@@ -214,12 +242,32 @@ pub(super) fn write(
         .enumerate()
         .map(|(index, rule)| (rule.name, index))
         .collect();
-    let marks = fingerprints(outcome, sources, look);
-    let results = outcome
+    let mut line_hashes = HashMap::new();
+    let mut quotas = result_quotas(&outcome.findings);
+    let mut results = Vec::new();
+    for (finding, fingerprint) in outcome
         .findings
         .iter()
-        .zip(marks)
-        .map(|(finding, mark)| result(finding, mark, &index, texts));
+        .zip(fingerprints(outcome, sources, look))
+    {
+        match quotas
+            .iter_mut()
+            .find(|(severity, _)| *severity == finding.severity)
+        {
+            Some((_, remaining)) if *remaining > 0 => *remaining -= 1,
+            _ => continue,
+        }
+        let source = sources.get(finding.place.file);
+        let hashes = line_hashes
+            .entry(finding.place.file)
+            .or_insert_with(|| LineHashes::new(source.text()));
+        let line_hash = hashes.fingerprint(source.line_index(finding.place.span.start));
+        let mut converted = result(finding, fingerprint, &index, texts);
+        converted
+            .partial_fingerprints
+            .extend(line_hash.map(|hash| ("primaryLocationLineHash", hash)));
+        results.push(converted);
+    }
     let found: BTreeSet<&str> = outcome
         .findings
         .iter()
@@ -241,7 +289,15 @@ pub(super) fn write(
         // Our columns count characters.
         column_kind: "unicodeCodePoints",
         original_uri_base_ids: BTreeMap::from([(ROOT, root)]),
-        results: results.collect(),
+        results,
+        invocations: truncation_warning(outcome).map(|text| {
+            [Invocation {
+                execution_successful: true,
+                tool_execution_notifications: [Notification {
+                    message: Message { text },
+                }],
+            }]
+        }),
     };
     json::write(
         &Log {
@@ -251,6 +307,30 @@ pub(super) fn write(
         },
         out,
     )
+}
+
+/// Returns a warning if the SARIF output omits findings.
+pub(crate) fn truncation_warning(outcome: &Outcome) -> Option<String> {
+    let total = outcome.findings.len();
+    (total > MAX_RESULTS).then(|| {
+        format!(
+            "SARIF output is limited to the {MAX_RESULTS} most severe of {total} findings, because \
+             GitHub rejects larger files; use --format json for all"
+        )
+    })
+}
+
+/// Returns how many findings of each severity fit within [`MAX_RESULTS`], most severe first.
+fn result_quotas(findings: &[Finding]) -> [(Severity, usize); 3] {
+    let mut remaining = MAX_RESULTS;
+    Severity::ALL.map(|severity| {
+        let matching = findings
+            .iter()
+            .filter(|finding| finding.severity == severity);
+        let quota = matching.count().min(remaining);
+        remaining -= quota;
+        (severity, quota)
+    })
 }
 
 /// Describes a rule. Its documentation is included only if it has findings, because all pages

@@ -49,16 +49,16 @@ for (const calendar of document.querySelectorAll(".calendar")) {
     button.hidden = shown >= days;
     button.addEventListener("click", () => {
       show(shown);
-      address.keep({ [shownName]: String(shown) });
+      urlState.save({ [shownName]: String(shown) });
     });
   }
   scroll.addEventListener("scroll", align);
-  moves?.addEventListener("change", () => address.keep({ [movesName]: moves.checked && "1" }));
+  moves?.addEventListener("change", () => urlState.save({ [movesName]: moves.checked && "1" }));
   zoom.hidden = false;
-  address.follow((kept) => {
-    if (moves) moves.checked = kept.has(movesName);
+  urlState.subscribe((params) => {
+    if (moves) moves.checked = params.has(movesName);
     const offered = [...zoom.querySelectorAll("button:not([hidden])")].map((button) => button.dataset.days);
-    const shown = kept.get(shownName);
+    const shown = params.get(shownName);
     show(offered.includes(shown) ? Number(shown) : days > 1200 ? 1096 : 0);
   });
   addEventListener("resize", fit);

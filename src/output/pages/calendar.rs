@@ -165,19 +165,22 @@ struct LifeRow<'c, 'v> {
 
 fn rows<'c, 'v>(parts: &[Part<'c, 'v>]) -> Vec<Row<'c, 'v>> {
     let mut rows = Vec::new();
-    for (part, (heading, of)) in parts.iter().enumerate() {
+    for (part, (heading, calendar)) in parts.iter().enumerate() {
         let mut stuck = BTreeMap::new();
-        for of in &of.profile.stuck {
-            stuck.entry((of.image, of.version)).or_insert(of);
+        for case in &calendar.profile.stuck {
+            stuck.entry((case.image, case.version)).or_insert(case);
         }
         let row = |life: &'c Life<'v>| LifeRow {
             life,
             part,
-            now: of.profile.now,
+            now: calendar.profile.now,
             stuck: stuck.get(&(life.image, life.version)).copied(),
         };
-        rows.extend(heading.map(|text| Row::Part(text, of.lives.is_empty())));
-        for list in of.lives.chunk_by(|one, other| one.image == other.image) {
+        rows.extend(heading.map(|text| Row::Part(text, calendar.lives.is_empty())));
+        for list in calendar
+            .lives
+            .chunk_by(|one, other| one.image == other.image)
+        {
             rows.push(Row::Heading(list[0].image.unwrap_or("Kubernetes")));
             rows.extend(list.iter().map(|life| Row::Life(row(life))));
         }
@@ -489,7 +492,7 @@ fn arrows(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
         let x = scale.across(date);
         for target in &life.targets {
             if let Some(to) = places.get(&(row.part, life.image, target.version)) {
-                let said = format!("{} → {}", named(life.version), named(target.version));
+                let tooltip = format!("{} → {}", named(life.version), named(target.version));
                 let (from, to) = (middle(at), middle(*to));
                 let ends = ends.entry(x.clone()).or_default();
                 let before = ends.len() - ends.partition_point(|end| *end < from.min(to));
@@ -497,17 +500,17 @@ fn arrows(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
                     ends.partition_point(|end| *end < from.max(to)),
                     from.max(to),
                 );
-                drawn.push(((x.clone(), from, to, said), before));
+                drawn.push(((x.clone(), from, to, tooltip), before));
             }
         }
     }
     let now = scale.across(scale.now);
     html! {
         g.cal-arrows {
-            @for ((x, from, to, said), before) in &drawn {
+            @for ((x, from, to, tooltip), before) in &drawn {
                 @let beside = before + usize::from(*x == now);
                 g transform=[(beside > 0).then(|| format!("translate({} 0)", beside * 5))] {
-                    title { (said) }
+                    title { (tooltip) }
                     circle cx=(x) cy=(from) r="3" {}
                     line x1=(x) x2=(x) y1=(from) y2=(to) marker-end="url(#cal-arrow)" {}
                 }

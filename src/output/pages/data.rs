@@ -9,11 +9,12 @@ use crate::analysis::messages::nth;
 use crate::base::sanitize::line;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::matching::Matcher;
+use crate::ops::table::{Column, Kind, Row, Sheet};
 use crate::output::Span;
 use crate::output::html::{Shared, SharedData};
 use crate::output::views::match_::reasons::{pairs, placed};
 use crate::output::views::match_::{Mark, ProfileView};
-use crate::output::views::table::{Column, Kind, Row, Sheet, Tables, names_of};
+use crate::output::views::table::{Tables, names_of};
 
 /// Above this number of distinct combinations, explanations are omitted so that the page opens
 /// quickly.
@@ -71,8 +72,8 @@ impl Shown {
 impl Side {
     fn of_row(row: &Row<'_>) -> Self {
         let listed = row.listed.as_ref();
-        let says = listed.and_then(|listed| listed.says.as_ref());
-        let architectures = says.into_iter().flatten();
+        let flavor_values = listed.and_then(|listed| listed.says.as_ref());
+        let architectures = flavor_values.into_iter().flatten();
         let architectures = architectures.filter(|(name, _)| *name == ARCHITECTURE);
         Self {
             names: row
@@ -199,8 +200,8 @@ impl Reasons {
             let next = known.len();
             let column = *known.entry(pair.versions()[0]).or_insert(next);
             if column == next {
-                let of = &matcher.versions()[pair.versions()[0]].architectures;
-                architectures.push(of.iter().map(|name| shown(name, 1)).collect());
+                let supported = &matcher.versions()[pair.versions()[0]].architectures;
+                architectures.push(supported.iter().map(|name| shown(name, 1)).collect());
             }
             for at in pair.versions() {
                 version_groups[*at] = column;
@@ -209,7 +210,7 @@ impl Reasons {
                 all[group].push(shared.add(&pair.reasons(view)));
             }
         }
-        let mut of = Self {
+        let mut reasons = Self {
             rows: Vec::new(),
             columns: Vec::new(),
             machine_groups,
@@ -228,10 +229,10 @@ impl Reasons {
             outcomes: Vec::new(),
             unknown,
         };
-        of.place(sheet, matcher);
-        of.look_up(view, &examples, &mut shared);
-        of.shared = shared.data();
-        of
+        reasons.place(sheet, matcher);
+        reasons.look_up(view, &examples, &mut shared);
+        reasons.shared = shared.data();
+        reasons
     }
 
     /// Finds the machine types of rows and the versions of columns.
@@ -246,7 +247,12 @@ impl Reasons {
             .versions()
             .iter()
             .enumerate()
-            .map(|(at, version)| ((*version.image.name, *version.version.version(), version.nth), at))
+            .map(|(at, version)| {
+                (
+                    (*version.image.name, *version.version.version(), version.nth),
+                    at,
+                )
+            })
             .collect();
         for row in &sheet.rows {
             let names = row.names.iter().zip(&row.nth);

@@ -35,19 +35,19 @@ pub(super) fn list(findings: &[&Finding], hidden: Hidden, sources: &Sources) -> 
         width: WIDTH,
         color: false,
     };
-    let mut artist = Artist::new(sources, look);
+    let mut renderer = Artist::new(sources, look);
     let groups = alike(&shown, |_| false);
     html! {
         ul.findings {
             @for group in &groups {
                 li {
-                    (entry(group.first, sources, &mut artist))
+                    (entry(group.first, sources, &mut renderer))
                     @if !group.others.is_empty() {
                         details {
                             summary { (group.others.len()) " more like this" }
                             ul.findings {
                                 @for other in &group.others {
-                                    li { (entry(other, sources, &mut artist)) }
+                                    li { (entry(other, sources, &mut renderer)) }
                                 }
                             }
                         }
@@ -61,7 +61,7 @@ pub(super) fn list(findings: &[&Finding], hidden: Hidden, sources: &Sources) -> 
     }
 }
 
-fn entry(finding: &Finding, sources: &Sources, artist: &mut Artist<'_>) -> Markup {
+fn entry(finding: &Finding, sources: &Sources, renderer: &mut Artist<'_>) -> Markup {
     let (labels, far) = near(finding, sources);
     let field = finding.field.to_string();
     html! {
@@ -71,13 +71,13 @@ fn entry(finding: &Finding, sources: &Sources, artist: &mut Artist<'_>) -> Marku
             @if !field.is_empty() { code { (prose(&field)) } ": " }
             (text(&prose(&finding.says())))
         }
-        @if let Some(lines) = artist.lines(finding.place, &labels) {
+        @if let Some(lines) = renderer.lines(finding.place, &labels) {
             pre.scroll tabindex="0" { (lines) }
         }
         @for label in far {
             details.in1 {
                 summary { (text(&prose(&label.text))) }
-                @if let Some(lines) = artist.lines(label.place, &[]) {
+                @if let Some(lines) = renderer.lines(label.place, &[]) {
                     pre.scroll tabindex="0" { (lines) }
                 }
             }
@@ -111,14 +111,16 @@ pub(super) fn kept_back(hidden: Hidden) -> Vec<String> {
     ]
     .into_iter()
     .filter(|(some, _)| *some > 0)
-    .map(|(some, what)| format!("{some} {what}"))
+    .map(|(some, what)| format!("{} {what}", count(some, "finding")))
     .collect()
 }
 
 /// Returns a summary such as `2 errors, 1 warning`.
 pub(super) fn counted(findings: &[&Finding], hidden: Hidden) -> String {
     let counts = Severity::ALL.map(|severity| {
-        let matching = findings.iter().filter(|finding| finding.severity == severity);
+        let matching = findings
+            .iter()
+            .filter(|finding| finding.severity == severity);
         (matching.count(), severity.as_str())
     });
     let mut named: Vec<String> = counts

@@ -72,7 +72,11 @@ impl State {
             Self::Refused
         } else if !entry.unknown.is_empty() {
             Self::NotKnown
-        } else if answer.doubtful || found.iter().any(|finding| finding.severity > Severity::Note) {
+        } else if answer.doubtful
+            || found
+                .iter()
+                .any(|finding| finding.severity > Severity::Note)
+        {
             Self::Risky
         } else {
             Self::Clean
@@ -95,15 +99,19 @@ impl State {
             Self::NotKnown => {
                 "The profile could not be fully validated, so the API server may reject it."
             }
-            Self::Risky => "The API server would accept the profile, but cpcap found errors or warnings.",
-            Self::Clean => "The API server would accept the profile, and cpcap found no errors or warnings.",
+            Self::Risky => {
+                "The API server would accept the profile, but cpcap found errors or warnings."
+            }
+            Self::Clean => {
+                "The API server would accept the profile, and cpcap found no errors or warnings."
+            }
         }
     }
 }
 
 /// Returns the HTML of every page, by file name.
 pub(crate) fn report(
-    told: Told<'_, '_>,
+    contents: Told<'_, '_>,
     sources: &Sources,
     options: Options<'_>,
 ) -> BTreeMap<String, String> {
@@ -112,7 +120,7 @@ pub(crate) fn report(
         outcome,
         uses,
         unread,
-    } = told;
+    } = contents;
     let all = &outcome.findings;
     let mut others: Vec<Option<&Finding>> = all.iter().map(Some).collect();
     let names = file_names(&entries, sources);
@@ -128,7 +136,13 @@ pub(crate) fn report(
         }
         let state = State::of(&entry, answer, &found);
         let counted = findings::counted(&found, answer.hidden);
-        let shown = row(state, &entry, &found, answer.hidden, &file);
+        let shown = row(
+            state,
+            &entry,
+            &found,
+            (answer.hidden, outcome.summary.not_shown.warnings > 0),
+            &file,
+        );
         rows.push((state, entry.page.name().to_owned(), shown));
         let body = html! {
             p { (state.draw()) " " (state.meaning()) }
@@ -163,12 +177,22 @@ fn row(
     state: State,
     entry: &Entry<'_, '_>,
     found: &[&Finding],
-    hidden: Hidden,
+    (hidden, hides_warnings): (Hidden, bool),
     file: &str,
 ) -> Markup {
-    let count_of = |severity: Severity| found.iter().filter(|finding| finding.severity == severity).count();
+    let count_of = |severity: Severity| {
+        found
+            .iter()
+            .filter(|finding| finding.severity == severity)
+            .count()
+    };
     let page = &entry.page;
     let sizes = page.sizes();
+    let lowest_shown = match (hidden.not_shown, hides_warnings) {
+        (0, _) => Severity::Note,
+        (_, false) => Severity::Warning,
+        (_, true) => Severity::Error,
+    };
     let kept_back = findings::kept_back(hidden);
     html! {
         tr {
@@ -180,12 +204,18 @@ fn row(
                 }
                 @if !kept_back.is_empty() { " " small { (kept_back.join(", ")) } }
             }
-            @for severity in Severity::ALL { td.number { (count_of(severity)) } }
+            @for severity in Severity::ALL {
+                @match count_of(severity) {
+                    // Zero would be misleading next to findings that --level hides.
+                    0 if severity < lowest_shown => td.number { "–" },
+                    number => td.number { (number) },
+                }
+            }
             @match sizes {
                 Some(sizes) => { @for size in sizes { td.number { (size) } } },
                 None => { td.number { "–" } td.number { "–" } td.number { "–" } },
             }
-            td.file { (line(page.place())) }
+            td.file { @for part in line(page.place()).split_inclusive('/') { (part) wbr; } }
         }
     }
 }
@@ -296,7 +326,10 @@ fn plain(namespace: &str, name: &str) -> (String, bool) {
         .collect();
     let plain = plain.trim_matches(['-', '.']);
     let stem = plain.split('.').next().unwrap_or_default();
-    let numbered = |device: &&str| stem.strip_prefix(*device).is_some_and(|suffix| suffix.len() == 1);
+    let numbered = |device: &&str| {
+        stem.strip_prefix(*device)
+            .is_some_and(|suffix| suffix.len() == 1)
+    };
     if plain.is_empty() || DEVICES.contains(&stem) || NUMBERED_DEVICES.iter().any(numbered) {
         return (
             format!("profile-{plain}").trim_end_matches('-').to_owned(),

@@ -81,7 +81,8 @@ fn shoots(all: &[ShootAnswer<'_>], explain: bool, quiet: bool) -> Markup {
     let mut sorted: Vec<(Step, &ShootAnswer<'_>)> =
         all.iter().map(|shoot| (shoot.worst(), shoot)).collect();
     sorted.sort_by(|(a, one), (b, other)| {
-        let [one, other] = [one, other].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
+        let [one, other] =
+            [one, other].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
         b.cmp(a).then_with(|| natural_all(one, other))
     });
     let text = |shoot: &ShootAnswer<'_>| {

@@ -3,11 +3,10 @@
 use maud::{Markup, html};
 
 use crate::base::model::lifecycle::{Classification, Current};
+use crate::ops::table::{Column, Found, Kind, Mark, Row, Sheet};
 use crate::output::Document;
 use crate::output::html::prose;
-use crate::output::views::table::{
-    Column, Found, Kind, Mark, Mood, Row, Sheet, Words, group_of, listed_names, mood, notes,
-};
+use crate::output::views::table::{Mood, Words, group_of, listed_names, mood, notes};
 
 /// Renders a table with its caption and legend. `at` is its index on the page.
 pub(super) fn draw(sheet: &Sheet<'_>, at: usize, words: &Words, quiet: bool) -> Markup {
@@ -177,7 +176,7 @@ fn count_of_row(sheet: &Sheet<'_>, row: &Row<'_>) -> (usize, usize) {
         .columns
         .iter()
         .map(|column| (column.names.len().max(1), counts(sheet.mark(row, column))));
-    of(columns)
+    sum_matches(columns)
 }
 
 fn count_of_column(sheet: &Sheet<'_>, column: &Column<'_>) -> (usize, usize) {
@@ -185,11 +184,11 @@ fn count_of_column(sheet: &Sheet<'_>, column: &Column<'_>) -> (usize, usize) {
         .rows
         .iter()
         .map(|row| (row.names.len(), counts(sheet.mark(row, column))));
-    of(rows)
+    sum_matches(rows)
 }
 
 /// Returns the number of matching names and the total number of names.
-fn of(all: impl Iterator<Item = (usize, bool)>) -> (usize, usize) {
+fn sum_matches(all: impl Iterator<Item = (usize, bool)>) -> (usize, usize) {
     all.fold((0, 0), |(some, all), (names, counts)| {
         (some + if counts { names } else { 0 }, all + names)
     })

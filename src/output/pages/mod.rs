@@ -126,13 +126,18 @@ fn framed(
 
 /// Returns a content security policy that allows only the embedded style and script.
 fn policy() -> String {
-    let hash = |text: &str| BASE64_STANDARD.encode(Sha256::digest(text));
     format!(
         "default-src 'none'; script-src 'sha256-{}'; style-src 'sha256-{}'; base-uri 'none'; \
          form-action 'none'",
-        hash(SCRIPT),
-        hash(STYLE)
+        policy_hash(SCRIPT),
+        policy_hash(STYLE)
     )
+}
+
+/// Hashes an inline script or style. Browsers normalize line endings first, which matters when
+/// cpcap is built from a checkout with CRLF.
+fn policy_hash(source: &str) -> String {
+    BASE64_STANDARD.encode(Sha256::digest(source.replace("\r\n", "\n")))
 }
 
 /// Serializes JSON for a `<script>` element, escaping markup, invisible and control characters.
@@ -153,4 +158,15 @@ fn json(data: &impl Serialize) -> String {
         }
     }
     escaped
+}
+
+#[cfg(test)]
+mod tests {
+    use super::policy_hash;
+
+    #[test]
+    fn policy_hash_ignores_line_endings() {
+        assert_eq!(policy_hash("a\r\nb"), policy_hash("a\nb"));
+        assert_ne!(policy_hash("a\nb"), policy_hash("ab"));
+    }
 }

@@ -3,24 +3,24 @@
 'use strict';
 
 /** Page state, stored in the URL fragment. Plain section anchors leave it unchanged. */
-const address = {
-  kept: new URLSearchParams(),
+const urlState = {
+  params: new URLSearchParams(),
   read() {
     const has = !location.hash || location.hash.includes('=');
-    if (has) this.kept = new URLSearchParams(location.hash.slice(1));
+    if (has) this.params = new URLSearchParams(location.hash.slice(1));
     return has;
   },
-  keep(values) {
+  save(values) {
     for (const [name, value] of Object.entries(values)) {
-      if (value) this.kept.set(name, value); else this.kept.delete(name);
+      if (value) this.params.set(name, value); else this.params.delete(name);
     }
-    history.replaceState(null, '', `#${this.kept}`);
+    history.replaceState(null, '', `#${this.params}`);
   },
   /** Calls `apply` with the state now and whenever the fragment changes. */
-  follow(apply) {
-    addEventListener('hashchange', () => this.read() && apply(this.kept));
+  subscribe(apply) {
+    addEventListener('hashchange', () => this.read() && apply(this.params));
     this.read();
-    apply(this.kept);
+    apply(this.params);
   },
 };
 
@@ -88,42 +88,42 @@ const address = {
   const filter = { machine: '', image: '', arch: '', class: '', region: '', usable: false, each: false };
   const has = (text, part) => text.toLowerCase().includes(part.trim().toLowerCase());
 
-  const keepsMachine = (sheet, name) => {
+  const matchesMachine = (sheet, name) => {
     const known = machine(sheet, name);
     return has(name, filter.machine) && (!filter.arch || !known.architecture || known.architecture === filter.arch)
       && (!filter.usable || known.usable !== false) && (!filter.region || !known.regions || known.regions.has(filter.region));
   };
-  const keepsVersion = (of, name) => has(`${of.image} ${name}`, filter.image)
-    && (!filter.class || !of.classification || of.classification === filter.class);
+  const matchesVersion = (entry, name) => has(`${entry.image} ${name}`, filter.image)
+    && (!filter.class || !entry.classification || entry.classification === filter.class);
 
   /** Returns whether a version matches the architecture and region filters. Unknown values
    * match. */
-  const offers = ({ reasons }, column, at) => {
+  const isOffered = ({ reasons }, column, at) => {
     if (!reasons) return true;
     const position = reasons.columns[column.index][at];
     const architectures = reasons.architectures[reasons.versionGroups[position]] ?? [];
     if (filter.arch && architectures.length && !architectures.includes(filter.arch)) return false;
     const exists = (piece) => typeof piece === 'string' || !reasons.lacking.includes(piece);
-    const isThere = (set) => reasons.regionSets[set].some((region) => reasons.regions[region] === filter.region);
+    const includesRegion = (set) => reasons.regionSets[set].some((region) => reasons.regions[region] === filter.region);
     const outcomes = reasons.artifacts[position];
     return !filter.region || !outcomes || outcomes.some((pieces) => pieces.some(
-      (piece, index) => index % 2 === 0 && exists(piece) && isThere(pieces[index + 1])));
+      (piece, index) => index % 2 === 0 && exists(piece) && includesRegion(pieces[index + 1])));
   };
   /** Returns whether a provider image row matches the architecture filter. */
-  const isFor = ({ architectures }) => !filter.arch || !architectures || architectures.includes(filter.arch);
+  const matchesArchitecture = ({ architectures }) => !filter.arch || !architectures || architectures.includes(filter.arch);
 
   /** Returns the indexes of the row's names that match the filters. */
   const rowNames = (sheet, row) => range(row.names.length).filter((at) => {
-    if (sheet.kind === 'regions') return keepsVersion(row, row.names[at]) && isFor(row);
+    if (sheet.kind === 'regions') return matchesVersion(row, row.names[at]) && matchesArchitecture(row);
     if (sheet.kind === 'volumeTypeAvailability') return !filter.usable || row.usable;
-    return keepsMachine(sheet, row.names[at]);
+    return matchesMachine(sheet, row.names[at]);
   });
   const columnNames = (sheet, column) => {
     if (sheet.kind === 'regions') return range(column.names.length).filter((at) => !filter.region || column.names[at] === filter.region);
     if (column.region !== undefined) return !filter.region || column.region === filter.region ? range(column.names.length) : [];
-    return range(column.names.length).filter((at) => keepsVersion(column, column.names[at]) && offers(sheet, column, at));
+    return range(column.names.length).filter((at) => matchesVersion(column, column.names[at]) && isOffered(sheet, column, at));
   };
-  const keepsNameless = (sheet, column) => (column.region !== undefined
+  const matchesNameless = (sheet, column) => (column.region !== undefined
     ? !filter.region || column.region === filter.region
     : sheet.kind === 'regions' || has(column.image, filter.image));
 
@@ -132,24 +132,24 @@ const address = {
   const label = (names) => (names.length <= 4 ? names.join(', ') : `${names.slice(0, 3).join(', ')}, … (${names.length})`);
 
   /** Returns the visible rows or columns, split by name if groups are expanded. */
-  const shown = (all, names, nameless) => all.flatMap((of) => {
-    if (!of.names.length) return nameless(of) ? [{ of, at: [] }] : [];
-    const at = names(of);
+  const shown = (all, names, nameless) => all.flatMap((entry) => {
+    if (!entry.names.length) return nameless(entry) ? [{ entry, at: [] }] : [];
+    const at = names(entry);
     if (!at.length) return [];
-    return filter.each ? at.map((one) => ({ of, at: [one] })) : [{ of, at }];
+    return filter.each ? at.map((one) => ({ entry, at: [one] })) : [{ entry, at }];
   });
 
   /** Updates a cloned heading to list only the matching names. */
-  const named = (heading, { of, at }) => {
-    if (at.length === of.names.length) return heading;
-    heading.querySelector('.names').textContent = label(at.map((one) => of.names[one]));
+  const relabel = (heading, { entry, at }) => {
+    if (at.length === entry.names.length) return heading;
+    heading.querySelector('.names').textContent = label(at.map((one) => entry.names[one]));
     const note = heading.querySelector('.note');
-    if (note && of.classification) note.textContent = at.length > 1 ? `${at.length} ${of.classification}` : of.classification;
+    if (note && entry.classification) note.textContent = at.length > 1 ? `${at.length} ${entry.classification}` : entry.classification;
     return heading;
   };
 
   const counts = (cell) => cell.dataset.counts !== '0';
-  const ofAll = (pairs) => {
+  const totalCell = (pairs) => {
     const some = pairs.filter(([cell]) => counts(cell)).reduce((sum, [, names]) => sum + names, 0);
     return { textContent: `${some} of ${pairs.reduce((sum, [, names]) => sum + names, 0)}`, className: some ? 'count' : 'count none' };
   };
@@ -157,7 +157,7 @@ const address = {
   const sum = (views) => views.reduce((total, { at }) => total + Math.max(at.length, 1), 0);
   const kinds = { regions: ['image version', 'region'], volumeTypeAvailability: ['volume type', 'zone'], machineTypeAvailability: ['machine type', 'zone'] };
   /** Shows above a filtered table how many entries match. */
-  const tell = (sheet) => {
+  const updateMatchCount = (sheet) => {
     sheet.note ??= make('p', { className: 'remark shown' });
     const [rows, columns] = [sum(sheet.shownRows), sum(sheet.shownColumns)];
     const all = [sheet.rows, sheet.columns].map((views) => views.reduce((total, { names }) => total + Math.max(names.length, 1), 0));
@@ -170,7 +170,7 @@ const address = {
 
   const draw = (sheet) => {
     const rows = shown(sheet.rows, (row) => rowNames(sheet, row), () => true);
-    const columns = shown(sheet.columns, (column) => columnNames(sheet, column), (column) => keepsNameless(sheet, column));
+    const columns = shown(sheet.columns, (column) => columnNames(sheet, column), (column) => matchesNameless(sheet, column));
     Object.assign(sheet, { shownRows: rows, shownColumns: columns });
     const { table, sides } = sheet;
 
@@ -178,32 +178,32 @@ const address = {
     const groups = [...head.querySelectorAll('.group')];
     const last = head.rows[head.rows.length - 1];
     [...last.cells].slice(groups.length ? 0 : sides).forEach((cell) => { cell.remove(); });
-    last.append(...columns.map((column) => named(column.of.heading.cloneNode(true), column)));
+    last.append(...columns.map((column) => relabel(column.entry.heading.cloneNode(true), column)));
     let start = 0;
     for (const group of groups) {
       const end = start + group.colSpan;
-      const span = columns.filter(({ of }) => of.index >= start && of.index < end).length;
+      const span = columns.filter(({ entry }) => entry.index >= start && entry.index < end).length;
       if (span) group.colSpan = span; else group.remove();
       start = end;
     }
     table.tHead.replaceWith(head);
 
     const lines = rows.map((row) => {
-      const cells = row.of.line.cells;
+      const cells = row.entry.line.cells;
       const line = make('tr', {}, ...[...cells].slice(0, sides).map((cell) => cell.cloneNode(true)),
-        ...columns.map((column) => cells[sides + column.of.index].cloneNode(true)));
-      named(line.cells[0], row);
+        ...columns.map((column) => cells[sides + column.entry.index].cloneNode(true)));
+      relabel(line.cells[0], row);
       const pairs = columns.map((column, at) => [line.cells[sides + at], Math.max(column.at.length, 1)]);
-      Object.assign(line.cells[sides - 1], ofAll(pairs));
+      Object.assign(line.cells[sides - 1], totalCell(pairs));
       return line;
     });
     table.tBodies[0].replaceChildren(...lines);
     const foot = make('tr', {}, ...[...sheet.foot.cells].slice(0, sides).map((cell) => cell.cloneNode(true)));
     foot.append(...columns.map((_, at) => make('td',
-      ofAll(lines.map((line, row) => [line.cells[sides + at], rows[row].at.length])))));
+      totalCell(lines.map((line, row) => [line.cells[sides + at], rows[row].at.length])))));
     table.tFoot.replaceChildren(foot);
     table.closest('.scroll').hidden = !lines.length || !columns.length;
-    tell(sheet);
+    updateMatchCount(sheet);
     if (sheet.reasons && lines[0]?.cells[sides]) lines[0].cells[sides].tabIndex = 0;
   };
 
@@ -244,32 +244,32 @@ const address = {
       make('tbody', {}, ...rows)));
   };
 
-  const explain = (sheet, row, column, fits) => {
+  const explain = (sheet, row, column, compatible) => {
     const { reasons } = sheet;
-    const machineTypes = row.at.map((at) => reasons.rows[row.of.index][at]);
-    const versions = column.at.map((at) => reasons.columns[column.of.index][at]);
-    const machineName = (position) => row.of.names[reasons.rows[row.of.index].indexOf(position)];
-    const versionName = (position) => column.of.names[reasons.columns[column.of.index].indexOf(position)];
+    const machineTypes = row.at.map((at) => reasons.rows[row.entry.index][at]);
+    const versions = column.at.map((at) => reasons.columns[column.entry.index][at]);
+    const machineName = (position) => row.entry.names[reasons.rows[row.entry.index].indexOf(position)];
+    const versionName = (position) => column.entry.names[reasons.columns[column.entry.index].indexOf(position)];
     const documentOf = (a, b) => reasons.pairs[reasons.machineGroups[a]][reasons.versionGroups[b]];
     const all = machineTypes.flatMap((a) => versions.map((b) => ({ a, b, document: documentOf(a, b) })));
     const body = reasons.unexplained ? [make('p', {}, ...prose(reasons.unexplained))] : [];
     const documents = reasons.unexplained ? [] : distinct(all.map((pair) => pair.document));
     for (const document of documents) {
       const pairs = all.filter((pair) => pair.document === document);
-      const of = distinct(pairs.map(({ a }) => machineName(a)));
-      const by = distinct(pairs.map(({ b }) => versionName(b)));
-      if (documents.length > 1) body.push(make('h3', {}, `${label(of)} × ${column.of.image} ${label(by)}`));
+      const machineNames = distinct(pairs.map(({ a }) => machineName(a)));
+      const versionNames = distinct(pairs.map(({ b }) => versionName(b)));
+      if (documents.length > 1) body.push(make('h3', {}, `${label(machineNames)} × ${column.entry.image} ${label(versionNames)}`));
       body.push(...reasons.documents[document].map((at) => block(reasons, reasons.blocks[at])));
     }
     if (reasons.unknown) body.push(make('p', {}, ...prose(reasons.unknown)));
-    else if (fits) {
-      body.push(make('h3', {}, 'Artifacts'), ...versions.map((version, at) => make('details', { open: !at },
-        make('summary', {}, `${column.of.image} ${versionName(version)}`), artifacts(reasons, machineTypes[0], version))));
+    else if (compatible) {
+      body.push(make('h3', {}, 'Provider images'), ...versions.map((version, at) => make('details', { open: !at },
+        make('summary', {}, `${column.entry.image} ${versionName(version)}`), artifacts(reasons, machineTypes[0], version))));
     }
     const close = make('button', { type: 'button', className: 'close' }, 'Close');
     close.addEventListener('click', () => panel.close());
-    const [of, by] = [row, column].map((view) => label(view.at.map((at) => view.of.names[at])));
-    const heading = make('h2', { id: 'reasons-heading' }, `${of} × ${column.of.image} ${by}`);
+    const [rowLabel, columnLabel] = [row, column].map((view) => label(view.at.map((at) => view.entry.names[at])));
+    const heading = make('h2', { id: 'reasons-heading' }, `${rowLabel} × ${column.entry.image} ${columnLabel}`);
     panel.setAttribute('aria-labelledby', heading.id);
     panel.replaceChildren(heading, close, ...body);
     panel.showModal();
@@ -277,13 +277,13 @@ const address = {
   };
 
   /** Returns a cell's visible row and column, or null for headings and totals. */
-  const placeOf = (sheet, cell) => {
+  const cellPosition = (sheet, cell) => {
     const line = cell?.parentElement;
     if (line?.parentElement !== sheet.table.tBodies[0] || cell.cellIndex < sheet.sides) return null;
     return { row: line.sectionRowIndex, column: cell.cellIndex - sheet.sides };
   };
   const open = (sheet, cell) => {
-    const place = placeOf(sheet, cell);
+    const place = cellPosition(sheet, cell);
     if (place) explain(sheet, sheet.shownRows[place.row], sheet.shownColumns[place.column], counts(cell));
   };
   const steps = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
@@ -299,19 +299,19 @@ const address = {
     };
     table.addEventListener('click', (event) => {
       const cell = event.target.closest('td');
-      if (!placeOf(sheet, cell)) return;
+      if (!cellPosition(sheet, cell)) return;
       focus(cell);
       open(sheet, cell);
     });
     table.addEventListener('keydown', (event) => {
       const cell = event.target.closest('td');
-      const place = placeOf(sheet, cell);
+      const place = cellPosition(sheet, cell);
       if (!place) return;
       const step = steps[event.key];
       if (event.key === 'Enter' || event.key === ' ') open(sheet, cell);
       else if (step) {
         const next = table.tBodies[0].rows[place.row + step[0]]?.cells[cell.cellIndex + step[1]];
-        if (placeOf(sheet, next)) focus(next);
+        if (cellPosition(sheet, next)) focus(next);
       } else return;
       event.preventDefault();
     });
@@ -332,14 +332,14 @@ const address = {
   form.setAttribute('role', 'search');
   const offer = (values, name, text) => values.length > 1 && form.append(field(name, text, choice(values)));
   const all = (get) => distinct(sheets.flatMap(get)).filter(Boolean);
-  if (machines.size) form.append(field('machine', 'Machine type', make('input', { type: 'search', placeholder: 'part of a name' })));
-  const images = all((sheet) => [...sheet.rows, ...sheet.columns].map((of) => of.image));
-  if (images.length) form.append(field('image', 'Image or version', make('input', { type: 'search', placeholder: 'part of a name' })));
+  if (machines.size) form.append(field('machine', 'Machine type', make('input', { type: 'search', placeholder: 'Filter by name' })));
+  const images = all((sheet) => [...sheet.rows, ...sheet.columns].map((entry) => entry.image));
+  if (images.length) form.append(field('image', 'Image or version', make('input', { type: 'search', placeholder: 'Filter by name' })));
   offer([...new Set([...machines.values()].map((known) => known.architecture))].filter(Boolean), 'arch', 'Architecture');
-  offer(all((sheet) => [...sheet.rows, ...sheet.columns].map((of) => of.classification)), 'class', 'Classification');
+  offer(all((sheet) => [...sheet.rows, ...sheet.columns].map((entry) => entry.classification)), 'class', 'Classification');
   offer(all((sheet) => sheet.columns.flatMap((column) => (sheet.kind === 'regions' ? column.names : column.region))), 'region', 'Region');
   form.append(field('usable', 'Usable only', make('input', { type: 'checkbox' })),
-    field('each', 'Each name', make('input', { type: 'checkbox' })), status);
+    field('each', 'Expand groups', make('input', { type: 'checkbox' })), status);
   sheets[0].table.closest('section').before(form);
 
   const update = () => {
@@ -347,10 +347,10 @@ const address = {
     const first = main ?? sheets[0];
     status.textContent = `Shown: ${sum(first.shownRows)} × ${sum(first.shownColumns)}`;
   };
-  const read = (kept) => {
+  const read = (params) => {
     for (const [name, input] of Object.entries(fields)) {
-      if (input.type === 'checkbox') input.checked = filter[name] = kept.has(name);
-      else filter[name] = input.value = kept.get(name) ?? '';
+      if (input.type === 'checkbox') input.checked = filter[name] = params.has(name);
+      else filter[name] = input.value = params.get(name) ?? '';
     }
     update();
   };
@@ -359,9 +359,9 @@ const address = {
     for (const [name, input] of Object.entries(fields)) {
       filter[name] = input.type === 'checkbox' ? input.checked : input.value;
     }
-    address.keep(Object.fromEntries(Object.keys(fields).map((name) => [name, filter[name] === true ? '1' : filter[name]])));
+    urlState.save(Object.fromEntries(Object.keys(fields).map((name) => [name, filter[name] === true ? '1' : filter[name]])));
     update();
   });
   sheets.filter((sheet) => sheet.reasons).forEach(listen);
-  address.follow(read);
+  urlState.subscribe(read);
 })();

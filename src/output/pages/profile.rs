@@ -11,10 +11,11 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::time::Time;
 use crate::base::sanitize::line;
 use crate::gardener::matching::{Asked, Named};
+use crate::ops::table::{self, Filters, Kind, Mark, Sheet, Subject, TableError};
 use crate::output::pages::data::{Data, Reasons, Shown, explains};
 use crate::output::pages::{Section, framed, matrix};
 use crate::output::views::match_::{Asking, ProfileView};
-use crate::output::views::table::{self as tables, Filters, Kind, Mark, Sheet, Subject, Words};
+use crate::output::views::table::{self as tables, Words};
 
 /// The options for a profile page.
 #[derive(Clone, Copy, Debug)]
@@ -31,7 +32,7 @@ pub(crate) struct Options<'f> {
 pub(crate) struct ProfilePage<'t> {
     name: String,
     place: String,
-    tables: Vec<(Kind, Result<Sheet<'t>, String>)>,
+    tables: Vec<(Kind, Result<Sheet<'t>, TableError>)>,
     reasons: Option<Reasons>,
     /// The reason why there are no tables.
     untold: Option<String>,
@@ -56,7 +57,7 @@ impl<'t> ProfilePage<'t> {
         profile: &Usable<'t>,
         written: &CloudProfile<'t>,
         subject: Subject<'t>,
-        first: Result<Sheet<'t>, String>,
+        first: Result<Sheet<'t>, TableError>,
         options: Options<'_>,
     ) -> Self {
         let kinds: &[Kind] = match options.kind {
@@ -64,12 +65,12 @@ impl<'t> ProfilePage<'t> {
             _ => &[Kind::MachineTypes, Kind::Regions],
         };
         let table = |kind: Kind| {
-            let of_kind = tables::Options {
+            let of_kind = table::Options {
                 kind,
                 expand: false,
                 now: options.now,
             };
-            let sheet = tables::of_profile(profile, subject, options.filters, of_kind);
+            let sheet = table::of_profile(profile, subject, options.filters, of_kind);
             (kind, sheet)
         };
         let explained = first.as_ref().ok().filter(|_| explains(options.kind));
@@ -152,17 +153,21 @@ fn reasons<'t>(profile: &Usable<'t>, written: &CloudProfile<'t>, sheet: &Sheet<'
 }
 
 /// Renders one page for one or more profiles.
-pub(crate) fn profiles(of: Vec<ProfilePage<'_>>, start: Start, options: Options<'_>) -> String {
+pub(crate) fn profiles(pages: Vec<ProfilePage<'_>>, start: Start, options: Options<'_>) -> String {
     let words = Words::whole(false);
-    let several = of.len() > 1;
-    let title = match &of[..] {
+    let several = pages.len() > 1;
+    let title = match &pages[..] {
         [one] => one.name.clone(),
         several => crate::analysis::messages::count(several.len(), "profile"),
     };
-    let places: Vec<&str> = of.iter().map(|page| page.place.as_str()).collect();
+    let places: Vec<&str> = pages.iter().map(|page| page.place.as_str()).collect();
     let mut lead = match several {
         true => format!("Classifications as of {}", options.now),
-        false => format!("{}, classifications as of {}", places.join(", "), options.now),
+        false => format!(
+            "{}, classifications as of {}",
+            places.join(", "),
+            options.now
+        ),
     };
     if !start.lead.is_empty() {
         lead = format!("{}; {lead}", start.lead);
@@ -170,21 +175,21 @@ pub(crate) fn profiles(of: Vec<ProfilePage<'_>>, start: Start, options: Options<
     let mut sections = start.sections;
     let (mut sheets, mut all_reasons) = (Vec::new(), BTreeMap::new());
     let mut listed = Vec::new();
-    for (number, of) in of.into_iter().enumerate() {
+    for (number, page) in pages.into_iter().enumerate() {
         let mut links = Vec::new();
-        let mut reasons = of.reasons;
-        if let Some(why) = of.untold {
+        let mut reasons = page.reasons;
+        if let Some(why) = page.untold {
             let body = maud::html! { p { (crate::output::html::prose(&line(&why))) } };
             sections.push(Section::new("tables", "Tables", body));
         }
-        for (kind, table) in of.tables {
+        for (kind, table) in page.tables {
             let id = match number {
                 0 => slug(kind).to_owned(),
                 more => format!("{}-{}", slug(kind), more + 1),
             };
             links.push((id.clone(), heading(kind)));
             let heading = if several {
-                format!("{}: {}", of.name, heading(kind))
+                format!("{}: {}", page.name, heading(kind))
             } else {
                 heading(kind).to_owned()
             };
@@ -199,12 +204,14 @@ pub(crate) fn profiles(of: Vec<ProfilePage<'_>>, start: Start, options: Options<
                     sheets.push(sheet);
                     body
                 }
-                Err(why) => maud::html! { p { (crate::output::html::prose(&line(&why))) } },
+                Err(why) => {
+                    maud::html! { p { (crate::output::html::prose(&line(&why.to_string()))) } }
+                }
             };
             let section = Section::new(id, heading, body);
             sections.push(if several { section.unlisted() } else { section });
         }
-        listed.push((of.name, of.place, links));
+        listed.push((page.name, page.place, links));
     }
     if several {
         let body = overview(&listed);

@@ -8,7 +8,7 @@
     form.setAttribute("role", "search");
     const label = document.createElement("label");
     const input = document.createElement("input");
-    Object.assign(input, { type: "search", placeholder: "part of a name or file" });
+    Object.assign(input, { type: "search", placeholder: "Filter by name or file" });
     label.append("Shoot", input);
     const status = document.createElement("output");
     form.append(label, status);
@@ -25,11 +25,11 @@
     };
     form.addEventListener("submit", (event) => event.preventDefault());
     input.addEventListener("input", () => {
-      address.keep({ shoot: input.value });
+      urlState.save({ shoot: input.value });
       apply();
     });
-    address.follow((kept) => {
-      input.value = kept.get("shoot") ?? "";
+    urlState.subscribe((params) => {
+      input.value = params.get("shoot") ?? "";
       apply();
     });
   }

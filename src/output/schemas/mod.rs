@@ -20,11 +20,15 @@ const MANIFEST: &str = "manifest";
 /// Returns the name and a one-line description of each schema.
 #[must_use]
 pub fn names() -> Vec<(String, String)> {
-    let kinds = kinds().map(|kind| (kind.to_lowercase(), format!("Editor schema for {kind} manifests")));
+    let kinds = kinds().map(|kind| {
+        (
+            kind.to_lowercase(),
+            format!("Editor schema for {kind} manifests"),
+        )
+    });
     let manifest = (
         MANIFEST.to_owned(),
-        "Editor schema for any manifest, selected by its kind"
-            .to_owned(),
+        "Editor schema for any manifest, selected by its kind".to_owned(),
     );
     let parts = parts().map(|(provider, kind, _)| {
         (
@@ -164,7 +168,10 @@ impl Schema {
         let Some(api_type) = root(kind) else {
             return json!([]);
         };
-        let mut all = vec![self.object(Owner::Core, api_type), header(API_VERSION, kind)];
+        let mut all = vec![
+            self.object(Owner::Core, api_type),
+            header(API_VERSION, kind),
+        ];
         // Only profiles have their `providerConfig` checked. A NamespacedCloudProfile gets its
         // provider type from its parent, so it cannot be required to match.
         if api_type
@@ -354,9 +361,12 @@ mod tests {
         }) {
             below(provider.config.expect("a type"), &mut types);
         }
-        let fields = types
-            .iter()
-            .flat_map(|api_type| api_type.fields.iter().map(|field| (api_type.name, field.name)));
+        let fields = types.iter().flat_map(|api_type| {
+            api_type
+                .fields
+                .iter()
+                .map(|field| (api_type.name, field.name))
+        });
         let silent: Vec<_> = fields
             .filter(|(type_name, field)| words::field(type_name, field).is_none())
             .collect();
@@ -374,9 +384,9 @@ mod tests {
         );
         parts().for_each(|(_, _, api_type)| below(api_type, &mut types));
         for (type_name, field) in words::all() {
-            let found = types
-                .iter()
-                .any(|known| (known.name == type_name || type_name == "*") && known.field(field).is_some());
+            let found = types.iter().any(|known| {
+                (known.name == type_name || type_name == "*") && known.field(field).is_some()
+            });
             assert!(found, "no type {type_name} has a field {field}");
         }
     }
@@ -395,7 +405,13 @@ mod tests {
                 .collect();
             names.sort();
             names.dedup();
-            assert_eq!(names.len(), types.len(), "{} {}", provider.name, api_type.name);
+            assert_eq!(
+                names.len(),
+                types.len(),
+                "{} {}",
+                provider.name,
+                api_type.name
+            );
         }
     }
 

@@ -11,27 +11,29 @@ use crate::output::{Color, Document, Span, Style};
 
 /// Renders the differences as a tree.
 pub(crate) fn document(rendered: &Rendered<'_, '_>, sources: &Sources) -> Document {
-    let mut pen = Pen::default();
+    let mut printer = Pen::default();
     let changes = rendered.changes();
-    pen.out.line([name(rendered.item, sources)]);
-    pen.out
-        .line([format!("compared with {}", name(rendered.parent.item, sources))]);
-    pen.changes(&changes);
+    printer.out.line([name(rendered.item, sources)]);
+    printer.out.line([format!(
+        "compared with {}",
+        name(rendered.parent.item, sources)
+    )]);
+    printer.changes(&changes);
     match &rendered.provider_part {
-        ProviderPart::Unknown => pen.line(
+        ProviderPart::Unknown => printer.line(
             1,
             Mark::Same,
             "providerConfig: not compared; the provider extension merges it",
         ),
         ProviderPart::Merged { versions } if !versions.is_empty() => {
-            pen.out.line(["  providerConfig.machineImages"]);
+            printer.out.line(["  providerConfig.machineImages"]);
             for (image, version, replaces) in versions {
                 let (mark, text) = if *replaces {
                     (Mark::Replaced, ", instead of the parent's")
                 } else {
                     (Mark::Added, "")
                 };
-                pen.line(
+                printer.line(
                     2,
                     mark,
                     &format!("{}{text}", messages::image_version(image, version)),
@@ -40,7 +42,7 @@ pub(crate) fn document(rendered: &Rendered<'_, '_>, sources: &Sources) -> Docume
         }
         ProviderPart::Absent | ProviderPart::Parents | ProviderPart::Merged { .. } => {}
     }
-    pen.out
+    printer.out
 }
 
 #[derive(Clone, Copy)]

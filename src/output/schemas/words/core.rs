@@ -4,8 +4,7 @@ use super::Of;
 
 const CLASSIFICATION: &str = "The support level: preview, supported, deprecated or expired. Cannot be combined with \
  `lifecycle`.";
-const EXPIRATION: &str =
-    "The time after which the version is expired (RFC 3339). Cannot be combined with \
+const EXPIRATION: &str = "The time after which the version is expired (RFC 3339). Cannot be combined with \
      `lifecycle`.";
 const LIFECYCLE: &str = "The version's classification stages, in order of their start times. Replaces `classification` \
  and `expirationDate`, and requires the VersionClassificationLifecycle feature gate.";
@@ -116,7 +115,10 @@ pub(super) static FIELDS: &[Of] = &[
     (
         "v1beta1.CRI",
         &[
-            ("name", "The container runtime interface. Must be containerd."),
+            (
+                "name",
+                "The container runtime interface. Must be containerd.",
+            ),
             (
                 "containerRuntimes",
                 "Additional container runtimes that the image supports, such as gvisor.",
@@ -162,10 +164,7 @@ pub(super) static FIELDS: &[Of] = &[
         "v1beta1.CloudProfileSpec",
         &[
             ("caBundle", "Certificates (PEM) that nodes trust."),
-            (
-                "kubernetes",
-                "The Kubernetes versions available to Shoots.",
-            ),
+            ("kubernetes", "The Kubernetes versions available to Shoots."),
             (
                 "machineImages",
                 "The available machine images and their versions. `providerConfig` maps them to \
@@ -186,10 +185,7 @@ pub(super) static FIELDS: &[Of] = &[
                 "Selects the seeds that may host Shoot control planes.",
             ),
             ("type", "The provider type, such as aws."),
-            (
-                "volumeTypes",
-                "The volume types available to worker pools.",
-            ),
+            ("volumeTypes", "The volume types available to worker pools."),
             ("bastion", "The machine type and image for bastion hosts."),
             ("limits", "Limits for each Shoot that uses this profile."),
             (
@@ -211,7 +207,10 @@ pub(super) static FIELDS: &[Of] = &[
     (
         "v1beta1.ExpirableVersion",
         &[
-            ("version", "The version, as a string in major.minor.patch format."),
+            (
+                "version",
+                "The version, as a string in major.minor.patch format.",
+            ),
             ("classification", CLASSIFICATION),
             ("expirationDate", EXPIRATION),
             ("lifecycle", LIFECYCLE),
@@ -286,10 +285,7 @@ pub(super) static FIELDS: &[Of] = &[
                 "kubeletVersionConstraint",
                 "The supported kubelet versions, such as `< 1.30`.",
             ),
-            (
-                "inPlaceUpdates",
-                "Support for in-place node updates.",
-            ),
+            ("inPlaceUpdates", "Support for in-place node updates."),
         ],
     ),
     (
@@ -319,9 +315,15 @@ pub(super) static FIELDS: &[Of] = &[
         "v1beta1.MachineTypeStorage",
         &[
             ("class", "The storage class."),
-            ("size", "The storage size. Cannot be combined with `minSize`."),
+            (
+                "size",
+                "The storage size. Cannot be combined with `minSize`.",
+            ),
             ("type", "The storage type."),
-            ("minSize", "The minimum storage size. Cannot be combined with `size`."),
+            (
+                "minSize",
+                "The minimum storage size. Cannot be combined with `size`.",
+            ),
         ],
     ),
     (
@@ -343,11 +345,11 @@ pub(super) static FIELDS: &[Of] = &[
             ),
             ("machineTypes", "Additional machine types."),
             ("volumeTypes", "Additional volume types."),
+            ("parent", "The CloudProfile to extend. Immutable."),
             (
-                "parent",
-                "The CloudProfile to extend. Immutable.",
+                "providerConfig",
+                "Provider-specific configuration for the added entries.",
             ),
-            ("providerConfig", "Provider-specific configuration for the added entries."),
             ("limits", "Overrides the parent's limits."),
         ],
     ),
@@ -367,8 +369,14 @@ pub(super) static FIELDS: &[Of] = &[
         "v1beta1.SeedSelector",
         &[
             ("matchLabels", "Labels that a seed must have."),
-            ("matchExpressions", "Label requirements that a seed must meet."),
-            ("providerTypes", "The allowed seed provider types. `*` allows any."),
+            (
+                "matchExpressions",
+                "Label requirements that a seed must meet.",
+            ),
+            (
+                "providerTypes",
+                "The allowed seed provider types. `*` allows any.",
+            ),
         ],
     ),
     (

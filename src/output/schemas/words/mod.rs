@@ -17,8 +17,10 @@ pub fn kind(kind: &str) -> &'static str {
              provider offers to Shoots. Cluster-scoped."
         }
         "NamespacedCloudProfile" => "Extends a parent CloudProfile for one project.",
-        "Shoot" => "A Kubernetes cluster managed by Gardener. Its worker pools use machine types and \
-         images from a profile.",
+        "Shoot" => {
+            "A Kubernetes cluster managed by Gardener. Its worker pools use machine types and \
+         images from a profile."
+        }
         _ => "",
     }
 }
@@ -46,9 +48,13 @@ pub fn values(type_name: &str, field: &str) -> Option<&'static [&'static str]> {
 /// Returns every type and field that has a description or values.
 #[cfg(test)]
 pub fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let fields =
-        fields().flat_map(|(type_name, fields)| fields.iter().map(move |(field, _)| (*type_name, *field)));
-    fields.chain(VALUES.iter().map(|(type_name, field, _)| (*type_name, *field)))
+    let fields = fields()
+        .flat_map(|(type_name, fields)| fields.iter().map(move |(field, _)| (*type_name, *field)));
+    fields.chain(
+        VALUES
+            .iter()
+            .map(|(type_name, field, _)| (*type_name, *field)),
+    )
 }
 
 const ARCHITECTURES: &[&str] = &["amd64", "arm64"];

@@ -28,10 +28,7 @@ pub(super) static FIELDS: &[Of] = &[
             ("dhcpDomain", "The DHCP domain of the nodes."),
             ("keystoneURL", "The Keystone URL for all regions."),
             ("keystoneURLs", "The Keystone URL for each region."),
-            (
-                "keystoneCACert",
-                "The CA certificate (PEM) for Keystone.",
-            ),
+            ("keystoneCACert", "The CA certificate (PEM) for Keystone."),
             (
                 "keystoneForceInsecure",
                 "Whether to skip TLS verification for Keystone.",
@@ -45,7 +42,10 @@ pub(super) static FIELDS: &[Of] = &[
                 "ignoreVolumeAZ",
                 "Whether the zones of volumes are ignored.",
             ),
-            ("nodeVolumeAttachLimit", "The maximum number of volumes attached to a node."),
+            (
+                "nodeVolumeAttachLimit",
+                "The maximum number of volumes attached to a node.",
+            ),
             ("useSNAT", "Whether routers use source NAT."),
             (
                 "serverGroupPolicies",
@@ -161,10 +161,7 @@ pub(super) static FIELDS: &[Of] = &[
         &[
             ("name", "The name of the pool, or a pattern with `*`."),
             ("domain", "The domain in which the pool can be used."),
-            (
-                "defaultFloatingSubnet",
-                "The default floating subnet.",
-            ),
+            ("defaultFloatingSubnet", "The default floating subnet."),
             (
                 "nonConstraining",
                 "Whether a pool without a region or domain can be used in addition to more \
@@ -187,7 +184,10 @@ pub(super) static FIELDS: &[Of] = &[
         "v1alpha1.LoadBalancerClass",
         &[
             ("name", "The name of the class."),
-            ("purpose", "The purpose of the class: default, private or vpn."),
+            (
+                "purpose",
+                "The purpose of the class: default, private or vpn.",
+            ),
             ("floatingSubnetID", "The ID of the floating subnet."),
             ("floatingSubnetTags", "The tags of the floating subnet."),
             ("floatingSubnetName", "The name of the floating subnet."),
@@ -209,7 +209,10 @@ pub(super) static FIELDS: &[Of] = &[
             ("annotations", "Annotations of the storage class."),
             ("labels", "Labels of the storage class."),
             ("reclaimPolicy", "The reclaim policy for released volumes."),
-            ("volumeBindingMode", "When volumes are provisioned and bound."),
+            (
+                "volumeBindingMode",
+                "When volumes are provisioned and bound.",
+            ),
         ],
     ),
 ];

@@ -84,7 +84,10 @@ impl ImpactDescription<'_> {
             What::Impossible { .. } => self.restriction(),
             What::Incompatible => format!("no longer compatible: {machines} with {images}"),
             What::Compatible => format!("now compatible: {machines} with {images}"),
-            What::Flavor => format!("flavor changes for {machines} with {images}: {values}"),
+            What::Flavor => format!(
+                "flavor changes for {machines} with {images}: {}",
+                self.flavor_difference()
+            ),
             What::Artifact(_) => format!("provider image changes for {}", self.artifact_changes()),
             What::NoArtifact(..) => {
                 format!("provider image is missing for {}", self.artifact_changes())
@@ -378,6 +381,22 @@ impl ImpactDescription<'_> {
 
     fn values(&self) -> String {
         transition(self.impact.before.as_deref(), self.impact.after.as_deref())
+    }
+
+    /// Returns `boot=uefi → boot=bios`, omitting the capabilities that both flavors share.
+    fn flavor_difference(&self) -> String {
+        let [before, after] = [&self.impact.before, &self.impact.after]
+            .map(|flavor| flavor.as_deref().unwrap_or_default());
+        let only_in = |flavor: &str, other: &str| {
+            let differing = flavor
+                .split(' ')
+                .filter(|part| other.split(' ').all(|shared| shared != *part));
+            differing.collect::<Vec<_>>().join(" ")
+        };
+        match (only_in(before, after), only_in(after, before)) {
+            (old, new) if old.is_empty() || new.is_empty() => self.values(),
+            (old, new) => transition(Some(&old), Some(&new)),
+        }
     }
 
     fn lifecycles(&self) -> String {

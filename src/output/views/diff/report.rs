@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use super::matrix::ChangeMatrix;
 use super::{ReportEntry, ReportSection, Status, View, impacts, messages, summary};
-use crate::analysis::impact::{Impact, Kind};
+use crate::analysis::impact::{Impact, Kind, List};
 use crate::base::source::{Place, Sources};
 use crate::check::rules::{self, Check};
 use crate::ops::diff::{ChangedObject, State};
@@ -45,6 +45,12 @@ impl ChangeReport {
         let mut ranked = Vec::new();
         let mut matrices = Vec::new();
         let mut shoots_at_risk: HashSet<Place> = HashSet::new();
+        let related = view
+            .findings
+            .refused
+            .iter()
+            .filter_map(|finding| finding.related.first());
+        let rejected_places: HashSet<Place> = related.map(|label| label.place).collect();
         for object in view.objects {
             let title = messages::object_title(object, view.sources);
             ranked.extend(
@@ -55,7 +61,7 @@ impl ChangeReport {
             entries.extend(
                 unanalyzed.map(|field| ReportEntry::new(ReportSection::Unanalyzed, &title, field)),
             );
-            for (impact, risk) in object.classify_impacts() {
+            for (impact, risk) in reported_impacts(object, &rejected_places) {
                 let mut entry = impact_entry((object, &title), (impact, risk), view, expand);
                 if let Some(risk) = risk {
                     policy(object, impact, risk, &mut entry);
@@ -96,6 +102,37 @@ impl ChangeReport {
             .filter_map(with_entries)
             .collect()
     }
+}
+
+/// Classifies the impacts of an object. A removal that the API server rejects is already listed as
+/// an error and never takes effect, so it is not a risk and does not change maintenance.
+fn reported_impacts<'v>(
+    object: &'v ChangedObject<'v>,
+    rejected_places: &HashSet<Place>,
+) -> Vec<(&'v Impact<'v>, Option<Risk>)> {
+    let key = |impact: &'v Impact<'v>| impact.entry.as_ref().map(|entry| (entry.of, &*entry.name));
+    let mut impacts = object.classify_impacts();
+    let mut rejected = HashSet::new();
+    for (impact, risk) in &mut impacts {
+        let is_version = matches!(
+            impact.list(),
+            Some(List::KubernetesVersion | List::ImageVersion)
+        );
+        let is_removal = impact.kind() == Kind::Removed || impact.is_gone();
+        if is_version
+            && is_removal
+            && impact
+                .old
+                .is_some_and(|place| rejected_places.contains(&place))
+        {
+            rejected.insert(key(impact));
+            *risk = None;
+        }
+    }
+    impacts.retain(|(impact, _)| {
+        impact.kind() != Kind::Maintenance || !rejected.contains(&key(impact))
+    });
+    impacts
 }
 
 fn finding_entries(view: View<'_>) -> Vec<ReportEntry> {

@@ -5,8 +5,10 @@ use crate::gardener::matching::Verdict;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Artifact, Catalog, InRegions, NoArtifact};
 use crate::gardener::provider::part::Undecodable;
+use crate::ops::resolve::FlavorFallback;
 use crate::output::views::match_::pen::{Mark, Pen, item, machine_name, version_name};
 use crate::output::views::match_::{Look, ProfileView};
+use crate::output::views::short_artifact_name;
 use crate::output::{Document, Span, Style};
 
 /// The maximum number of versions per group whose artifacts are shown.
@@ -69,7 +71,7 @@ pub(super) fn write(
     profile: &ProfileView<'_, '_, '_>,
     machine: usize,
     versions: &[usize],
-    pen: Pen,
+    printer: Pen,
     out: &mut Document,
 ) {
     let Some(lookup) = profile.artifacts else {
@@ -83,14 +85,21 @@ pub(super) fn write(
             &format!("No provider image: {}.", artifacts::undecodable(why)),
         );
     }
-    let shown = if pen.look.expand {
+    let shown = if printer.look.expand {
         versions.len()
     } else {
         SHOWN.min(versions.len())
     };
     for version in &versions[..shown] {
         let name = version_name(profile.matcher, *version);
-        lines(lookup, &name, &of(profile, machine, *version), pen, out);
+        lines(
+            profile,
+            (machine, *version),
+            &name,
+            &of(profile, machine, *version),
+            printer,
+            out,
+        );
     }
     if shown < versions.len() {
         out.paragraph(
@@ -108,7 +117,7 @@ const SHOWN_PLACES: usize = 12;
 
 /// Renders the artifacts of the requested versions for an editor hover, grouped by machine type.
 pub(crate) fn by_machine_type(profile: &ProfileView<'_, '_, '_>, look: Look) -> Option<Document> {
-    let pen = Pen { look };
+    let printer = Pen { look };
     let mut out = Document::default();
     let lookup = profile
         .artifacts
@@ -124,9 +133,9 @@ pub(crate) fn by_machine_type(profile: &ProfileView<'_, '_, '_>, look: Look) -> 
             let mut said = Vec::new();
             for version in &fitting {
                 for answer in of(profile, *machine, *version) {
-                    let (mark, text) = self::said(&answer.found);
+                    let (mark, text) = self::said(profile, (*machine, *version), &answer);
                     let name = version_name(profile.matcher, *version);
-                    let place = place(lookup, &answer, pen);
+                    let place = place(lookup, &answer, printer);
                     said.push((mark, format!("{name}{place}: {text}")));
                 }
             }
@@ -138,7 +147,7 @@ pub(crate) fn by_machine_type(profile: &ProfileView<'_, '_, '_>, look: Look) -> 
     let is_empty = all.is_empty();
     for (said, machines) in alike(all) {
         let names = machines.iter().map(|at| machine_name(profile.matcher, *at));
-        let names = pen.names(&names.collect::<Vec<_>>());
+        let names = printer.names(&names.collect::<Vec<_>>());
         out.paragraph(0, Span::new(names, Style::BOLD));
         for (mark, text) in said.iter().take(SHOWN_PLACES) {
             item(&mut out, 2, *mark, text);
@@ -151,34 +160,83 @@ pub(crate) fn by_machine_type(profile: &ProfileView<'_, '_, '_>, look: Look) -> 
 }
 
 /// Writes the artifacts of a version.
-pub(super) fn lines(
-    lookup: Lookup<'_, '_, '_>,
+pub(super) fn lines<'t>(
+    profile: &ProfileView<'_, '_, 't>,
+    pair: (usize, usize),
     name: &str,
-    answers: &[InRegions<'_, '_>],
-    pen: Pen,
+    answers: &[InRegions<'_, 't>],
+    printer: Pen,
     out: &mut Document,
 ) {
-    let fold = !pen.look.expand
+    let Some(lookup) = profile.artifacts else {
+        return;
+    };
+    let fold = !printer.look.expand
         && answers.iter().filter(|answer| answer.found.is_ok()).count() > SHOWN_ARTIFACTS;
     if fold {
         folded(name, answers, out);
     }
-    for answer in answers
-        .iter()
-        .filter(|answer| !fold || answer.found.is_err())
-    {
-        let place = place(lookup, answer, pen);
-        let (mark, text) = said(&answer.found);
-        item(out, 2, mark, &format!("{name}{place}: {text}"));
+    for answer in answers {
+        let (mark, text) = said(profile, pair, answer);
+        if !fold || mark != Mark::Yes {
+            item(
+                out,
+                2,
+                mark,
+                &format!("{name}{}: {text}", place(lookup, answer, printer)),
+            );
+        }
     }
 }
 
-/// Describes the result of a lookup.
-pub(super) fn said(found: &Result<Artifact<'_>, NoArtifact>) -> (Mark, String) {
-    match found {
-        Ok(artifact) => (Mark::Yes, artifacts::name(artifact)),
+/// Returns the flavor that these regions use instead of the preferred one, if any.
+pub(super) fn fallback<'t>(
+    profile: &ProfileView<'_, '_, 't>,
+    (machine, version): (usize, usize),
+    answer: &InRegions<'_, 't>,
+) -> Option<FlavorFallback> {
+    let matcher = profile.matcher;
+    let result = matcher.answer(&matcher.machines()[machine], &matcher.versions()[version]);
+    FlavorFallback::find(
+        matcher,
+        version,
+        &result.selected,
+        answer.found.as_ref().ok()?,
+    )
+}
+
+/// Returns whether a requested region lacks the preferred flavor of any of the versions.
+pub(super) fn any_fallback(
+    profile: &ProfileView<'_, '_, '_>,
+    machine: usize,
+    versions: &[usize],
+) -> bool {
+    versions.iter().any(|&version| {
+        of(profile, machine, version)
+            .iter()
+            .any(|answer| fallback(profile, (machine, version), answer).is_some())
+    })
+}
+
+/// Describes the result of a lookup for a machine type index and a version index.
+pub(super) fn said<'t>(
+    profile: &ProfileView<'_, '_, 't>,
+    pair: (usize, usize),
+    answer: &InRegions<'_, 't>,
+) -> (Mark, String) {
+    match &answer.found {
+        Ok(artifact) => {
+            let name = short_artifact_name(&artifacts::name(artifact)).to_owned();
+            match fallback(profile, pair, answer) {
+                Some(fallback) => (Mark::Beware, format!("{name}; {fallback}")),
+                None => (Mark::Yes, name),
+            }
+        }
         Err(NoArtifact::Elsewhere) => (Mark::Beware, artifacts::reason(&NoArtifact::Elsewhere)),
-        Err(why) => (Mark::No, format!("no provider image: {}", artifacts::reason(why))),
+        Err(why) => (
+            Mark::No,
+            format!("no provider image: {}", artifacts::reason(why)),
+        ),
     }
 }
 
@@ -196,19 +254,19 @@ fn folded(version: &str, answers: &[InRegions<'_, '_>], out: &mut Document) {
         let text = format!(
             "{version}: available in {regions} regions, such as {} in {region}; use --region or \
              --expand for details",
-            artifacts::name(artifact)
+            short_artifact_name(&artifacts::name(artifact))
         );
         item(out, 2, Mark::Yes, &text);
     }
 }
 
-fn place(lookup: Lookup<'_, '_, '_>, answer: &InRegions<'_, '_>, pen: Pen) -> String {
+fn place(lookup: Lookup<'_, '_, '_>, answer: &InRegions<'_, '_>, printer: Pen) -> String {
     if !lookup.catalog.is_regional() {
         String::new()
     } else if answer.regions.len() == lookup.regions.len() && lookup.regions.len() > 1 {
         " in all regions".to_owned()
     } else {
-        format!(" in {}", pen.names(&answer.regions))
+        format!(" in {}", printer.names(&answer.regions))
     }
 }
 

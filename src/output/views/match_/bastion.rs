@@ -1,7 +1,7 @@
 //! Shows which machine type and image a bastion uses, why, and where it cannot start.
 
 use crate::analysis::messages::artifacts::undecodable;
-use crate::analysis::messages::bastion as say;
+use crate::analysis::messages::bastion as describe;
 use crate::base::sanitize::line as clean;
 use crate::gardener::matching::{Bastion, By, Verdict, passed, unfit};
 use crate::gardener::provider::lookup::InRegions;
@@ -71,21 +71,21 @@ pub(super) fn misfits(profile: &ProfileView<'_, '_, '_>, named: &Named<'_, '_>) 
 pub(super) fn write(
     profile: &ProfileView<'_, '_, '_>,
     bastion: &Bastion<'_>,
-    pen: Pen,
+    printer: Pen,
     out: &mut Document,
 ) {
     let matcher = profile.matcher;
     out.blank();
     let (named, lacking) = (named(profile, bastion), unavailable(profile, bastion));
     let fails = |named: &Named<'_, '_>| named.artifacts.iter().any(|answer| answer.found.is_err());
-    let (mark, but) = match &named {
+    let (mark, caveat) = match &named {
         _ if !works(profile, bastion) && profile.regions.is_empty() => {
-            let but = if profile.in_regions {
+            let caveat = if profile.in_regions {
                 ", but the profile has none of the requested regions"
             } else {
                 ", but cannot start"
             };
-            (Mark::No, but)
+            (Mark::No, caveat)
         }
         _ if !works(profile, bastion) => {
             (Mark::No, ", but cannot start in any of the given regions")
@@ -95,28 +95,31 @@ pub(super) fn write(
         }
         _ => (Mark::Yes, ""),
     };
-    let heading = match (&named, say::reason(matcher, bastion, profile.answers.now)) {
+    let heading = match (
+        &named,
+        describe::reason(matcher, bastion, profile.answers.now),
+    ) {
         (_, Some(reason)) => format!("No bastion can start: {reason}."),
         (Some(named), None) => {
             let machine = &matcher.machines()[named.machine];
             format!(
-                "A bastion gets {} {} on {}{but}.",
+                "A bastion gets {} {} on {}{caveat}.",
                 named.image,
                 named.version,
-                say::machine_type(machine)
+                describe::machine_type(machine)
             )
         }
         (None, None) => "No bastion can start.".to_owned(),
     };
     item(out, 0, mark, &heading);
     if let Some(machine) = bastion.machine {
-        let name = say::machine_type(&matcher.machines()[machine.index]);
+        let name = describe::machine_type(&matcher.machines()[machine.index]);
         let wanted = if machine.by == By::Name {
             String::new()
         } else {
-            format!("; {}", say::wanted(bastion))
+            format!("; {}", describe::wanted(bastion))
         };
-        out.paragraph(2, format!("{name}: {}{wanted}", say::by(machine.by)));
+        out.paragraph(2, format!("{name}: {}{wanted}", describe::by(machine.by)));
         if matcher.machines()[machine.index].machine_type.usable.value == Some(false) {
             item(
                 out,
@@ -132,14 +135,14 @@ pub(super) fn write(
             format!(
                 "image {}: {}",
                 *matcher.profile().machine_images[image.index].name,
-                say::by(image.by)
+                describe::by(image.by)
             ),
         );
     }
     if let (Some(named), Some(version)) = (&named, bastion.version) {
         out.paragraph(
             2,
-            format!("version {}: {}", named.version, say::by(version.by)),
+            format!("version {}: {}", named.version, describe::by(version.by)),
         );
         let written = *matcher.versions()[named.index].version.version();
         if written != named.version {
@@ -166,7 +169,14 @@ pub(super) fn write(
                     Mark::No,
                     &format!("No provider image: {}.", undecodable(why)),
                 ),
-                None => artifacts::lines(lookup, &named.version, &named.artifacts, pen, out),
+                None => artifacts::lines(
+                    profile,
+                    (named.machine, named.index),
+                    &named.version,
+                    &named.artifacts,
+                    printer,
+                    out,
+                ),
             }
         }
     }
@@ -178,11 +188,11 @@ pub(super) fn write(
             &format!(
                 "The machine type is not available in any zone of {}. Gardener does not \
                  validate this.",
-                pen.names(&lacking)
+                printer.names(&lacking)
             ),
         );
     }
-    if pen.look.explain {
+    if printer.look.explain {
         candidates(profile, bastion, out);
     }
 }
@@ -203,9 +213,14 @@ fn candidates(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>, out: &mu
                 .cpu
                 .as_ref()
                 .map_or_else(String::new, |cpu| format!(" with cpu {cpu}"));
-            let name = format!("{}{cpus}", say::machine_type(machine));
+            let name = format!("{}{cpus}", describe::machine_type(machine));
             match why {
-                Some(why) => item(out, 2, Mark::No, &format!("{name}: {}", say::passed(why))),
+                Some(why) => item(
+                    out,
+                    2,
+                    Mark::No,
+                    &format!("{name}: {}", describe::passed(why)),
+                ),
                 None => item(out, 2, Mark::Yes, &name),
             }
         }
@@ -223,7 +238,12 @@ fn candidates(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>, out: &mu
         }
         let name = version_name(matcher, version);
         match why {
-            Some(why) => item(out, 2, Mark::No, &format!("{name}: {}", say::unfit(why))),
+            Some(why) => item(
+                out,
+                2,
+                Mark::No,
+                &format!("{name}: {}", describe::unfit(why)),
+            ),
             None => item(out, 2, Mark::Yes, &name),
         }
     }
@@ -247,7 +267,8 @@ pub(super) fn versions<'t>(
         Some(image) => 0..image.index + 1,
         None => 0..matcher.profile().machine_images.len(),
     };
-    let image_versions = |image: usize| matcher.range_of(image).map(move |version| (image, version));
+    let image_versions =
+        |image: usize| matcher.range_of(image).map(move |version| (image, version));
     images
         .flat_map(image_versions)
         .map(|(image, version)| {

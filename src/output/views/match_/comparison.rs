@@ -17,14 +17,20 @@ const LONG_DEFAULT: usize = 20;
 const INDENT: usize = 4;
 
 /// Writes the table, split into several blocks if it is wider than the terminal.
-pub(super) fn write(comparison: &Comparison<'_>, legacy: bool, pen: Pen, out: &mut Document) {
-    let labels = labels(comparison, legacy);
+pub(super) fn write(
+    comparison: &Comparison<'_>,
+    legacy: bool,
+    has_fallback: bool,
+    printer: Pen,
+    out: &mut Document,
+) {
+    let labels = labels(comparison, legacy, has_fallback);
     let label_width = labels
         .iter()
         .map(|(label, _)| width(label))
         .max()
         .unwrap_or(0);
-    let room = pen
+    let available = printer
         .look
         .width
         .saturating_sub(INDENT + label_width + 2)
@@ -36,13 +42,13 @@ pub(super) fn write(comparison: &Comparison<'_>, legacy: bool, pen: Pen, out: &m
         })
         .collect();
     // To save space, omit the capabilities that neither side restricts.
-    let (shown, unrestricted): (Vec<Column>, Vec<Column>) = if total(&all) <= room {
+    let (shown, unrestricted): (Vec<Column>, Vec<Column>) = if total(&all) <= available {
         (all, Vec::new())
     } else {
         all.into_iter()
             .partition(|column| restricted(comparison, column.index))
     };
-    for (number, columns) in blocks(&shown, room).into_iter().enumerate() {
+    for (number, columns) in blocks(&shown, available).into_iter().enumerate() {
         if number > 0 {
             out.blank();
         }
@@ -55,10 +61,7 @@ pub(super) fn write(comparison: &Comparison<'_>, legacy: bool, pen: Pen, out: &m
             .collect();
         out.paragraph(
             INDENT,
-            format!(
-                "Not restricted by either side: {}",
-                and(&names)
-            ),
+            format!("Not restricted by either side: {}", and(&names)),
         );
     }
     legend(comparison, legacy, out);
@@ -92,12 +95,12 @@ fn restricted(comparison: &Comparison<'_>, index: usize) -> bool {
 }
 
 /// Splits the columns into blocks that fit the available width.
-fn blocks(columns: &[Column], room: usize) -> Vec<&[Column]> {
+fn blocks(columns: &[Column], available: usize) -> Vec<&[Column]> {
     let mut blocks = Vec::new();
     let mut rest = columns;
     while !rest.is_empty() {
         let fit = (1..=rest.len())
-            .take_while(|count| total(&rest[..*count]) <= room)
+            .take_while(|count| total(&rest[..*count]) <= available)
             .last()
             .unwrap_or(1);
         let (block, after) = rest.split_at(fit);
@@ -126,15 +129,20 @@ fn natural_width(comparison: &Comparison<'_>, index: usize) -> usize {
 }
 
 /// Returns the row labels: the machine type, the worker pool's requirements, then the flavors.
-fn labels(comparison: &Comparison<'_>, legacy: bool) -> Vec<(String, Option<Mark>)> {
+fn labels(
+    comparison: &Comparison<'_>,
+    legacy: bool,
+    has_fallback: bool,
+) -> Vec<(String, Option<Mark>)> {
     let mut labels = vec![("machine type".to_owned(), None)];
     if comparison.worker.is_some() {
         labels.push(("worker pool".to_owned(), None));
     }
     for (index, flavor) in comparison.flavors.iter().enumerate() {
-        let (mark, says) = match &comparison.selection.selected {
+        let (mark, suffix) = match &comparison.selection.selected {
             _ if !flavor.fits() => (Mark::No, ""),
-            Selected::One(taken) if *taken == index => (Mark::Yes, " selected"),
+            Selected::One(chosen) if *chosen == index && has_fallback => (Mark::Yes, " preferred"),
+            Selected::One(chosen) if *chosen == index => (Mark::Yes, " selected"),
             Selected::Ambiguous(ties) if ties.contains(&index) => (Mark::Beware, " ambiguous"),
             _ => (Mark::Yes, ""),
         };
@@ -143,7 +151,7 @@ fn labels(comparison: &Comparison<'_>, legacy: bool) -> Vec<(String, Option<Mark
         } else {
             format!("flavor {index}")
         };
-        labels.push((format!("{name} {}{says}", mark.symbol()), Some(mark)));
+        labels.push((format!("{name} {}{suffix}", mark.symbol()), Some(mark)));
     }
     labels
 }

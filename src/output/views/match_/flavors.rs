@@ -13,7 +13,7 @@ pub(crate) fn flavor(
     flavor: usize,
     look: Look,
 ) -> Document {
-    let pen = Pen { look };
+    let printer = Pen { look };
     let mut out = Document::default();
     let image_version = &matcher.versions()[version];
     let written = image_version.version.capability_flavors.get(flavor);
@@ -26,7 +26,7 @@ pub(crate) fn flavor(
     out.paragraph(0, Span::new(heading, Style::BOLD));
     let names = |machines: &[usize]| {
         let all = machines.iter().map(|at| machine_name(matcher, *at));
-        pen.names(&all.collect::<Vec<_>>())
+        printer.names(&all.collect::<Vec<_>>())
     };
     let found = matcher.flavor_use(image_version, flavor);
     if !found.wins.is_empty() {

@@ -11,7 +11,7 @@ use crate::output::views::match_::{ProfileView, pairs, regions, words};
 use crate::output::{Document, Span, Style};
 
 /// Lists the compatible images of each machine type.
-pub(super) fn images(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &mut Document) {
+pub(super) fn images(profile: &ProfileView<'_, '_, '_>, printer: Pen, out: &mut Document) {
     let all = 0..profile
         .answers
         .machines
@@ -19,15 +19,15 @@ pub(super) fn images(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &mut Docu
         .map_or(0, |group| group.images.len());
     for (group, names) in alike(profile, all, true) {
         out.blank();
-        out.paragraph(0, Span::new(pen.names(&names), Style::BOLD));
+        out.paragraph(0, Span::new(printer.names(&names), Style::BOLD));
         if !group.usable {
             item(out, 2, Mark::No, pairs::UNUSABLE);
             continue;
         }
-        regions::line(profile, group.machines[0], 2, pen, out);
+        regions::line(profile, group.machines[0], 2, printer, out);
         for image in &group.images {
             let name = *profile.matcher.profile().machine_images[image.image].name;
-            entry(profile, group, image, name, pen, out);
+            entry(profile, group, image, name, printer, out);
         }
         if group.images.is_empty() {
             item(out, 2, Mark::No, "The profile has no images.");
@@ -38,7 +38,7 @@ pub(super) fn images(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &mut Docu
 }
 
 /// Lists the compatible machine types of each image.
-pub(super) fn machine_types(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &mut Document) {
+pub(super) fn machine_types(profile: &ProfileView<'_, '_, '_>, printer: Pen, out: &mut Document) {
     let groups = &profile.answers.machines;
     let images = groups.first().map_or(0, |group| group.images.len());
     for position in 0..images {
@@ -50,11 +50,11 @@ pub(super) fn machine_types(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &m
                 profile,
                 group,
                 &group.images[position],
-                &pen.names(&names),
-                pen,
+                &printer.names(&names),
+                printer,
                 out,
             );
-            regions::line(profile, group.machines[0], 4, pen, out);
+            regions::line(profile, group.machines[0], 4, printer, out);
         }
     }
     hint(profile, "--machine-type NAME", out);
@@ -79,12 +79,16 @@ fn alike<'v, 'm, 'a, 't>(
     let mut found: Vec<(&MachineGroup<'m, 'a, 't>, Vec<usize>)> = Vec::new();
     for group in &profile.answers.machines {
         let shown = |image: &ImageAnswer<'m, 'a, 't>| {
-            let says = if image.fitting.is_empty() {
+            let description = if image.fitting.is_empty() {
                 reason(profile, group, image)
             } else {
                 marks(profile, group, image)
             };
-            (image.fitting.clone(), chosen(matcher, &image.default), says)
+            (
+                image.fitting.clone(),
+                chosen(matcher, &image.default),
+                description,
+            )
         };
         let default = if any_image {
             words::default(profile, group, None, &group.default)
@@ -139,7 +143,7 @@ fn entry(
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
     name: &str,
-    pen: Pen,
+    printer: Pen,
     out: &mut Document,
 ) {
     let matcher = profile.matcher;
@@ -163,21 +167,22 @@ fn entry(
         .flat_map(|group| group.versions.iter().copied())
         .collect();
     let (mark, status) = pairs::status(profile, group, image);
-    let (there, elsewhere): (Vec<usize>, Vec<usize>) = image
+    let (servable, without_artifact): (Vec<usize>, Vec<usize>) = image
         .fitting
         .iter()
         .partition(|version| profile.serves(group.machines[0], **version));
-    if there.is_empty() {
+    if servable.is_empty() {
         return item(out, 2, mark, &format!("{name}: {status}"));
     }
     item(out, 2, mark, name);
-    let (unclear, clear): (Vec<usize>, Vec<usize>) =
-        there.iter().partition(|version| unclear.contains(version));
+    let (unclear, clear): (Vec<usize>, Vec<usize>) = servable
+        .iter()
+        .partition(|version| unclear.contains(version));
     let default = chosen(matcher, &image.default);
     for (versions, mark) in [
         (&clear, Mark::Yes),
         (&unclear, Mark::Beware),
-        (&elsewhere, Mark::No),
+        (&without_artifact, Mark::No),
     ] {
         versions::write(
             profile,
@@ -187,12 +192,12 @@ fn entry(
                 default,
                 same: None,
             },
-            pen,
+            printer,
             4,
             out,
         );
     }
-    if !elsewhere.is_empty() {
+    if !without_artifact.is_empty() {
         let lacking = regions::lacking(profile, group.machines[0]);
         let available = |region: &&str| !lacking.contains(region);
         let regions: Vec<&str> = profile.regions.iter().copied().filter(available).collect();
@@ -261,7 +266,10 @@ fn reason(
         format!("{why} ({})", count(all, "version"))
     } else {
         let name = *matcher.versions()[newest.versions[0]].version.version();
-        format!("none of {} is compatible; {name}: {why}", count(all, "version"))
+        format!(
+            "none of {} is compatible; {name}: {why}",
+            count(all, "version")
+        )
     }
 }
 

@@ -123,13 +123,13 @@ pub struct Columns {
 pub(crate) fn text(profiles: &[ProfileView<'_, '_, '_>], look: Look) -> Document {
     let mut out = Document::default();
     for (at, profile) in profiles.iter().enumerate() {
-        let pen = Pen { look };
+        let printer = Pen { look };
         if at > 0 {
             out.blank();
         }
         words::profile(profile, &mut out);
         if let Some(bastion) = &profile.bastion {
-            bastion::write(profile, bastion, pen, &mut out);
+            bastion::write(profile, bastion, printer, &mut out);
             continue;
         }
         let (machines, images) = (
@@ -141,11 +141,13 @@ pub(crate) fn text(profiles: &[ProfileView<'_, '_, '_>], look: Look) -> Document
                 .map_or(0, |group| group.images.len()),
         );
         match profile.answers.asked {
-            _ if look.explain => pairs::write(profile, pen, &mut out),
-            Asked::Pairs if machines * images <= MOST_PAIRS => pairs::write(profile, pen, &mut out),
-            Asked::MachineType => listing::images(profile, pen, &mut out),
-            Asked::Pairs if images > machines => listing::images(profile, pen, &mut out),
-            Asked::Pairs | Asked::Image => listing::machine_types(profile, pen, &mut out),
+            _ if look.explain => pairs::write(profile, printer, &mut out),
+            Asked::Pairs if machines * images <= MOST_PAIRS => {
+                pairs::write(profile, printer, &mut out)
+            }
+            Asked::MachineType => listing::images(profile, printer, &mut out),
+            Asked::Pairs if images > machines => listing::images(profile, printer, &mut out),
+            Asked::Pairs | Asked::Image => listing::machine_types(profile, printer, &mut out),
         }
     }
     out

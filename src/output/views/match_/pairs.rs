@@ -9,13 +9,13 @@ use crate::output::{Document, Span};
 
 pub(super) const UNUSABLE: &str = "not usable (usable: false), so new worker pools are rejected";
 
-pub(super) fn write(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &mut Document) {
+pub(super) fn write(profile: &ProfileView<'_, '_, '_>, printer: Pen, out: &mut Document) {
     for group in &profile.answers.machines {
         if !group.usable {
             out.blank();
             let text = format!(
                 "{}: {} {UNUSABLE}",
-                pen.names(&words::machine_names(profile, group)),
+                printer.names(&words::machine_names(profile, group)),
                 Mark::No.symbol()
             );
             out.paragraph(0, Span::new(text, Mark::No.style()));
@@ -23,7 +23,7 @@ pub(super) fn write(profile: &ProfileView<'_, '_, '_>, pen: Pen, out: &mut Docum
         }
         for image in &group.images {
             out.blank();
-            pair(profile, group, image, pen, out);
+            pair(profile, group, image, printer, out);
         }
         sentence(profile, group, None, &group.default, 0, out);
     }
@@ -33,18 +33,18 @@ fn pair(
     profile: &ProfileView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
-    pen: Pen,
+    printer: Pen,
     out: &mut Document,
 ) {
     let name = *profile.matcher.profile().machine_images[image.image].name;
     let (mark, status) = status(profile, group, image);
     let heading = format!(
         "{} × {name}: {} {status}",
-        pen.names(&words::machine_names(profile, group)),
+        printer.names(&words::machine_names(profile, group)),
         mark.symbol()
     );
     out.paragraph(0, Span::new(heading, mark.style()));
-    regions::line(profile, group.machines[0], 2, pen, out);
+    regions::line(profile, group.machines[0], 2, printer, out);
     if image.groups.is_empty() {
         return;
     }
@@ -55,7 +55,7 @@ fn pair(
             group,
             versions,
             chosen(profile.matcher, &image.default),
-            pen,
+            printer,
             out,
         );
     }
@@ -108,7 +108,10 @@ fn by_capabilities(
     } else if any(Verdict::Fits) {
         (Mark::Idle, "compatible only with inactive versions")
     } else if any(Verdict::UnknownArchitecture) {
-        (Mark::No, "the machine type does not have exactly one architecture")
+        (
+            Mark::No,
+            "the machine type does not have exactly one architecture",
+        )
     } else {
         (Mark::No, "incompatible")
     }
@@ -119,7 +122,7 @@ fn version_group(
     group: &MachineGroup<'_, '_, '_>,
     versions: &VersionGroup,
     default: Option<usize>,
-    pen: Pen,
+    printer: Pen,
     out: &mut Document,
 ) {
     let same = if profile.matcher.vocabulary().is_empty() {
@@ -135,13 +138,13 @@ fn version_group(
             default,
             same: Some(same),
         },
-        pen,
+        printer,
         2,
         out,
     );
-    compared(profile, group, versions, pen, out);
+    compared(profile, group, versions, printer, out);
     if versions.verdict == Verdict::Fits {
-        artifacts::write(profile, group.machines[0], &versions.versions, pen, out);
+        artifacts::write(profile, group.machines[0], &versions.versions, printer, out);
     }
 }
 
@@ -151,15 +154,17 @@ pub(super) fn compared(
     profile: &ProfileView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     versions: &VersionGroup,
-    pen: Pen,
+    printer: Pen,
     out: &mut Document,
 ) {
     let (machine, version) = (group.machines[0], versions.versions[0]);
     let matcher = profile.matcher;
     let legacy = matcher.vocabulary().is_empty();
     let compared = matcher.compare(profile.origins, machine, version);
+    let has_fallback = compared.selection.compatible.len() > 1
+        && artifacts::any_fallback(profile, machine, &versions.versions);
     if !compared.flavors.is_empty() {
-        comparison::write(&compared, legacy, pen, out);
+        comparison::write(&compared, legacy, has_fallback, printer, out);
     }
     match versions.verdict {
         Verdict::Incompatible => {
@@ -194,9 +199,15 @@ pub(super) fn compared(
         Verdict::Fits => {}
     }
     if !legacy {
-        words::selection(profile, machine, version, &compared, out);
-        if pen.look.explain {
-            rows::write(profile, (machine, version), &compared.selection, pen, out);
+        words::selection(profile, machine, version, &compared, has_fallback, out);
+        if printer.look.explain {
+            rows::write(
+                profile,
+                (machine, version),
+                &compared.selection,
+                printer,
+                out,
+            );
         }
     }
 }

@@ -75,7 +75,7 @@ pub(crate) fn placed<'m>(
 ) -> Vec<(Vec<&'m str>, Mark, String)> {
     let answers = artifacts::of(profile, machine, version).into_iter();
     let placed = answers.map(|answer| {
-        let (mark, text) = artifacts::said(&answer.found);
+        let (mark, text) = artifacts::said(profile, (machine, version), &answer);
         (answer.regions, mark, text)
     });
     placed.collect()

@@ -59,14 +59,14 @@ pub(super) fn line(
     profile: &ProfileView<'_, '_, '_>,
     machine: usize,
     indent: usize,
-    pen: Pen,
+    printer: Pen,
     out: &mut Document,
 ) {
     let lacking = lacking(profile, machine);
     if profile.in_regions && !lacking.is_empty() && lacking.len() < profile.regions.len() {
         let text = format!(
             "The machine type is not available in any zone of {}.",
-            pen.names(&lacking)
+            printer.names(&lacking)
         );
         item(out, indent, Mark::No, &text);
     }

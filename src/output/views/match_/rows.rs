@@ -20,7 +20,7 @@ pub(super) fn write(
     profile: &ProfileView<'_, '_, '_>,
     (machine, version): (usize, usize),
     selection: &Selection<'_>,
-    pen: Pen,
+    printer: Pen,
     out: &mut Document,
 ) {
     let matcher = profile.matcher;
@@ -46,8 +46,12 @@ pub(super) fn write(
     let text = "As bits: ✓ marks flavors that share a 1 with the machine type in every \
         capability; the largest number wins.";
     out.paragraph(2, text);
-    let room = pen.look.width.saturating_sub(INDENT + labels + 2).max(20);
-    for block in blocks(&matcher.layout().bits().collect::<Vec<_>>(), room) {
+    let available = printer
+        .look
+        .width
+        .saturating_sub(INDENT + labels + 2)
+        .max(20);
+    for block in blocks(&matcher.layout().bits().collect::<Vec<_>>(), available) {
         let line = |label: &str, cell: &dyn Fn(&Column<'_>) -> String| {
             let cells = block
                 .iter()
@@ -87,7 +91,7 @@ pub(super) fn write(
 }
 
 /// Splits the columns into blocks that fit the available width.
-fn blocks<'t>(bits: &[(usize, Bit<'t>)], room: usize) -> Vec<Vec<Column<'t>>> {
+fn blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec<Column<'t>>> {
     let mut blocks: Vec<Vec<Column<'_>>> = vec![Vec::new()];
     let mut used = 0;
     let mut at = 0;
@@ -107,12 +111,12 @@ fn blocks<'t>(bits: &[(usize, Bit<'t>)], room: usize) -> Vec<Vec<Column<'t>>> {
             .collect();
         widen(&mut columns);
         let wide: usize = columns.iter().map(|column| column.width + 1).sum();
-        if used > 0 && used + wide > room {
+        if used > 0 && used + wide > available {
             blocks.push(Vec::new());
             used = 0;
         }
         for mut column in columns {
-            if used > 0 && used + column.width + 1 > room {
+            if used > 0 && used + column.width + 1 > available {
                 blocks.push(Vec::new());
                 used = 0;
                 column.width = column.width.max(width(capability));

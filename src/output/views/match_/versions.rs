@@ -19,7 +19,7 @@ const SHOWN: usize = 3;
 struct Line {
     mark: Mark,
     version: String,
-    says: String,
+    description: String,
 }
 
 /// The versions to list, and how to annotate them.
@@ -38,7 +38,7 @@ pub(super) struct Listed<'l> {
 pub(super) fn write(
     profile: &ProfileView<'_, '_, '_>,
     listed: &Listed<'_>,
-    pen: Pen,
+    printer: Pen,
     indent: usize,
     out: &mut Document,
 ) {
@@ -60,7 +60,7 @@ pub(super) fn write(
             .copied()
             .filter(|version| matcher.current(*version, now) == state)
             .collect();
-        let fold = alike.len() > SHOWN && !pen.look.expand;
+        let fold = alike.len() > SHOWN && !printer.look.expand;
         let one_by_one = if fold { &alike[..1] } else { &alike[..] };
         lines.extend(
             one_by_one
@@ -78,19 +78,19 @@ pub(super) fn write(
         .unwrap_or(0);
     for line in lines {
         let pad = column + 2 - width(&line.version);
-        let fits = indent + 4 + column + width(&line.says) <= pen.look.width;
-        let says = if fits {
-            format!("{:pad$}{}", "", line.says)
+        let fits = indent + 4 + column + width(&line.description) <= printer.look.width;
+        let description = if fits {
+            format!("{:pad$}{}", "", line.description)
         } else {
             String::new()
         };
         out.line([
             " ".repeat(indent).into(),
             line.mark.span(),
-            Span::from(format!(" {}{says}", line.version)),
+            Span::from(format!(" {}{description}", line.version)),
         ]);
         if !fits {
-            out.paragraph(indent + 4, line.says);
+            out.paragraph(indent + 4, line.description);
         }
     }
 }
@@ -102,14 +102,14 @@ fn single(matcher: &Matcher<'_, '_>, index: usize, listed: &Listed<'_>, now: Tim
     } else {
         ""
     };
-    let says = format!(
+    let description = format!(
         "{lead}{}",
         life(&matcher.versions()[index].version.expirable, now)
     );
     Line {
         mark: mark_now(listed.mark, matcher.current(index, now)),
         version: clean(&version).into_owned(),
-        says: clean(&says).into_owned(),
+        description: clean(&description).into_owned(),
     }
 }
 
@@ -126,7 +126,7 @@ fn folded(
     let last = versions
         .last()
         .map_or_else(String::new, |last| version_name(matcher, *last));
-    let mut says = format!("{}, down to {last}", word(state));
+    let mut description = format!("{}, down to {last}", word(state));
     let dates: BTreeSet<Time> = versions
         .iter()
         .filter_map(|index| {
@@ -137,17 +137,17 @@ fn folded(
         .collect();
     match (dates.first(), dates.last()) {
         (Some(first), Some(last)) if first == last => {
-            says += &format!("; next change {}", date(*first));
+            description += &format!("; next change {}", date(*first));
         }
         (Some(first), Some(last)) => {
-            says += &format!("; next changes {} to {}", date(*first), date(*last));
+            description += &format!("; next changes {} to {}", date(*first), date(*last));
         }
         _ => {}
     }
     Line {
         mark: mark_now(listed.mark, state),
         version: format!("… and {} more{same}", versions.len()),
-        says: clean(&says).into_owned(),
+        description: clean(&description).into_owned(),
     }
 }
 
@@ -195,7 +195,11 @@ pub(crate) fn life(version: &ExpirableVersion<'_>, now: Time) -> String {
         text += &format!(" since {}", date(*since));
     }
     for (from, to) in upcoming(version, now) {
-        text += &format!(", {} from {}", word(to), date(from));
+        text += &if to == Classification::Expired {
+            format!(", expires {}", crate::analysis::messages::day(from))
+        } else {
+            format!(", {} from {}", word(to), date(from))
+        };
     }
     text
 }

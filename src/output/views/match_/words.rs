@@ -156,13 +156,17 @@ pub(super) fn selection(
     machine: usize,
     version: usize,
     comparison: &Comparison<'_>,
+    has_fallback: bool,
     out: &mut Document,
 ) {
     let selection = &comparison.selection;
     match &selection.compatible[..] {
         [] => {}
-        [one] => out.paragraph(2, format!("Gardener selects flavor {one}, the only compatible one.")),
-        _ if selection.steps.is_empty() => outcome(&selection.selected, out),
+        [one] => out.paragraph(
+            2,
+            format!("Gardener selects flavor {one}, the only compatible one."),
+        ),
+        _ if selection.steps.is_empty() => outcome(&selection.selected, has_fallback, out),
         several => {
             let text = format!(
                 "{} are compatible; their values are compared in the order of \
@@ -178,7 +182,7 @@ pub(super) fn selection(
                 );
                 out.paragraph(4, text);
             }
-            outcome(&selection.selected, out);
+            outcome(&selection.selected, has_fallback, out);
         }
     }
     if let Some(documented) = &comparison.documented {
@@ -186,9 +190,15 @@ pub(super) fn selection(
     }
 }
 
-fn outcome(selected: &Selected, out: &mut Document) {
+fn outcome(selected: &Selected, has_fallback: bool, out: &mut Document) {
     match selected {
         Selected::Nothing => {}
+        Selected::One(one) if has_fallback => out.paragraph(
+            2,
+            format!(
+                "Gardener prefers flavor {one}, but uses another where it has no provider image."
+            ),
+        ),
         Selected::One(one) => out.paragraph(2, format!("Gardener selects flavor {one}.")),
         Selected::Ambiguous(ties) => {
             item(
@@ -378,9 +388,7 @@ fn refusal(fault: &DefaultFault, named: bool) -> String {
         DefaultFault::NoImages => "the profile has no images".to_owned(),
         DefaultFault::NoSuchImage => "the image is not in the profile".to_owned(),
         DefaultFault::NoImageFits => "no image has a compatible version".to_owned(),
-        DefaultFault::NotAVersion => {
-            "this is not a version or a version prefix".to_owned()
-        }
+        DefaultFault::NotAVersion => "this is not a version or a version prefix".to_owned(),
         DefaultFault::NoCandidate { preview: 0, .. } if named => {
             "the image has no compatible version".to_owned()
         }
@@ -388,11 +396,15 @@ fn refusal(fault: &DefaultFault, named: bool) -> String {
             "only preview versions are compatible, and they must be specified explicitly".to_owned()
         }
         DefaultFault::NoCandidate { image, preview: 0 } => {
-            format!("{image} has no compatible version, and the API server does not try other images")
+            format!(
+                "{image} has no compatible version, and the API server does not try other images"
+            )
         }
         DefaultFault::NoCandidate { image, .. } => {
-            format!("only preview versions of {image} are compatible, and they must be specified \
-             explicitly")
+            format!(
+                "only preview versions of {image} are compatible, and they must be specified \
+             explicitly"
+            )
         }
     }
 }

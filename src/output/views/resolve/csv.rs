@@ -22,7 +22,8 @@ pub fn csv(views: &[ShootView<'_>]) -> String {
             let beside = words::unknown(pool.admitted)
                 .map(str::to_owned)
                 .into_iter()
-                .chain(words::tie(pool));
+                .chain(words::tie(pool))
+                .chain(view.flavor_fallback(at).map(ToString::to_string));
             let reasons: Vec<String> = reasons.chain(beside).collect();
             line(
                 &mut out,
@@ -42,7 +43,7 @@ pub fn csv(views: &[ShootView<'_>]) -> String {
                     pool.version.value,
                     rule(pool.version),
                     pool.classification.map_or("", |state| state.as_str()),
-                    &flavor_cell(pool.flavor),
+                    &flavor_cell(view.used_flavor(at).as_ref()),
                     &words::artifact(pool),
                     word(pool.admitted),
                     &reasons.join("; "),

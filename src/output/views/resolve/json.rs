@@ -12,7 +12,7 @@ use crate::base::model::time::Time;
 use crate::base::yaml::Step;
 use crate::gardener::capability::Selected;
 use crate::gardener::shoot::{FillRule, Filled};
-use crate::ops::resolve::{Admitted, PoolView, Refusal, ShootView, Value};
+use crate::ops::resolve::{Admitted, Refusal, ShootView, Value};
 use crate::output::views::resolve::words;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
@@ -108,6 +108,9 @@ struct JsonPool<'a> {
     /// or they are ambiguous.
     #[serde(skip_serializing_if = "Option::is_none")]
     flavor: Option<usize>,
+    /// The preferred flavor, if it is not used because it has no provider image in the region.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    preferred_flavor: Option<usize>,
     /// Equally preferred flavors. The API server accepts them, but machine creation fails.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     tied_flavors: &'a [usize],
@@ -179,14 +182,21 @@ fn shoot<'v>(view: &'v ShootView<'_>) -> JsonShoot<'v> {
         admitted: view.admitted == Admitted::Yes,
         verdict: view.admitted,
         not_known: words::unknown(view.admitted),
-        refusals: view.refusals.iter().map(|error| refusal(view, error)).collect(),
+        refusals: view
+            .refusals
+            .iter()
+            .map(|error| refusal(view, error))
+            .collect(),
         kubernetes: view.kubernetes,
-        pools: view.pools.iter().map(pool).collect(),
+        pools: (0..view.pools.len())
+            .map(|index| pool(view, index))
+            .collect(),
         filled: view.filled.iter().map(filled).collect(),
     }
 }
 
-fn pool<'v>(pool: &'v PoolView<'_>) -> JsonPool<'v> {
+fn pool<'v>(view: &'v ShootView<'_>, index: usize) -> JsonPool<'v> {
+    let (pool, fallback) = (&view.pools[index], view.flavor_fallback(index));
     let (flavor, tied_flavors) = pool.flavor.map_or((None, &[][..]), Selected::parts);
     JsonPool {
         name: pool.name,
@@ -199,9 +209,13 @@ fn pool<'v>(pool: &'v PoolView<'_>) -> JsonPool<'v> {
         image: pool.image,
         version: pool.version,
         classification: pool.classification.map(Current::as_str),
-        flavor,
+        flavor: fallback.map(|fallback| fallback.used).or(flavor),
+        preferred_flavor: fallback.and(flavor),
         tied_flavors,
-        artifact: pool.artifact.as_ref().and_then(|found| found.as_deref().ok()),
+        artifact: pool
+            .artifact
+            .as_ref()
+            .and_then(|found| found.as_deref().ok()),
         no_artifact: pool
             .artifact
             .as_ref()

@@ -19,8 +19,8 @@ pub(crate) fn document(views: &[ShootView<'_>]) -> Document {
             out.push(Block::Table(table));
         }
         out.paragraph(0, words::verdict(view));
-        let beside = view.pools.iter().flat_map(|pool| {
-            words::beside(pool)
+        let beside = view.pools.iter().enumerate().flat_map(|(at, pool)| {
+            words::beside(view, at)
                 .into_iter()
                 .map(|text| Entry::name(pool.name, &text))
         });

@@ -57,7 +57,7 @@ fn shoot(view: &ShootView<'_>, only: Option<usize>, out: &mut Document) {
                 .chain([Span::new(admitted, style)])
                 .collect(),
         ));
-        let beside = words::beside(pool)
+        let beside = words::beside(view, at)
             .into_iter()
             .map(|text| format!("! {text}"));
         if let Some(rules) = words::rules(pool) {
@@ -81,9 +81,9 @@ fn shoot(view: &ShootView<'_>, only: Option<usize>, out: &mut Document) {
     // Errors in hidden pools also explain the verdict.
     let hidden = view.pools.iter().enumerate();
     for (at, pool) in hidden.filter(|(at, _)| only.is_some_and(|only| only != *at)) {
-        let told = |error| format!("✗ worker pool `{}`: {}", pool.name, words::refusal(error));
+        let describe = |error| format!("✗ worker pool `{}`: {}", pool.name, words::refusal(error));
         view.refusals(Some(at))
-            .for_each(|error| out.push(paragraph(INDENT, told(error))));
+            .for_each(|error| out.push(paragraph(INDENT, describe(error))));
     }
 }
 

@@ -5,6 +5,7 @@ use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::sanitize::named as clean;
 use crate::gardener::shoot::{FillRule, FilledValue, Unjudged};
 use crate::ops::resolve::{Admitted, PoolView, Refusal, ShootView, Unknown, Value};
+use crate::output::views::short_artifact_name;
 
 /// Describes a defaulting rule.
 pub(crate) fn clause(rule: FillRule) -> &'static str {
@@ -90,8 +91,8 @@ pub(super) fn cells(view: &ShootView<'_>, at: usize, pool: &PoolView<'_>) -> [St
         marked(pool.architecture),
         marked(pool.image),
         version,
-        artifacts::flavor_cell(pool.flavor),
-        artifact(pool),
+        artifacts::flavor_cell(view.used_flavor(at).as_ref()),
+        short_artifact_name(&artifact(pool)).to_owned(),
         match pool.admitted {
             Admitted::Yes => "yes",
             Admitted::No => "no",
@@ -169,16 +170,16 @@ pub(super) fn unknown(admitted: Admitted) -> Option<&'static str> {
         Unknown::Unjudged(Unjudged::Mutator) => {
             "not checked: the API server rejects the Shoot during defaulting"
         }
-        Unknown::Unjudged(Unjudged::Move) => "not checked: the Shoot is not allowed to switch to this profile",
+        Unknown::Unjudged(Unjudged::Move) => {
+            "not checked: the Shoot is not allowed to switch to this profile"
+        }
         Unknown::Unjudged(Unjudged::ProviderType) => {
             "not checked: the profile has a different provider type"
         }
         Unknown::Unjudged(Unjudged::KubernetesVersion) => {
             "not checked: the Shoot's Kubernetes version cannot be determined"
         }
-        Unknown::Unsaid => {
-            "unknown: a possible error depends on values that could not be read"
-        }
+        Unknown::Unsaid => "unknown: a possible error depends on values that could not be read",
         Unknown::Unread => "not fully checked: part of the profile could not be read",
         Unknown::Copies => {
             "unknown: the Shoot or its profile is defined more than once in the same file"
@@ -199,10 +200,12 @@ pub(super) fn refusal(error: &Refusal) -> String {
 }
 
 /// Returns the warnings for a pool.
-pub(super) fn beside(pool: &PoolView<'_>) -> Vec<String> {
+pub(super) fn beside(view: &ShootView<'_>, at: usize) -> Vec<String> {
+    let pool = &view.pools[at];
     unknown(pool.admitted)
         .map(str::to_owned)
         .into_iter()
         .chain(tie(pool))
+        .chain(view.flavor_fallback(at).map(ToString::to_string))
         .collect()
 }

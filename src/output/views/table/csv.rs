@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::io::{self, BufWriter, Write};
 
+use crate::ops::table::{Column, Found, Kind, Mark, Placed, Row, Sheet};
 use crate::output::csv::{self, yes_or_no};
 use crate::output::views::table::json::fit;
-use crate::output::views::table::{Column, Found, Kind, Mark, Placed, Row, Sheet};
 
 /// Writes a header and one record per cell. The tables must have been built with `expand`.
 ///
@@ -158,18 +158,20 @@ fn column_text(sheet: &Sheet<'_>, column: &Column<'_>) -> String {
                 .flavor
                 .map_or_else(String::new, |(flavor, _)| flavor.to_string()),
         );
-        let says = column.flavor.and_then(|(_, says)| sheet.flavors.get(says));
+        let flavor_values = column
+            .flavor
+            .and_then(|(_, flavor_values)| sheet.flavors.get(flavor_values));
         field(
             &mut text,
-            &says.map_or_else(String::new, |says| capabilities(says)),
+            &flavor_values.map_or_else(String::new, |flavor_values| capabilities(flavor_values)),
         );
     }
     text
 }
 
 /// `architecture=amd64;storageAccess=NVMe,SCSI`
-fn capabilities(says: &[(&str, Vec<&str>)]) -> String {
-    let parts: Vec<String> = says
+fn capabilities(flavor_values: &[(&str, Vec<&str>)]) -> String {
+    let parts: Vec<String> = flavor_values
         .iter()
         .map(|(name, values)| format!("{name}={}", values.join(",")))
         .collect();
@@ -180,7 +182,9 @@ fn capabilities(says: &[(&str, Vec<&str>)]) -> String {
 fn cell_text(kind: Kind, mark: &Mark<'_>) -> String {
     let fit = |mark: &Mark<'_>| {
         let result = fit(mark);
-        let flavor = result.flavor.map_or_else(String::new, |index| index.to_string());
+        let flavor = result
+            .flavor
+            .map_or_else(String::new, |index| index.to_string());
         let (tied, documented) = (
             numbers(&result.ambiguous_flavors),
             numbers(&result.documented_flavors),

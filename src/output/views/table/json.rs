@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::model::time::Time;
-use crate::output::views::table::{Column, Found, Kind, Listed, Mark, Placed, Row, Sheet};
+use crate::ops::table::{Column, Found, Kind, Listed, Mark, Placed, Row, Sheet};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -347,8 +347,10 @@ fn version_column<'a>(column: &'a Column<'_>) -> VersionColumn<'a> {
 }
 
 fn flavor_column<'a>(sheet: &'a Sheet<'_>, column: &'a Column<'_>) -> FlavorColumn<'a> {
-    let says = column.flavor.and_then(|(_, says)| sheet.flavors.get(says));
-    let capabilities = says
+    let flavor_values = column
+        .flavor
+        .and_then(|(_, flavor_values)| sheet.flavors.get(flavor_values));
+    let capabilities = flavor_values
         .into_iter()
         .flatten()
         .map(|(name, values)| JsonCapability { name, values });
@@ -391,8 +393,9 @@ fn availability_rows<'a>(sheet: &'a Sheet<'_>) -> Vec<AvailabilityRow<'a>> {
 }
 
 fn listed_row<'a>(sheet: &'a Sheet<'_>, row: &'a Row<'_>, listed: &'a Listed<'_>) -> ListedRow<'a> {
-    let says = listed.says.as_ref().map(|says| {
-        says.iter()
+    let flavor_values = listed.says.as_ref().map(|flavor_values| {
+        flavor_values
+            .iter()
             .map(|(name, values)| JsonCapability { name, values })
             .collect()
     });
@@ -414,7 +417,7 @@ fn listed_row<'a>(sheet: &'a Sheet<'_>, row: &'a Row<'_>, listed: &'a Listed<'_>
             classification: listed.classification.as_str(),
         },
         flavor: listed.flavor,
-        capabilities: says,
+        capabilities: flavor_values,
         cells: sheet.columns.iter().map(cell).collect(),
         artifacts: listed.artifacts.iter().map(artifact).collect(),
     }

@@ -1,8 +1,8 @@
 //! The Markdown format of `table`: one table per profile, with no width limit.
 
+use crate::ops::table::{Column, Kind, Sheet};
 use crate::output::views::table::names::{group_of, listed_names, notes};
 use crate::output::views::table::words::Words;
-use crate::output::views::table::{Column, Kind, Sheet};
 use crate::output::{Block, Cell, Document, Style, Table, Widths};
 
 pub(crate) fn document(sheets: &[Sheet<'_>], ascii: bool) -> Document {

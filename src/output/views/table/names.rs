@@ -5,8 +5,8 @@ use std::fmt::Write as _;
 use crate::analysis::messages::nth;
 use crate::base::sanitize::named as clean;
 use crate::gardener::capability::ARCHITECTURE;
+use crate::ops::table::{Column, Kind, Listed, Sheet};
 use crate::output::Entry;
-use crate::output::views::table::{Column, Kind, Listed, Sheet};
 
 /// The maximum number of zones listed in a heading.
 const ZONES: usize = 4;
@@ -84,16 +84,16 @@ pub(crate) fn listed_names(sheet: &Sheet<'_>) -> Vec<String> {
 
 /// Formats a flavor label such as `amd64; storageAccess NVMe, SCSI`.
 fn listed_text(listed: &Listed<'_>) -> String {
-    let Some(says) = &listed.says else {
+    let Some(flavor_values) = &listed.says else {
         return "any".to_owned();
     };
-    let Some(at) = says
+    let Some(at) = flavor_values
         .iter()
         .position(|(name, values)| *name == ARCHITECTURE && !values.is_empty())
     else {
-        return flavor_text(says);
+        return flavor_text(flavor_values);
     };
-    let mut rest = says.clone();
+    let mut rest = flavor_values.clone();
     let (_, architectures) = rest.remove(at);
     let architectures: Vec<_> = architectures.iter().map(|name| clean(name)).collect();
     if rest.is_empty() {
@@ -104,12 +104,12 @@ fn listed_text(listed: &Listed<'_>) -> String {
 }
 
 /// `architecture amd64; storageAccess NVMe, SCSI`
-pub(crate) fn flavor_text(says: &[(&str, Vec<&str>)]) -> String {
-    if says.is_empty() {
+pub(crate) fn flavor_text(flavor_values: &[(&str, Vec<&str>)]) -> String {
+    if flavor_values.is_empty() {
         return "all values of all capabilities".to_owned();
     }
     let mut text = String::new();
-    for (at, (name, values)) in says.iter().enumerate() {
+    for (at, (name, values)) in flavor_values.iter().enumerate() {
         let values: Vec<_> = values.iter().map(|value| clean(value)).collect();
         let values = if values.is_empty() {
             "nothing".to_owned()

@@ -5,9 +5,10 @@ use std::ops::Range;
 
 use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::sanitize::named as clean;
+use crate::ops::table::{Column, Kind, Mark, Sheet};
+use crate::output::views::table::Look;
 use crate::output::views::table::names::{group_of, listed_names, notes};
 use crate::output::views::table::words::{Mood, Words, mood};
-use crate::output::views::table::{Column, Kind, Look, Mark, Sheet};
 use crate::output::wrap::{Long, width};
 use crate::output::{Block, Cell, Color, Document, Style, Table, Widths};
 
@@ -48,8 +49,8 @@ fn draw(sheet: &Sheet<'_>, look: Look, out: &mut Document) {
     }
 }
 
-fn wrap(text: &str, most: usize) -> Vec<String> {
-    crate::output::wrap::wrap(text, most, most, Long::Breaks)
+fn wrap(text: &str, limit: usize) -> Vec<String> {
+    crate::output::wrap::wrap(text, limit, limit, Long::Breaks)
 }
 
 /// The layout that all blocks of a table share.
@@ -292,15 +293,15 @@ impl<'p, 't> Page<'p, 't> {
                     .iter()
                     .take_while(|column| column.group == group)
                     .count();
-            let room: usize = self.columns[at..end]
+            let available: usize = self.columns[at..end]
                 .iter()
                 .map(|column| column.width + PADDING)
                 .sum();
             // In these tables, the images or regions are the column headings themselves.
             if !matches!(self.sheet.kind, Kind::Images | Kind::Regions) {
-                self.group(group, start, room, end - at, &mut lines);
+                self.group(group, start, available, end - at, &mut lines);
             }
-            start += room;
+            start += available;
             at = end;
         }
         lines
@@ -310,14 +311,14 @@ impl<'p, 't> Page<'p, 't> {
         &self,
         group: &str,
         start: usize,
-        room: usize,
+        available: usize,
         columns: usize,
         lines: &mut Vec<String>,
     ) {
-        let mut text = wrap(&clean(group), room - PADDING);
+        let mut text = wrap(&clean(group), available - PADDING);
         if let Some(last) = text.last_mut().filter(|_| columns > 1) {
             // A rule shows which columns the name spans.
-            let left = (room - PADDING).saturating_sub(width(last) + 1);
+            let left = (available - PADDING).saturating_sub(width(last) + 1);
             if left > 0 {
                 last.push(' ');
                 last.push_str(&self.words.rule.repeat(left));
@@ -334,18 +335,18 @@ impl<'p, 't> Page<'p, 't> {
     }
 }
 
-/// Lays out a column heading, wrapping it at `most`.
+/// Lays out a column heading, wrapping it at `limit`.
 fn heading(
     sheet: &Sheet<'_>,
     words: &Words,
     column: &Column<'_>,
     widths: &[usize],
-    most: usize,
+    limit: usize,
 ) -> Heading {
     let wrapped = |lines: Vec<String>| {
         lines
             .iter()
-            .flat_map(|line| wrap(line, most))
+            .flat_map(|line| wrap(line, limit))
             .collect::<Vec<String>>()
     };
     let names = match sheet.kind {
@@ -388,9 +389,9 @@ fn heading(
 }
 
 /// Returns the heading and cells of the second label column.
-fn seconds(sheet: &Sheet<'_>, most: usize) -> Option<(&'static str, Vec<String>)> {
+fn seconds(sheet: &Sheet<'_>, limit: usize) -> Option<(&'static str, Vec<String>)> {
     if let Some(heading) = Words::second_corner(sheet) {
-        let text = |name: String| wrap(&name, most).join("\n");
+        let text = |name: String| wrap(&name, limit).join("\n");
         return Some((heading, listed_names(sheet).into_iter().map(text).collect()));
     }
     let first = sheet.rows.first().and_then(|row| row.architecture);

@@ -6,9 +6,9 @@ use std::fmt::Write as _;
 use crate::analysis::messages::{count, nth, place};
 use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::sanitize::named as clean;
+use crate::ops::table::{Column, Found, Kind, Mark, Row, Sheet};
 use crate::output::Entry;
 use crate::output::views::table::names::{flavor_text, letter, lists_all, names_of};
-use crate::output::views::table::{Column, Found, Kind, Mark, Row, Sheet};
 
 /// The number of names shown in an abbreviated row label.
 const NAMES: usize = 3;
@@ -89,18 +89,18 @@ impl Words {
             Mark::Listed(Found::Global) => vec!["global".to_owned()],
             Mark::Listed(Found::Nameless) => vec!["?".to_owned()],
             Mark::Flavor { taken, documented } if documented.is_empty() => {
-                vec![format!("{}{}", self.yes, taken)]
+                vec![format!("{} flavor {taken}", self.yes)]
             }
             Mark::Flavor { taken, documented } => {
                 vec![format!(
-                    "{}{}{}{}",
+                    "{} flavor {}{}{}",
                     self.yes,
                     taken,
                     self.instead_of,
                     self.flavors(documented)
                 )]
             }
-            Mark::Ambiguous(flavors) => vec![format!("?{}", self.flavors(flavors))],
+            Mark::Ambiguous(flavors) => vec![format!("? flavors {}", self.flavors(flavors))],
             Mark::Taken => vec![self.taken.to_owned()],
             Mark::Passed | Mark::NoDefault => vec!["o".to_owned()],
             Mark::Tied => vec!["?".to_owned()],
@@ -213,7 +213,7 @@ impl Words {
     pub(crate) fn flavor(column: &Column<'_>) -> Option<String> {
         column
             .flavor
-            .map(|(flavor, says)| format!("flavor {} ({})", flavor, letter(says)))
+            .map(|(flavor, flavor_values)| format!("flavor {} ({})", flavor, letter(flavor_values)))
     }
 
     /// Returns the heading of the row labels.
@@ -231,7 +231,7 @@ impl Words {
             row.listed
                 .as_ref()
                 .and_then(|listed| listed.says.as_ref())
-                .is_none_or(|says| says.len() == 1)
+                .is_none_or(|flavor_values| flavor_values.len() == 1)
         };
         let architectures = sheet.legacy && sheet.rows.iter().all(by_architecture);
         (sheet.kind == Kind::Regions).then_some(if architectures { "Arch" } else { "Flavor" })
@@ -310,7 +310,10 @@ impl Words {
                 );
             }
         };
-        format!("{types} {} {by}, classifications as of {}", self.by, sheet.now)
+        format!(
+            "{types} {} {by}, classifications as of {}",
+            self.by, sheet.now
+        )
     }
 
     /// Explains the symbols that appear in the table.
@@ -341,10 +344,10 @@ impl Words {
             let text = "the nth occurrence of a duplicate name";
             legend.push(Entry::sign("#n", text));
         }
-        let says = sheet.flavors.iter().enumerate();
-        legend.extend(
-            says.map(|(at, says)| Entry::sign(format!("({})", letter(at)), flavor_text(says))),
-        );
+        let flavor_values = sheet.flavors.iter().enumerate();
+        legend.extend(flavor_values.map(|(at, flavor_values)| {
+            Entry::sign(format!("({})", letter(at)), flavor_text(flavor_values))
+        }));
         legend
     }
 
@@ -356,7 +359,7 @@ impl Words {
                 "the default for a pool that specifies only the image name",
             ),
             Meaning::Flavor => (
-                format!("{yes}n"),
+                format!("{yes} flavor n"),
                 "compatible; Gardener selects `capabilityFlavors[n]`",
             ),
             Meaning::DiffersTied => {
@@ -380,9 +383,12 @@ impl Words {
             ),
             Meaning::Fits => (yes.to_owned(), "compatible (the version has no flavors)"),
             Meaning::Taken => (taken.to_owned(), "compatible and selected"),
-            Meaning::Passed => ("o".to_owned(), "compatible, but Gardener prefers a different flavor"),
+            Meaning::Passed => (
+                "o".to_owned(),
+                "compatible, but Gardener prefers a different flavor",
+            ),
             Meaning::Ambiguous => (
-                "?n,m".to_owned(),
+                "? flavors n,m".to_owned(),
                 "ambiguous: flavors n and m are equally preferred, so machine creation fails",
             ),
             Meaning::Tied => (
@@ -393,7 +399,9 @@ impl Words {
                 "o".to_owned(),
                 "no default; the pool must specify a compatible version",
             ),
-            Meaning::Unfit if sheet.kind == Kind::Images => (no.to_owned(), "no compatible version"),
+            Meaning::Unfit if sheet.kind == Kind::Images => {
+                (no.to_owned(), "no compatible version")
+            }
             Meaning::Unfit => (no.to_owned(), "incompatible"),
             Meaning::Available => (yes.to_owned(), "available"),
             Meaning::Unavailable => (no.to_owned(), "not available"),

@@ -14,9 +14,9 @@ pub(super) fn document(view: View<'_>) -> Document {
         );
         for entry in view.entries(profile) {
             let open = words::open(entry).filter(|_| entry.users.is_empty());
-            let odd = words::presence(entry.presence)
+            let note = words::presence(entry.presence)
                 .or(open)
-                .map(|odd| format!(" ({odd})"))
+                .map(|note| format!(" ({note})"))
                 .unwrap_or_default();
             let (children, shoots) = (
                 words::children(&entry.users, view),
@@ -24,7 +24,7 @@ pub(super) fn document(view: View<'_>) -> Document {
             );
             table.row([
                 words::singular(entry.key.what).to_owned(),
-                words::entry(entry) + &odd,
+                words::entry(entry) + &note,
                 children,
                 shoots,
             ]);

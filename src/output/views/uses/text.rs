@@ -74,7 +74,7 @@ fn used(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
 fn name(entry: &Entry<'_>) -> Span {
     let name = words::entry(entry);
     let name = words::presence(entry.presence)
-        .map_or_else(|| name.clone(), |odd| format!("{name} ({odd})"));
+        .map_or_else(|| name.clone(), |note| format!("{name} ({note})"));
     Span::new(
         name,
         if entry.presence == Presence::Missing {
@@ -112,12 +112,12 @@ fn unused(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
             }
         }
         (any, last) = (true, open);
-        let most = if view.expand { names.len() } else { NAMED };
+        let limit = if view.expand { names.len() } else { NAMED };
         let lead = vec![Span::from(format!(
             "{}: ",
             count(names.len(), words::singular(what))
         ))];
-        let text = first(&names, NAMED, most).into();
+        let text = first(&names, NAMED, limit).into();
         document.push(Block::Paragraph(Paragraph {
             lead,
             text,

@@ -11,7 +11,8 @@ use crate::output::views::uses::View;
 const NAMED: usize = 3;
 
 /// The note at the end of every report.
-pub(super) const CAVEAT: &str = "Only the input was searched. Other Shoots and NamespacedCloudProfiles may use more entries.";
+pub(super) const CAVEAT: &str =
+    "Only the input was searched. Other Shoots and NamespacedCloudProfiles may use more entries.";
 
 /// Returns the noun for a kind of entry.
 pub(super) fn singular(what: What) -> &'static str {

@@ -47,9 +47,8 @@ pub fn rbac(needs: &[Needs<'_>], name: &str, subjects: &[&Subject]) -> io::Resul
     let placeholder = Subject::User(PLACEHOLDER.to_owned());
     let mut comments = Vec::new();
     if subjects.is_empty() {
-        comments.push(
-            "Replace the subject REPLACE-ME, or pass --user, --group or --service-account.",
-        );
+        comments
+            .push("Replace the subject REPLACE-ME, or pass --user, --group or --service-account.");
     }
     comments.extend(spelling(needs));
     if namespaces.contains_key("") {

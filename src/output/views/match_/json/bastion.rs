@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{JsonArtifact, artifact};
-use crate::analysis::messages::bastion as say;
+use crate::analysis::messages::bastion as describe;
 use crate::gardener::matching::{Bastion, By, Chosen, NoBastion, Passed, Unfit, passed};
 use crate::output::views::match_::{Look, ProfileView, bastion as answer};
 
@@ -129,7 +129,7 @@ pub(super) fn bastion<'v>(
         version: bastion.version.map(of_version),
         fits: named.as_ref().map(|named| !answer::misfits(view, named)),
         reason: bastion.fault,
-        message: say::reason(matcher, bastion, view.answers.now),
+        message: describe::reason(matcher, bastion, view.answers.now),
         canonical_version: named.as_ref().map(|named| named.version.clone()),
         artifacts: view
             .artifacts

@@ -14,7 +14,7 @@ use crate::gardener::matching::{
     ValuesOrigin, Verdict, VersionGroup,
 };
 use crate::gardener::provider::lookup::{InRegions, NoArtifact};
-use crate::output::views::match_::artifacts::of;
+use crate::output::views::match_::artifacts::{fallback, of};
 use crate::output::views::match_::{Look, ProfileView, regions, words};
 
 use bastion::JsonBastion;
@@ -149,6 +149,10 @@ pub(super) struct JsonArtifact<'a> {
     /// The index in `capabilityFlavors` of `providerConfig`. Omitted in the legacy format.
     #[serde(skip_serializing_if = "Option::is_none")]
     flavor: Option<usize>,
+    /// The index of the flavor in `spec.machineImages` that workers get because the selected one has
+    /// no provider image in these regions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fallback_flavor: Option<usize>,
     /// The reason why no image is found.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(extend("enum" = NoArtifact::CODES))]
@@ -404,7 +408,14 @@ fn version<'v>(view: &'v ProfileView<'_, '_, '_>, machine: usize, index: usize) 
             })
             .collect(),
         artifacts: view.artifacts.map(|lookup| match lookup.undecodable {
-            None => of(view, machine, index).into_iter().map(artifact).collect(),
+            None => of(view, machine, index)
+                .into_iter()
+                .map(|answer| JsonArtifact {
+                    fallback_flavor: fallback(view, (machine, index), &answer)
+                        .map(|fallback| fallback.used),
+                    ..artifact(answer)
+                })
+                .collect(),
             Some(_) => Vec::new(),
         }),
     }
@@ -417,6 +428,7 @@ pub(super) fn artifact<'v>(answer: InRegions<'v, 'v>) -> JsonArtifact<'v> {
             regions,
             artifact: Some(found.names().collect()),
             flavor: found.flavor,
+            fallback_flavor: None,
             reason: None,
             message: None,
         },
@@ -424,6 +436,7 @@ pub(super) fn artifact<'v>(answer: InRegions<'v, 'v>) -> JsonArtifact<'v> {
             regions,
             artifact: None,
             flavor: None,
+            fallback_flavor: None,
             reason: Some(why.code()),
             message: Some(artifacts::reason(&why)),
         },

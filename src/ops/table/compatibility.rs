@@ -7,8 +7,8 @@ use crate::base::model::lifecycle::Current;
 use crate::base::model::version;
 use crate::gardener::capability::Selected;
 use crate::gardener::matching::{Answer, Machine, Matcher};
-use crate::output::views::table::filter::is_usable;
-use crate::output::views::table::{
+use crate::ops::table::filter::is_usable;
+use crate::ops::table::{
     Column, Empty, Filters, FlavorText, Mark, Options, Row, Sheet, bare, rows,
 };
 
@@ -59,11 +59,11 @@ pub(super) fn flavors<'t>(
         let Some(version) = examples[class].map(|at| &matcher.versions()[at]) else {
             continue;
         };
-        for (flavor, says) in version.version.capability_flavors.iter().enumerate() {
+        for (flavor, flavor_values) in version.version.capability_flavors.iter().enumerate() {
             let next = known.len();
-            let says = *known.entry(text(says)).or_insert(next);
+            let flavor_values = *known.entry(text(flavor_values)).or_insert(next);
             sheet.columns.push(Column {
-                flavor: Some((flavor, says)),
+                flavor: Some((flavor, flavor_values)),
                 key: first_keys[class] + flavor,
                 ..column.clone()
             });
@@ -76,8 +76,8 @@ pub(super) fn flavors<'t>(
         }
     }
     sheet.flavors = vec![Vec::new(); known.len()];
-    for (says, at) in known {
-        sheet.flavors[at] = says;
+    for (flavor_values, at) in known {
+        sheet.flavors[at] = flavor_values;
     }
     sheet.marks = flavor_marks(matcher, &examples);
     Ok(sheet)

@@ -9,7 +9,7 @@ use crate::base::model::near::near;
 use crate::base::model::time::Time;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::matching::{Machine, Matcher, NamePattern, Version, VersionPattern};
-use crate::output::views::table::Kind;
+use crate::ops::table::Kind;
 
 /// The number of names that an error lists when it has no suggestion.
 const NAMES: usize = 5;
@@ -45,7 +45,12 @@ impl fmt::Display for Empty {
             [] => write!(f, "it has no {}s", self.what),
             [one] => write!(f, "no {} matches {one}", self.what),
             [first @ .., last] => {
-                write!(f, "no {} matches {} and {last}", self.what, first.join(", "))
+                write!(
+                    f,
+                    "no {} matches {} and {last}",
+                    self.what,
+                    first.join(", ")
+                )
             }
         }
     }

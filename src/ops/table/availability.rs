@@ -4,10 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::{Region, Zone};
 use crate::gardener::matching::{Matcher, nth};
-use crate::output::views::table::filter::is_usable;
-use crate::output::views::table::{
-    Column, Empty, Filters, Kind, Mark, Options, Row, Sheet, bare, rows,
-};
+use crate::ops::table::filter::is_usable;
+use crate::ops::table::{Column, Empty, Filters, Kind, Mark, Options, Row, Sheet, bare, rows};
 
 /// A zone of a region, or a region without zones.
 struct Place<'p, 't> {

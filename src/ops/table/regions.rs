@@ -7,8 +7,8 @@ use crate::base::model::lifecycle::Current;
 use crate::gardener::matching::{Matcher, Version};
 use crate::gardener::provider::listing::Listing;
 use crate::gardener::provider::lookup::{Artifact, Catalog};
-use crate::output::views::table::fits::{range, ranks};
-use crate::output::views::table::{
+use crate::ops::table::compatibility::{range, ranks};
+use crate::ops::table::{
     Column, Empty, Filters, FlavorText, Mark, Options, Row, Sheet, Subject, bare,
 };
 
@@ -230,7 +230,7 @@ fn row<'t>(
     }
     let next = patterns.len();
     let key = *patterns.entry(pattern).or_insert(next);
-    let says = line.capabilities.as_ref().map(|capabilities| {
+    let flavor_values = line.capabilities.as_ref().map(|capabilities| {
         capabilities
             .iter()
             .map(|capability| {
@@ -246,7 +246,7 @@ fn row<'t>(
         range: None,
         classification: version.version.expirable.classification_at(options.now),
         flavor: line.flavor,
-        says,
+        says: flavor_values,
         artifacts,
     };
     (

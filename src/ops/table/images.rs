@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::gardener::matching::{self, Machine, Matcher, Wanted, default_image, nth};
-use crate::output::views::table::filter::passes;
-use crate::output::views::table::fits::{machine_rows, mark};
-use crate::output::views::table::{Column, Empty, Filters, Mark, Options, Sheet, bare};
+use crate::ops::table::compatibility::{machine_rows, mark};
+use crate::ops::table::filter::passes;
+use crate::ops::table::{Column, Empty, Filters, Mark, Options, Sheet, bare};
 
 /// Applies when the machine type specifies no architecture.
 const DEFAULT_ARCHITECTURE: &str = "amd64";

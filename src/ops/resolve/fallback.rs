@@ -1,0 +1,94 @@
+//! Detects when a region lacks the preferred flavor of an image version.
+//!
+//! A provider extension selects only among the flavors that have an artifact in the Shoot's region,
+//! so its result can differ from the region-independent selection.
+
+use std::fmt;
+
+use super::PoolView;
+use crate::analysis::messages::capabilities;
+use crate::analysis::resolution::prepared::Prepared;
+use crate::base::model::shoot::{Shoot, Worker};
+use crate::gardener::capability::{Demand, Selected};
+use crate::gardener::matching::Matcher;
+use crate::gardener::provider::lookup::Artifact;
+
+/// The flavor that workers get because the preferred one has no artifact in their region.
+#[derive(Clone, Debug)]
+pub(crate) struct FlavorFallback {
+    preferred: usize,
+    /// An index into the version's `capabilityFlavors` in `spec.machineImages`.
+    pub used: usize,
+    capabilities: String,
+}
+
+impl FlavorFallback {
+    /// Returns the fallback if `artifact` belongs to a flavor other than the `selected` one.
+    /// `version` is an index into [`Matcher::versions`].
+    pub fn find<'t>(
+        matcher: &Matcher<'_, 't>,
+        version: usize,
+        selected: &Selected,
+        artifact: &Artifact<'t>,
+    ) -> Option<Self> {
+        let (&Selected::One(preferred), Some(_)) = (selected, artifact.flavor) else {
+            return None;
+        };
+        // `providerConfig` may list its flavors in a different order, so compare capabilities.
+        let row = matcher.layout().row(&artifact.capabilities);
+        let used = matcher.versions()[version]
+            .flavors
+            .iter()
+            .position(|flavor| *flavor == row)?;
+        (used != preferred).then(|| Self {
+            preferred,
+            used,
+            capabilities: capabilities(&artifact.capabilities),
+        })
+    }
+
+    /// Returns the fallback of each worker pool of a defaulted Shoot.
+    pub(super) fn for_pools<'v>(
+        profile: &'v Prepared<'v>,
+        shoot: &Shoot<'v>,
+        pools: &[PoolView<'v>],
+    ) -> Vec<Option<Self>> {
+        let fallback = |(worker, pool): (&Worker<'v>, &PoolView<'v>)| {
+            let selected = pool.flavor.filter(|_| pool.artifact.is_some())?;
+            let (image, version) = (pool.image.value, pool.version.value);
+            let demand = Demand::of(worker, *shoot.provider.provider_type);
+            let catalog = profile.catalog.as_ref()?;
+            let artifact = catalog
+                .find_for(
+                    (image, version),
+                    *shoot.region,
+                    pool.machine_type,
+                    pool.architecture.value,
+                    demand,
+                )
+                .ok()?;
+            Self::find(
+                profile.offer.matcher,
+                profile.offer.version(image, version)?,
+                selected,
+                &artifact,
+            )
+        };
+        shoot.workers.iter().zip(pools).map(fallback).collect()
+    }
+}
+
+impl fmt::Display for FlavorFallback {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self {
+            preferred,
+            used,
+            capabilities,
+        } = self;
+        write!(
+            out,
+            "flavor {used} ({capabilities}) is used because the preferred flavor {preferred} has no \
+             provider image in the region"
+        )
+    }
+}

@@ -1,0 +1,317 @@
+//! Builds the compatibility and availability tables of `cpcap table`.
+//!
+//! A [`Sheet`] holds plain values, which `output::views::table` and the HTML pages render.
+
+mod availability;
+mod compatibility;
+mod filter;
+mod images;
+mod regions;
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use crate::analysis::messages::artifacts;
+use crate::analysis::resolution::usable::{ProfileName, Usable};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::lifecycle::Current;
+use crate::base::model::time::Time;
+use crate::gardener::matching::Matcher;
+
+pub use filter::{Empty, Filters, unmatched};
+pub use regions::{Found, Listed, Placed, sheet as regions};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// Machine types by image versions.
+    Versions,
+    /// Machine types by flavors of image versions.
+    Flavors,
+    /// Machine types by images: the version that a Shoot gets by default.
+    Images,
+    MachineTypes,
+    VolumeTypes,
+    /// Provider images by version, flavor and region.
+    Regions,
+}
+
+/// The options for building a table.
+#[derive(Clone, Copy, Debug)]
+pub struct Options {
+    pub kind: Kind,
+    /// Do not merge identical rows or columns.
+    pub expand: bool,
+    pub now: Time,
+}
+
+/// The reason why a table cannot be built.
+#[derive(Debug)]
+pub enum TableError {
+    Empty(Empty),
+    /// The provider is not supported, or its configuration cannot be decoded.
+    UnknownArtifacts(String),
+    NoProviderConfig,
+}
+
+impl fmt::Display for TableError {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Empty(empty) => write!(out, "{empty}"),
+            Self::UnknownArtifacts(reason) => out.write_str(reason),
+            Self::NoProviderConfig => {
+                out.write_str("it has no spec.providerConfig, which defines the provider images")
+            }
+        }
+    }
+}
+
+impl std::error::Error for TableError {}
+
+/// Identifies the profile that a table describes.
+#[derive(Clone, Copy, Debug)]
+pub struct Subject<'t> {
+    pub file: &'t str,
+    /// The zero-based index of the YAML document in the file.
+    pub document: usize,
+    pub name: ProfileName<'t>,
+}
+
+/// A table, independent of its output format.
+#[derive(Debug)]
+pub struct Sheet<'t> {
+    pub subject: Subject<'t>,
+    pub kind: Kind,
+    /// The reference time for classifications.
+    pub now: Time,
+    /// Whether the profile has no `machineCapabilities`, so that only architectures are compared.
+    pub legacy: bool,
+    pub rows: Vec<Row<'t>>,
+    pub columns: Vec<Column<'t>>,
+    /// The distinct flavors of the columns. Used only by [`Kind::Flavors`].
+    pub flavors: Vec<FlavorText<'t>>,
+    /// The cells, indexed by row key and column key.
+    pub(crate) marks: Vec<Mark<'t>>,
+    /// The number of column keys.
+    keys: usize,
+}
+
+/// Machine types with the same capabilities, types with the same availability, or versions of an
+/// image with artifacts in the same regions.
+#[derive(Clone, Debug)]
+pub struct Row<'t> {
+    /// Their names, in the order of the profile.
+    pub names: Vec<&'t str>,
+    /// The one-based occurrence of each name, which distinguishes duplicates.
+    pub nth: Vec<usize>,
+    /// Whether Shoots may use them.
+    pub usable: bool,
+    /// The architecture, if it is known and relevant.
+    pub architecture: Option<&'t str>,
+    /// The image and flavor. Used only by [`Kind::Regions`], where the names are versions.
+    pub listed: Option<Box<Listed<'t>>>,
+    key: usize,
+}
+
+/// Versions of an image with the same flavors and classification, an image, zones of a region with
+/// the same types, or regions with the same artifacts.
+#[derive(Clone, Debug)]
+pub struct Column<'t> {
+    /// The image or region name. Empty for [`Kind::Regions`].
+    pub group: &'t str,
+    /// The versions, zones or regions in profile order. Empty for an image column, a region without
+    /// zones, or global images.
+    pub names: Vec<&'t str>,
+    /// The one-based occurrence of each name, which distinguishes duplicates.
+    pub nth: Vec<usize>,
+    /// The one-based occurrence of the group's name. Always 1 if `nth` already counts across
+    /// groups.
+    pub group_nth: usize,
+    /// The indexes of the lowest and highest version, if the versions are consecutive.
+    pub range: Option<(usize, usize)>,
+    /// The classification of all these versions.
+    pub classification: Option<Current<'t>>,
+    /// The flavor's index in the version, and its index in [`Sheet::flavors`].
+    pub flavor: Option<(usize, usize)>,
+    key: usize,
+}
+
+/// The flavor's capabilities as written. An omitted capability supports all values.
+pub type FlavorText<'t> = Vec<(&'t str, Vec<&'t str>)>;
+
+/// The value of a cell. Flavors are indexes into `capabilityFlavors`.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Mark<'t> {
+    Unfit,
+    /// The version is compatible and has no flavors.
+    Fits,
+    /// The version is compatible, and one flavor is selected.
+    Flavor {
+        /// The selected flavor.
+        taken: usize,
+        /// The result of the operator guide's selection rule, if it differs.
+        documented: Vec<usize>,
+    },
+    /// The version is compatible, but these flavors are equally preferred.
+    Ambiguous(Vec<usize>),
+    /// The flavor is selected.
+    Taken,
+    /// The flavor is compatible, but a different one is selected.
+    Passed,
+    /// The flavor is one of several equally preferred ones.
+    Tied,
+    /// The version that a Shoot gets by default.
+    Default {
+        version: &'t str,
+        classification: Current<'t>,
+        fit: Box<Mark<'t>>,
+    },
+    /// There are compatible versions, but none can be the default.
+    NoDefault,
+    Available,
+    Unavailable,
+    Listed(Found),
+}
+
+impl<'t> Sheet<'t> {
+    #[must_use]
+    pub fn mark(&self, row: &Row<'t>, column: &Column<'t>) -> &Mark<'t> {
+        &self.marks[self.index(row, column)]
+    }
+
+    /// Returns a cell's index in `marks`. Equivalent cells share an index.
+    pub(crate) fn index(&self, row: &Row<'t>, column: &Column<'t>) -> usize {
+        row.key * self.keys + column.key
+    }
+
+    /// Returns the values of the visible cells, once per index.
+    pub(crate) fn occurring(&self) -> impl Iterator<Item = &Mark<'t>> {
+        let mut used = vec![false; self.marks.len()];
+        for key in once_each(self.rows.iter().map(|row| row.key)) {
+            for column in &self.columns {
+                used[key * self.keys + column.key] = true;
+            }
+        }
+        self.marks
+            .iter()
+            .zip(used)
+            .filter(|(_, used)| *used)
+            .map(|(mark, _)| mark)
+    }
+}
+
+/// Builds the table for a defaulted profile.
+///
+/// # Errors
+/// Fails if the table would be empty.
+pub fn sheet<'t>(
+    profile: &CloudProfile<'t>,
+    subject: Subject<'t>,
+    filters: &Filters,
+    options: Options,
+) -> Result<Sheet<'t>, Empty> {
+    let matcher = Matcher::new(profile);
+    let mut sheet = match options.kind {
+        Kind::Versions => compatibility::versions(&matcher, filters, options)?,
+        Kind::Flavors => compatibility::flavors(&matcher, filters, options)?,
+        Kind::Images => images::sheet(&matcher, filters, options)?,
+        Kind::MachineTypes => availability::machine_types(&matcher, filters, options)?,
+        Kind::VolumeTypes => availability::volume_types(&matcher, filters, options)?,
+        // This table needs `providerConfig`, so `regions` builds it.
+        Kind::Regions => {
+            return Err(Empty {
+                what: "provider image",
+                flags: Vec::new(),
+            });
+        }
+    };
+    sheet.subject = subject;
+    Ok(sheet)
+}
+
+/// Builds any kind of table for a resolved profile.
+///
+/// # Errors
+/// Fails if the table would be empty or the provider images are unknown.
+pub fn of_profile<'t>(
+    profile: &Usable<'t>,
+    subject: Subject<'t>,
+    filters: &Filters,
+    options: Options,
+) -> Result<Sheet<'t>, TableError> {
+    if options.kind != Kind::Regions {
+        return sheet(&profile.profile, subject, filters, options).map_err(TableError::Empty);
+    }
+    if let Some(why) = artifacts::unnamed(profile) {
+        return Err(TableError::UnknownArtifacts(why));
+    }
+    let is_there = profile
+        .artifacts
+        .as_ref()
+        .is_some_and(|mapping| mapping.is_there);
+    let catalog = profile.catalog().filter(|_| is_there);
+    let catalog = catalog.ok_or(TableError::NoProviderConfig)?;
+    regions(&catalog, subject, filters, options).map_err(TableError::Empty)
+}
+
+/// Creates a table without cells or a subject.
+fn bare<'t>(
+    matcher: &Matcher<'_, 't>,
+    options: Options,
+    rows: Vec<Row<'t>>,
+    columns: Vec<Column<'t>>,
+) -> Sheet<'t> {
+    Sheet {
+        subject: Subject {
+            file: "",
+            document: 0,
+            name: ProfileName::default(),
+        },
+        kind: options.kind,
+        now: options.now,
+        legacy: matcher.vocabulary().is_empty(),
+        rows,
+        columns,
+        flavors: Vec::new(),
+        marks: Vec::new(),
+        keys: 0,
+    }
+}
+
+/// Merges identical rows, in order of first appearance.
+fn rows<'t>(all: impl Iterator<Item = Row<'t>>, expand: bool) -> Vec<Row<'t>> {
+    let mut rows: Vec<Row<'t>> = Vec::new();
+    let mut known = BTreeMap::new();
+    for row in all {
+        let next = rows.len();
+        let at = *known
+            .entry((row.key, row.usable, row.architecture))
+            .or_insert(next);
+        match rows.get_mut(at).filter(|_| !expand) {
+            Some(row_of_kind) => {
+                row_of_kind.names.extend(row.names);
+                row_of_kind.nth.extend(row.nth);
+            }
+            None => rows.push(row),
+        }
+    }
+    rows
+}
+
+impl Row<'_> {
+    /// Returns whether this row shows another flavor of the previous row's versions.
+    pub(crate) fn goes_on(&self, before: &Self) -> bool {
+        match (&self.listed, &before.listed) {
+            (Some(own), Some(other)) => {
+                own.image == other.image && self.names == before.names && self.nth == before.nth
+            }
+            _ => false,
+        }
+    }
+}
+
+fn once_each(keys: impl Iterator<Item = usize>) -> Vec<usize> {
+    let mut keys: Vec<usize> = keys.collect();
+    keys.sort_unstable();
+    keys.dedup();
+    keys
+}
