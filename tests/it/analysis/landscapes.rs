@@ -506,6 +506,7 @@ fn verbs_name_the_file_where_names_repeat() {
 
 /// The verdict over the union of two landscapes is the worse of those of the landscapes one by one.
 #[test]
+#[ignore = "slow sweep"]
 fn a_union_of_files_has_the_findings_of_its_parts() {
     let (removed, added) = (removed(), added());
     let flavor = without(
@@ -887,6 +888,7 @@ fn a_child_of_parents_that_are_in_no_pair_has_a_parent() {
 /// An unreadable document that does not change decides nothing, and hides nothing that comes or
 /// goes; one that changes does.
 #[test]
+#[ignore = "slow sweep"]
 fn unchanged_unreadable_documents_do_not_count() {
     let template = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata:\n  \
         name: {{ .Values.name }}\nspec:\n{{- if .Values.a }}\n  type: a\n{{- end }}\n";

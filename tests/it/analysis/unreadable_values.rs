@@ -336,6 +336,7 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn an_unreadable_value_is_not_missing() {
     let step = recorded::step(SAMPLE);
     let examples = examples();

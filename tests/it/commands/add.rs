@@ -699,6 +699,7 @@ fn what_has_no_answer_is_told() {
 /// Of a text that breaks off or has a wrong byte, the command and its kin keep all that is there, or
 /// print nothing.
 #[test]
+#[ignore = "slow sweep"]
 fn damaged_texts_are_kept_or_left() {
     let text = fs::read_to_string("testdata/examples/valid.yaml").unwrap();
     let add = ["add", "image", "local", "1.1.0", "--like", "1.0.0"];

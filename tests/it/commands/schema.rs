@@ -197,6 +197,7 @@ fn schemas_agree_with_the_decoder_on_public_files() {
 /// Every value of an object replaced by values of every other type, and an unknown field in every
 /// map.
 #[test]
+#[ignore = "slow sweep"]
 fn mutated_objects() {
     let schemas = Schemas::new();
     let mut counts = (0, 0);

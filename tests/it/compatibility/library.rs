@@ -204,7 +204,7 @@ spec:
 #[test]
 fn calls_of() {
     use cpcap::config::ProviderRules;
-    use cpcap::landscape::{Body, Input, Landscape, read};
+    use cpcap::landscape::{Input, Landscape, read};
     use cpcap::maintenance::Cluster;
     use cpcap::matching::Matcher;
     use cpcap::model::time::Time;

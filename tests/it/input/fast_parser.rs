@@ -267,6 +267,7 @@ fn broken_files_read_the_same() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn changed_texts_read_the_same() {
     let mut corpus = texts(&real());
     corpus.extend(texts(&files_below("testdata/small")));

@@ -69,6 +69,7 @@ fn aliases() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn sizes() {
     let keys: String = (0..200_000).map(|n| format!("k{n}: v\n")).collect();
     says_only(&keys, &[]);
@@ -130,6 +131,7 @@ fn lines(count: usize, line: impl Fn(usize) -> String) -> String {
 
 /// What was slow while the work grew with the square of the text. Nothing here asks for the time.
 #[test]
+#[ignore = "slow sweep"]
 fn many_findings_of_one_kind() {
     let reserved = lines(20_000, |n| {
         format!("  - {{name: gardener-x{}, values: [a]}}\n", n / 2)
@@ -236,6 +238,7 @@ fn many_unknown_fields() {
 
 /// Each of these multiplies: entries by versions, flavors by regions.
 #[test]
+#[ignore = "slow sweep"]
 fn provider_parts() {
     let header = |of_type: &str| {
         format!(

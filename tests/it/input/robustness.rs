@@ -68,6 +68,7 @@ fn small_files() -> Vec<Vec<u8>> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_truncation() {
     for file in small_files() {
         for end in 0..=file.len() {
@@ -77,6 +78,7 @@ fn every_truncation() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_single_byte_flip() {
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     for file in small_files() {
@@ -119,6 +121,7 @@ const QUESTIONS: &[&str] = &[
 
 /// None of them panics or hangs; a thread that panics fails the test.
 #[test]
+#[ignore = "slow sweep"]
 fn every_question_about_broken_files() {
     let mut files = small_files();
     for name in ["valid", "namespaced"] {

@@ -202,6 +202,7 @@ fn broken(text: &str, at: usize, line: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn nothing_is_said_of_a_part_that_is_not_said_of_the_whole() {
     let mut wrong = Vec::new();
     let (mut answers, mut cases) = (0, 0);

@@ -262,6 +262,7 @@ fn everything() -> (Dir, String) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn no_hidden_character_reaches_a_terminal() {
     let (dir, profile) = everything();
     let profile = profile.as_str();

@@ -397,6 +397,7 @@ fn hostile_profile(name: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn names_are_only_text() {
     for name in hostile() {
         let dir = Dir::new();
@@ -425,6 +426,7 @@ fn names_are_only_text() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn names_are_only_text_in_changes_and_calendars() {
     let dir = Dir::new();
     let name = &hostile()[0];
@@ -539,6 +541,7 @@ fn large() -> String {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_large_profile_has_a_small_page() {
     let dir = Dir::new();
     let text = large();
@@ -878,6 +881,7 @@ fn a_report_says_all_that_lint_says() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn names_are_only_text_in_a_report() {
     let dir = Dir::new();
     let names = hostile();

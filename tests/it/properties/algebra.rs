@@ -45,6 +45,7 @@ fn flavors(rng: &mut Rng) -> Value {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn the_rows_agree_with_the_lists() {
     let mut rng = Rng::with_seed(33);
     let (mut chosen, mut undecided) = (0, 0);

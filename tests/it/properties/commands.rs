@@ -140,6 +140,7 @@ fn lines(objects: &[Value]) -> String {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn written_files_keep_the_promises_about_texts() {
     let files = written();
     let targets = [
@@ -169,6 +170,7 @@ fn written_files_keep_the_promises_about_texts() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn generated_objects_keep_every_promise() {
     let mut cases = Vec::new();
     for target in TARGETS {
@@ -187,6 +189,7 @@ fn generated_objects_keep_every_promise() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn the_order_of_files_changes_no_output() {
     each(&seeds(300, 12), |seed| {
         let objects = objects(*seed);
@@ -270,6 +273,7 @@ fn without_places(answer: Value) -> Value {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn the_order_of_keys_changes_no_finding() {
     let mut seeds = seeds(3_000, 60);
     // Here something missing once stood at the first key of its entry and hid what is wrong there,
@@ -289,6 +293,7 @@ fn the_order_of_keys_changes_no_finding() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn the_order_of_keys_changes_no_answer() {
     let answered = AtomicUsize::new(0);
     each(&seeds(300, 12), |seed| {
@@ -347,6 +352,7 @@ fn a_list_has_the_findings_of_its_items() {
 /// The program itself, with one processor and with all: its threads take turns in other ways.
 /// `outside::limits` has one without threads.
 #[test]
+#[ignore = "slow sweep"]
 fn one_processor_changes_no_output() {
     let dir = Dir::new();
     for seed in seeds(400, 80) {

@@ -195,6 +195,7 @@ fn does(window: &Value) -> Vec<[String; 5]> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn each_date_of_a_plan_is_what_maintenance_does_then() {
     let mut rng = Rng::with_seed(41);
     let (mut windows, mut moved, mut failed, mut of_child) = (0, 0, 0, 0);

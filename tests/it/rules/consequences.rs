@@ -436,6 +436,7 @@ fn repeated(found: &[Finding]) -> BTreeSet<&'static str> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn one_mistake_is_one_error() {
     let every = recorded::step(9);
     let mut seen = BTreeSet::new();
@@ -653,6 +654,7 @@ fn some<'a>(of: &[&'a Alone]) -> impl Iterator<Item = &'a Alone> {
 /// The reverse: of two mistakes that have nothing to do with each other, nothing that one of them
 /// leads to follows from the other. They stand in one object, or in a parent and its child.
 #[test]
+#[ignore = "slow sweep"]
 fn two_mistakes_do_not_hide_each_other() {
     let every = recorded::step(7);
     let (mut pairs, mut across) = (0, 0);

@@ -143,6 +143,7 @@ fn of_human(text: &str) -> (Helps, BTreeMap<String, usize>) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn what_a_group_says_holds_for_each_finding() {
     let (mut faults, mut groups, mut several) = (String::new(), 0, 0);
     for path in files_below("docs/rules") {

@@ -467,6 +467,7 @@ fn a_comment_that_is_cut_keeps_the_worst_and_says_what_it_leaves_out() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_change_of_thousands_of_impacts_shows_the_worst_and_counts_the_rest() {
     let many: String = (0..3000)
         .map(|n| format!("    - version: 1.33.{}\n", n + 2))

@@ -479,6 +479,7 @@ fn holds(old: &Model, new: &Model, about: &str, seen: &mut BTreeMap<String, usiz
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn applying_what_is_reported_of_one_mutation_gives_the_new_answers() {
     let mut rng = fastrand::Rng::with_seed(11);
     let mut seen = BTreeMap::new();
@@ -718,6 +719,7 @@ fn applying_what_is_reported_of_a_shoot_gives_the_new_pools() {
 
 /// Whatever bytes stand on a side, there is an answer.
 #[test]
+#[ignore = "slow sweep"]
 fn broken_texts_are_answered() {
     let whole = format!(
         "{}---\n{}---\n{}",

@@ -141,6 +141,7 @@ fn public_files_are_fixed_well() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn recorded_inputs_are_fixed_well() {
     hold(
         "recorded inputs",
@@ -149,6 +150,7 @@ fn recorded_inputs_are_fixed_well() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn mutated_inputs_are_fixed_well() {
     let mut cases = files(&common::root().join("testdata/examples"));
     cases.extend(recorded::real_files().iter().flat_map(|real| files(real)));

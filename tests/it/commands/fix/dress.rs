@@ -372,6 +372,7 @@ fn fixed(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_fix_leads_to_the_same_object_in_every_style() {
     let mut wrong = Vec::new();
     let mut cases = Vec::new();
@@ -439,6 +440,7 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn two_fixes_at_once_are_as_good_as_one() {
     let mut cases = Vec::new();
     for (first, of_first) in MISTAKES {

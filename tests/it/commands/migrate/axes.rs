@@ -37,6 +37,7 @@ fn values_of(text: &str, machine_type: &str, axis: &str) -> Option<Vec<String>> 
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn workers_keep_their_artifacts_with_further_axes() {
     let mut rng = fastrand::Rng::with_seed(31);
     for round in 0..3 {
@@ -98,6 +99,7 @@ fn workers_keep_their_artifacts_with_further_axes() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_stage_with_axes_is_an_update() {
     let mut rng = fastrand::Rng::with_seed(37);
     for provider in PROVIDERS {

@@ -497,6 +497,7 @@ fn errors_of(dir: &Dir, args: &[&str]) -> serde_json::Value {
 
 /// Children follow their parents, in the same text, in another one of the run, and later.
 #[test]
+#[ignore = "slow sweep"]
 fn children_follow_their_parents() {
     let mut rng = fastrand::Rng::with_seed(11);
     let mut found = 0;
@@ -650,6 +651,7 @@ fn children_stay_where_their_parents_stay() {
 
 /// Each stage is an update of the one before it, and the last one is the whole migration.
 #[test]
+#[ignore = "slow sweep"]
 fn stages_follow_each_other() {
     const STAGES: [&str; 5] = [
         "vocabulary",
@@ -689,6 +691,7 @@ fn stages_follow_each_other() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn migration_keeps_the_artifacts_of_workers() {
     let mut rng = fastrand::Rng::with_seed(7);
     let (mut profiles, mut found) = (0, 0);

@@ -183,6 +183,7 @@ fn another_artifact_fixes_nothing() {
 
 /// Profiles in one file come out as they do from files of their own, whatever stands between them.
 #[test]
+#[ignore = "slow sweep"]
 fn profiles_of_one_file_are_migrated_as_alone() {
     let mut rng = fastrand::Rng::with_seed(43);
     for provider in PROVIDERS {

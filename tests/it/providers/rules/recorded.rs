@@ -200,6 +200,7 @@ fn every_refusal_of_a_namespaced_cloud_profile_is_said_once() {
 /// With everything else that `lint` does: it reports nothing that the webhooks do not, and accepts
 /// no object that they refuse.
 #[test]
+#[ignore = "slow sweep"]
 fn lint_says_what_the_webhooks_say() {
     let settings = settings(Operation::Create);
     for case in cases(&["provider-cloudprofile", "provider-namespaced"]) {

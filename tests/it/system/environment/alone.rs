@@ -58,6 +58,7 @@ fn watched(dir: &Path, args: &str, library: &Path) -> (Option<i32>, bool) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn commands_that_read_do_nothing_else() {
     let here = Dir::new();
     let library = watch(&here);

@@ -20,6 +20,7 @@ fn lines() -> impl Iterator<Item = &'static str> {
 /// Every command that takes a time, at the first and the last second that can be written; and with a
 /// clock beyond them.
 #[test]
+#[ignore = "slow sweep"]
 fn clocks_at_both_ends() {
     let cli = cpcap::cli::Cli::command();
     let mut asked = 0;

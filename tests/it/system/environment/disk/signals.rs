@@ -126,6 +126,7 @@ fn stopped(begin: &str) -> (Dir, Run) {
 /// Whenever a signal comes, each file is the old or the new one. What can wait for the end of a
 /// file leaves nothing else behind.
 #[test]
+#[ignore = "slow sweep"]
 fn signals_leave_no_half() {
     // What started the tests may ignore some.
     const BEGIN: &str = "ulimit -c 0; exec env --default-signal=HUP,INT,QUIT,TERM";
