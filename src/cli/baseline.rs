@@ -1,4 +1,4 @@
-//! `--baseline` and `--write-baseline`: reading and writing the file of accepted findings.
+//! Reads and writes baseline files.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -14,23 +14,20 @@ use crate::cli::settings::{Found, relative};
 use crate::cli::{CliError, CliResult, Io, disk, inputs};
 use crate::output::findings::{self, Look};
 
-/// The baseline that flags or the configuration file name, relative to the working directory.
-pub(super) fn path(args: &SettingsArgs, found: Option<&Found>, cwd: &Path) -> Option<PathBuf> {
-    let of_file = || {
-        found.and_then(|found| {
+/// Returns the baseline path from the flags or the configuration, relative to `cwd`.
+pub(super) fn path(args: &SettingsArgs, config: Option<&Found>, cwd: &Path) -> Option<PathBuf> {
+    let configured = || {
+        config.and_then(|config| {
             Some(relative(
                 cwd,
-                &found.dir.join(&found.file.baseline.as_ref()?.value),
+                &config.dir.join(&config.file.baseline.as_ref()?.value),
             ))
         })
     };
-    args.baseline.clone().or_else(of_file)
+    args.baseline.clone().or_else(configured)
 }
 
-/// Reads a baseline, and writes its faults to standard error.
-///
-/// # Errors
-/// When it could not be used; that has been said.
+/// Reads a baseline. If it is invalid, also prints a source excerpt to stderr.
 pub(super) fn load(
     path: &Path,
     inputs: &[Input],
@@ -38,12 +35,12 @@ pub(super) fn load(
     sources: &mut Sources,
     io: &mut Io<'_>,
 ) -> CliResult<Baseline> {
-    let full = io.cwd.join(path);
-    let input = inputs::read_file(&full, path, limit, sources).map_err(|reason| {
-        let help = if full.symlink_metadata().is_ok() {
+    let absolute = io.cwd.join(path);
+    let input = inputs::read_file(&absolute, path, limit, sources).map_err(|reason| {
+        let help = if absolute.symlink_metadata().is_ok() {
             ""
         } else {
-            "; `--write-baseline` writes it"
+            "; create it with `--write-baseline`"
         };
         CliError::Config(format!(
             "cannot read the baseline {}: {reason}{help}",
@@ -76,17 +73,14 @@ pub(super) fn load(
                 io.stderr,
             ));
             Err(CliError::Config(format!(
-                "the baseline {} cannot be used",
+                "invalid baseline {}",
                 path.display()
             )))
         }
     }
 }
 
-/// Writes a baseline that accepts all findings.
-///
-/// # Errors
-/// Why it cannot be written.
+/// Writes a baseline that suppresses `findings`.
 pub(super) fn save(
     path: &Path,
     findings: &[Finding],
@@ -99,15 +93,15 @@ pub(super) fn save(
     disk::write(&cwd.join(path), text.as_bytes())
 }
 
-/// The names of texts as seen from a baseline, with forward slashes everywhere.
+/// Returns the input paths relative to the baseline, with forward slashes on all platforms.
 fn names(
     baseline: &Path,
     inputs: &[Input],
     sources: &Sources,
     cwd: &Path,
 ) -> BTreeMap<FileId, String> {
-    let full = normal(&cwd.join(baseline));
-    let dir = full.parent().unwrap_or(cwd);
+    let absolute = normal(&cwd.join(baseline));
+    let dir = absolute.parent().unwrap_or(cwd);
     let name = |input: &Input| {
         let path = relative(dir, &cwd.join(sources.get(input.file).name()))
             .display()

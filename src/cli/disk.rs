@@ -1,6 +1,7 @@
-//! Files that cpcap writes, each in one step: whatever ends a run in the middle leaves the old file
-//! or the new one. (An output in whose place no file can be put is written over, and restored after
-//! an error.) And what people read where the operating system refuses.
+//! Atomic file writes, and readable messages for I/O errors.
+//!
+//! An interrupted write leaves either the old or the new file. An output file that cannot be
+//! replaced is overwritten in place, and restored on error.
 
 use std::ffi::OsStr;
 use std::fs::{self, File, Metadata, OpenOptions};
@@ -11,10 +12,9 @@ use std::sync::{Arc, OnceLock};
 
 use signal_hook::{consts, flag, low_level};
 
-/// Why the operating system refuses somebody.
-pub(super) const DENIED: &str = "permission denied: the user who runs cpcap needs access to it";
+pub(super) const DENIED: &str = "permission denied for the current user";
 
-/// The operating system's reason without its number, and what to do where that is plain.
+/// Formats an I/O error in lower case and without the error number.
 pub(super) fn reason(error: &io::Error) -> String {
     if error.get_ref().is_none() && error.kind() == ErrorKind::PermissionDenied {
         return DENIED.to_owned();
@@ -27,74 +27,78 @@ pub(super) fn reason(error: &io::Error) -> String {
     })
 }
 
-/// Why a file cannot be written, as a sentence. `name`: how it was named.
+/// Formats the message for a failed write. `name` is the path as the user specified it.
 pub(super) fn unwritable(name: &str, path: &Path, error: &io::Error) -> String {
-    let why = match path.parent() {
+    let cause = match path.parent() {
         Some(dir) if error.kind() == ErrorKind::NotFound && !dir.exists() => {
             "its directory does not exist".to_owned()
         }
         _ => reason(error),
     };
-    format!("cannot write {name}: {why}")
+    format!("cannot write {name}: {cause}")
 }
 
-/// Puts another text in the place of a file's.
+/// Replaces the contents of an input file.
 ///
 /// # Errors
-/// Where the file is no longer what cpcap read, may not change, or cannot.
+/// Fails if the file no longer contains `old`, or is not writable.
 pub(super) fn replace(path: &Path, old: &str, new: &str) -> io::Result<()> {
-    // The file that a link names is what changes, not the link.
-    let path = path.canonicalize().map_err(gone)?;
-    let about = fs::metadata(&path).map_err(gone)?;
-    if !about.is_file() {
-        return Err(io::Error::other("it is not a file"));
+    // Modify the target of a symlink rather than the link.
+    let path = path.canonicalize().map_err(explain_deleted)?;
+    let metadata = fs::metadata(&path).map_err(explain_deleted)?;
+    if !metadata.is_file() {
+        return Err(io::Error::other("not a regular file"));
     }
-    if about.permissions().readonly() {
-        return Err(io::Error::other("it is read-only"));
+    if metadata.permissions().readonly() {
+        return Err(io::Error::other("the file is read-only"));
     }
-    // Who may not write into a file should not replace it either.
+    // Renaming only requires access to the directory, so check that the file itself is writable.
     let file = OpenOptions::new().read(true).write(true).open(&path)?;
-    let mut now = Vec::new();
-    let most = old.len().max(new.len()) as u64;
-    file.take(most + 1).read_to_end(&mut now)?;
-    if now == new.as_bytes() {
+    let mut current = Vec::new();
+    let max_length = old.len().max(new.len()) as u64;
+    file.take(max_length + 1).read_to_end(&mut current)?;
+    if current == new.as_bytes() {
         // Another run has made the same change.
         return Ok(());
     }
-    if now != old.as_bytes() {
-        return Err(io::Error::other("it has changed since cpcap read it"));
+    if current != old.as_bytes() {
+        return Err(io::Error::other(
+            "the file was modified after cpcap read it",
+        ));
     }
-    put(&path, new.as_bytes(), Some(&about))
+    put(&path, new.as_bytes(), Some(&metadata))
 }
 
-/// A file that was there when cpcap read it.
-fn gone(error: io::Error) -> io::Error {
+/// Explains a "not found" error for a file that was read earlier.
+fn explain_deleted(error: io::Error) -> io::Error {
     match error.kind() {
-        ErrorKind::NotFound => io::Error::other("it is gone since cpcap read it"),
+        ErrorKind::NotFound => io::Error::other("the file was deleted after cpcap read it"),
         _ => error,
     }
 }
 
-/// Writes an output into a file, whether it exists or not.
-///
-/// # Errors
-/// Where it cannot be written; then it is as it was before.
+/// Creates or replaces an output file. On error, an existing file is left unchanged.
 pub(super) fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    if let Some(mut stream) = open_inherited_stream(path)? {
+        return stream.write_all(bytes);
+    }
     let mut file = match OpenOptions::new().write(true).open(path) {
         Ok(file) => file,
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            return put(&behind_links(path), bytes, None);
+            // For a broken symlink, create the target and keep the link.
+            let target = symlink_chain(path).last();
+            return put(target.as_deref().unwrap_or(path), bytes, None);
         }
         Err(error) => return Err(error),
     };
-    let about = file.metadata()?;
-    if !about.is_file() {
-        // A device or a pipe, which `/dev/stdout` leads to by a name that is no path.
+    let metadata = file.metadata()?;
+    if !metadata.is_file() {
+        // Devices and pipes cannot be replaced.
         return file.write_all(bytes);
     }
     let path = path.canonicalize()?;
-    match put(&path, bytes, Some(&about)) {
-        // A directory in which nothing can be created, and a file that is mounted alone.
+    match put(&path, bytes, Some(&metadata)) {
+        // The directory is not writable, or the file is a bind mount.
         Err(error)
             if matches!(
                 error.kind(),
@@ -103,51 +107,81 @@ pub(super) fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
                     | ErrorKind::ResourceBusy
             ) =>
         {
-            write_over(&path, &mut file, bytes)
+            overwrite_in_place(&path, &mut file, bytes)
         }
         written => written,
     }
 }
 
-/// The most links that lead from one to the next, as on Linux.
-const LINKS: usize = 40;
+/// Opens `path` if it refers to a descriptor that this process inherited, such as `/dev/stdout`.
+/// Replacing the file behind it would discard what the shell and other commands write to it.
+#[cfg(unix)]
+fn open_inherited_stream(path: &Path) -> io::Result<Option<File>> {
+    use std::os::fd::AsFd;
+    use std::os::unix::fs::MetadataExt;
 
-/// What a link to nothing names: it comes to be, and the link stays.
-fn behind_links(path: &Path) -> PathBuf {
-    let mut path = path.to_path_buf();
-    for _ in 0..LINKS {
-        let Ok(next) = fs::read_link(&path) else {
-            break;
-        };
-        path = path.with_file_name(next);
+    let Ok(target) = fs::metadata(path) else {
+        return Ok(None);
+    };
+    let (stdout, stderr) = (io::stdout(), io::stderr());
+    for descriptor in [stdout.as_fd(), stderr.as_fd()] {
+        // A duplicate shares its offset with the shell, which a newly opened file would not.
+        let stream = File::from(descriptor.try_clone_to_owned()?);
+        let metadata = stream.metadata()?;
+        if (metadata.dev(), metadata.ino()) == (target.dev(), target.ino()) {
+            return Ok(Some(stream));
+        }
     }
-    path
+    let is_descriptor = |link: PathBuf| {
+        let dir = link.parent().and_then(|dir| dir.canonicalize().ok());
+        dir.is_some_and(|dir| {
+            dir.ends_with("fd") && (dir.starts_with("/proc") || dir.starts_with("/dev/fd"))
+        })
+    };
+    symlink_chain(path)
+        .any(is_descriptor)
+        .then(|| OpenOptions::new().append(true).open(path))
+        .transpose()
 }
 
-/// Writes over a file in whose place no other can be put. What ends the process at once leaves half
-/// of it; after an error it is what it was.
-fn write_over(path: &Path, file: &mut File, bytes: &[u8]) -> io::Result<()> {
-    uninterrupted(|| {
+#[cfg(not(unix))]
+fn open_inherited_stream(_: &Path) -> io::Result<Option<File>> {
+    Ok(None)
+}
+
+/// The maximum length of a symlink chain, as on Linux.
+const MAX_SYMLINKS: usize = 40;
+
+/// Yields `path`, followed by each target in its chain of symlinks.
+fn symlink_chain(path: &Path) -> impl Iterator<Item = PathBuf> {
+    let follow = |link: &PathBuf| Some(link.with_file_name(fs::read_link(link).ok()?));
+    std::iter::successors(Some(path.to_path_buf()), follow).take(MAX_SYMLINKS + 1)
+}
+
+/// Overwrites a file that cannot be replaced. Restores the contents on error, but is not safe
+/// against SIGKILL.
+fn overwrite_in_place(path: &Path, file: &mut File, bytes: &[u8]) -> io::Result<()> {
+    with_signals_deferred(|| {
         let size = file.metadata()?.len();
         let common = usize::try_from(size).map_or(bytes.len(), |size| size.min(bytes.len()));
-        let (over, more) = bytes.split_at(common);
+        let (head, tail) = bytes.split_at(common);
         let mut old = Vec::new();
-        // A file that may be written only cannot be restored.
+        // A write-only file cannot be restored.
         drop(File::open(path).and_then(|file| file.take(common as u64).read_to_end(&mut old)));
-        // What makes the file longer comes first: without room for it nothing is lost.
-        let longer = file
+        // Extend the file first, so that a full disk is detected before anything is overwritten.
+        let extended = file
             .seek(SeekFrom::Start(common as u64))
-            .and_then(|_| file.write_all(more));
-        if longer.is_err() {
+            .and_then(|_| file.write_all(tail));
+        if extended.is_err() {
             file.set_len(size)?;
-            return longer;
+            return extended;
         }
         file.rewind()?;
-        let written = file.write_all(over).and_then(|()| file.sync_all());
+        let written = file.write_all(head).and_then(|()| file.sync_all());
         if written.is_ok() {
             return file.set_len(bytes.len() as u64);
         }
-        // No more than was written over, since a limit on the size of files may lie behind it.
+        // Restore only the overwritten part, because the rest may exceed the file size limit.
         let end = usize::try_from(file.stream_position()?).unwrap_or(common);
         file.rewind()?;
         file.write_all(&old[..end.min(old.len())])?;
@@ -156,23 +190,22 @@ fn write_over(path: &Path, file: &mut File, bytes: &[u8]) -> io::Result<()> {
     })
 }
 
-/// Writes a file that is not there yet.
-///
-/// # Errors
-/// Where it is there, or cannot be written.
+/// Creates a file, and fails if it already exists.
 pub(super) fn create(path: &Path, bytes: &[u8]) -> io::Result<()> {
     if path.symlink_metadata().is_ok() {
         return Err(ErrorKind::AlreadyExists.into());
     }
-    uninterrupted(|| {
-        let (half, mut file) = beside(path, false)?;
+    with_signals_deferred(|| {
+        let (pending, mut file) = create_temporary(path, false)?;
         file.write_all(bytes)?;
-        let Some(name) = &half.0 else { return Ok(()) };
-        // A link replaces nothing, but not every disk has them.
+        let Some(name) = &pending.0 else {
+            return Ok(());
+        };
+        // A hard link never overwrites a file, but not all file systems support it.
         match fs::hard_link(name, path) {
             Err(error) if error.kind() != ErrorKind::AlreadyExists => {
                 fs::rename(name, path)?;
-                half.keep();
+                pending.keep();
                 Ok(())
             }
             linked => linked,
@@ -180,50 +213,46 @@ pub(super) fn create(path: &Path, bytes: &[u8]) -> io::Result<()> {
     })
 }
 
-/// Writes a file under another name and then gives it its own. A link is replaced, and not what it
-/// leads to. `like`: the file that it takes the place of, which it is like; it then survives a
-/// machine that stops.
-///
-/// # Errors
-/// Where it cannot be written; then what was there is there.
-pub(super) fn put(path: &Path, bytes: &[u8], like: Option<&Metadata>) -> io::Result<()> {
-    uninterrupted(|| {
-        let (half, mut file) = beside(path, like.is_some())?;
+/// Writes a temporary file and renames it to `path`, replacing a symlink rather than its target.
+/// With `original`, copies its owner and mode, and syncs to disk before the rename.
+pub(super) fn put(path: &Path, bytes: &[u8], original: Option<&Metadata>) -> io::Result<()> {
+    with_signals_deferred(|| {
+        let (pending, mut file) = create_temporary(path, original.is_some())?;
         file.write_all(bytes)?;
-        if let Some(like) = like {
-            keep_owner(&file, like);
-            file.set_permissions(like.permissions())?;
+        if let Some(original) = original {
+            copy_owner(&file, original);
+            file.set_permissions(original.permissions())?;
             file.sync_all()?;
         }
-        if let Some(name) = &half.0 {
+        if let Some(name) = &pending.0 {
             fs::rename(name, path)?;
         }
-        half.keep();
+        pending.keep();
         Ok(())
     })
 }
 
-/// The owner and the group stay, as far as the user may say so.
+/// Copies the owner and group, as far as permissions allow.
 #[cfg(unix)]
-fn keep_owner(file: &File, like: &Metadata) {
+fn copy_owner(file: &File, original: &Metadata) {
     use std::os::unix::fs::{MetadataExt, fchown};
-    let both = fchown(file, Some(like.uid()), Some(like.gid()));
-    drop(both.or_else(|_| fchown(file, None, Some(like.gid()))));
+    let both = fchown(file, Some(original.uid()), Some(original.gid()));
+    drop(both.or_else(|_| fchown(file, None, Some(original.gid()))));
 }
 
 #[cfg(not(unix))]
-fn keep_owner(_: &File, _: &Metadata) {}
+fn copy_owner(_: &File, _: &Metadata) {}
 
-/// A file that is not complete, and goes unless it is kept.
-struct Half(Option<PathBuf>);
+/// A temporary file that is deleted on drop unless it is kept.
+struct PendingFile(Option<PathBuf>);
 
-impl Half {
+impl PendingFile {
     fn keep(mut self) {
         self.0 = None;
     }
 }
 
-impl Drop for Half {
+impl Drop for PendingFile {
     fn drop(&mut self) {
         if let Some(name) = &self.0 {
             drop(fs::remove_file(name));
@@ -231,15 +260,14 @@ impl Drop for Half {
     }
 }
 
-/// Names of files that are not complete; a run that was killed may have left some.
-const START: &str = ".cpcap.";
-const END: &str = ".tmp";
-/// The most names that are tried.
-const NAMES: usize = 1000;
+/// Temporary files are named `.cpcap.PID.N.tmp`. A killed process may leave one behind.
+const TEMP_PREFIX: &str = ".cpcap.";
+const TEMP_SUFFIX: &str = ".tmp";
+/// The maximum number of temporary file names to try.
+const MAX_ATTEMPTS: usize = 1000;
 
-/// A new file in the directory of another one. `is_private`: nobody but its owner may read it, until
-/// it gets the mode of the old one.
-fn beside(path: &Path, is_private: bool) -> io::Result<(Half, File)> {
+/// Creates a temporary file next to `path`. With `is_private`, only the owner can read it.
+fn create_temporary(path: &Path, is_private: bool) -> io::Result<(PendingFile, File)> {
     let mut options = OpenOptions::new();
     options.write(true).create_new(true);
     #[cfg(unix)]
@@ -251,15 +279,16 @@ fn beside(path: &Path, is_private: bool) -> io::Result<(Half, File)> {
     let process = std::process::id();
     let mut number = 0;
     loop {
-        let name = path.with_file_name(format!("{START}{process}.{number}{END}"));
+        let name = path.with_file_name(format!("{TEMP_PREFIX}{process}.{number}{TEMP_SUFFIX}"));
         match options.open(&name) {
-            Ok(file) => return Ok((Half(Some(name)), file)),
-            Err(error) if error.kind() == ErrorKind::AlreadyExists && number < NAMES => number += 1,
+            Ok(file) => return Ok((PendingFile(Some(name)), file)),
+            Err(error) if error.kind() == ErrorKind::AlreadyExists && number < MAX_ATTEMPTS => {
+                number += 1
+            }
             Err(error) if error.kind() == ErrorKind::PermissionDenied => {
                 return Err(io::Error::new(
                     ErrorKind::PermissionDenied,
-                    "cpcap writes a new file beside it, and the user who runs cpcap cannot create \
-                     files in this directory",
+                    "no permission to create a temporary file in its directory",
                 ));
             }
             Err(error) => return Err(error),
@@ -267,19 +296,19 @@ fn beside(path: &Path, is_private: bool) -> io::Result<(Half, File)> {
     }
 }
 
-/// Whether a file has a name of those that are not complete.
+/// Whether `name` is the name of one of cpcap's temporary files.
 pub(super) fn is_half(name: &OsStr) -> bool {
     let middle = name
         .to_str()
-        .and_then(|name| name.strip_prefix(START)?.strip_suffix(END));
+        .and_then(|name| name.strip_prefix(TEMP_PREFIX)?.strip_suffix(TEMP_SUFFIX));
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     middle
         .and_then(|middle| middle.split_once('.'))
         .is_some_and(|(process, number)| is_number(process) && is_number(number))
 }
 
-/// Makes a limit on the size of files an error like a full disk, rather than the end of the process.
-/// What started cpcap may have opened the file: the first one may be standard output.
+/// Handles SIGXFSZ, so that exceeding the file size limit is a write error. This must run at
+/// startup, because stdout may be a file.
 pub(super) fn limits_are_errors() {
     #[cfg(unix)]
     drop(flag::register(
@@ -288,20 +317,18 @@ pub(super) fn limits_are_errors() {
     ));
 }
 
-/// The signals by which people and systems end a run.
 #[cfg(unix)]
-const ENDING: [i32; 4] = [
+const TERMINATION_SIGNALS: [i32; 4] = [
     consts::SIGTERM,
     consts::SIGINT,
     consts::SIGHUP,
     consts::SIGQUIT,
 ];
 #[cfg(not(unix))]
-const ENDING: [i32; 2] = [consts::SIGTERM, consts::SIGINT];
+const TERMINATION_SIGNALS: [i32; 2] = [consts::SIGTERM, consts::SIGINT];
 
-/// The signals that this process ignores from its start, as `nohup` and the `&` of a shell ask for:
-/// one bit each. Nothing where the system does not say.
-fn ignored() -> Option<u64> {
+/// Returns the bit mask of ignored signals, as set by `nohup` or a shell's `&`, if it is available.
+fn ignored_signals() -> Option<u64> {
     let status = fs::read_to_string("/proc/self/status").ok()?;
     let bits = status
         .lines()
@@ -309,32 +336,35 @@ fn ignored() -> Option<u64> {
     u64::from_str_radix(bits.trim(), 16).ok()
 }
 
-/// Whether a signal waits. One that is ignored does not, since a handler would end that. Where Unix
-/// does not say which are ignored, only SIGTERM waits, which hardly anybody ignores.
-fn may_wait(signal: i32, ignored: Option<u64>) -> bool {
-    match ignored {
+/// Whether a handler may be installed for `signal`. Ignored signals must remain ignored. If the
+/// mask is unknown on Unix, only SIGTERM is deferred, since it is rarely ignored.
+fn can_defer(signal: i32, ignored_signals: Option<u64>) -> bool {
+    match ignored_signals {
         Some(bits) => (bits >> (signal - 1)) & 1 == 0,
         None => cfg!(not(unix)) || signal == consts::SIGTERM,
     }
 }
 
-/// Signals that end a run wait while a file is not complete.
-struct Signals {
-    /// Whether they need not wait.
+/// Defers termination signals while a file is being written.
+struct DeferredSignals {
+    /// Whether no write is in progress.
     idle: Arc<AtomicBool>,
-    /// The one that waits; zero for none.
+    /// The deferred signal, or zero.
     waiting: Arc<AtomicUsize>,
 }
 
-impl Signals {
-    /// Where a handler cannot be set, signals act as before.
+impl DeferredSignals {
+    /// If a handler cannot be installed, the signal keeps its default behaviour.
     fn new() -> Self {
         let signals = Self {
             idle: Arc::new(AtomicBool::new(true)),
             waiting: Arc::default(),
         };
-        let ignored = ignored();
-        for signal in ENDING.into_iter().filter(|of| may_wait(*of, ignored)) {
+        let ignored_signals = ignored_signals();
+        for signal in TERMINATION_SIGNALS
+            .into_iter()
+            .filter(|signal| can_defer(*signal, ignored_signals))
+        {
             drop(flag::register_conditional_default(
                 signal,
                 Arc::clone(&signals.idle),
@@ -349,17 +379,17 @@ impl Signals {
     }
 }
 
-fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {
-    static SIGNALS: OnceLock<Signals> = OnceLock::new();
-    let signals = SIGNALS.get_or_init(Signals::new);
+fn with_signals_deferred<T>(work: impl FnOnce() -> T) -> T {
+    static SIGNALS: OnceLock<DeferredSignals> = OnceLock::new();
+    let signals = SIGNALS.get_or_init(DeferredSignals::new);
     signals.idle.store(false, Ordering::SeqCst);
-    let done = work();
+    let result = work();
     signals.idle.store(true, Ordering::SeqCst);
     let waiting = signals.waiting.swap(0, Ordering::SeqCst);
     if let Some(signal) = i32::try_from(waiting).ok().filter(|signal| *signal > 0) {
         drop(low_level::emulate_default_handler(signal));
     }
-    done
+    result
 }
 
 #[cfg(test)]
@@ -367,10 +397,10 @@ mod tests {
     use std::ffi::OsStr;
     use std::io;
 
-    use super::{ENDING, consts, is_half, may_wait, reason};
+    use super::{TERMINATION_SIGNALS, can_defer, consts, is_half, reason};
 
     #[test]
-    fn reasons_have_no_numbers() {
+    fn messages_omit_the_error_number() {
         for number in 1..200 {
             let reason = reason(&io::Error::from_raw_os_error(number));
             assert!(
@@ -381,14 +411,14 @@ mod tests {
         assert_eq!(reason(&io::Error::other("It is so")), "it is so");
     }
 
-    /// A secret that only its owner may read is not for everybody while it is written.
+    /// The temporary copy of a private file must never be readable by others.
     #[cfg(unix)]
     #[test]
-    fn a_file_that_takes_the_place_of_another_is_private_at_first() {
+    fn replacement_files_start_out_private() {
         use std::os::unix::fs::PermissionsExt as _;
         let path = std::env::temp_dir().join("a.yaml");
         let mode = |is_private| {
-            let (_half, file) = super::beside(&path, is_private).unwrap();
+            let (_pending, file) = super::create_temporary(&path, is_private).unwrap();
             file.metadata().unwrap().permissions().mode() & 0o777
         };
         assert_eq!(mode(true), 0o600);
@@ -396,19 +426,19 @@ mod tests {
     }
 
     #[test]
-    fn signals_that_are_ignored_do_not_wait() {
-        for signal in ENDING {
-            assert!(may_wait(signal, Some(0)));
-            assert!(!may_wait(signal, Some(1 << (signal - 1))));
-            assert!(may_wait(signal, Some(!(1 << (signal - 1)))));
+    fn ignored_signals_are_not_deferred() {
+        for signal in TERMINATION_SIGNALS {
+            assert!(can_defer(signal, Some(0)));
+            assert!(!can_defer(signal, Some(1 << (signal - 1))));
+            assert!(can_defer(signal, Some(!(1 << (signal - 1)))));
         }
-        assert!(may_wait(consts::SIGTERM, None));
+        assert!(can_defer(consts::SIGTERM, None));
         #[cfg(unix)]
-        assert!(!may_wait(consts::SIGHUP, None));
+        assert!(!can_defer(consts::SIGHUP, None));
     }
 
     #[test]
-    fn halves_are_known_by_their_names() {
+    fn temporary_files_are_recognised_by_name() {
         assert!(is_half(OsStr::new(".cpcap.4711.0.tmp")));
         for other in [
             ".cpcap.yaml",

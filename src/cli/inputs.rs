@@ -1,7 +1,8 @@
-//! Finds and reads the files of a run: files, directories, globs and standard input. An unreadable
-//! file is a failure with its path and reason, and never keeps cpcap from reading the others.
+//! Expands files, directories, globs and `-` into input files, and reads them. Read failures are
+//! collected, so that one unreadable file does not hide the others.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -16,19 +17,20 @@ use crate::base::yaml;
 use crate::cli::Io;
 use crate::cli::disk::{DENIED, reason};
 use crate::cli::flags::InputArgs;
+use crate::cli::memory;
 use crate::cli::patches;
 use crate::cli::paths::{is_matched, normal};
 use crate::cli::values;
 
-/// Why something could not be read.
+/// A path that could not be read.
 #[derive(Debug)]
 pub(super) struct Failure {
     pub path: String,
     pub reason: String,
 }
 
-/// Reads all files that the paths name, each once, sorted by name. A search of directories leaves
-/// out what patterns match.
+/// Reads each file in `paths` once, sorted by name. Directory searches skip paths that match
+/// `exclude`.
 pub(super) fn collect(
     paths: &[PathBuf],
     options: &InputArgs,
@@ -37,15 +39,15 @@ pub(super) fn collect(
     io: &mut Io<'_>,
 ) -> (Vec<Input>, Vec<Failure>) {
     let mut failures = Vec::new();
-    let mut files: Files = BTreeMap::new();
+    let mut files: DiscoveredFiles = BTreeMap::new();
     let mut stdin = false;
     for path in paths {
         if path.as_os_str() == "-" {
             stdin = true;
         } else {
-            find(
+            discover_files(
                 path,
-                Search {
+                SearchOptions {
                     hidden: options.no_ignore,
                     exclude,
                 },
@@ -56,13 +58,17 @@ pub(super) fn collect(
         }
     }
     let mut inputs = Vec::new();
-    if let Some(failure) = too_much(&files, options.max_file_size) {
+    let stdin = stdin.then(|| read_limited(&mut *io.stdin, options.max_file_size, 0));
+    let stdin_size = stdin
+        .as_ref()
+        .and_then(|bytes| Some(bytes.as_ref().ok()?.len() as u64));
+    if let Some(failure) = check_memory(&files, stdin_size, options.max_file_size) {
         failures.push(failure);
         return (inputs, failures);
     }
-    if stdin {
-        match read(&mut *io.stdin, options.max_file_size, 0) {
-            // Most likely what should have written it failed, and a pipe does not say so.
+    if let Some(stdin) = stdin {
+        match stdin {
+            // Empty input usually means that the previous command in the pipeline failed.
             Ok(bytes) if bytes.trim_ascii().is_empty() => {
                 failures.push(Failure {
                     path: "standard input".to_owned(),
@@ -77,27 +83,38 @@ pub(super) fn collect(
             }
             Err(reason) => failures.push(Failure {
                 path: "standard input".to_owned(),
-                reason,
+                reason: reason.to_string(),
             }),
         }
     }
-    let real = |path: &PathBuf| path.canonicalize().unwrap_or_else(|_| path.clone());
+    read_files(files, options, sources, &mut inputs, &mut failures);
+    (inputs, failures)
+}
+
+fn read_files(
+    files: DiscoveredFiles,
+    options: &InputArgs,
+    sources: &mut Sources,
+    inputs: &mut Vec<Input>,
+    failures: &mut Vec<Failure>,
+) {
+    let canonical = |path: &PathBuf| path.canonicalize().unwrap_or_else(|_| path.clone());
     let mut seen: BTreeSet<PathBuf> = BTreeSet::new();
-    let no_links: BTreeSet<PathBuf> = files
+    let regular_files: BTreeSet<PathBuf> = files
         .values()
         .map(|found| &found.path)
         .filter(|path| !path.is_symlink())
-        .map(real)
+        .map(canonical)
         .collect();
     for ((name, _), found) in files {
-        let Found {
+        let DiscoveredFile {
             path,
             is_escaped,
             root,
         } = found;
-        let real = real(&path);
-        // One file that has two names is judged once: by its own, rather than by that of a link.
-        if (path.is_symlink() && no_links.contains(&real)) || !seen.insert(real) {
+        let canonical = canonical(&path);
+        // Read a file only once, and prefer its real name to that of a symlink.
+        if (path.is_symlink() && regular_files.contains(&canonical)) || !seen.insert(canonical) {
             continue;
         }
         let searched = root.is_some();
@@ -118,90 +135,103 @@ pub(super) fn collect(
             Err(_) if path.is_symlink() && !path.exists() => {
                 failures.push(Failure {
                     path: name,
-                    reason: "a link to nothing".to_owned(),
+                    reason: "broken symlink".to_owned(),
                 });
             }
-            Err(reason) => failures.push(Failure { path: name, reason }),
+            Err(reason) => failures.push(Failure {
+                path: name,
+                reason: reason.to_string(),
+            }),
         }
     }
-    (inputs, failures)
 }
 
-struct Found {
+struct DiscoveredFile {
     path: PathBuf,
-    /// Whether the name under which it is shown is no path, since the path is not UTF-8.
+    /// Whether the display name contains escapes because the path is not UTF-8.
     is_escaped: bool,
-    /// The whole path of the searched directory, where the user did not name the file itself.
+    /// The absolute path of the searched directory, unless the file was specified directly.
     root: Option<String>,
 }
 
-/// Files by the names under which they are shown. A name that is not text may be shown as another.
-type Files = BTreeMap<(String, PathBuf), Found>;
+/// Files sorted by display name. The key includes the path, because escaped names can collide.
+type DiscoveredFiles = BTreeMap<(String, PathBuf), DiscoveredFile>;
 
 #[derive(Clone, Copy)]
-struct Search<'a> {
-    /// Whether hidden files count, and those that git ignores.
+struct SearchOptions<'a> {
+    /// Whether to include hidden and git-ignored files.
     hidden: bool,
     exclude: &'a Gitignore,
 }
 
-/// The memory that a byte of text takes while it is judged, as `docs/reliability.md` has it.
-const MEMORY: u64 = 8;
-/// So much text always has room.
-const LITTLE: u64 = 16 << 20;
-
-/// Why files are not read: the system has too little memory for them. Without this, the run would
-/// end in the middle.
-fn too_much(files: &Files, limit: u64) -> Option<Failure> {
-    let size = |found: &Found| std::fs::metadata(&found.path).map_or(0, |about| about.len());
-    let all: u64 = files.values().map(|found| size(found).min(limit)).sum();
-    if all <= LITTLE || has_memory(all.saturating_mul(MEMORY)) {
-        return None;
-    }
+/// Returns a failure if the files and `stdin_size` further bytes would not fit in memory.
+fn check_memory(files: &DiscoveredFiles, stdin_size: Option<u64>, limit: u64) -> Option<Failure> {
+    let size =
+        |file: &DiscoveredFile| std::fs::metadata(&file.path).map_or(0, |metadata| metadata.len());
+    let total: u64 = files
+        .values()
+        .map(|file| size(file).min(limit))
+        .chain(stdin_size)
+        .sum();
+    let error = memory::ensure_available(total, memory::LINT_FACTOR).err()?;
+    let count = files.len() + usize::from(stdin_size.is_some());
+    let path = if files.is_empty() {
+        "standard input".to_owned()
+    } else {
+        messages::count(count, "file")
+    };
     Some(Failure {
-        path: messages::count(files.len(), "file"),
-        reason: format!(
-            "{} MiB of text need about {} MiB of memory, which the system does not give; name fewer \
-             files at once, or raise the limit of the process",
-            all >> 20,
-            all.saturating_mul(MEMORY) >> 20
-        ),
+        path,
+        reason: error.to_string(),
     })
 }
 
-fn has_memory(bytes: u64) -> bool {
-    let mut room: Vec<u8> = Vec::new();
-    let enough = usize::try_from(bytes).is_ok_and(|bytes| room.try_reserve_exact(bytes).is_ok());
-    // Otherwise the compiler may leave out what nobody uses.
-    std::hint::black_box(&room);
-    enough
+/// The reason why a file or stdin could not be read.
+#[derive(Debug)]
+pub(super) enum FileReadError {
+    Io(std::io::Error),
+    TooLarge { limit: u64 },
 }
 
-/// Reads one file.
-///
-/// # Errors
-/// Why it cannot be read.
+impl fmt::Display for FileReadError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Io(error) => f.write_str(&reason(error)),
+            Self::TooLarge { limit } => write!(
+                f,
+                "larger than {}; raise the limit with --max-file-size",
+                values::sized(*limit)
+            ),
+        }
+    }
+}
+
+impl std::error::Error for FileReadError {}
+
+/// Reads a file into `sources`.
 pub(super) fn read_file(
     path: &Path,
-    shown: &Path,
+    display_path: &Path,
     limit: u64,
     sources: &mut Sources,
-) -> Result<Input, String> {
-    Ok(add(name(shown), read_path(path, limit)?, false, sources))
+) -> Result<Input, FileReadError> {
+    Ok(add(
+        name(display_path),
+        read_path(path, limit)?,
+        false,
+        sources,
+    ))
 }
 
-/// The bytes of one file.
-///
-/// # Errors
-/// Why it cannot be read.
-pub(super) fn read_path(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
-    let mut file = File::open(path).map_err(|error| reason(&error))?;
-    // Of pipes and devices this is no more than a guess.
+/// Reads a file of at most `limit` bytes.
+pub(super) fn read_path(path: &Path, limit: u64) -> Result<Vec<u8>, FileReadError> {
+    let mut file = File::open(path).map_err(FileReadError::Io)?;
+    // For pipes and devices, the size is only a hint.
     let size = file.metadata().map_or(0, |data| data.len()).min(limit);
-    read(&mut file, limit, usize::try_from(size).unwrap_or_default())
+    read_limited(&mut file, limit, usize::try_from(size).unwrap_or_default())
 }
 
-/// Adds a text; `searched`: a search found it.
+/// Adds a file to `sources`. `searched` marks files that were found by a directory search.
 pub(super) fn add(name: String, bytes: Vec<u8>, searched: bool, sources: &mut Sources) -> Input {
     add_source(
         bytes,
@@ -210,7 +240,7 @@ pub(super) fn add(name: String, bytes: Vec<u8>, searched: bool, sources: &mut So
     )
 }
 
-/// Adds bytes, decoded as text.
+/// Decodes `bytes` and adds the result to `sources`.
 pub(super) fn add_source(
     bytes: Vec<u8>,
     source: impl FnOnce(String) -> Source,
@@ -228,60 +258,60 @@ pub(super) fn add_source(
     }
 }
 
-/// The files that a path names: itself, those below a directory, or those that match a glob.
-fn find(
+/// Adds the files for one argument, which is a file, a directory or a glob.
+fn discover_files(
     path: &Path,
-    search: Search<'_>,
+    search: SearchOptions<'_>,
     cwd: &Path,
-    files: &mut Files,
+    files: &mut DiscoveredFiles,
     failures: &mut Vec<Failure>,
 ) {
-    let full = cwd.join(path);
-    let shown = path.display().to_string();
-    if full.is_dir() {
+    let absolute = cwd.join(path);
+    let display_path = path.display().to_string();
+    if absolute.is_dir() {
         let failed = failures.len();
-        if !walk(&full, path, search, files, failures) && failures.len() == failed {
+        if !search_directory(&absolute, path, search, files, failures) && failures.len() == failed {
             failures.push(Failure {
-                path: shown,
-                reason: why_empty(&full, search).to_owned(),
+                path: display_path,
+                reason: explain_empty_directory(&absolute, search).to_owned(),
             });
         }
         return;
     }
-    if full.symlink_metadata().is_ok() {
+    if absolute.symlink_metadata().is_ok() {
         files.insert(
-            (name(path), full.clone()),
-            Found {
-                path: full,
+            (name(path), absolute.clone()),
+            DiscoveredFile {
+                path: absolute,
                 is_escaped: is_escaped(path),
                 root: None,
             },
         );
         return;
     }
-    if !is_glob(&shown) {
+    if !is_glob(&display_path) {
         failures.push(Failure {
-            reason: missing(&shown),
-            path: shown,
+            reason: explain_missing_file(&display_path),
+            path: display_path,
         });
         return;
     }
-    let matches = match matches(&full) {
+    let matches = match expand_glob(path, cwd) {
         Ok(matches) => matches,
-        Err(reason) => {
+        Err(error) => {
             failures.push(Failure {
-                path: shown,
-                reason,
+                path: display_path,
+                reason: format!("invalid glob: {}", error.msg),
             });
             return;
         }
     };
     let any = !matches.is_empty();
-    let fixed = path
+    let literal_prefix = path
         .components()
         .take_while(|part| !is_glob(&part.as_os_str().to_string_lossy()))
         .collect::<PathBuf>();
-    let fixed = full_name(&cwd.join(fixed));
+    let literal_prefix = full_name(&cwd.join(literal_prefix));
     for found in matches {
         match found {
             Ok(found) => {
@@ -290,16 +320,16 @@ fn find(
                 } else {
                     found.strip_prefix(cwd).unwrap_or(&found)
                 };
-                // A directory that a glob names is searched, as if the shell had expanded the glob.
+                // Search matching directories, as if the shell had expanded the glob.
                 if found.is_dir() {
-                    walk(&found, relative, search, files, failures);
-                } else if holds_text(&found) {
+                    search_directory(&found, relative, search, files, failures);
+                } else if is_file_or_broken_link(&found) {
                     let key = (name(relative), found.clone());
                     let is_escaped = is_escaped(relative);
-                    files.entry(key).or_insert_with(|| Found {
+                    files.entry(key).or_insert_with(|| DiscoveredFile {
                         path: found,
                         is_escaped,
-                        root: Some(fixed.clone()),
+                        root: Some(literal_prefix.clone()),
                     });
                 }
             }
@@ -308,42 +338,39 @@ fn find(
     }
     if !any {
         failures.push(Failure {
-            path: shown,
+            path: display_path,
             reason: "no file matches this glob".to_owned(),
         });
     }
 }
 
-/// Why a search of a directory finds nothing.
-fn why_empty(full: &Path, search: Search<'_>) -> &'static str {
-    let nothing = Gitignore::empty();
-    let holds = |exclude, hidden| {
-        let (mut files, mut failures) = (Files::new(), Vec::new());
-        let search = Search { hidden, exclude };
-        walk(full, full, search, &mut files, &mut failures)
+/// Explains why a directory search found no manifests.
+fn explain_empty_directory(absolute: &Path, search: SearchOptions<'_>) -> &'static str {
+    let no_exclusions = Gitignore::empty();
+    let has_files = |exclude, hidden| {
+        let (mut files, mut failures) = (DiscoveredFiles::new(), Vec::new());
+        let search = SearchOptions { hidden, exclude };
+        search_directory(absolute, absolute, search, &mut files, &mut failures)
     };
-    if !holds(&nothing, true) {
-        "this directory has no *.yaml, *.yml or *.json file"
-    } else if !holds(search.exclude, true) {
-        "`exclude` of the configuration file leaves out all *.yaml, *.yml and *.json files of this \
-         directory"
-    } else if !holds(&nothing, search.hidden) {
-        "all *.yaml, *.yml and *.json files of this directory are hidden, or git ignores them; \
-         --no-ignore reads them"
+    if !has_files(&no_exclusions, true) {
+        "the directory contains no *.yaml, *.yml or *.json files"
+    } else if !has_files(search.exclude, true) {
+        "all manifests in the directory match `exclude` in the configuration file"
+    } else if !has_files(&no_exclusions, search.hidden) {
+        "all manifests in the directory are hidden or git-ignored; use --no-ignore to read them"
     } else {
-        "of the *.yaml, *.yml and *.json files of this directory, `exclude` of the configuration \
-         file leaves out some, and the others are hidden, or git ignores them"
+        "all manifests in the directory are hidden, git-ignored or excluded by the configuration"
     }
 }
 
-/// What to say of a file that is not there. git's name of a file in a revision is none.
-fn missing(shown: &str) -> String {
+/// Describes a missing file, with a hint if the path looks like git's `REVISION:PATH`.
+fn explain_missing_file(display_path: &str) -> String {
     let reason = "no such file or directory";
-    match shown.split_once(':') {
-        // One letter is a drive of Windows.
+    match display_path.split_once(':') {
+        // A single letter is a Windows drive.
         Some((revision, path)) if revision.len() > 1 && has_manifest_extension(Path::new(path)) => {
             format!(
-                "{reason}; to compare a revision, write it to a file first: `git show {shown} > old.yaml`"
+                "{reason}; to compare a revision, write it to a file first: `git show {display_path} > old.yaml`"
             )
         }
         _ => reason.to_owned(),
@@ -354,12 +381,16 @@ fn is_glob(text: &str) -> bool {
     text.contains(['*', '?', '['])
 }
 
-/// The files that match a glob, or why it is not one.
-fn matches(glob: &Path) -> Result<Vec<Result<PathBuf, Failure>>, String> {
-    let pattern = glob.display().to_string();
-    let reason_of = |error: &glob::PatternError| format!("not a glob: {}", error.msg);
+/// Returns the paths that match `glob`.
+fn expand_glob(
+    glob: &Path,
+    cwd: &Path,
+) -> Result<Vec<Result<PathBuf, Failure>>, glob::PatternError> {
+    // The working directory is literal text, even if its name contains `[` or `*`.
+    let base = PathBuf::from(glob::Pattern::escape(&cwd.to_string_lossy()));
+    let pattern = base.join(glob).display().to_string();
     if !glob.components().any(|part| part.as_os_str() == "**") {
-        let found = glob::glob(&pattern).map_err(|error| reason_of(&error))?;
+        let found = glob::glob(&pattern)?;
         let failure = |error: &glob::GlobError| Failure {
             path: error.path().display().to_string(),
             reason: reason(error.error()),
@@ -368,21 +399,21 @@ fn matches(glob: &Path) -> Result<Vec<Result<PathBuf, Failure>>, String> {
             .map(|found| found.map_err(|error| failure(&error)))
             .collect());
     }
-    // Through links to directories there may be no end of paths, so `**` leaves them out, as a
-    // search does.
-    let pattern = glob::Pattern::new(&pattern).map_err(|error| reason_of(&error))?;
-    let fixed: PathBuf = glob
+    // Like a directory search, `**` does not follow symlinks to directories, which may form cycles.
+    let pattern = glob::Pattern::new(&pattern)?;
+    let literal_prefix: PathBuf = glob
         .components()
         .take_while(|part| !is_glob(&part.as_os_str().to_string_lossy()))
         .collect();
+    let literal_prefix = cwd.join(literal_prefix);
     let options = glob::MatchOptions {
         require_literal_separator: true,
         ..glob::MatchOptions::new()
     };
-    // `**` at the end means directories, which are searched.
+    // A trailing `**` matches directories, which are then searched.
     let only_directories = glob.ends_with("**");
     let mut found = Vec::new();
-    for entry in WalkBuilder::new(&fixed)
+    for entry in WalkBuilder::new(&literal_prefix)
         .standard_filters(false)
         .follow_links(false)
         .build()
@@ -396,24 +427,28 @@ fn matches(glob: &Path) -> Result<Vec<Result<PathBuf, Failure>>, String> {
                 );
             }
             Ok(_) => {}
-            Err(error) => found.push(Err(walk_failure(&error, &fixed, &fixed))),
+            Err(error) => found.push(Err(search_failure(
+                &error,
+                &literal_prefix,
+                &literal_prefix,
+            ))),
         }
     }
     Ok(found)
 }
 
-/// Adds the files below a directory, and says whether there are any.
-fn walk(
-    full: &Path,
-    shown: &Path,
-    search: Search<'_>,
-    files: &mut Files,
+/// Adds the manifests below a directory. Returns whether there were any.
+fn search_directory(
+    absolute: &Path,
+    display_path: &Path,
+    search: SearchOptions<'_>,
+    files: &mut DiscoveredFiles,
     failures: &mut Vec<Failure>,
 ) -> bool {
     let mut any = false;
     let exclude = search.exclude.clone();
-    let root = full_name(full);
-    let mut walker = WalkBuilder::new(full);
+    let root = full_name(absolute);
+    let mut walker = WalkBuilder::new(absolute);
     walker.standard_filters(!search.hidden).follow_links(false);
     let walker = walker
         .filter_entry(move |entry| !is_matched(&exclude, entry.path()))
@@ -422,10 +457,10 @@ fn walk(
         match entry {
             Ok(entry) => {
                 let path = entry.path();
-                if has_manifest_extension(path) && holds_text(path) {
-                    let below = path.strip_prefix(full).unwrap_or(path);
-                    let below = shown.join(below);
-                    let found = || Found {
+                if has_manifest_extension(path) && is_file_or_broken_link(path) {
+                    let below = path.strip_prefix(absolute).unwrap_or(path);
+                    let below = display_path.join(below);
+                    let found = || DiscoveredFile {
                         path: path.to_path_buf(),
                         is_escaped: is_escaped(&below),
                         root: Some(root.clone()),
@@ -435,13 +470,13 @@ fn walk(
                     any = true;
                 }
             }
-            Err(error) => failures.push(walk_failure(&error, full, shown)),
+            Err(error) => failures.push(search_failure(&error, absolute, display_path)),
         }
     }
     any
 }
 
-/// Whether a search takes files of such names.
+/// Whether `path` has the extension of a YAML or JSON file.
 pub(super) fn has_manifest_extension(path: &Path) -> bool {
     let extension = path.extension().and_then(|extension| extension.to_str());
     extension.is_some_and(|extension| {
@@ -451,34 +486,36 @@ pub(super) fn has_manifest_extension(path: &Path) -> bool {
     })
 }
 
-/// Whether a search takes the path: a file, or a link to nothing, which it reports. A pipe may
-/// never end, and a device never begin.
-fn holds_text(path: &Path) -> bool {
+/// Searches include broken symlinks in order to report them. They skip pipes and devices, which
+/// could block forever.
+fn is_file_or_broken_link(path: &Path) -> bool {
     path.metadata()
-        .map_or_else(|_| path.is_symlink(), |about| about.is_file())
+        .map_or_else(|_| path.is_symlink(), |metadata| metadata.is_file())
 }
 
-fn walk_failure(error: &ignore::Error, full: &Path, shown: &Path) -> Failure {
+fn search_failure(error: &ignore::Error, absolute: &Path, display_path: &Path) -> Failure {
     match error {
         ignore::Error::WithPath { path, err } => {
             let path = path
-                .strip_prefix(full)
-                .map_or_else(|_| path.clone(), |below| shown.join(below));
+                .strip_prefix(absolute)
+                .map_or_else(|_| path.clone(), |below| display_path.join(below));
             Failure {
                 path: name(&path),
-                reason: err.io_error().map_or_else(|| err.to_string(), walk_reason),
+                reason: err
+                    .io_error()
+                    .map_or_else(|| err.to_string(), describe_search_error),
             }
         }
-        ignore::Error::WithDepth { err, .. } => walk_failure(err, full, shown),
+        ignore::Error::WithDepth { err, .. } => search_failure(err, absolute, display_path),
         other => Failure {
-            path: name(shown),
+            path: name(display_path),
             reason: other.to_string(),
         },
     }
 }
 
-/// The reason of a walk, which wraps the operating system's in one that names the path once more.
-fn walk_reason(error: &std::io::Error) -> String {
+/// The directory walker wraps I/O errors in a message that repeats the path; this avoids it.
+fn describe_search_error(error: &std::io::Error) -> String {
     match error.kind() {
         std::io::ErrorKind::NotFound => "no such file or directory".to_owned(),
         std::io::ErrorKind::PermissionDenied => DENIED.to_owned(),
@@ -486,8 +523,8 @@ fn walk_reason(error: &std::io::Error) -> String {
     }
 }
 
-/// The name under which a file is shown: as written, without a leading `./`, with forward slashes.
-/// Bytes that are not text are shown by their numbers.
+/// Returns the display name of a path: no leading `./`, forward slashes, and `\xNN` for invalid
+/// UTF-8.
 pub(super) fn name(path: &Path) -> String {
     let mut text = String::new();
     for part in path.as_os_str().as_encoded_bytes().utf8_chunks() {
@@ -504,30 +541,27 @@ pub(super) fn name(path: &Path) -> String {
     text.strip_prefix("./").map(str::to_owned).unwrap_or(text)
 }
 
-/// Whether its name shows some bytes by their numbers.
+/// Whether the display name of `path` contains escapes.
 fn is_escaped(path: &Path) -> bool {
     path.to_str().is_none()
 }
 
-/// The whole path of a file, by which it is known however it was named.
+/// Normalises an absolute path, so that it identifies the file regardless of how it was spelled.
 pub(super) fn full_name(path: &Path) -> String {
     name(&normal(path))
 }
 
-/// `size`: how many bytes there most likely are.
-fn read(from: &mut dyn Read, limit: u64, size: usize) -> Result<Vec<u8>, String> {
+/// Reads at most `limit` bytes. `size` is the expected length.
+fn read_limited(from: &mut dyn Read, limit: u64, size: usize) -> Result<Vec<u8>, FileReadError> {
     let mut bytes = Vec::new();
     bytes
         .try_reserve_exact(size)
-        .map_err(|_| format!("there is no memory for its {size} bytes"))?;
+        .map_err(|_| FileReadError::Io(std::io::ErrorKind::OutOfMemory.into()))?;
     from.take(limit + 1)
         .read_to_end(&mut bytes)
-        .map_err(|error| reason(&error))?;
+        .map_err(FileReadError::Io)?;
     if bytes.len() as u64 > limit {
-        return Err(format!(
-            "larger than {}; raise the limit with --max-file-size",
-            values::sized(limit)
-        ));
+        return Err(FileReadError::TooLarge { limit });
     }
     Ok(bytes)
 }

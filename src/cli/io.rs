@@ -1,5 +1,4 @@
-//! The outside world as a value: streams, clock, environment and terminal, so that tests can stand
-//! in for them.
+//! The streams, clock and environment of a run, bundled so that tests can replace them.
 
 use std::io::{self, IsTerminal, Read, Write};
 use std::path::PathBuf;
@@ -16,7 +15,7 @@ use crate::output::{Document, Look, json};
 /// When to use colours.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub enum ColorChoice {
-    /// On a terminal.
+    /// Only on a terminal.
     #[default]
     Auto,
     /// Always.
@@ -27,11 +26,11 @@ pub enum ColorChoice {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exit {
-    /// Nothing at or above the failing severity.
+    /// Exit code 0: no problems were found.
     Success,
-    /// Some findings at or above it.
+    /// Exit code 1: the command found problems.
     Findings,
-    /// cpcap could not do its work.
+    /// Exit code 2: invalid usage, or the command could not be completed.
     Failure,
 }
 
@@ -52,21 +51,21 @@ impl Exit {
     }
 }
 
-/// Everything outside the process that a run sees.
+/// The streams, clock and environment that a command uses.
 pub struct Io<'a> {
     pub stdin: &'a mut dyn Read,
     pub stdout: &'a mut dyn Write,
-    /// Standard error: complaints about the run itself.
+    /// Receives errors, warnings and status messages.
     pub stderr: &'a mut dyn Write,
     pub env: &'a dyn Fn(&str) -> Option<String>,
-    /// The directory that relative paths start from.
+    /// The base directory for relative paths.
     pub cwd: PathBuf,
     pub now: Time,
     /// Whether standard output is a terminal.
     pub stdout_terminal: bool,
     /// Whether standard error is a terminal.
     pub stderr_terminal: bool,
-    /// The width in columns, where there is a terminal: its own, or what COLUMNS says.
+    /// The terminal width, if stdout is a terminal.
     pub width: Option<usize>,
 }
 
@@ -91,8 +90,7 @@ impl Io<'_> {
         }
     }
 
-    /// The look of documents on standard output. (In a pipe the width is unknown, and output is the
-    /// same everywhere.)
+    /// Returns the rendering options for stdout.
     pub(super) fn look(&self, color: bool) -> Look {
         Look {
             width: self.columns(),
@@ -100,12 +98,13 @@ impl Io<'_> {
         }
     }
 
-    /// The columns that output for people fills at most.
+    /// Returns the maximum line width. Without a terminal it is fixed, so that output is
+    /// reproducible.
     pub(super) fn columns(&self) -> usize {
-        self.width.unwrap_or(100).max(NARROWEST)
+        self.width.unwrap_or(100).max(MIN_WIDTH)
     }
 
-    /// A document for standard output.
+    /// Renders a document for stdout.
     pub(super) fn page(
         &self,
         document: Document,
@@ -116,9 +115,9 @@ impl Io<'_> {
         document.quiet(quiet).text(self.look(color))
     }
 
-    /// An answer for programs.
-    pub(super) fn json(&mut self, answer: &impl Serialize) -> io::Result<()> {
-        json::write(answer, self.stdout)
+    /// Prints `value` to stdout as JSON.
+    pub(super) fn json(&mut self, value: &impl Serialize) -> io::Result<()> {
+        json::write(value, self.stdout)
     }
 
     /// Prints an indented line below the previous message on stderr.
@@ -126,14 +125,14 @@ impl Io<'_> {
         drop(writeln!(self.stderr, "  {}", sanitize::line(text)));
     }
 
-    /// Says on standard error what kept cpcap from its work.
+    /// Prints a one-line message to stderr, with control characters escaped.
     pub fn complain(&mut self, text: &str) {
-        // Nobody reads a message once standard error is gone.
+        // There is nowhere to report a failure to write to stderr.
         drop(writeln!(self.stderr, "cpcap: {}", sanitize::line(text)));
     }
 }
 
-/// The time of the machine's clock.
+/// Returns the current system time.
 pub(super) fn clock() -> Time {
     let seconds = SystemTime::now()
         .duration_since(UNIX_EPOCH)
@@ -164,21 +163,20 @@ pub(super) fn with_process(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
     })
 }
 
-/// The width of a terminal that does not say how wide it is.
-const USUAL_WIDTH: usize = 80;
-/// A narrower terminal breaks lines by itself.
-const NARROWEST: usize = 40;
+/// Used if the terminal does not report its size.
+const DEFAULT_WIDTH: usize = 80;
+/// Below this width, wrapping is left to the terminal.
+const MIN_WIDTH: usize = 40;
 
-/// The width of a terminal. COLUMNS wins over the terminal's own. (In a pipe the width is unknown,
-/// and output is the same everywhere.)
+/// Returns the terminal width. `COLUMNS` takes precedence over the reported size.
 fn width(columns: Option<&str>, terminal: impl FnOnce() -> Option<usize>) -> usize {
-    let is_some = |columns: &usize| *columns > 0;
+    let is_positive = |columns: &usize| *columns > 0;
     columns
         .and_then(|columns| columns.trim().parse().ok())
-        .filter(is_some)
-        // One without a size says 0.
-        .or_else(|| terminal().filter(is_some))
-        .unwrap_or(USUAL_WIDTH)
+        .filter(is_positive)
+        // A terminal without a size reports 0.
+        .or_else(|| terminal().filter(is_positive))
+        .unwrap_or(DEFAULT_WIDTH)
 }
 
 #[cfg(test)]
@@ -186,7 +184,7 @@ mod tests {
     use super::width;
 
     #[test]
-    fn columns_win_over_the_terminal() {
+    fn the_columns_variable_overrides_the_terminal_size() {
         assert_eq!(width(Some("60"), || Some(80)), 60);
         for columns in [None, Some(""), Some("0"), Some("wide"), Some("-3")] {
             assert_eq!(width(columns, || Some(70)), 70, "{columns:?}");

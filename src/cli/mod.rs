@@ -18,6 +18,7 @@ mod input_errors;
 mod inputs;
 mod io;
 pub(crate) mod lsp;
+mod memory;
 mod patches;
 mod paths;
 mod plugin;

@@ -1,4 +1,4 @@
-//! Finds out whether a named file is a patch: the `kustomization.yaml` that lists it is not named.
+//! Detects Kustomize patches that are passed without their `kustomization.yaml`.
 
 use std::fs::File;
 use std::io::Read;
@@ -7,33 +7,33 @@ use std::path::{Path, PathBuf};
 use crate::analysis::landscape::kustomize::{NAMES, listed};
 use crate::base::yaml;
 
-/// A list of patches larger than this is none.
-const LARGEST: u64 = 1 << 20;
-/// Maximum number of directories above a file that may list it.
-const ABOVE: usize = 8;
+/// The maximum size of a kustomization file.
+const MAX_FILE_SIZE: u64 = 1 << 20;
+/// The number of parent directories to search.
+const MAX_ANCESTORS: usize = 8;
 
-/// The file in the directory of a path, or in one above it, that lists the path as a patch.
+/// Finds the nearest kustomization that lists `path` as a patch.
 pub(super) fn listing(path: &Path) -> Option<String> {
-    let real = path.canonicalize().ok()?;
-    let directories = real.ancestors().skip(1).take(ABOVE);
+    let canonical = path.canonicalize().ok()?;
+    let directories = canonical.ancestors().skip(1).take(MAX_ANCESTORS);
     let files = directories.flat_map(|directory| NAMES.map(|name| directory.join(name)));
     files
         .filter(|file| file.is_file())
-        .find(|file| lists(file, &real))
-        .map(|file| shown(&file, &real))
+        .find(|file| references_patch(file, &canonical))
+        .map(|file| relative_name(&file, &canonical))
 }
 
-fn lists(file: &Path, path: &Path) -> bool {
+fn references_patch(file: &Path, path: &Path) -> bool {
     let mut text = String::new();
-    let read = File::open(file).and_then(|file| file.take(LARGEST).read_to_string(&mut text));
+    let read = File::open(file).and_then(|file| file.take(MAX_FILE_SIZE).read_to_string(&mut text));
     let (Ok(_), Some(name), Some(path)) = (read, file.to_str(), path.to_str()) else {
         return false;
     };
     listed(name, &text, &yaml::read(&text)).contains(path)
 }
 
-/// The list as seen from the directory of the patch.
-fn shown(file: &Path, patch: &Path) -> String {
+/// Returns the path of the kustomization relative to the patch.
+fn relative_name(file: &Path, patch: &Path) -> String {
     let (Some(from), Some(to)) = (patch.parent(), file.parent()) else {
         return String::new();
     };

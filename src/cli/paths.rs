@@ -1,10 +1,10 @@
-//! Paths as they are written, without asking the disk.
+//! Lexical path operations.
 
 use std::path::{Component, Path, PathBuf};
 
 use ignore::gitignore::Gitignore;
 
-/// Whether patterns match a path, or a directory that it lies in.
+/// Whether `patterns` match `path` or one of its parent directories.
 pub(super) fn is_matched(patterns: &Gitignore, path: &Path) -> bool {
     let path = normal(path);
     !patterns.is_empty()
@@ -14,7 +14,7 @@ pub(super) fn is_matched(patterns: &Gitignore, path: &Path) -> bool {
             .is_ignore()
 }
 
-/// A path without `.` and `..`, as it is written.
+/// Removes `.` and `..` components without resolving symlinks.
 pub(super) fn normal(path: &Path) -> PathBuf {
     let mut out = PathBuf::new();
     for part in path.components() {

@@ -1,5 +1,5 @@
-//! cpcap as a plugin of kubectl: under the name `kubectl-cpcap` it calls itself `kubectl cpcap`, in
-//! help, usage and complaints. All else is the same.
+//! kubectl plugin mode. When invoked as `kubectl-cpcap`, help and error messages say `kubectl
+//! cpcap`.
 
 use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
@@ -7,10 +7,9 @@ use std::path::Path;
 
 use clap::Command;
 
-/// How a plugin is called.
 const NAME: &str = "kubectl cpcap";
 
-/// Whether the first word of a command line is that of a plugin.
+/// Whether the program was invoked as `kubectl-cpcap`.
 pub(super) fn is_plugin(args: &[OsString]) -> bool {
     let stem = args
         .first()
@@ -19,13 +18,12 @@ pub(super) fn is_plugin(args: &[OsString]) -> bool {
     stem == Some("kubectl-cpcap")
 }
 
-/// The command with the plugin's name in its usage.
+/// Sets the plugin name in usage and version output.
 pub(super) fn named(command: Command) -> Command {
     command.bin_name(NAME).display_name(NAME)
 }
 
-/// A text with the plugin's name wherever it shows a command line: at the beginning of a line,
-/// after a pipe, and in backquotes.
+/// Rewrites the commands in `text`: at the start of a line, after a pipe, and in backticks.
 pub(super) fn renamed(text: &str) -> String {
     let name = format!("{NAME} ");
     let line = |line: &str| {
@@ -44,8 +42,7 @@ pub(super) fn renamed(text: &str) -> String {
     text.split_inclusive('\n').map(line).collect()
 }
 
-/// Standard error of a plugin: what begins a line with `cpcap:` or shows a command line gets the
-/// plugin's name.
+/// Wraps stderr and rewrites the `cpcap:` prefix and any commands.
 pub(super) struct Complaints<'a> {
     inner: &'a mut dyn Write,
     line: Vec<u8>,
@@ -85,7 +82,7 @@ impl Write for Complaints<'_> {
 
 impl Drop for Complaints<'_> {
     fn drop(&mut self) {
-        // Nobody reads a message once standard error is gone.
+        // There is nowhere to report a failure to write to stderr.
         drop(self.flush());
     }
 }
@@ -95,14 +92,14 @@ mod tests {
     use super::{is_plugin, renamed};
 
     #[test]
-    fn the_name_counts() {
+    fn the_program_name_selects_plugin_mode() {
         let is = |name: &str| is_plugin(&[name.into()]);
         assert!(is("kubectl-cpcap") && is("/usr/bin/kubectl-cpcap") && is("kubectl-cpcap.exe"));
         assert!(!is("cpcap") && !is("kubectl") && !is_plugin(&[]));
     }
 
     #[test]
-    fn command_lines_are_renamed_and_words_are_not() {
+    fn renames_commands_but_not_prose() {
         assert_eq!(
             renamed("  cpcap lint p.yaml\ncpcap says\n"),
             "  kubectl cpcap lint p.yaml\nkubectl cpcap says\n"

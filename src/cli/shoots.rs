@@ -1,4 +1,4 @@
-//! The common part of the commands about Shoots: messages about the files, and the exit code.
+//! Warnings and exit codes shared by `resolve` and `maintain`.
 
 use std::collections::BTreeSet;
 
@@ -8,20 +8,20 @@ use crate::base::source::Sources;
 use crate::cli::{Exit, Io, input_errors};
 use crate::gardener::shoot::Fault;
 
-/// Says of profiles and their parents what strict decoding refuses; of each once.
+/// Prints the decoding errors of `profiles` and their parents, once per object.
 pub(super) fn complain_of_shapes(profiles: &[&Usable<'_>], sources: &Sources, io: &mut Io<'_>) {
-    let mut said = BTreeSet::new();
+    let mut reported = BTreeSet::new();
     for item in profiles
         .iter()
         .flat_map(|usable| std::iter::once(usable.item).chain(usable.parent))
     {
-        if said.insert((item.file, item.document.index, item.object.prefix.clone())) {
+        if reported.insert((item.file, item.document.index, item.object.prefix.clone())) {
             input_errors::of_shape(item, sources, io);
         }
     }
 }
 
-/// Says what the server cannot fill in.
+/// Warns about a Shoot field that the API server cannot default.
 pub(super) fn complain_of_fault(
     item: &Item<'_>,
     fault: &Fault<'_>,
@@ -29,16 +29,16 @@ pub(super) fn complain_of_fault(
     io: &mut Io<'_>,
 ) {
     let place = sources.get(item.file).place_of(fault.span.start);
-    let what = "the server cannot fill this in, so the answer uses the value as it is";
+    let problem = "the API server cannot default this field, so it is used as written";
     io.complain(&format!(
-        "{place}: {}: {what}; `cpcap lint` says why",
+        "{place}: {}: {problem}; run `cpcap lint` for details",
         fault.path
     ));
 }
 
-/// `whole`: everything that was asked about was answered.
-pub(super) fn exit(whole: bool, fails: bool) -> Exit {
-    match (whole, fails) {
+/// Returns the exit code. An incomplete result takes precedence over findings.
+pub(super) fn exit(is_complete: bool, has_findings: bool) -> Exit {
+    match (is_complete, has_findings) {
         (false, _) => Exit::Failure,
         (true, true) => Exit::Findings,
         (true, false) => Exit::Success,

@@ -1,6 +1,7 @@
-//! Values of flags: each parser says what it expected, with an example and the nearest valid word.
+//! Parsers for option values. Errors give an example or suggest the closest valid name.
 
 use std::collections::HashSet;
+use std::fmt;
 use std::path::PathBuf;
 
 use crate::analysis::uses::{Key, What};
@@ -12,10 +13,78 @@ use crate::base::source::LONGEST;
 use crate::check::rules;
 use crate::check::rules::meant::{did_you_mean, selectors};
 use crate::cli::{CliError, CliResult};
+use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::gardener::provider;
 use crate::output::views::verbs::Subject;
 
-/// A point in time, or how long it is until then.
+/// An invalid option value.
+#[derive(Debug)]
+pub(super) enum ValueError {
+    /// The value does not have the expected syntax.
+    Syntax {
+        problem: Option<String>,
+        expected: &'static str,
+    },
+    /// The value is not one of the known names. `hint` continues the sentence.
+    UnknownName {
+        kind: &'static str,
+        name: String,
+        hint: String,
+    },
+    /// The library rejected the value.
+    Rejected(String),
+}
+
+impl ValueError {
+    fn expected(expected: &'static str) -> Self {
+        Self::Syntax {
+            problem: None,
+            expected,
+        }
+    }
+
+    fn syntax(problem: impl fmt::Display, expected: &'static str) -> Self {
+        Self::Syntax {
+            problem: Some(problem.to_string()),
+            expected,
+        }
+    }
+
+    /// Suggests the closest of the `known` names, or lists all of them.
+    pub fn unknown<'a>(
+        kind: &'static str,
+        name: &str,
+        known: impl IntoIterator<Item = &'a str>,
+    ) -> Self {
+        let known: Vec<&str> = known.into_iter().collect();
+        let hint = match near(name, known.iter().copied()) {
+            Some(closest) => format!("; did you mean `{closest}`?"),
+            None => format!(" (available: {})", known.join(", ")),
+        };
+        Self::UnknownName {
+            kind,
+            name: name.to_owned(),
+            hint,
+        }
+    }
+}
+
+impl fmt::Display for ValueError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Syntax { problem, expected } => match problem {
+                Some(problem) => write!(f, "{problem}; expected {expected}"),
+                None => write!(f, "expected {expected}"),
+            },
+            Self::UnknownName { kind, name, hint } => write!(f, "unknown {kind} `{name}`{hint}"),
+            Self::Rejected(message) => f.write_str(message),
+        }
+    }
+}
+
+impl std::error::Error for ValueError {}
+
+/// An absolute time, or a duration from now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum When {
     At(Time),
@@ -31,75 +100,85 @@ impl When {
         }
     }
 
-    /// The time that is set; else now.
+    /// Resolves `when`, defaulting to `now`.
     pub fn or_now(when: Option<Self>, now: Time) -> Time {
         when.map_or(now, |when| when.from(now))
     }
 }
 
-/// The longest way from now, in hours: a thousand years.
-const FARTHEST: i64 = 1000 * 366 * 24;
+/// The maximum duration: a thousand years.
+const MAX_HOURS: i64 = 1000 * 366 * 24;
 
-/// A point in time, RFC 3339; a day alone means its begin in UTC; `90d`, `2w` and `12h` count from
-/// now.
-pub(super) fn time(text: &str) -> Result<When, String> {
+/// Parses an RFC 3339 timestamp, a date (midnight UTC), or a duration such as `90d`, `2w` or `12h`.
+pub(super) fn time(text: &str) -> Result<When, ValueError> {
     if let (10, Ok(midnight)) = (text.len(), Time::parse_now(&format!("{text}T00:00:00Z"))) {
         return Ok(When::At(midnight));
     }
-    let expected = "expected a day such as 2027-01-31, an RFC 3339 time such as \
-                    2027-01-31T00:00:00Z, or how far it is from now, such as 90d, 2w or 12h";
+    let expected = "a date (2027-01-31), an RFC 3339 timestamp (2027-01-31T00:00:00Z) or a \
+                    duration from now (90d, 2w, 12h)";
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let (number, unit) = text.split_at(digits);
     let is_letter = |c: char| c.is_ascii_alphabetic();
-    // What a word such as `tomorrow` lacks as a time does not matter.
+    // For a word such as `tomorrow`, the details of the timestamp parser would only confuse.
     if number.is_empty() && !text.is_empty() && !text.starts_with(char::is_whitespace) {
-        return Err(expected.to_owned());
+        return Err(ValueError::expected(expected));
     }
     if number.is_empty() || unit.len() != 1 || !unit.starts_with(is_letter) {
         return Time::parse_now(text)
             .map(When::At)
-            .map_err(|error| format!("{error}; {expected}"));
+            .map_err(|error| ValueError::syntax(error, expected));
     }
     let hours = match unit {
         "h" => 1,
         "d" => 24,
         "w" => 7 * 24,
-        _ => return Err(format!("`{unit}` is no unit of time; {expected}")),
+        _ => {
+            return Err(ValueError::syntax(
+                format!("unknown time unit `{unit}`"),
+                expected,
+            ));
+        }
     };
     number
         .parse::<i64>()
         .ok()
         .and_then(|number| number.checked_mul(hours))
-        .filter(|hours| *hours <= FARTHEST)
+        .filter(|hours| *hours <= MAX_HOURS)
         .map(|hours| When::In(hours * 3600))
-        .ok_or_else(|| format!("{text} is more than a thousand years; {expected}"))
+        .ok_or_else(|| {
+            ValueError::syntax(format!("{text} is more than a thousand years"), expected)
+        })
 }
 
-/// `RULE=LEVEL`
-pub(super) fn severity(text: &str) -> Result<(String, Severity), String> {
-    let expected = "expected RULE=LEVEL such as lifecycle/dropped-on-create=error";
-    let (rule, level) = text.split_once('=').ok_or(expected)?;
+/// Parses `RULE=LEVEL`.
+pub(super) fn severity(text: &str) -> Result<(String, Severity), ValueError> {
+    let expected = "RULE=LEVEL such as lifecycle/dropped-on-create=error";
+    let (rule, level) = text.split_once('=').ok_or(ValueError::expected(expected))?;
     let level = Severity::ALL
         .into_iter()
         .find(|severity| severity.as_str() == level)
         .ok_or_else(|| {
-            format!("there is no level `{level}`, only error, warning and note; {expected}")
+            ValueError::unknown("severity", level, Severity::ALL.map(Severity::as_str))
         })?;
     Ok((selector(rule)?, level))
 }
 
-/// A rule, a group of rules, or `all`.
-pub(super) fn selector(text: &str) -> Result<String, String> {
+/// Parses a rule name, a group name or `all`.
+pub(super) fn selector(text: &str) -> Result<String, ValueError> {
     if rules::all().any(|rule| crate::base::config::matches(text, rule.name).is_some()) {
         return Ok(text.to_owned());
     }
-    let hint =
-        did_you_mean(text, selectors()).unwrap_or_else(|| "`cpcap rules` lists them".to_owned());
-    Err(format!("there is no rule or group `{text}`; {hint}"))
+    let hint = did_you_mean(text, selectors())
+        .unwrap_or_else(|| "run `cpcap rules` for a list".to_owned());
+    Err(ValueError::UnknownName {
+        kind: "rule or group",
+        name: text.to_owned(),
+        hint: format!("; {hint}"),
+    })
 }
 
-/// `off`, or the type of a provider.
-pub(super) fn provider_rules(text: &str) -> Result<ProviderRules, String> {
+/// Parses a provider type or `off`.
+pub(super) fn provider_rules(text: &str) -> Result<ProviderRules, ValueError> {
     if text == "off" {
         return Ok(ProviderRules::Off);
     }
@@ -107,68 +186,60 @@ pub(super) fn provider_rules(text: &str) -> Result<ProviderRules, String> {
         return Ok(ProviderRules::Always(text.to_owned()));
     }
     let known = provider::ALL.iter().map(|provider| provider.name);
-    let hint = near(text, known.clone()).map_or_else(
-        || known.collect::<Vec<_>>().join(", "),
-        |name| format!("did you mean `{name}`?"),
-    );
-    Err(format!(
-        "expected off or the type of a provider that cpcap knows; {hint}"
-    ))
+    Err(ValueError::unknown("provider", text, known.chain(["off"])))
 }
 
-/// `NAME=BOOL`
-pub(super) fn gate(text: &str) -> Result<(String, bool), String> {
-    let expected = "expected NAME=true or NAME=false, such as VersionClassificationLifecycle=true";
-    let (name, value) = text.split_once('=').ok_or(expected)?;
+/// Parses a feature gate setting, `NAME=BOOL`.
+pub(super) fn gate(text: &str) -> Result<(String, bool), ValueError> {
+    let expected = "NAME=true or NAME=false, such as VersionClassificationLifecycle=true";
+    let (name, value) = text.split_once('=').ok_or(ValueError::expected(expected))?;
     let value = match value {
         "true" => true,
         "false" => false,
-        _ => return Err(format!("`{value}` is neither true nor false; {expected}")),
+        _ => {
+            return Err(ValueError::syntax(
+                format!("`{value}` is not a boolean"),
+                expected,
+            ));
+        }
     };
-    config::known_gate(name).map(|()| (name.to_owned(), value))
+    config::known_gate(name)
+        .map(|()| (name.to_owned(), value))
+        .map_err(ValueError::Rejected)
 }
 
-/// A pattern for paths as in `.gitignore`.
-pub(super) fn path_pattern(text: &str) -> Result<String, String> {
+/// Validates a `.gitignore` pattern.
+pub(super) fn path_pattern(text: &str) -> Result<String, ValueError> {
     let mut builder = ignore::gitignore::GitignoreBuilder::new("");
     match builder.add_line(None, text) {
-        Ok(_) if text.starts_with('#') => {
-            Err("a pattern that begins with `#` is a comment; write `\\#`".to_owned())
-        }
+        Ok(_) if text.starts_with('#') => Err(ValueError::syntax(
+            "a leading `#` starts a comment",
+            "`\\#`",
+        )),
         Ok(_) => Ok(text.to_owned()),
-        Err(error) => Err(format!(
-            "not a pattern: {error}; expected one as in .gitignore, such as legacy/ or *.tmpl.yaml"
+        Err(error) => Err(ValueError::syntax(
+            format!("invalid pattern: {error}"),
+            "a .gitignore pattern such as legacy/ or *.tmpl.yaml",
         )),
     }
 }
 
-pub(super) fn classification(text: &str) -> Result<Classification, String> {
-    let words = || {
-        Classification::ALL
-            .iter()
-            .map(|classification| classification.as_str())
-    };
-    Classification::parse(text).ok_or_else(|| {
-        let hint = near(text, words())
-            .map_or_else(String::new, |word| format!("; did you mean `{word}`?"));
-        format!(
-            "expected one of {}{hint}",
-            words().collect::<Vec<_>>().join(", ")
-        )
-    })
+pub(super) fn classification(text: &str) -> Result<Classification, ValueError> {
+    let known = Classification::ALL.map(Classification::as_str);
+    Classification::parse(text).ok_or_else(|| ValueError::unknown("classification", text, known))
 }
 
-/// The name that was most likely meant.
+/// Returns the name that `text` is most likely a misspelling of.
 pub(super) fn near<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     crate::base::model::near::near(text, names)
 }
 
-/// A size in bytes: `1048576`, `64MiB`.
-pub(super) fn size(text: &str) -> Result<u64, String> {
+/// Parses a size such as `1048576` or `64MiB` into bytes.
+pub(super) fn size(text: &str) -> Result<u64, ValueError> {
     let expected = || {
-        format!(
-            "`{text}` is not a size; expected bytes or a number with KiB, MiB or GiB, such as \
-             128MiB"
+        ValueError::syntax(
+            format!("`{text}` is not a size"),
+            "bytes or a number with KiB, MiB or GiB, such as 128MiB",
         )
     };
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
@@ -185,13 +256,16 @@ pub(super) fn size(text: &str) -> Result<u64, String> {
         .and_then(|number| number.checked_mul(factor))
         .ok_or_else(expected)?;
     if bytes > u64::from(LONGEST) {
-        Err(format!("`{text}` is too large; less than 2GiB"))
+        Err(ValueError::syntax(
+            format!("`{text}` is too large"),
+            "less than 2GiB",
+        ))
     } else {
         Ok(bytes)
     }
 }
 
-/// A size as people write it: `64 MiB`.
+/// Formats a size in the largest exact unit, such as `64 MiB`.
 pub(super) fn sized(bytes: u64) -> String {
     [("GiB", 1 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10)]
         .into_iter()
@@ -246,26 +320,26 @@ pub(super) fn suggestion<'a>(text: &str, names: impl Iterator<Item = &'a str>) -
     }
 }
 
-/// The name of a user.
-pub(super) fn user(text: &str) -> Result<Subject, String> {
-    named(text, "user").map(Subject::User)
+/// Parses an RBAC user name.
+pub(super) fn user(text: &str) -> Result<Subject, ValueError> {
+    parse_name(text).map(Subject::User)
 }
 
-/// The name of a group.
-pub(super) fn group(text: &str) -> Result<Subject, String> {
-    named(text, "group").map(Subject::Group)
+/// Parses an RBAC group name.
+pub(super) fn group(text: &str) -> Result<Subject, ValueError> {
+    parse_name(text).map(Subject::Group)
 }
 
-fn named(text: &str, what: &str) -> Result<String, String> {
+fn parse_name(text: &str) -> Result<String, ValueError> {
     if text.trim().is_empty() {
-        Err(format!("the name of the {what} is empty"))
+        Err(ValueError::expected("a non-empty name"))
     } else {
         Ok(text.to_owned())
     }
 }
 
-/// `NAMESPACE:NAME`
-pub(super) fn service_account(text: &str) -> Result<Subject, String> {
+/// Parses a service account, `NAMESPACE:NAME`.
+pub(super) fn service_account(text: &str) -> Result<Subject, ValueError> {
     let name = text.strip_prefix("system:serviceaccount:").unwrap_or(text);
     match name.split_once(':') {
         Some((namespace, name))
@@ -276,6 +350,51 @@ pub(super) fn service_account(text: &str) -> Result<Subject, String> {
                 name: name.to_owned(),
             })
         }
-        _ => Err("expected NAMESPACE:NAME such as garden-project:deployer".to_owned()),
+        _ => Err(ValueError::expected(
+            "NAMESPACE:NAME such as garden-project:deployer",
+        )),
+    }
+}
+
+/// The value of `--image`: `NAME` or `NAME:VERSION`.
+#[derive(Clone, Debug)]
+pub(super) struct ImageSelector {
+    name: NamePattern,
+    version: Option<VersionPattern>,
+}
+
+impl ImageSelector {
+    pub fn parse(text: &str) -> Result<Self, ValueError> {
+        let (name, version) = match text.split_once(':') {
+            Some(("", _) | (_, "")) => return Err(ValueError::expected("NAME or NAME:VERSION")),
+            Some((name, version)) => (name, Some(version)),
+            None => (text, None),
+        };
+        Ok(Self {
+            name: NamePattern::parse(name).map_err(ValueError::Rejected)?,
+            version: version
+                .map(VersionPattern::parse)
+                .transpose()
+                .map_err(ValueError::Rejected)?,
+        })
+    }
+
+    pub fn names(images: &[Self]) -> Vec<NamePattern> {
+        images.iter().map(|image| image.name.clone()).collect()
+    }
+
+    /// Combines the versions in `images` with those of `--version`, which apply to every image.
+    pub fn versions(images: &[Self], shared: &[VersionPattern]) -> Vec<VersionPattern> {
+        let mut versions = shared.to_vec();
+        if images.iter().any(|image| image.version.is_some()) {
+            let any_version = VersionPattern::parse("*")
+                .ok()
+                .filter(|_| shared.is_empty());
+            versions.extend(images.iter().filter_map(|image| {
+                let version = image.version.as_ref().or(any_version.as_ref())?;
+                Some(version.clone().for_image(image.name.clone()))
+            }));
+        }
+        versions
     }
 }

@@ -1,5 +1,4 @@
-//! From flags and the configuration file to settings. cpcap looks for the file from the working
-//! directory upwards; flags win over it.
+//! Loads the nearest configuration file and combines it with the flags, which take precedence.
 
 pub(super) mod args;
 
@@ -22,16 +21,16 @@ use crate::cli::settings::args::{GateArgs, SettingsArgs};
 use crate::cli::{CliError, CliResult, Io, inputs, values};
 use crate::output::findings::{self, Look};
 
-/// A configuration file larger than this is none.
-const LARGEST: u64 = 1 << 20;
+/// The maximum size of a configuration file.
+const MAX_FILE_SIZE: u64 = 1 << 20;
 
-/// A configuration file that was read.
+/// A parsed configuration file.
 #[derive(Debug)]
 pub(super) struct Found {
-    /// Its directory: paths in it are relative to this.
+    /// The base directory for the paths in the file.
     pub dir: PathBuf,
     pub file: Configuration,
-    /// The text of the file, and no other.
+    /// Contains only the configuration file.
     pub sources: Sources,
     id: FileId,
 }
@@ -41,17 +40,13 @@ impl Found {
         self.sources.get(self.id).name()
     }
 
-    /// Where something stands in it.
+    /// Returns the line and column at which `span` starts.
     pub fn position(&self, span: crate::base::source::Span) -> LineColumn {
         self.sources.get(self.id).position(span.start)
     }
 }
 
-/// Finds and reads the configuration file, if there is one, and writes its faults to standard
-/// error.
-///
-/// # Errors
-/// When it could not be used; that has been said.
+/// Finds and parses the configuration file. Prints a source excerpt to stderr for each problem.
 pub(super) fn find(args: &FileArgs, io: &mut Io<'_>) -> CliResult<Option<Found>> {
     let path = match &args.config {
         _ if args.no_config => return Ok(None),
@@ -64,7 +59,7 @@ pub(super) fn find(args: &FileArgs, io: &mut Io<'_>) -> CliResult<Option<Found>>
         {
             Some(path) => path,
             None => {
-                of_misnamed(io);
+                warn_if_misnamed(io);
                 return Ok(None);
             }
         },
@@ -74,7 +69,7 @@ pub(super) fn find(args: &FileArgs, io: &mut Io<'_>) -> CliResult<Option<Found>>
         .clone()
         .unwrap_or_else(|| relative(&io.cwd, &path));
     let mut sources = Sources::default();
-    let input = inputs::read_file(&path, &name, LARGEST, &mut sources).map_err(|reason| {
+    let input = inputs::read_file(&path, &name, MAX_FILE_SIZE, &mut sources).map_err(|reason| {
         CliError::Config(format!(
             "cannot read the configuration file {}: {reason}",
             name.display()
@@ -92,8 +87,8 @@ pub(super) fn find(args: &FileArgs, io: &mut Io<'_>) -> CliResult<Option<Found>>
     }))
 }
 
-/// Says which file looks like a configuration file, but is not called like one.
-fn of_misnamed(io: &mut Io<'_>) {
+/// Warns about a `.cpcap.yml`, which would otherwise be ignored silently.
+fn warn_if_misnamed(io: &mut Io<'_>) {
     if let Some(path) = io
         .cwd
         .ancestors()
@@ -102,30 +97,29 @@ fn of_misnamed(io: &mut Io<'_>) {
     {
         let name = relative(&io.cwd, &path);
         io.complain(&format!(
-            "cpcap does not read {}: the configuration file has the name {NAME}; rename it, or \
-             pass it with --config",
+            "warning: ignoring {}; rename it to {NAME} or pass it with --config",
             name.display()
         ));
     }
 }
 
-/// Something wrong with a configuration file.
+/// A problem in a configuration file.
 pub(super) struct Fault {
-    /// The path to the value; empty where the text as a whole is meant.
+    /// The field path, or empty for a problem with the whole file.
     pub field: String,
     pub message: String,
     pub help: Option<String>,
     pub span: crate::base::source::Span,
 }
 
-/// Reads a configuration file, with what is wrong with it; none where its text cannot be read.
+/// Parses and validates a configuration file. Returns no configuration if the YAML is invalid.
 pub(super) fn checked(input: Input, sources: &Sources) -> (Option<Configuration>, Vec<Fault>) {
-    // The file has the problems of any YAML: bad syntax, and duplicate keys.
+    // Reuse the lint rules for syntax errors and duplicate keys.
     let files = landscape::read(sources, &[input]);
     let findings = lint::texts(sources, files.iter());
     if !findings.is_empty() {
-        let faults = findings.into_iter().map(|finding| {
-            // The rules are about manifests: kubectl's treatment does not matter for this file.
+        let errors = findings.into_iter().map(|finding| {
+            // Drop the part about kubectl, which only applies to manifests.
             let message = finding.message.split_once(": kubectl");
             let message = message.map(|(what, _)| what.to_owned());
             Fault {
@@ -135,7 +129,7 @@ pub(super) fn checked(input: Input, sources: &Sources) -> (Option<Configuration>
                 span: finding.place.span,
             }
         });
-        return (None, faults.collect());
+        return (None, errors.collect());
     }
     let words = Words {
         selector: |text| values::selector(text).map_err(|error| error.to_string()),
@@ -145,13 +139,13 @@ pub(super) fn checked(input: Input, sources: &Sources) -> (Option<Configuration>
     let (file, problems) = files.first().map_or_else(Default::default, |file| {
         file::read_configuration(&file.documents, file.text, words)
     });
-    let faults = problems.into_iter().map(|problem| Fault {
+    let errors = problems.into_iter().map(|problem| Fault {
         field: problem.field,
         message: problem.message,
         help: problem.help,
         span: problem.span,
     });
-    (Some(file), faults.collect())
+    (Some(file), errors.collect())
 }
 
 fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> CliResult<Configuration> {
@@ -161,20 +155,20 @@ fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> CliResult<Configura
         ..Look::default()
     };
     let name = sources.get(input.file).name();
-    let (file, faults) = checked(input, sources);
-    for fault in &faults {
-        let what = match fault.field.as_str() {
+    let (file, errors) = checked(input, sources);
+    for error in &errors {
+        let what = match error.field.as_str() {
             "" => "error".to_owned(),
             field => format!("error: {field}"),
         };
         let place = Place {
             file: input.file,
-            span: fault.span,
+            span: error.span,
         };
         drop(findings::failure(
             &what,
-            &fault.message,
-            fault.help.as_deref(),
+            &error.message,
+            error.help.as_deref(),
             place,
             sources,
             look,
@@ -185,137 +179,137 @@ fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> CliResult<Configura
         None => Err(CliError::Config(format!(
             "cannot read the configuration file {name}"
         ))),
-        Some(file) if faults.is_empty() => Ok(file),
+        Some(file) if errors.is_empty() => Ok(file),
         Some(_) => Err(CliError::Config(format!(
-            "the configuration file {name} has invalid settings; `cpcap schema config` describes it"
+            "the configuration file {name} has invalid settings; see `cpcap schema config`"
         ))),
     }
 }
 
-/// The gates of flags and file, or why they contradict each other.
-pub(super) fn gates(args: &GateArgs, found: Option<&Found>) -> CliResult<Gates> {
+/// Combines the feature gates of the flags and the configuration file.
+pub(super) fn gates(args: &GateArgs, config: Option<&Found>) -> CliResult<Gates> {
     let minor = args
         .gardener_version
-        .or_else(|| found?.file.gardener_minor.map(|minor| minor.value));
-    let of_file = found
+        .or_else(|| config?.file.gardener_minor.map(|minor| minor.value));
+    let configured = config
         .iter()
-        .flat_map(|found| &found.file.feature_gates)
+        .flat_map(|config| &config.file.feature_gates)
         .map(|gate| &gate.value);
     Gates::chosen(
         minor,
-        of_file
+        configured
             .chain(&args.feature_gates)
             .map(|(name, on)| (name.as_str(), *on)),
     )
     .map_err(CliError::Config)
 }
 
-/// Says on standard error that a version of Gardener is newer than all that is known.
-pub(super) fn beyond(args: &GateArgs, found: Option<&Found>, io: &mut Io<'_>) {
+/// Warns if the requested Gardener version is newer than the latest supported one.
+pub(super) fn beyond(args: &GateArgs, config: Option<&Found>, io: &mut Io<'_>) {
     let minor = args
         .gardener_version
-        .or_else(|| found?.file.gardener_minor.map(|minor| minor.value));
+        .or_else(|| config?.file.gardener_minor.map(|minor| minor.value));
     if let Some(minor) = minor.filter(|minor| *minor > NEWEST_MINOR) {
         io.complain(&format!(
-            "Gardener 1.{minor} is newer than this cpcap, which knows versions up to \
-             1.{NEWEST_MINOR} and uses that one"
+            "warning: Gardener 1.{minor} is not supported yet; validating against \
+             1.{NEWEST_MINOR}"
         ));
     }
 }
 
-/// By whose rules `providerConfig`s are judged.
-pub(super) fn provider_rules(args: &ProviderArgs, found: Option<&Found>) -> ProviderRules {
-    let of_file = || {
-        found?
+/// Returns the provider validation to apply.
+pub(super) fn provider_rules(args: &ProviderArgs, config: Option<&Found>) -> ProviderRules {
+    let configured = || {
+        config?
             .file
             .provider_rules
             .as_ref()
             .map(|rules| rules.value.clone())
     };
-    args.chosen().or_else(of_file).unwrap_or_default()
+    args.chosen().or_else(configured).unwrap_or_default()
 }
 
-pub(super) fn deny(args: &SettingsArgs, found: Option<&Found>) -> Severity {
-    let of_file = || found?.file.deny.map(|deny| deny.value);
+pub(super) fn deny(args: &SettingsArgs, config: Option<&Found>) -> Severity {
+    let configured = || config?.file.deny.map(|deny| deny.value);
     args.deny
         .map(Severity::from)
-        .or_else(of_file)
+        .or_else(configured)
         .unwrap_or(Severity::Error)
 }
 
-/// The severity from which on findings are shown: whatever fails a run is.
-pub(super) fn level(args: &SettingsArgs, found: Option<&Found>) -> Severity {
-    let of_file = || found?.file.level.map(|level| level.value);
+/// Returns the minimum severity to show. Findings that fail the run are always shown.
+pub(super) fn level(args: &SettingsArgs, config: Option<&Found>) -> Severity {
+    let configured = || config?.file.level.map(|level| level.value);
     args.level
         .map(Severity::from)
-        .or_else(of_file)
+        .or_else(configured)
         .unwrap_or(Severity::Warning)
-        .min(deny(args, found))
+        .min(deny(args, config))
 }
 
-/// The files that are read but not judged.
-pub(super) fn context(found: Option<&Found>, cwd: &Path) -> Vec<PathBuf> {
-    context_at(found, cwd).map(|(path, _)| path).collect()
+/// Returns the `with` paths of the configuration file, relative to `cwd`.
+pub(super) fn context(config: Option<&Found>, cwd: &Path) -> Vec<PathBuf> {
+    context_at(config, cwd).map(|(path, _)| path).collect()
 }
 
-/// The same, each with where the file says so.
+/// Returns each `with` path with its location in the configuration file.
 pub(super) fn context_at<'f>(
-    found: Option<&'f Found>,
+    config: Option<&'f Found>,
     cwd: &'f Path,
 ) -> impl Iterator<Item = (PathBuf, String)> + 'f {
-    found.into_iter().flat_map(move |found| {
-        found.file.with.iter().map(move |path| {
-            let at = found.position(path.span);
+    config.into_iter().flat_map(move |config| {
+        config.file.with.iter().map(move |path| {
+            let at = config.position(path.span);
             (
-                relative(cwd, &found.dir.join(&path.value)),
-                format!("{}:{}:{}", found.name(), at.line, at.column),
+                relative(cwd, &config.dir.join(&path.value)),
+                format!("{}:{}:{}", config.name(), at.line, at.column),
             )
         })
     })
 }
 
-/// The paths that a search of directories leaves out.
-pub(super) fn exclude(found: Option<&Found>) -> Gitignore {
-    found.map_or_else(Gitignore::empty, |found| {
-        patterns(&found.dir, &found.file.exclude)
+/// Returns the patterns that directory searches skip.
+pub(super) fn exclude(config: Option<&Found>) -> Gitignore {
+    config.map_or_else(Gitignore::empty, |config| {
+        patterns(&config.dir, &config.file.exclude)
     })
 }
 
-/// The settings of a run that judges texts: gates, rules, level and providers.
+/// Builds the lint settings: feature gates, rule selection, level and provider validation.
 pub(super) fn settings(
     args: &SettingsArgs,
-    found: Option<&Found>,
+    config: Option<&Found>,
     gates: Gates,
     (inputs, sources): (&[Input], &Sources),
     (cwd, now): (&Path, Time),
 ) -> Settings {
     Settings {
         gates,
-        provider_rules: provider_rules(&args.provider, found),
-        choice: choice(args, found, inputs, sources, cwd),
-        level: level(args, found),
+        provider_rules: provider_rules(&args.provider, config),
+        choice: choice(args, config, inputs, sources, cwd),
+        level: level(args, config),
         silences: true,
         ..Settings::at(now)
     }
 }
 
-/// The rules that count in each text.
+/// Builds the rule selection from the configuration file, its overrides and the flags.
 pub(super) fn choice(
     args: &SettingsArgs,
-    found: Option<&Found>,
+    config: Option<&Found>,
     inputs: &[Input],
     sources: &Sources,
     cwd: &Path,
 ) -> Choice {
     let mut layers = Vec::new();
-    if let Some(found) = found {
-        layers.push(layer(&found.file.rules, None));
-        for one in &found.file.overrides {
-            let patterns = patterns(&found.dir, &one.paths);
+    if let Some(config) = config {
+        layers.push(layer(&config.file.rules, None));
+        for path_override in &config.file.overrides {
+            let patterns = patterns(&config.dir, &path_override.paths);
             let matched =
                 |input: &&Input| is_matched(&patterns, &cwd.join(sources.get(input.file).name()));
             layers.push(layer(
-                &one.rules,
+                &path_override.rules,
                 Some(
                     inputs
                         .iter()
@@ -336,7 +330,8 @@ pub(super) fn choice(
 }
 
 fn layer(rules: &RuleChoice, files: Option<BTreeSet<FileId>>) -> Layer {
-    let texts = |texts: &[Spanned<String>]| texts.iter().map(|text| text.value.clone()).collect();
+    let strings =
+        |strings: &[Spanned<String>]| strings.iter().map(|text| text.value.clone()).collect();
     let severities = rules
         .severity
         .iter()
@@ -344,13 +339,13 @@ fn layer(rules: &RuleChoice, files: Option<BTreeSet<FileId>>) -> Layer {
         .collect();
     Layer {
         files,
-        select: texts(&rules.select),
-        ignore: texts(&rules.ignore),
+        select: strings(&rules.select),
+        ignore: strings(&rules.ignore),
         severities,
     }
 }
 
-/// Patterns as in `.gitignore` that were checked when the file was read.
+/// Compiles `.gitignore` patterns, which were validated when the file was parsed.
 fn patterns(dir: &Path, patterns: &[Spanned<String>]) -> Gitignore {
     let mut builder = GitignoreBuilder::new(dir);
     for pattern in patterns {
@@ -359,7 +354,7 @@ fn patterns(dir: &Path, patterns: &[Spanned<String>]) -> Gitignore {
     builder.build().unwrap_or_else(|_| Gitignore::empty())
 }
 
-/// A path as seen from a directory.
+/// Returns `to` relative to the directory `from`.
 pub(super) fn relative(from: &Path, to: &Path) -> PathBuf {
     let to = normal(to);
     let shared = from
@@ -367,7 +362,7 @@ pub(super) fn relative(from: &Path, to: &Path) -> PathBuf {
         .zip(to.components())
         .take_while(|(a, b)| a == b)
         .count();
-    // Nothing but the root in common: then the path says it all.
+    // If the paths share only the root, the absolute path is easier to read.
     if shared < 2 && from.components().count() > 1 {
         return to;
     }
@@ -385,15 +380,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_are_seen_from_a_directory() {
-        let seen = |from: &str, to: &str| {
+    fn makes_paths_relative() {
+        let relative_text = |from: &str, to: &str| {
             relative(Path::new(from), Path::new(to))
                 .display()
                 .to_string()
         };
-        assert_eq!(seen("/a/b", "/a/b/c/./d"), "c/d");
-        assert_eq!(seen("/a/b/c", "/a/b/../x.yaml"), "../../x.yaml");
-        assert_eq!(seen("/a/b", "/a/b"), ".");
-        assert_eq!(seen("/a/b", "/c/d"), "/c/d");
+        assert_eq!(relative_text("/a/b", "/a/b/c/./d"), "c/d");
+        assert_eq!(relative_text("/a/b/c", "/a/b/../x.yaml"), "../../x.yaml");
+        assert_eq!(relative_text("/a/b", "/a/b"), ".");
+        assert_eq!(relative_text("/a/b", "/c/d"), "/c/d");
     }
 }

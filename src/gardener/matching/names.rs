@@ -57,6 +57,7 @@ impl NamePattern {
 pub struct VersionPattern {
     name: NamePattern,
     prefix: Option<Prefix>,
+    image: Option<NamePattern>,
 }
 
 impl VersionPattern {
@@ -73,7 +74,28 @@ impl VersionPattern {
         } else {
             Prefix::parse(bare)
         };
-        Ok(Self { name, prefix })
+        Ok(Self {
+            name,
+            prefix,
+            image: None,
+        })
+    }
+
+    /// Restricts the pattern to the versions of the matching images.
+    #[must_use]
+    pub fn for_image(self, image: NamePattern) -> Self {
+        Self {
+            image: Some(image),
+            ..self
+        }
+    }
+
+    /// Whether the pattern applies to the versions of this image.
+    #[must_use]
+    pub fn applies_to(&self, image: &str) -> bool {
+        self.image
+            .as_ref()
+            .is_none_or(|pattern| pattern.matches(image))
     }
 
     /// The pattern as the user wrote it.

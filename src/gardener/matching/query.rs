@@ -115,7 +115,7 @@ impl Query {
                 .collect();
             return;
         }
-        let mut found: BTreeSet<&str> = BTreeSet::new();
+        let mut found = vec![false; self.versions.len()];
         let mut versions = BTreeSet::new();
         for image in &named.images {
             let positions: Vec<usize> = of_image(*image).collect();
@@ -123,11 +123,12 @@ impl Query {
                 .iter()
                 .map(|index| *matcher.versions()[*index].version.version())
                 .collect();
-            for pattern in &self.versions {
-                let hits = pattern.among(&texts);
-                if !hits.is_empty() {
-                    found.insert(pattern.text());
+            for (pattern, found) in self.versions.iter().zip(&mut found) {
+                if !pattern.applies_to(*matcher.profile().machine_images[*image].name) {
+                    continue;
                 }
+                let hits = pattern.among(&texts);
+                *found |= !hits.is_empty();
                 versions.extend(hits.into_iter().map(|hit| positions[hit]));
             }
         }
@@ -142,7 +143,8 @@ impl Query {
         let lost = self
             .versions
             .iter()
-            .filter(|pattern| !found.contains(pattern.text()));
+            .zip(found)
+            .filter_map(|(pattern, found)| (!found).then_some(pattern));
         named.missing.extend(lost.map(|pattern| Missing {
             what: Thing::Version,
             text: pattern.text().to_owned(),

@@ -879,8 +879,7 @@ fn links_are_followed() {
         (2, true)
     );
     assert!(
-        ran.stderr
-            .contains("cannot read c.yaml: a link to nothing\n"),
+        ran.stderr.contains("cannot read c.yaml: broken symlink\n"),
         "{}",
         ran.stderr
     );
@@ -924,7 +923,7 @@ fn nothing_to_check_is_a_failure() {
     );
     assert!(
         ran.stderr
-            .contains("this directory has no *.yaml, *.yml or *.json file"),
+            .contains("the directory contains no *.yaml, *.yml or *.json files"),
         "{}",
         ran.stderr
     );

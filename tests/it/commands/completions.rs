@@ -324,7 +324,8 @@ fn every_name_of_a_schema_is_offered() {
 /// Runs a line in a real shell, in a directory with a profile and the shell's script; none where
 /// there is no such shell.
 fn in_shell(shell: &str, args: &[&str], script: &str) -> String {
-    let dir = Dir::with(&[("profile.yaml", PROFILE)]);
+    let special = PROFILE.replace("arm-medium", &format!("\"{SPECIAL_NAME}\""));
+    let dir = Dir::with(&[("profile.yaml", PROFILE), ("my profile.txt", &special)]);
     let binary = std::path::Path::new(env!("CARGO_BIN_EXE_cpcap"))
         .parent()
         .unwrap();
@@ -493,4 +494,45 @@ fn every_completion_of_explain_has_an_explanation() {
     for offer in offers.iter().filter(|offer| !offer.starts_with('-')) {
         assert_eq!(dir.run(&["explain", offer]).exit.code(), 0, "{offer}");
     }
+}
+
+/// A machine type name that is full of shell syntax.
+const SPECIAL_NAME: &str = "x4;echo $(echo a) `echo b` 'c' *";
+
+#[test]
+fn bash_reads_each_candidate_back_as_one_literal_word() {
+    for (words, current, expected) in [
+        (
+            "cpcap match -p 'my\\ profile.txt' -m x4",
+            "x4",
+            SPECIAL_NAME,
+        ),
+        ("cpcap lint my", "my", "my profile.txt"),
+        ("cpcap lint 'my\\ p'", "my\\ p", "my profile.txt"),
+    ] {
+        let line = format!(
+            "source ./cpcap.bash; COMP_WORDS=({words}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1)); \
+             _clap_complete_cpcap cpcap '{current}' x; eval \"printf '<%s>' ${{COMPREPLY[*]}}\""
+        );
+        let output = in_shell("bash", &["--norc", "-c", &line], "cpcap.bash");
+        assert_eq!(output, format!("<{expected}>"));
+    }
+}
+
+#[test]
+#[ignore = "requires fish"]
+fn fish_reads_the_candidate_back_as_one_literal_word() {
+    let line = "eval printf %s. (complete --escape -C 'cpcap match -p \"my profile.txt\" -m x4')";
+    let output = in_shell("fish", &["-c", line], ".config/fish/completions/cpcap.fish");
+    assert_eq!(output, format!("{SPECIAL_NAME}."));
+}
+
+/// Zsh quotes what `_describe` receives, unless it is called with `-Q`.
+#[test]
+#[ignore = "requires zsh"]
+fn zsh_receives_the_candidate_unevaluated() {
+    let line = "compdef() { }; source ./_cpcap; _describe() { print -r -- \"${(P)3}\" ${@[4,-1]} }; \
+        words=(cpcap match -p 'my\\ profile.txt' -m x4); CURRENT=6; _clap_dynamic_completer_cpcap";
+    let output = in_shell("zsh", &["-f", "-c", line], "_cpcap");
+    assert_eq!(output, format!("{SPECIAL_NAME}\n"));
 }

@@ -423,7 +423,7 @@ fn init_writes_a_file_to_begin_with() {
     let again = dir.run(&["init"]);
     assert_eq!(again.exit.code(), 2);
     assert!(
-        again.stderr.contains(".cpcap.yaml exists already"),
+        again.stderr.contains(".cpcap.yaml already exists"),
         "{}",
         again.stderr
     );

@@ -92,7 +92,7 @@ fn quiet_prints_no_more_and_ends_alike() {
     assert!(
         usual
             .stderr
-            .ends_with("wrote the pages of 1 profile: site/index.html\n"),
+            .ends_with("wrote a report for 1 profile: site/index.html\n"),
         "{}",
         usual.stderr
     );

@@ -284,7 +284,7 @@ fn what_a_run_left_in_the_middle_goes() {
         std::os::unix::fs::symlink("nowhere", dir.path().join("link")).unwrap();
         let ran = dir.run(&["report", "in", "-o", "link"]);
         assert!(
-            ran.stderr.contains("link is a link to nothing"),
+            ran.stderr.contains("link is a broken symlink"),
             "{}",
             ran.stderr
         );

@@ -367,7 +367,7 @@ fn a_baseline_accepts_what_exists_until_it_goes() {
     assert!(
         missing.stderr.contains(
             "cannot read the baseline base.json: no such file or directory; \
-            `--write-baseline` writes it"
+            create it with `--write-baseline`"
         ),
         "{}",
         missing.stderr

@@ -366,7 +366,7 @@ fn a_filter_that_matches_nothing_is_said() {
     refused(
         &["--image", "trial", "--classification", "supported"],
         &[
-            "nothing to show of CloudProfile `flavors`",
+            "nothing to show for CloudProfile `flavors`",
             "no image version passes --image 'trial' and --classification supported",
         ],
     );
@@ -413,7 +413,7 @@ fn a_pattern_that_matches_nowhere_is_said_beside_the_table() {
     assert_eq!(both.exit.code(), 0);
     assert!(
         both.stderr
-            .contains("nothing to show of CloudProfile `legacy`"),
+            .contains("nothing to show for CloudProfile `legacy`"),
         "{}",
         both.stderr
     );
@@ -795,7 +795,7 @@ fn a_table_by_regions_needs_a_provider_part_that_can_be_read() {
     };
     refused(
         &["typo.yaml"],
-        "nothing to show of CloudProfile `gcp` in typo.yaml: cpcap does not know the provider `gpc`",
+        "nothing to show for CloudProfile `gcp` in typo.yaml: cpcap does not know the provider `gpc`",
     );
     refused(&["typo.yaml"], "did you mean `gcp`?");
     refused(&["own.yaml"], "it knows alicloud, aws,");

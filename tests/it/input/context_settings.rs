@@ -237,7 +237,10 @@ fn what_is_missing_is_said_with_its_reason() {
         &["match", "-m", "m5.large", "-p"],
     ] {
         for (path, why) in [
-            ("none", "this directory has no *.yaml, *.yml or *.json file"),
+            (
+                "none",
+                "the directory contains no *.yaml, *.yml or *.json files",
+            ),
             ("left", "`exclude` of the configuration file leaves out all"),
             (
                 "held",

@@ -1,5 +1,4 @@
-//! The special needs of Bash: it splits words at `=` and `:` before it asks, and takes the last
-//! part for the whole word.
+//! Completion for Bash, which splits words at `=` and `:` and inserts candidates without quoting.
 
 use std::ffi::OsString;
 use std::io;
@@ -8,88 +7,83 @@ use clap::Command;
 use clap_complete::engine;
 
 use crate::cli::Io;
+use crate::cli::commands::completions::quoting::{quote_for_bash, unquote};
 
-/// A question of Bash with its words in one piece.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) struct Asked {
-    /// The words up to the cursor.
+/// A completion request whose words have been rejoined.
+#[derive(Debug, Default)]
+pub(super) struct BashRequest {
     pub words: Vec<OsString>,
-    /// The front of the last word, which Bash has split off.
-    front: String,
+    /// The index of the word that is being completed.
+    pub cursor: usize,
+    /// The start of that word that Bash split off. Candidates must not repeat it.
+    prefix: String,
 }
 
-/// Puts the words together that Bash has parted.
-pub(super) fn joined(words: Vec<OsString>, io: &Io<'_>) -> Asked {
-    let index = (io.env)("_CLAP_COMPLETE_INDEX").and_then(|index| index.parse().ok());
-    join(words, index.unwrap_or(usize::MAX))
-}
-
-fn join(words: Vec<OsString>, index: usize) -> Asked {
-    let mut asked = Asked {
-        words: Vec::new(),
-        front: String::new(),
-    };
-    let mut after_break = false;
-    for word in words.into_iter().take(index.saturating_add(1)) {
-        let text = word.to_string_lossy();
-        let is_break = !text.is_empty() && text.bytes().all(|byte| matches!(byte, b'=' | b':'));
-        match asked.words.last_mut() {
-            Some(last) if is_break || after_break => {
-                asked.front = last.to_string_lossy().into_owned();
-                if is_break {
-                    asked.front.push_str(&text);
+impl BashRequest {
+    pub fn new(words: Vec<OsString>, cursor: usize) -> Self {
+        let mut request = Self::default();
+        let mut after_separator = false;
+        for (index, word) in words.into_iter().enumerate() {
+            let text = word.to_string_lossy();
+            let is_separator = !text.is_empty() && text.chars().all(|c| matches!(c, '=' | ':'));
+            let mut prefix = String::new();
+            match request.words.last_mut() {
+                Some(last) if (is_separator || after_separator) && index - 1 != cursor => {
+                    prefix = last.to_string_lossy().into_owned();
+                    if is_separator {
+                        prefix.push_str(&text);
+                    }
+                    last.push(&word);
                 }
-                last.push(&word);
+                _ => request.words.push(word),
             }
-            _ => {
-                asked.front.clear();
-                asked.words.push(word);
+            if index <= cursor {
+                (request.cursor, request.prefix) = (request.words.len() - 1, prefix);
             }
+            after_separator = is_separator;
         }
-        after_break = is_break;
+        request
     }
-    asked
-}
 
-impl Asked {
-    /// The words that may follow at the cursor, in the form that the script wants.
-    ///
-    /// # Errors
-    /// When paths cannot be read.
-    pub fn answer(self, command: &mut Command, io: &Io<'_>) -> io::Result<String> {
-        let index = self.words.len().saturating_sub(1);
-        let found = engine::complete(command, self.words, index, Some(&io.cwd))?;
-        let values = found
+    /// Returns the quoted candidates, separated as the script expects.
+    pub fn complete(self, command: &mut Command, io: &Io<'_>) -> io::Result<String> {
+        let (_, open_quote) = unquote(&(io.env)("_CPCAP_LINE").unwrap_or_default());
+        let words = self
+            .words
             .iter()
-            .map(|candidate| candidate.get_value().to_string_lossy());
-        let values: Vec<String> = values
-            .map(|value| {
-                value
-                    .strip_prefix(self.front.as_str())
-                    .unwrap_or(&value)
-                    .to_owned()
-            })
-            .collect();
-        Ok(values.join(&(io.env)("_CLAP_IFS").unwrap_or_else(|| "\n".to_owned())))
+            .map(|word| OsString::from(unquote(&word.to_string_lossy()).0));
+        let (prefix, _) = unquote(&self.prefix);
+        let quoted: Vec<String> =
+            engine::complete(command, words.collect(), self.cursor, Some(&io.cwd))?
+                .iter()
+                .filter_map(|candidate| {
+                    let value = candidate.get_value().to_string_lossy();
+                    quote_for_bash(
+                        value.strip_prefix(prefix.as_str()).unwrap_or(&value),
+                        open_quote,
+                    )
+                })
+                .collect();
+        Ok(quoted.join(&(io.env)("_CLAP_IFS").unwrap_or_else(|| "\n".to_owned())))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::join;
+    use super::BashRequest;
 
     #[test]
     fn split_words_are_joined() {
         let join = |words: &[&str]| {
-            let asked = join(words.iter().map(Into::into).collect(), words.len() - 1);
-            let words: Vec<String> = asked
+            let request = BashRequest::new(words.iter().map(Into::into).collect(), words.len() - 1);
+            let words: Vec<String> = request
                 .words
                 .iter()
                 .map(|word| word.to_string_lossy().into_owned())
                 .collect();
-            (words.join(" "), asked.front)
+            (words.join(" "), request.prefix)
         };
-        let is = |words: &str, front: &str| (words.to_owned(), front.to_owned());
+        let is = |words: &str, prefix: &str| (words.to_owned(), prefix.to_owned());
         assert_eq!(
             join(&["cpcap", "lint", "--format", "=", "s"]),
             is("cpcap lint --format=s", "--format=")

@@ -1,6 +1,7 @@
-//! The protocol of a plugin's `kubectl_complete-cpcap`: all words after the plugin's name as
-//! arguments, the last one unfinished; candidates on lines of their own, what each is after a tab,
-//! and at last what else the shell should know.
+//! The completion protocol for kubectl plugins.
+//!
+//! kubectl runs `kubectl_complete-cpcap` with the words after the plugin name, the last of which is
+//! incomplete. It expects one `CANDIDATE<tab>DESCRIPTION` per line, followed by `:DIRECTIVES`.
 
 use std::ffi::{OsStr, OsString};
 use std::io;
@@ -10,64 +11,65 @@ use clap::Command;
 use clap_complete::engine;
 
 use crate::cli::Io;
+use crate::cli::commands::completions::quoting::is_plain;
 
-/// The name under which kubectl asks.
-const NAME: &str = "kubectl_complete-cpcap";
-/// No space after a name that wants a value.
+const PROGRAM_NAME: &str = "kubectl_complete-cpcap";
+/// Directive: do not append a space.
 const NO_SPACE: u8 = 2;
-/// No names of files of the shell's own: cpcap offers them where they may stand.
+/// Directive: do not fall back to file names. cpcap offers them where they are valid.
 const NO_FILES: u8 = 4;
 
-/// The words of a question of kubectl, with the name of the command; none if the command line is
-/// none.
-pub(super) fn asked(args: &[OsString]) -> Option<Vec<OsString>> {
+/// Returns the command line to complete if the program was invoked by kubectl's completion.
+pub(super) fn parse_request(args: &[OsString]) -> Option<Vec<OsString>> {
     let (program, words) = args.split_first()?;
     let stem = Path::new(program).file_stem().and_then(OsStr::to_str);
-    (stem == Some(NAME)).then(|| {
+    (stem == Some(PROGRAM_NAME)).then(|| {
         std::iter::once("cpcap".into())
             .chain(words.iter().cloned())
+            .chain(words.is_empty().then(OsString::new))
             .collect()
     })
 }
 
-/// The words that may follow at the cursor.
-///
-/// # Errors
-/// When paths cannot be read.
-pub(super) fn answer(
+/// Returns the reply with the candidates for the last word.
+pub(super) fn complete(
     command: &mut Command,
-    mut words: Vec<OsString>,
+    words: Vec<OsString>,
     io: &Io<'_>,
 ) -> io::Result<String> {
-    if words.len() == 1 {
-        words.push(OsString::new());
-    }
     let index = words.len() - 1;
     // kubectl wants only the value of `--flag=value`.
     let last = words[index].to_string_lossy().into_owned();
-    let front = last
+    let prefix = last
         .find('=')
         .filter(|_| last.starts_with('-'))
-        .map_or("", |at| &last[..=at])
+        .map_or("", |index| &last[..=index])
         .to_owned();
-    let found = engine::complete(command, words, index, Some(&io.cwd))?;
-    let mut out = String::new();
-    let mut open = !found.is_empty();
-    for candidate in &found {
+    let candidates = engine::complete(command, words, index, Some(&io.cwd))?;
+    let mut reply = String::new();
+    let mut incomplete = !candidates.is_empty();
+    for candidate in &candidates {
         let value = candidate.get_value().to_string_lossy();
-        let value = value.strip_prefix(front.as_str()).unwrap_or(&value);
-        open &= value.ends_with(['=', '/']);
-        out.push_str(value);
+        let value = value.strip_prefix(prefix.as_str()).unwrap_or(&value);
+        // kubectl's own scripts process the candidates, and we cannot know how they quote them.
+        if !value
+            .chars()
+            .all(|c| is_plain(c) || c == '~' || c == std::path::MAIN_SEPARATOR)
+        {
+            continue;
+        }
+        incomplete &= value.ends_with(['=', '/']);
+        reply.push_str(value);
         if let Some(help) = candidate.get_help() {
             let help = help.to_string();
-            out.push('\t');
-            out.push_str(help.lines().next().unwrap_or_default());
+            reply.push('\t');
+            reply.push_str(help.lines().next().unwrap_or_default());
         }
-        out.push('\n');
+        reply.push('\n');
     }
-    out.push_str(&format!(
+    reply.push_str(&format!(
         ":{}\n",
-        NO_FILES | if open { NO_SPACE } else { 0 }
+        NO_FILES | if incomplete { NO_SPACE } else { 0 }
     ));
-    Ok(out)
+    Ok(reply)
 }

@@ -1,5 +1,5 @@
-//! `cpcap explain`: the page of a rule, rendered on a terminal and as Markdown elsewhere; of a group
-//! the list of its rules.
+//! `cpcap explain`: prints a rule's documentation, formatted on a terminal and as Markdown
+//! otherwise.
 
 pub(in crate::cli) mod args;
 
@@ -12,14 +12,14 @@ use crate::output::{Color, Document, Look, Span, Style};
 
 use args::ExplainArgs;
 
-/// Text wider than this is tiring to read.
+/// Longer lines are hard to read.
 const MAX_WIDTH: usize = 100;
 
 pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
     let Some(rule) = rules::find(&args.rule) else {
         let name = args.rule.as_str();
         if rules::all().any(|rule| rule.group() == name) {
-            // A group has no page of its own: its rules say what it is about.
+            // Groups have no documentation, so list their rules instead.
             let group = RulesArgs {
                 rules: vec![name.to_owned()],
                 format: TableFormat::default(),
@@ -29,9 +29,9 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
         }
         let names = rules::all().flat_map(|rule| [rule.name, rule.group()]);
         let hint = did_you_mean(name, names);
-        let hint = hint.unwrap_or_else(|| "`cpcap rules` lists them".to_owned());
+        let hint = hint.unwrap_or_else(|| "run `cpcap rules` for a list".to_owned());
         return Err(CliError::usage(format!(
-            "there is no rule or group `{name}`; {hint}"
+            "unknown rule or group `{name}`; {hint}"
         )));
     };
     let color = io.color(io.stdout_terminal, args.display.color);
@@ -45,22 +45,23 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
         return Ok(Exit::Success);
     }
     let width = io.look(color).width.min(MAX_WIDTH);
-    for part in parts(rule.docs) {
-        match part {
-            Part::Code(lines) => io.stdout.write_all(lines.as_bytes())?,
-            Part::Fence(line) if !color => io.stdout.write_all(line.as_bytes())?,
-            Part::Fence(_) => {}
-            Part::Text(text) if color => {
-                let text = without_targets(&text);
+    for block in parse_blocks(rule.docs) {
+        match block {
+            MarkdownBlock::Code(lines) => io.stdout.write_all(lines.as_bytes())?,
+            MarkdownBlock::Fence(line) if !color => io.stdout.write_all(line.as_bytes())?,
+            MarkdownBlock::Fence(_) => {}
+            MarkdownBlock::Text(text) if color => {
+                let text = strip_link_targets(&text);
                 let look = Look { width, color };
-                io.stdout.write_all(document(&text).text(look).as_bytes())?;
+                io.stdout
+                    .write_all(format_block(&text).text(look).as_bytes())?;
             }
-            Part::Text(text) => {
-                let text = without_targets(&text);
+            MarkdownBlock::Text(text) => {
+                let text = strip_link_targets(&text);
                 let item = text.starts_with("- ");
-                let rest = width - if item { HANGING.len() } else { 0 };
-                for (at, line) in wrap(&text, width, rest, Long::RunsOver).iter().enumerate() {
-                    let indent = if item && at > 0 { HANGING } else { "" };
+                let rest = width - if item { LIST_INDENT.len() } else { 0 };
+                for (index, line) in wrap(&text, width, rest, Long::RunsOver).iter().enumerate() {
+                    let indent = if item && index > 0 { LIST_INDENT } else { "" };
                     writeln!(io.stdout, "{indent}{line}")?;
                 }
             }
@@ -69,52 +70,49 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
     Ok(Exit::Success)
 }
 
-/// The indentation of the further lines of an entry of a list.
-const HANGING: &str = "  ";
+/// The indentation of a list item's continuation lines.
+const LIST_INDENT: &str = "  ";
 
-/// A part of a page.
-enum Part<'a> {
-    /// A line that begins or ends recorded lines.
+enum MarkdownBlock<'a> {
+    /// The opening or closing line of a code block.
     Fence(&'a str),
-    /// A recorded line, which stays as it is.
+    /// A line of a code block, printed verbatim.
     Code(&'a str),
-    /// A paragraph, an entry of a list, a heading or a blank line, without line ends.
+    /// A paragraph, list item, heading or blank line, joined into one line.
     Text(String),
 }
 
-/// A part of a page that is no recorded line, as it stands out on a terminal.
-fn document(text: &str) -> Document {
+/// Formats a text block for the terminal.
+fn format_block(text: &str) -> Document {
     let mut document = Document::default();
     if text.is_empty() {
         document.blank();
     } else if let Some(heading) = text.strip_prefix('#') {
         document.heading(heading.trim_start_matches(['#', ' ']));
     } else if text.starts_with("- ") {
-        document.line(spans(text));
+        document.line(parse_inline(text));
     } else {
-        document.flow(spans(text));
+        document.flow(parse_inline(text));
     }
     document
 }
 
-/// A text with the words of its links alone: what they lead to lies beside the page, and not beside
-/// the reader.
-fn without_targets(text: &str) -> String {
+/// Replaces links with their text. Relative links are useless in a terminal.
+fn strip_link_targets(text: &str) -> String {
     let mut out = String::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("](") {
-        let (Some(open), Some(close)) = (before.rfind('['), after.find(')')) else {
+        let (Some(opening), Some(close)) = (before.rfind('['), after.find(')')) else {
             break;
         };
-        out.extend([&before[..open], &before[open + 1..]]);
+        out.extend([&before[..opening], &before[opening + 1..]]);
         rest = &after[close + 1..];
     }
     out + rest
 }
 
-/// The parts of a text: what stands between backticks or pairs of asterisks stands out without
-/// them.
-fn spans(text: &str) -> Vec<Span> {
+/// Converts code spans and bold text into styled spans.
+fn parse_inline(text: &str) -> Vec<Span> {
     let mut spans = Vec::new();
     let mut rest = text;
     while let Some(start) = rest.find(['`', '*']) {
@@ -130,7 +128,7 @@ fn spans(text: &str) -> Vec<Span> {
         let (shown, style, next) = match end {
             Some(end) if sign == "`" && mark.len() > 1 => (inside[..end].trim(), style, end),
             Some(end) => (&inside[..end], style, end),
-            // The mark stands for itself.
+            // An unmatched marker is literal text.
             None => (mark, Style::PLAIN, 0),
         };
         spans.extend([Span::new(before, Style::PLAIN), Span::new(shown, style)]);
@@ -140,48 +138,48 @@ fn spans(text: &str) -> Vec<Span> {
     spans
 }
 
-/// The parts of a page; its lines are those of its source, and no reader's.
-fn parts(page: &str) -> Vec<Part<'_>> {
-    let mut parts = Vec::new();
+/// Splits Markdown into blocks, and unwraps paragraphs so that they can be rewrapped.
+fn parse_blocks(page: &str) -> Vec<MarkdownBlock<'_>> {
+    let mut blocks = Vec::new();
     let mut code = false;
-    let mut open = false;
+    let mut in_paragraph = false;
     for line in page.split_inclusive('\n') {
         if line.starts_with("```") {
             code = !code;
-            open = false;
-            parts.push(Part::Fence(line));
+            in_paragraph = false;
+            blocks.push(MarkdownBlock::Fence(line));
             continue;
         }
         if code {
-            parts.push(Part::Code(line));
+            blocks.push(MarkdownBlock::Code(line));
             continue;
         }
         let text = line.trim();
-        let goes_on = open && !text.is_empty() && !text.starts_with(['#', '|']);
-        match parts.last_mut() {
-            Some(Part::Text(before)) if goes_on && !text.starts_with("- ") => {
+        let continues = in_paragraph && !text.is_empty() && !text.starts_with(['#', '|']);
+        match blocks.last_mut() {
+            Some(MarkdownBlock::Text(before)) if continues && !text.starts_with("- ") => {
                 before.push(' ');
                 before.push_str(text);
             }
-            _ => parts.push(Part::Text(text.to_owned())),
+            _ => blocks.push(MarkdownBlock::Text(text.to_owned())),
         }
-        open = !text.is_empty() && !text.starts_with(['#', '|']);
+        in_paragraph = !text.is_empty() && !text.starts_with(['#', '|']);
     }
-    parts
+    blocks
 }
 
 #[cfg(test)]
 mod tests {
-    use super::document;
+    use super::format_block;
     use crate::output::Look;
 
-    fn drawn(text: &str) -> String {
+    fn render(text: &str) -> String {
         let (width, color) = (30, true);
-        document(text).text(Look { width, color })
+        format_block(text).text(Look { width, color })
     }
 
     #[test]
-    fn marks_become_colours() {
+    fn markup_is_rendered_as_colours() {
         for (text, expected) in [
             ("", "\n"),
             ("## A `b`", "\u{1b}[1mA `b`\u{1b}[0m\n"),
@@ -198,7 +196,7 @@ mod tests {
                 "a text of words that simply\ngoes on\n",
             ),
         ] {
-            assert_eq!(drawn(text), expected, "{text:?}");
+            assert_eq!(render(text), expected, "{text:?}");
         }
     }
 }

@@ -17,8 +17,7 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         Ok(()) => {}
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             return Err(CliError::usage(format!(
-                "{NAME} exists already, so cpcap does not change it; `cpcap config` prints its \
-                 settings"
+                "{NAME} already exists; run `cpcap config` to see its settings"
             )));
         }
         Err(error) => {

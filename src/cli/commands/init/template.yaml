@@ -1,40 +1,41 @@
-# Settings of cpcap for the files at and below this directory. Flags win over them. `cpcap config` prints what holds and where it
-# comes from; `cpcap schema config` prints a JSON Schema for editors. Remove a `#` to use a setting; the values are examples.
+# cpcap configuration for this directory and its subdirectories. Flags take precedence.
+# Uncomment a setting to use it; the values are examples. Paths are relative to this file.
+# `cpcap config` shows the effective settings; `cpcap schema config` prints a JSON Schema.
 
-# Only these rules or groups; `cpcap rules` lists them.
+# Rules or groups to enable. Run `cpcap rules` for a list.
 #select: [all]
 
-# Not these rules or groups. The more exact of `select` and `ignore` wins.
+# Rules or groups to disable. If a rule is also selected, the more specific selector wins.
 #ignore: [design/boolean-values]
 
-# How bad findings are: error, warning or note.
+# Severity overrides: error, warning or note.
 #severity:
 #  lifecycle/dropped-on-create: warning
 
-# From which severity on a run fails.
+# Minimum severity that fails the run.
 #deny: error
 
-# From which severity on findings are shown; those that fail a run always are.
+# Minimum severity to show. Findings that fail the run are always shown.
 #level: warning
 
-# The Gardener version whose feature gates count, and gates that differ from its defaults.
+# Gardener version to validate against, and overrides for its feature gates.
 #gardener-version: "1.150"
 #feature-gates:
 #  VersionClassificationLifecycle: true
 
-# By whose rules `providerConfig`s are judged: own (those of the profile's type), off, or a type.
+# Provider validation for `providerConfig`: own (the profile's `spec.type`), off, or a type.
 #provider-rules: own
 
-# Files that are read but not judged, such as the CloudProfiles that NamespacedCloudProfiles add to. Relative to this file.
+# Manifests that are only used to resolve references, such as parent CloudProfiles.
 #with: [landscape/]
 
-# What a search of directories leaves out: patterns as in .gitignore, relative to this file.
+# Paths to skip when searching directories, in .gitignore syntax.
 #exclude: [generated/, "*.tmpl.yaml"]
 
-# Findings that are accepted until they go; `cpcap lint --write-baseline` writes them.
+# Existing findings to suppress. Create the file with `cpcap lint --write-baseline`.
 #baseline: .cpcap-baseline.json
 
-# Other choices for some files; the later one wins.
+# Rule settings for specific paths. Later entries take precedence.
 #overrides:
 #- paths: [legacy/]
 #  ignore: [selection]

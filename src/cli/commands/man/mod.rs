@@ -8,7 +8,7 @@ use crate::cli::{CliError, CliResult, Exit, Io, values};
 
 use args::ManArgs;
 
-/// Prints the manual page of a command.
+/// Prints the man page of `command` or of one of its subcommands.
 pub(in crate::cli) fn run(args: &ManArgs, mut command: Command, io: &mut Io<'_>) -> CliResult {
     command.build();
     let page = match &args.command {
@@ -19,12 +19,10 @@ pub(in crate::cli) fn run(args: &ManArgs, mut command: Command, io: &mut Io<'_>)
         let name = args.command.as_deref().unwrap_or_default();
         let names = command.get_subcommands().map(Command::get_name);
         let hint = values::near(name, names).map_or_else(
-            || "`cpcap --help` lists them".to_owned(),
+            || "run `cpcap --help` for a list".to_owned(),
             |near| format!("did you mean `{near}`?"),
         );
-        return Err(CliError::usage(format!(
-            "there is no command `{name}`; {hint}"
-        )));
+        return Err(CliError::usage(format!("unknown command `{name}`; {hint}")));
     };
     let mut text = Vec::new();
     clap_mangen::Man::new(page)

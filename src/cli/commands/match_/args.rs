@@ -7,7 +7,8 @@ use clap::{ArgGroup, Args, ValueEnum};
 use crate::cli::flags::{
     ClockArgs, ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
 };
-use crate::gardener::matching::{NamePattern, VersionPattern};
+use crate::cli::values::ImageSelector;
+use crate::gardener::matching::{NamePattern, Query, VersionPattern};
 
 const USAGE: &str = "\
 cpcap match [OPTIONS] --machine-type <NAME> [PATH]...
@@ -39,8 +40,8 @@ pub(in crate::cli) struct MatchArgs {
     /// Image name or glob, optionally with :VERSION.
     ///
     /// Can be repeated.
-    #[arg(long = "image", short = 'i', value_name = "NAME", value_parser = NamePattern::parse)]
-    pub images: Vec<NamePattern>,
+    #[arg(long = "image", short = 'i', value_name = "NAME", value_parser = ImageSelector::parse)]
+    pub images: Vec<ImageSelector>,
     /// Image version, version prefix or glob.
     ///
     /// A prefix such as 1592 or 1592.9 selects all versions that start with it. Can be repeated.
@@ -106,6 +107,16 @@ pub(in crate::cli) struct MatchArgs {
     pub expand: bool,
     #[command(flatten)]
     pub display: DisplayArgs,
+}
+
+impl MatchArgs {
+    pub fn query(&self) -> Query {
+        Query {
+            machine_types: self.machine_types.clone(),
+            images: ImageSelector::names(&self.images),
+            versions: ImageSelector::versions(&self.images, &self.versions),
+        }
+    }
 }
 
 /// The output format.

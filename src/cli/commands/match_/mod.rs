@@ -1,4 +1,4 @@
-//! `cpcap match`: from names and profiles to an answer on a stream.
+//! `cpcap match`: finds compatible machine types and images.
 
 pub(in crate::cli) mod args;
 mod profiles;
@@ -23,37 +23,26 @@ use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
 use crate::gardener::capability::Demand;
 use crate::gardener::matching::{Matcher, Missing, Named, Query, Thing};
 use crate::gardener::provider::lookup::Catalog;
-use crate::output::views::match_::{self as table, Asking, Columns, Look, ProfileView};
+use crate::output::views::match_::{self as view, Asking, Columns, Look, ProfileView};
 
 use args::{MatchArgs, MatchFormat};
 
-/// The parts of a profile that decide what fits what.
-const MATCHED: &[&str] = &[
+/// The profile fields that determine compatibility.
+const COMPATIBILITY_FIELDS: &[&str] = &[
     "spec.machineCapabilities",
     "spec.machineImages",
     "spec.machineTypes",
 ];
 
-/// Maximum number of names listed where none is near.
-const LISTED_NAMES: usize = 6;
-
 pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
-    let chosen = profiles::chosen(args, io);
-    let demand = match demand(args) {
-        Ok(demand) => demand.filter(|_| !args.bastion),
-        Err(flag) => {
-            return Err(CliError::usage(format!(
-                "{flag} asks for a worker capability, which Gardener does not have yet; add \
-                 --preview worker-capabilities"
-            )));
-        }
-    };
+    let source = profiles::ProfileSource::new(args, io);
+    let demand = worker_demand(args)?.filter(|_| !args.bastion);
     let request = InputRequest {
-        profiles: &args.profile.profiles,
+        profiles: source.profiles(),
         with: &args.context.with,
         provider: Some(&args.provider),
         now: args.clock.now,
-        ..InputRequest::new(&args.input, chosen.paths())
+        ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {
         with_snapshot(
@@ -61,14 +50,14 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
             loaded,
             args.preview.chosen(),
             io,
-            |snapshot, problems, io| execute(args, &chosen, demand, loaded, snapshot, problems, io),
+            |snapshot, problems, io| execute(args, &source, demand, loaded, snapshot, problems, io),
         )
     })
 }
 
 fn execute(
     args: &MatchArgs,
-    chosen: &profiles::Chosen,
+    source: &profiles::ProfileSource,
     demand: Option<Demand>,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
@@ -76,28 +65,24 @@ fn execute(
     io: &mut Io<'_>,
 ) -> CliResult {
     let (sources, parents, preview) = (snapshot.sources, snapshot.parents(), args.preview.chosen());
-    let mut found = select_profiles(args, chosen, loaded, snapshot, problems, io)?;
-    if found.is_empty() {
+    let mut selected = select_profiles(args, source, loaded, snapshot, problems, io)?;
+    if selected.is_empty() {
         return Ok(Exit::Failure);
     }
-    for profile in &found {
+    for profile in &selected {
         if let Some(path) = artifacts::unread(profile) {
             io.complain(&format!(
-                "{}: cpcap could not read {path}, so the answer leaves out artifacts",
+                "{}: cannot read {path}; image references are omitted",
                 profile.name()
             ));
         }
     }
-    found.iter_mut().for_each(|profile| profile.add(preview));
-    let matchers: Vec<Matcher<'_, '_>> = found
+    selected.iter_mut().for_each(|profile| profile.add(preview));
+    let matchers: Vec<Matcher<'_, '_>> = selected
         .iter()
         .map(|profile| Matcher::new(&profile.profile).asked_by(demand))
         .collect();
-    let query = Query {
-        machine_types: args.machine_types.clone(),
-        images: args.images.clone(),
-        versions: args.versions.clone(),
-    };
+    let query = args.query();
     let look_up = |matcher| {
         if args.bastion {
             Named::default()
@@ -106,37 +91,30 @@ fn execute(
         }
     };
     let named: Vec<Named> = matchers.iter().map(look_up).collect();
-    let missing = missing(&named);
+    let missing = missing_everywhere(&named);
     if !missing.is_empty() {
         for missing in &missing {
-            io.complain(&unknown(missing, &query, &matchers));
+            io.complain(&describe_unknown_name(missing, &query, &matchers));
         }
         return Ok(Exit::Failure);
     }
-    let now = loaded.settings.now;
-    let catalogs: Vec<Option<Catalog<'_, '_>>> = found
+
+    let catalogs: Vec<Option<Catalog<'_, '_>>> = selected
         .iter()
-        .map(|profile| {
-            let catalog = profile.catalog()?;
-            Some(match demand {
-                _ if args.bastion => catalog.for_bastion(),
-                Some(demand) => catalog.for_worker(demand),
-                None => catalog,
-            })
-        })
+        .map(|profile| image_catalog(profile, demand, args.bastion))
         .collect();
-    let regions: Vec<Vec<&str>> = found
+    let regions: Vec<Vec<&str>> = selected
         .iter()
-        .map(|profile| asked_regions(&args.regions, profile))
+        .map(|profile| requested_regions(&args.regions, profile))
         .collect();
     if let Some(unknown) = args
         .regions
         .iter()
         .find(|region| !regions.iter().flatten().any(|known| known == region))
     {
-        return Err(CliError::input(unknown_region(unknown, &found)));
+        return Err(CliError::input(describe_unknown_region(unknown, &selected)));
     }
-    let written: Vec<CloudProfile<'_>> = found
+    let written: Vec<CloudProfile<'_>> = selected
         .iter()
         .map(|profile| profile.written(parents, sources))
         .collect();
@@ -144,10 +122,10 @@ fn execute(
     for (((named, matcher), (profile, written)), (catalog, regions)) in named
         .into_iter()
         .zip(&matchers)
-        .zip(found.iter().zip(&written))
+        .zip(selected.iter().zip(&written))
         .zip(catalogs.iter().zip(&regions))
     {
-        // Profiles that have nothing of the question are left out.
+        // Skip profiles that lack one of the requested names.
         if !named.missing.is_empty() {
             continue;
         }
@@ -157,14 +135,22 @@ fn execute(
             regions,
             in_regions: !args.regions.is_empty(),
             bastion: args.bastion,
-            now,
+            now: loaded.settings.now,
         };
         let about = (matcher, catalog.as_ref());
         let file = sources.get(profile.item.file).name();
         let profile = (profile, written);
         views.push(ProfileView::new(profile, about, named, asking, file));
     }
-    print(args, &query, &views, found.len() > 1, io)?;
+    if views.is_empty() {
+        io.complain(
+            "no single profile has all of the requested machine types, images and versions",
+        );
+        if source.is_implicit() {
+            return Ok(Exit::Failure);
+        }
+    }
+    print(args, &query, &views, selected.len() > 1, io)?;
     Ok(if views.iter().any(ProfileView::any_fits) {
         Exit::Success
     } else {
@@ -172,19 +158,33 @@ fn execute(
     })
 }
 
-/// The first part of a profile that decides the question, and that cpcap could not read.
-fn undecided<'a>(
+/// Returns the provider's image references as a bastion or a worker pool sees them.
+fn image_catalog<'p, 'a>(
+    profile: &'p Usable<'a>,
+    demand: Option<Demand>,
+    bastion: bool,
+) -> Option<Catalog<'p, 'a>> {
+    let catalog = profile.catalog()?;
+    Some(match demand {
+        _ if bastion => catalog.for_bastion(),
+        Some(demand) => catalog.for_worker(demand),
+        None => catalog,
+    })
+}
+
+/// Finds the first unreadable field that the result depends on.
+fn find_unreadable_field<'a>(
     profile: &Usable<'a>,
     args: &MatchArgs,
     parents: &Parents<'a>,
     sources: &Sources,
 ) -> Option<(&'a Item<'a>, FieldPath)> {
-    let of = |item: &'a Item<'a>| {
+    let unreadable_in = |item: &'a Item<'a>| {
         let provided = parents.provided(item, sources);
         let unread = provided::unread(item, provided.as_ref());
-        Some((item, unsettled(item, &unread, MATCHED)?))
+        Some((item, unsettled(item, &unread, COMPATIBILITY_FIELDS)?))
     };
-    // Where nothing is told of artifacts, the regions still say where machine types are.
+    // Even without image references, `spec.regions` determines machine type availability.
     let in_regions = || {
         let by_artifact = artifacts::unread(profile).is_some();
         profile.unsettled(if by_artifact {
@@ -195,7 +195,7 @@ fn undecided<'a>(
     };
     std::iter::once(profile.item)
         .chain(profile.parent)
-        .find_map(of)
+        .find_map(unreadable_in)
         .or_else(|| {
             (args.bastion || !args.regions.is_empty())
                 .then(in_regions)
@@ -208,12 +208,9 @@ fn undecided<'a>(
         })
 }
 
-/// The demand of the worker pool; none without the preview.
-///
-/// # Errors
-/// The flag that needs the preview.
-fn demand(args: &MatchArgs) -> Result<Option<Demand>, &'static str> {
-    let asked = [
+/// Returns the worker pool requirements, or `None` if the preview is disabled.
+fn worker_demand(args: &MatchArgs) -> CliResult<Option<Demand>> {
+    let requirements = [
         (args.secure_boot, "--secure-boot"),
         (args.in_place, "--in-place"),
         (args.gpu.is_some(), "--gpu"),
@@ -227,17 +224,16 @@ fn demand(args: &MatchArgs) -> Result<Option<Demand>, &'static str> {
             trusted_launch: false,
         }));
     }
-    asked
-        .into_iter()
+    requirements.into_iter()
         .find(|(given, _)| *given)
-        .map_or(Ok(None), |(_, flag)| Err(flag))
+        .map_or(Ok(None), |(_, flag)| Err(CliError::usage(format!("{flag} is a proposed Gardener feature; enable it with --preview worker-capabilities"))))
 }
 
 fn print(
     args: &MatchArgs,
     query: &Query,
     views: &[ProfileView<'_, '_, '_>],
-    several: bool,
+    multiple_profiles: bool,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     let look = Look {
@@ -247,55 +243,44 @@ fn print(
         explain: args.explain,
     };
     let text = match args.format {
-        MatchFormat::Human if args.display.quiet => table::quiet(
+        MatchFormat::Human if args.display.quiet => view::quiet(
             views,
             Columns {
-                profile: several,
+                profile: multiple_profiles,
                 machine_type: !query.names_one_machine_type(),
             },
         ),
-        MatchFormat::Human => io.page(table::text(views, look), false, args.display.color),
+        MatchFormat::Human => io.page(view::text(views, look), false, args.display.color),
         MatchFormat::Json => {
             let now = When::or_now(args.clock.now, io.now);
-            return io.json(&table::json(views, now, look));
+            return io.json(&view::json(views, now, look));
         }
     };
     io.stdout.write_all(text.as_bytes())
 }
 
-/// The regions of a profile that were asked for, each once.
-fn asked_regions<'p>(asked: &[String], profile: &'p Usable<'_>) -> Vec<&'p str> {
+/// Returns the profile's regions that match `--region`.
+fn requested_regions<'p>(requested: &[String], profile: &'p Usable<'_>) -> Vec<&'p str> {
     let mut regions = profile.regions();
-    regions.retain(|region| asked.is_empty() || asked.iter().any(|name| name == region));
+    regions.retain(|region| requested.is_empty() || requested.iter().any(|name| name == region));
     regions
 }
 
-fn unknown_region(region: &str, profiles: &[Usable<'_>]) -> String {
+fn describe_unknown_region(region: &str, profiles: &[Usable<'_>]) -> String {
     let mut names: Vec<&str> = profiles
         .iter()
         .flat_map(|profile| profile.profile.regions.iter().map(|region| *region.name))
         .collect();
     names.sort_unstable();
-    names.dedup();
-    match values::near(region, names.iter().copied()) {
-        Some(near) => format!("there is no region `{region}`; did you mean `{near}`?"),
-        None if names.is_empty() => format!("there is no region `{region}`; the profile has none"),
-        None if names.len() <= LISTED_NAMES => format!(
-            "there is no region `{region}`; there is {}",
-            names.join(", ")
-        ),
-        None => {
-            let shown = LISTED_NAMES / 2;
-            format!(
-                "there is no region `{region}`; there is {} … and {} more",
-                names[..shown].join(", "),
-                names.len() - shown
-            )
-        }
-    }
+
+    format!(
+        "unknown region `{region}`{}",
+        values::suggestion(region, names.into_iter())
+    )
 }
 
-fn missing(named: &[Named]) -> BTreeSet<Missing> {
+/// Returns the requested names that none of the profiles has.
+fn missing_everywhere(named: &[Named]) -> BTreeSet<Missing> {
     let mut sets = named.iter().map(|named| named.missing.clone());
     let first = sets.next().unwrap_or_default();
     sets.fold(first, |all, next| {
@@ -303,16 +288,16 @@ fn missing(named: &[Named]) -> BTreeSet<Missing> {
     })
 }
 
-fn unknown(missing: &Missing, query: &Query, matchers: &[Matcher<'_, '_>]) -> String {
+fn describe_unknown_name(missing: &Missing, query: &Query, matchers: &[Matcher<'_, '_>]) -> String {
     let Missing { what, text } = missing;
-    let thing = match what {
+    let kind = match what {
         Thing::MachineType => "machine type",
         Thing::Image => "image",
         Thing::Version => "version",
     };
     let mut names: Vec<&str> = Vec::new();
     for matcher in matchers {
-        let of_image = |version: &&crate::gardener::matching::Version<'_, '_>| {
+        let is_requested = |version: &&crate::gardener::matching::Version<'_, '_>| {
             query.images.is_empty()
                 || query
                     .images
@@ -324,35 +309,25 @@ fn unknown(missing: &Missing, query: &Query, matchers: &[Matcher<'_, '_>]) -> St
             Thing::Version => matcher
                 .versions()
                 .iter()
-                .filter(of_image)
+                .filter(is_requested)
                 .map(|version| *version.version.version())
                 .collect(),
         };
         names.extend(all);
     }
-    let mut seen = BTreeSet::new();
-    names.retain(|name| seen.insert(*name));
+
     let lead = if text.contains(['*', '?', '[']) {
-        format!("no {thing} matches `{text}`")
+        format!("no {kind} matches `{text}`")
     } else {
-        format!("there is no {thing} `{text}`")
+        format!("unknown {kind} `{text}`")
     };
-    match values::near(text, names.iter().copied()) {
-        Some(near) => format!("{lead}; did you mean `{near}`?"),
-        None if names.is_empty() => format!("{lead}; there are none"),
-        None if names.len() <= LISTED_NAMES => format!("{lead}; there is {}", names.join(", ")),
-        None => format!(
-            "{lead}; there is {} … and {} more",
-            names[..LISTED_NAMES / 2].join(", "),
-            names.len() - LISTED_NAMES / 2
-        ),
-    }
+    lead + &values::suggestion(text, names.into_iter())
 }
 
 /// Selects the profiles to query, and reports those that cannot be queried.
 fn select_profiles<'a>(
     args: &MatchArgs,
-    chosen: &profiles::Chosen,
+    source: &profiles::ProfileSource,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'a>,
     problems: &mut ProblemReporter<'_>,
@@ -364,24 +339,27 @@ fn select_profiles<'a>(
         ..Settings::at(io.now)
     };
     let decoded = (snapshot, Landscape::empty());
-    let picked = chosen.pick(snapshot.input, parents, sources, &loaded.selection);
+    let picked = source.select(snapshot.input, parents, sources, &loaded.selection);
     let is_cloud_profile = |item: &Item<'_>| matches!(item.body, Body::CloudProfile(_));
     if picked.is_err() && !snapshot.input.items.iter().any(is_cloud_profile) {
         problems.explained_files =
             input_errors::print_decoding_errors(decoded, &settings, None, false, io);
     }
-    let (mut found, orphans) = picked?;
+    let (mut selected, orphans) = picked?;
+    if source.is_implicit() && selected.len() > 1 {
+        selected = profiles::narrow_by_query(selected, args, io)?;
+    }
     for orphan in orphans {
         problems.report(&Uncertainty::MissingProfile(orphan.item));
     }
-    let objects: Vec<&Item<'_>> = found
+    let objects: Vec<&Item<'_>> = selected
         .iter()
         .flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
         .collect();
     let files: Vec<FileId> = objects.iter().map(|item| item.file).collect();
     // A profile with a syntax error is still usable if the relevant lists end before the error.
-    found.retain(|profile| {
-        let usable = match undecided(profile, args, parents, sources) {
+    selected.retain(|profile| {
+        let usable = match find_unreadable_field(profile, args, parents, sources) {
             Some((item, path)) => Err(Uncertainty::UnreadableField(item, path)),
             None => snapshot.require_unambiguous(profile.item),
         };
@@ -391,7 +369,7 @@ fn select_profiles<'a>(
         decoded,
         &settings,
         Some(&files),
-        !found.is_empty(),
+        !selected.is_empty(),
         io,
     );
     for item in objects {
@@ -400,7 +378,7 @@ fn select_profiles<'a>(
         }
     }
     // The user did not ask about the other files that an implicit search finds.
-    if chosen.searched() {
+    if source.is_implicit() {
         problems.input.retain(|problem| {
             problem
                 .place()
@@ -408,5 +386,5 @@ fn select_profiles<'a>(
         });
     }
     problems.required_files = Some(files);
-    Ok(found)
+    Ok(selected)
 }

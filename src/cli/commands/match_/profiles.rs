@@ -1,4 +1,4 @@
-//! The CloudProfiles that `cpcap match` asks, and their faults.
+//! Selects the profiles that `cpcap match` queries.
 
 use std::path::PathBuf;
 
@@ -8,82 +8,73 @@ use crate::analysis::resolution::usable::{NoParent, Usable};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Sources;
-use crate::cli::commands::match_::MATCHED;
+use crate::cli::commands::match_::COMPATIBILITY_FIELDS;
 use crate::cli::commands::match_::args::MatchArgs;
 use crate::cli::profile_selection::ProfileSelection;
 use crate::cli::{CliError, CliResult, Io};
+use crate::gardener::matching::Matcher;
 
-/// The variable that names profiles.
-const VARIABLE: &str = "CPCAP_PROFILE";
+/// The environment variable that provides the default for `--profile`.
+const PROFILE_VARIABLE: &str = "CPCAP_PROFILE";
 
-/// Where the profiles come from.
-pub(super) struct Chosen {
+/// The profiles that the user specified.
+pub(super) struct ProfileSource {
+    /// The values of `--profile`, or else those of the environment variable.
+    profiles: Vec<PathBuf>,
+    /// These values and the positional paths.
     paths: Vec<PathBuf>,
-    /// The user named no file: there must be exactly one.
-    searched: bool,
 }
 
-/// The paths to read: the flag, else the variable, else the current directory.
-pub(super) fn chosen(args: &MatchArgs, io: &Io<'_>) -> Chosen {
-    if !args.profile.profiles.is_empty() || !args.paths.is_empty() {
-        return Chosen {
-            paths: args.paths.clone(),
-            searched: false,
-        };
-    }
-    let variable = (io.env)(VARIABLE).unwrap_or_default();
-    let paths: Vec<PathBuf> = std::env::split_paths(&variable)
-        .filter(|path| !path.as_os_str().is_empty())
-        .collect();
-    if paths.is_empty() {
-        Chosen {
-            paths: vec![PathBuf::from(".")],
-            searched: true,
+impl ProfileSource {
+    pub fn new(args: &MatchArgs, io: &Io<'_>) -> Self {
+        let mut profiles = args.profile.profiles.clone();
+        if profiles.is_empty() && args.paths.is_empty() {
+            let variable = (io.env)(PROFILE_VARIABLE).unwrap_or_default();
+            profiles.extend(
+                std::env::split_paths(&variable).filter(|path| !path.as_os_str().is_empty()),
+            );
         }
-    } else {
-        Chosen {
-            paths,
-            searched: false,
-        }
-    }
-}
-
-impl Chosen {
-    pub fn paths(&self) -> &[PathBuf] {
-        &self.paths
+        let paths = args.paths.iter().chain(&profiles).cloned().collect();
+        Self { profiles, paths }
     }
 
-    /// Whether the user named no file.
-    pub fn searched(&self) -> bool {
-        self.searched
+    pub fn profiles(&self) -> &[PathBuf] {
+        &self.profiles
     }
 
-    /// The profiles to ask, with those that cannot be asked and why; or why there are none or too
-    /// many.
-    pub fn pick<'l>(
+    /// Whether nothing was specified, so that the current directory is searched.
+    pub fn is_implicit(&self) -> bool {
+        self.paths.is_empty()
+    }
+
+    /// Returns the usable profiles, and the NamespacedCloudProfiles whose parent is missing.
+    pub fn select<'l>(
         &self,
         landscape: &'l Landscape<'l>,
         parents: &Parents<'l>,
         sources: &Sources,
         selection: &ProfileSelection,
     ) -> CliResult<(Vec<Usable<'l>>, Vec<NoParent<'l>>)> {
-        // Without a named file, templates and objects without a name do not count.
-        let counts = |item: &&Item<'_>| {
+        // An implicit search skips templates and unnamed objects.
+        let is_complete = |item: &&Item<'_>| {
             !item.object.meta.name.is_empty()
                 && !item.unread.hides(&"metadata.name".into())
                 && !item
                     .unread
-                    .hides_any(MATCHED.iter().copied().map(FieldPath::from))
+                    .hides_any(COMPATIBILITY_FIELDS.iter().copied().map(FieldPath::from))
         };
-        let any = |item: &Item<'_>| item.object.kind == ObjectKind::CloudProfile && counts(&item);
-        let choose = self.searched && landscape.items.iter().any(any);
+        let is_candidate =
+            |item: &Item<'_>| item.object.kind == ObjectKind::CloudProfile && is_complete(&item);
+        let skip_incomplete = self.is_implicit() && landscape.items.iter().any(is_candidate);
         let of_kind = |kind: ObjectKind| {
             landscape.items.iter().filter(move |item| {
-                item.object.kind == kind && selection.includes(item) && (!choose || counts(item))
+                item.object.kind == kind
+                    && selection.includes(item)
+                    && (!skip_incomplete || is_complete(item))
             })
         };
-        // Without named files, the only CloudProfile counts, however many objects adjust it.
-        let children = (!self.searched || of_kind(ObjectKind::CloudProfile).next().is_none())
+        // An implicit search prefers CloudProfiles to the NamespacedCloudProfiles that extend them.
+        let children = (!self.is_implicit() || of_kind(ObjectKind::CloudProfile).next().is_none())
             .then(|| of_kind(ObjectKind::NamespacedCloudProfile));
         let (mut found, mut orphans) = (Vec::new(), Vec::new());
         for item in of_kind(ObjectKind::CloudProfile).chain(children.into_iter().flatten()) {
@@ -93,20 +84,19 @@ impl Chosen {
                 None => {}
             }
         }
-        // As in the files.
+        // Restore the input order.
         found.sort_by_key(|profile| (profile.item.file, profile.item.document.index));
-        match found.len() {
-            0 if orphans.is_empty() => Err(CliError::input(self.none(landscape))),
-            2.. if self.searched => Err(too_many(&found, sources)),
-            _ => Ok((found, orphans)),
+        if found.is_empty() && orphans.is_empty() {
+            return Err(CliError::input(self.describe_no_profile(landscape)));
         }
+        Ok((found, orphans))
     }
 
-    fn none(&self, landscape: &Landscape<'_>) -> String {
-        let place = match &self.paths[..] {
-            _ if self.searched => "below the current directory".to_owned(),
-            [one] => format!("in {}", one.display()),
-            _ => "in the given files".to_owned(),
+    fn describe_no_profile(&self, landscape: &Landscape<'_>) -> String {
+        let location = match &self.paths[..] {
+            _ if self.is_implicit() => "below the current directory".to_owned(),
+            [path] => format!("in {}", path.display()),
+            _ => "in the input".to_owned(),
         };
         let others: Vec<String> = landscape
             .items
@@ -120,24 +110,50 @@ impl Chosen {
             format!(" (only {})", others.join(", "))
         };
         format!(
-            "there is no CloudProfile {place}{instead}; name one with --profile FILE or {VARIABLE}"
+            "no CloudProfile found {location}{instead}; specify one with --profile or {PROFILE_VARIABLE}"
         )
     }
 }
 
-fn too_many(found: &[Usable<'_>], sources: &Sources) -> CliError {
-    let candidate = |profile: &Usable<'_>| {
-        format!(
-            "{}  --profile {}",
-            profile.name().qualified(),
-            sources.get(profile.item.file).name()
-        )
-    };
-    CliError::Ambiguous {
-        message: format!(
-            "found {} profiles below the current directory; select one with --profile or {VARIABLE}:",
-            found.len()
-        ),
-        candidates: found.iter().map(candidate).collect(),
+/// Chooses among the profiles below the current directory by the requested names. If no profile
+/// has all of them, returns every profile, so that the unknown names can be reported.
+pub(super) fn narrow_by_query<'a>(
+    profiles: Vec<Usable<'a>>,
+    args: &MatchArgs,
+    io: &mut Io<'_>,
+) -> CliResult<Vec<Usable<'a>>> {
+    let (query, total) = (args.query(), profiles.len());
+    let (matching, others): (Vec<_>, Vec<_>) = profiles.into_iter().partition(|profile| {
+        query
+            .look_up(&Matcher::new(&profile.profile))
+            .missing
+            .is_empty()
+    });
+    if matching.len() > 1 {
+        let candidate = |profile: &Usable<'_>| {
+            format!(
+                "{} ({})",
+                profile.name().qualified(),
+                profile.item.source.name()
+            )
+        };
+        return Err(CliError::Ambiguous {
+            message: format!(
+                "{} profiles match; select one by name or path with --profile or {PROFILE_VARIABLE}:",
+                matching.len()
+            ),
+            candidates: matching.iter().map(candidate).collect(),
+        });
     }
+    let Some(profile) = matching.first() else {
+        return Ok(others);
+    };
+    if !args.display.quiet {
+        io.complain(&format!(
+            "using `{}` ({}), the only one of {total} profiles with the requested names",
+            profile.name().qualified(),
+            profile.item.source.name()
+        ));
+    }
+    Ok(matching)
 }

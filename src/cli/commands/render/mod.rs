@@ -1,4 +1,4 @@
-//! `cpcap render`: from files to merged objects on a stream.
+//! `cpcap render`: merges NamespacedCloudProfiles with their parents.
 
 pub(in crate::cli) mod args;
 
@@ -29,8 +29,7 @@ use args::{RenderArgs, RenderFormat};
 pub(in crate::cli) fn run(args: &RenderArgs, io: &mut Io<'_>) -> CliResult {
     if args.provenance && args.format == RenderFormat::Json {
         return Err(CliError::usage(
-            "--provenance writes comments, which JSON does not have: remove --format json, or see \
-             the changes with --diff",
+            "--provenance requires YAML output, because JSON has no comments",
         ));
     }
     let request = InputRequest {
@@ -61,7 +60,7 @@ fn execute(
     io: &mut Io<'_>,
 ) -> CliResult {
     let sources = &loaded.sources;
-    let server = loaded.settings.clone();
+
     let old_files = read(sources, &loaded.old);
     let (landscape, stored) = (snapshot.input, Manifests::new(&old_files, &[]).input);
     problems.input.append(&mut stored.input_problems());
@@ -77,7 +76,7 @@ fn execute(
 
     let settings = Settings {
         operation: args.operation.into(),
-        ..server
+        ..loaded.settings.clone()
     };
     let pairs = Stored::new(landscape, &stored);
     let outcome = lint_read(
@@ -86,18 +85,18 @@ fn execute(
         &settings,
         &mut |_, _| {},
     );
-    let job = Job {
+    let context = RenderContext {
         landscape,
         context: snapshot.context,
         pairs: &pairs,
         parents: snapshot.parents(),
         sources,
-        refused: refused(&outcome),
+        rejection_counts: rejection_counts(&outcome),
         settings,
     };
     let mut has_ambiguous_parent = false;
-    let (mut rendered, mut complaints) = (Vec::new(), Vec::new());
-    // A text in which nothing could be read may have held an object.
+    let (mut rendered, mut missing_parents) = (Vec::new(), Vec::new());
+    // An unparsable file may contain a NamespacedCloudProfile.
     let mut unreadable: Vec<FileId> =
         input_errors::files_with_syntax_problems(&[landscape, &stored]);
     for (item, child) in landscape
@@ -111,35 +110,37 @@ fn execute(
             has_ambiguous_parent = true;
             continue;
         }
-        match job.render(item, child) {
-            Ok(done) => rendered.push(done),
+        match context.render(item, child) {
+            Ok(object) => rendered.push(object),
             Err(Failure::BreaksOff(file)) => unreadable.push(file),
-            Err(Failure::NoParent) => complaints.push(job.no_parent(item, child)),
+            Err(Failure::NoParent) => {
+                missing_parents.push(context.describe_missing_parent(item, child))
+            }
         }
     }
-    let exit = print(args, &rendered, &job, io)?;
+    let exit = print(args, &rendered, &context, io)?;
     let ambiguous = input_errors::of_rivals(&outcome.ambiguous, sources, io);
     let mut failed = ambiguous
         || has_ambiguous_parent
         || !loaded.failures.is_empty()
-        || !complaints.is_empty()
+        || !missing_parents.is_empty()
         || !unreadable.is_empty();
-    // Faults of the surroundings matter only where the command searches there.
-    if !complaints.is_empty() {
+    // A syntax error in the context may explain a missing parent.
+    if !missing_parents.is_empty() {
         unreadable.extend(input_errors::files_with_syntax_problems(
             &[snapshot.context],
         ));
     }
     problems.explained_files = input_errors::print_decoding_errors(
         (snapshot, &stored),
-        &job.settings,
+        &context.settings,
         Some(&unreadable),
         false,
         io,
     );
-    complaints
+    missing_parents
         .iter()
-        .for_each(|complaint| io.complain(complaint));
+        .for_each(|message| io.complain(message));
     if rendered.is_empty() && !failed {
         input_errors::of_nothing(landscape, io);
         failed = true;
@@ -147,12 +148,12 @@ fn execute(
     Ok(if failed { Exit::Failure } else { exit })
 }
 
-/// How many errors there are about each object.
-fn refused(outcome: &Outcome) -> BTreeMap<(FileId, Subject), usize> {
-    let mut refused = BTreeMap::new();
-    // Judgements of cpcap alone do not keep the server from writing a status, and findings of later
-    // stages do not count yet.
-    let refuses = |finding: &&Finding| {
+/// Counts the API server errors of each object.
+fn rejection_counts(outcome: &Outcome) -> BTreeMap<(FileId, Subject), usize> {
+    let mut rejection_counts = BTreeMap::new();
+    // cpcap's own rules do not cause a rejection, and the API server stops at the first failing
+    // validation stage.
+    let rejects = |finding: &&Finding| {
         !finding.afterwards
             && matches!(
                 finding.origin,
@@ -163,39 +164,38 @@ fn refused(outcome: &Outcome) -> BTreeMap<(FileId, Subject), usize> {
         .findings
         .iter()
         .filter(|finding| finding.severity == Severity::Error)
-        .filter(refuses)
+        .filter(rejects)
     {
-        *refused
+        *rejection_counts
             .entry((finding.place.file, (*finding.subject).clone()))
             .or_default() += 1;
     }
-    refused
+    rejection_counts
 }
 
-/// Everything that objects are rendered with.
-struct Job<'a> {
+/// The inputs and settings that all rendered objects share.
+struct RenderContext<'a> {
     landscape: &'a Landscape<'a>,
     context: &'a Landscape<'a>,
     pairs: &'a Stored<'a>,
     parents: &'a Parents<'a>,
     sources: &'a Sources,
-    refused: BTreeMap<(FileId, Subject), usize>,
+    rejection_counts: BTreeMap<(FileId, Subject), usize>,
     settings: Settings,
 }
 
-/// An object that was rendered.
-struct Done<'a> {
+struct RenderedObject<'a> {
     rendered: Rendered<'a, 'a>,
-    /// How many errors the server would report.
+    /// The number of errors that the API server would report.
     errors: usize,
 }
 
-impl<'a> Job<'a> {
+impl<'a> RenderContext<'a> {
     fn render(
         &'a self,
         item: &'a Item<'a>,
         child: &'a NamespacedCloudProfile<'a>,
-    ) -> Result<Done<'a>, Failure> {
+    ) -> Result<RenderedObject<'a>, Failure> {
         let stored = self.pairs.of(item).and_then(namespaced);
         let rendered = render(
             item,
@@ -205,10 +205,10 @@ impl<'a> Job<'a> {
             self.sources,
             &self.settings,
         )?;
-        Ok(Done {
+        Ok(RenderedObject {
             rendered,
             errors: self
-                .refused
+                .rejection_counts
                 .get(&(item.file, (**item.subject()).clone()))
                 .copied()
                 .unwrap_or_default(),
@@ -219,7 +219,11 @@ impl<'a> Job<'a> {
         report::name(item, self.sources)
     }
 
-    fn no_parent(&self, item: &Item<'_>, child: &NamespacedCloudProfile<'_>) -> String {
+    fn describe_missing_parent(
+        &self,
+        item: &Item<'_>,
+        child: &NamespacedCloudProfile<'_>,
+    ) -> String {
         let wanted = *child.parent.name;
 
         let profiles = self
@@ -234,86 +238,101 @@ impl<'a> Job<'a> {
     }
 }
 
-fn print(args: &RenderArgs, all: &[Done<'_>], job: &Job<'_>, io: &mut Io<'_>) -> CliResult {
+fn print(
+    args: &RenderArgs,
+    all: &[RenderedObject<'_>],
+    context: &RenderContext<'_>,
+    io: &mut Io<'_>,
+) -> CliResult {
     let mut exit = Exit::Success;
-    for (index, done) in all.iter().enumerate() {
+    for (index, object) in all.iter().enumerate() {
         let printed = Printed {
-            rendered: &done.rendered,
-            sources: job.sources,
+            rendered: &object.rendered,
+            sources: context.sources,
             shape: args.shape.into(),
             provenance: args.provenance,
         };
         let text = match args.format {
-            _ if args.diff => changes::document(&done.rendered, job.sources)
+            _ if args.diff => changes::document(&object.rendered, context.sources)
                 .text(io.look(io.color(io.stdout_terminal, args.display.color))),
             RenderFormat::Yaml => report::yaml(&printed)?,
             RenderFormat::Json => report::json(&printed)?,
         };
-        let between = match args.format {
+        let separator = match args.format {
             _ if index == 0 => "",
             _ if args.diff => "\n",
             RenderFormat::Yaml => "---\n",
             RenderFormat::Json => "",
         };
-        io.stdout.write_all(between.as_bytes())?;
+        io.stdout.write_all(separator.as_bytes())?;
         io.stdout.write_all(text.as_bytes())?;
     }
     io.stdout.flush()?;
-    for done in all {
-        if done.errors > 0 || !done.rendered.parent.item.shape.is_empty() {
+    for object in all {
+        if object.errors > 0 || !object.rendered.parent.item.shape.is_empty() {
             exit = Exit::Findings;
         }
-        remark(done, job, args, io);
+        print_diagnostics(object, context, args, io);
     }
     Ok(exit)
 }
 
-/// The remark on an object beside the printed result.
-fn remark(done: &Done<'_>, job: &Job<'_>, args: &RenderArgs, io: &mut Io<'_>) {
-    let (rendered, name) = (&done.rendered, job.name(done.rendered.item));
+/// Prints the notes and errors of an object to stderr.
+fn print_diagnostics(
+    object: &RenderedObject<'_>,
+    context: &RenderContext<'_>,
+    args: &RenderArgs,
+    io: &mut Io<'_>,
+) {
+    let (rendered, name) = (&object.rendered, context.name(object.rendered.item));
     if !args.display.quiet {
-        note(rendered, &name, job, args.diff, io);
+        print_notes(rendered, &name, context, args.diff, io);
     }
     let objects = [rendered.item, rendered.parent.item];
     objects
         .into_iter()
-        .for_each(|item| input_errors::of_shape(item, job.sources, io));
-    if done.errors > 0 {
-        let errors = messages::count(done.errors, "error");
+        .for_each(|item| input_errors::of_shape(item, context.sources, io));
+    if object.errors > 0 {
+        let errors = messages::count(object.errors, "error");
         io.complain(&format!(
-            "{name}: the server refuses the object with {errors}, and writes no \
-            status; `cpcap lint` shows why"
+            "{name}: the API server would reject the object with {errors}; run `cpcap lint` for \
+             details"
         ));
     }
 }
 
-/// Notes on choices, gaps and dropped versions.
-fn note(rendered: &Rendered<'_, '_>, name: &str, job: &Job<'_>, diff: bool, io: &mut Io<'_>) {
+/// Reports the chosen parent, an omitted `providerConfig` and dropped versions.
+fn print_notes(
+    rendered: &Rendered<'_, '_>,
+    name: &str,
+    context: &RenderContext<'_>,
+    diff: bool,
+    io: &mut Io<'_>,
+) {
     if rendered.namesakes > 0 {
         let (parent, file) = (
             *rendered.parent.item.object.meta.name,
-            job.sources.get(rendered.parent.item.file).name(),
+            context.sources.get(rendered.parent.item.file).name(),
         );
         io.complain(&format!(
-            "{name}: {} CloudProfiles have the name `{parent}`; cpcap takes the nearest, in {file}",
+            "{name}: {} CloudProfiles are named `{parent}`; using the nearest one, in {file}",
             rendered.namesakes + 1
         ));
     }
     if rendered.provider_part == ProviderPart::Unknown && !diff {
         io.complain(&format!(
-            "{name}: cpcap leaves out `providerConfig`, which it cannot merge like the provider \
-             extension"
+            "{name}: `providerConfig` is omitted, because cpcap cannot merge it for this provider"
         ));
     }
-    if let Some(dropped) = dropped(&rendered.dropped) {
+    if let Some(dropped) = describe_dropped(&rendered.dropped) {
         io.complain(&format!(
-            "{name}: the server first drops {dropped} at {}",
-            job.settings.now
+            "{name}: the API server drops {dropped} at {}",
+            context.settings.now
         ));
     }
 }
 
-fn dropped(dropped: &Dropped) -> Option<String> {
+fn describe_dropped(dropped: &Dropped) -> Option<String> {
     let count = |number: usize, what: &str| (number > 0).then(|| messages::count(number, what));
     let parts = [
         count(dropped.kubernetes.len(), "Kubernetes version"),

@@ -1,33 +1,35 @@
-//! `cpcap report`: from profiles to pages in a directory.
+//! `cpcap report`: writes an HTML report.
 
 pub(in crate::cli) mod args;
 mod site;
-mod unknown;
+mod validation_gaps;
 
-use crate::analysis::landscape::Landscape;
 use crate::analysis::landscape::pairing::Stored;
+use crate::analysis::landscape::{Item, Landscape};
 use crate::analysis::messages::count;
-use crate::analysis::resolution::usable::ProfileName;
+use crate::analysis::resolution::parents::Parents;
+use crate::analysis::resolution::usable::{ProfileName, Usable};
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
+use crate::base::source::Sources;
 use crate::check::lint::{describe_uncertainty, lint_snapshot};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::{CliError, CliResult, Exit, Io, input_errors, settings};
+use crate::cli::{CliError, CliResult, Exit, Io, input_errors, progress, settings};
 use crate::ops::maintain::calendar;
 use crate::output::findings::summary;
 use crate::output::pages::{self, Entry, Options, ProfilePage, Told};
 use crate::output::views::table::{self, Filters, Kind, Subject};
 
 use args::ReportArgs;
-use unknown::unknown;
+use validation_gaps::find_gaps;
 
 pub(in crate::cli) fn run(args: &ReportArgs, io: &mut Io<'_>) -> CliResult {
     if args.output.as_os_str() == "-" {
         return Err(CliError::usage(
-            "a report is several files; name a directory for -o, such as `site/`",
+            "a report cannot be written to stdout; specify a directory, as in `-o site/`",
         ));
     }
     let request = InputRequest {
@@ -60,13 +62,13 @@ fn execute(
         answers: true,
         ..loaded.settings.clone()
     };
-    let (landscape, parents) = (snapshot.input, snapshot.parents());
+
     let outcome = lint_snapshot(
         snapshot,
         Landscape::empty(),
         &Stored::default(),
         &settings,
-        &mut |_, _| {},
+        &mut progress::set_count,
     );
     let filters = Filters::default();
     let options = Options {
@@ -75,57 +77,24 @@ fn execute(
         now,
         quiet: args.quiet,
     };
-    let first = table::Options {
-        kind: options.kind,
-        expand: false,
-        now,
-    };
-    // Pages borrow the profiles that they are built from.
-    let profiles: Vec<_> = landscape
+    let uses = snapshot.uses(now);
+    let profiles = snapshot
+        .input
         .items
         .iter()
-        .filter(|item| loaded.selection.includes(item))
-        .filter(|item| item.body.profile().is_some())
-        .map(|item| (item, snapshot.profile_for(item)))
-        .collect();
-    let uses = snapshot.uses(now);
+        .filter(|item| item.body.profile().is_some() && loaded.selection.includes(item));
     let mut entries = Vec::new();
-    for (item, profile) in &profiles {
-        if let Err(reason) = profile {
-            problems.report(reason);
-        }
-        let unknown = unknown(item, profile.as_ref().copied(), parents, sources);
-        let subject = |name| Subject {
-            file: sources.get(item.file).name(),
-            document: item.document.index,
-            name,
-        };
-        let (page, calendar) = match (unknown.untold(), profile) {
-            (None, Ok(profile)) => {
-                let subject = subject(profile.name());
-                let written = profile.written(parents, sources);
-                let first = table::of_profile(profile, subject, &filters, first);
-                let page = ProfilePage::new(profile, &written, subject, first, options);
-                let calendar = calendar(profile, now, (Time::MIN, Time::MAX), sources);
-                (page, Some(calendar))
-            }
-            (why, _) => {
-                let alone = ProfileName {
-                    kind: item.object.kind,
-                    namespace: item.object.namespace(),
-                    name: *item.object.meta.name,
-                    parent: None,
-                };
-                let why = why.unwrap_or_default().to_owned();
-                (ProfilePage::untold(subject(alone), why), None)
-            }
-        };
-        entries.push(Entry {
+    for item in profiles {
+        let profile = snapshot
+            .profile_for(item)
+            .inspect_err(|reason| problems.report(reason));
+        entries.push(build_entry(
             item,
-            page,
-            calendar,
-            unknown: unknown.all(),
-        });
+            profile.as_ref().copied(),
+            snapshot.parents(),
+            sources,
+            options,
+        ));
     }
     let pages = entries.len();
     for tie in &snapshot.ties().all {
@@ -139,20 +108,20 @@ fn execute(
     if pages == 0 {
         if unread.is_empty() && loaded.failures.is_empty() {
             io.complain(
-                "the inputs have no CloudProfile; `cpcap lint --verbose` names skipped documents",
+                "the input has no CloudProfile; `cpcap lint --verbose` lists skipped documents",
             );
         }
 
         return Ok(Exit::Failure);
     }
     unread.splice(0..0, loaded.failures.iter().map(input_errors::of_failure));
-    let told = Told {
+    let contents = Told {
         entries,
         outcome: &outcome,
         uses: &uses,
         unread: &unread,
     };
-    let files = pages::report(told, sources, options);
+    let files = pages::report(contents, sources, options);
     let name = args.output.display().to_string();
     let name = name.trim_end_matches('/');
     site::write(&io.cwd.join(&args.output), name, &files)?;
@@ -161,13 +130,75 @@ fn execute(
         drop(writeln!(io.stderr, "{}", summary(&outcome.summary)));
         drop(writeln!(
             io.stderr,
-            "wrote the pages of {pages}: {name}/index.html"
+            "wrote a report for {pages}: {name}/index.html"
         ));
     }
     let deny = settings::deny(&args.settings, loaded.reader.found());
-    Ok(if outcome.findings.iter().any(|of| of.severity >= deny) {
-        Exit::Findings
-    } else {
-        Exit::Success
-    })
+    Ok(
+        if outcome
+            .findings
+            .iter()
+            .any(|finding| finding.severity >= deny)
+        {
+            Exit::Findings
+        } else {
+            Exit::Success
+        },
+    )
+}
+
+/// Builds the page of a profile. If the profile is unusable, the page explains why.
+fn build_entry<'a>(
+    item: &'a Item<'a>,
+    profile: Result<&'a Usable<'a>, &Uncertainty<'_>>,
+    parents: &'a Parents<'a>,
+    sources: &'a Sources,
+    options: Options<'_>,
+) -> Entry<'a, 'a> {
+    let gaps = find_gaps(item, profile, parents, sources);
+    let subject = |name| Subject {
+        file: sources.get(item.file).name(),
+        document: item.document.index,
+        name,
+    };
+    let (page, calendar) = match (gaps.unusable_reason(), profile) {
+        (None, Ok(profile)) => {
+            let subject = subject(profile.name());
+            let written = profile.written(parents, sources);
+            let table_options = table::Options {
+                kind: options.kind,
+                expand: false,
+                now: options.now,
+            };
+            let matrix = table::of_profile(profile, subject, options.filters, table_options);
+            let page = ProfilePage::new(profile, &written, subject, matrix, options);
+            (
+                page,
+                Some(calendar(
+                    profile,
+                    options.now,
+                    (Time::MIN, Time::MAX),
+                    sources,
+                )),
+            )
+        }
+        (reason, _) => {
+            let name = ProfileName {
+                kind: item.object.kind,
+                namespace: item.object.namespace(),
+                name: *item.object.meta.name,
+                parent: None,
+            };
+            (
+                ProfilePage::untold(subject(name), reason.unwrap_or_default().to_owned()),
+                None,
+            )
+        }
+    };
+    Entry {
+        item,
+        page,
+        calendar,
+        unknown: gaps.into_messages(),
+    }
 }

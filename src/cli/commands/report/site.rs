@@ -1,5 +1,4 @@
-//! The directory of a report. cpcap changes nothing in it that it did not write: a list there names
-//! its files.
+//! Writes a report directory. A manifest lists the generated files, and no others are modified.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -10,103 +9,106 @@ use std::time::Duration;
 use crate::cli::disk::{self, is_half, reason};
 use crate::cli::{CliError, CliResult};
 
-/// The file that names the files of a report.
-const LIST: &str = ".cpcap-report";
-/// Its first line.
-const HEAD: &str = "# cpcap report wrote these files, and the next one replaces them.";
+const MANIFEST_FILE: &str = ".cpcap-report";
+/// Identifies the manifest. Changing it would make existing reports unrecognisable.
+const MANIFEST_HEADER: &str = "# cpcap report wrote these files, and the next one replaces them.";
 
-/// Writes the files of a report, and removes those of the last one that it no longer has.
-///
-/// # Errors
-/// Why it could not, as a sentence.
+/// Writes `files`, and removes the obsolete files of the previous report.
 pub(super) fn write(dir: &Path, name: &str, files: &BTreeMap<String, String>) -> CliResult<()> {
     if fs::symlink_metadata(dir).is_ok()
         && fs::metadata(dir).is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
     {
         return Err(CliError::usage(format!(
-            "{name} is a link to nothing; make what it leads to, or name another directory"
+            "{name} is a broken symlink; create its target or choose another directory"
         )));
     }
     if dir.exists() && !dir.is_dir() {
         return Err(CliError::usage(format!(
-            "cannot write {name}: it is a file; name a directory"
+            "cannot write {name}: not a directory"
         )));
     }
     fs::create_dir_all(dir).map_err(|error| CliError::write(name, error))?;
-    let own = own(dir).map_err(|error| CliError::write(name, error))?;
-    let Some(own) = own else {
+    let generated_files = generated_files(dir).map_err(|error| CliError::write(name, error))?;
+    let Some(generated_files) = generated_files else {
         return Err(CliError::usage(format!(
-            "{name} is not empty, and no report of cpcap; name a new or an empty directory"
+            "{name} is not empty and does not contain a cpcap report; choose a new or empty directory"
         )));
     };
-    if let Some(foreign) = files
-        .keys()
-        .find(|file| !own.contains(*file) && fs::symlink_metadata(dir.join(file)).is_ok())
-    {
+    if let Some(foreign) = files.keys().find(|file| {
+        !generated_files.contains(*file) && fs::symlink_metadata(dir.join(file)).is_ok()
+    }) {
         return Err(CliError::usage(format!(
-            "{name} has a file {foreign} that cpcap did not write; move it, or name another \
-             directory"
+            "{name}/{foreign} was not created by cpcap; move it or choose another directory"
         )));
     }
-    // The list comes first: what is written from here on is known to be of cpcap.
-    let all: BTreeSet<&String> = own.iter().chain(files.keys()).collect();
-    put(dir, LIST, &list(&all)).map_err(|error| CliError::write(name, error))?;
+    // Update the manifest first, so that an interrupted run leaves no unlisted files.
+    let all: BTreeSet<&String> = generated_files.iter().chain(files.keys()).collect();
+    write_file(dir, MANIFEST_FILE, &format_manifest(&all))
+        .map_err(|error| CliError::write(name, error))?;
     for (file, text) in files {
-        put(dir, file, text).map_err(|error| CliError::write(format!("{name}/{file}"), error))?;
+        write_file(dir, file, text)
+            .map_err(|error| CliError::write(format!("{name}/{file}"), error))?;
     }
-    for old in own.iter().filter(|file| !files.contains_key(*file)) {
+    for old in generated_files
+        .iter()
+        .filter(|file| !files.contains_key(*file))
+    {
         match fs::remove_file(dir.join(old)) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
                 return Err(CliError::usage(format!(
-                    "cannot remove {name}/{old} of the last report: {}",
+                    "cannot remove the obsolete page {name}/{old}: {}",
                     reason(&error)
                 )));
             }
             _ => {}
         }
     }
-    put(dir, LIST, &list(&files.keys().collect())).map_err(|error| CliError::write(name, error))?;
-    remove_halves(dir).map_err(|error| CliError::write(name, error))
+    write_file(
+        dir,
+        MANIFEST_FILE,
+        &format_manifest(&files.keys().collect()),
+    )
+    .map_err(|error| CliError::write(name, error))?;
+    remove_stale_temporary_files(dir).map_err(|error| CliError::write(name, error))
 }
 
-/// How long ago the run must have ended that left a file in the middle: another one may be at work,
-/// and the numbers of processes say nothing about those of other machines and containers.
-const LEFT: Duration = Duration::from_secs(60 * 60);
+/// The age at which a temporary file counts as abandoned. Its process ID cannot be used for this,
+/// because a concurrent run may be in another container or on another machine.
+const STALE_AFTER: Duration = Duration::from_secs(60 * 60);
 
-/// Removes what runs left that ended in the middle of a file.
-fn remove_halves(dir: &Path) -> io::Result<()> {
-    // The list has just been written, and its disk has one clock.
-    let now = fs::metadata(dir.join(LIST))?.modified()?;
+/// Removes the temporary files of interrupted runs.
+fn remove_stale_temporary_files(dir: &Path) -> io::Result<()> {
+    // Use the file system's clock, which may differ from ours. The manifest was just written.
+    let now = fs::metadata(dir.join(MANIFEST_FILE))?.modified()?;
     for entry in fs::read_dir(dir)? {
         let entry = entry?;
         if !is_half(&entry.file_name()) {
             continue;
         }
-        // Another run may give it its name meanwhile.
-        let Ok(about) = entry.metadata() else {
+        // A concurrent run may have renamed the file.
+        let Ok(metadata) = entry.metadata() else {
             continue;
         };
-        let age = now.duration_since(about.modified()?).unwrap_or_default();
-        if about.is_file() && age >= LEFT {
+        let age = now.duration_since(metadata.modified()?).unwrap_or_default();
+        if metadata.is_file() && age >= STALE_AFTER {
             fs::remove_file(entry.path())?;
         }
     }
     Ok(())
 }
 
-/// The files that an earlier report wrote: none in an empty directory; nothing for a directory of
-/// somebody else.
-fn own(dir: &Path) -> io::Result<Option<BTreeSet<String>>> {
-    match fs::read_to_string(dir.join(LIST)) {
+/// Returns the files of the previous report, or `None` if `dir` is neither empty nor a report.
+fn generated_files(dir: &Path) -> io::Result<Option<BTreeSet<String>>> {
+    match fs::read_to_string(dir.join(MANIFEST_FILE)) {
         Ok(text) => {
             let mut lines = text.lines();
-            let is_list = lines.next() == Some(HEAD);
-            // Only names as cpcap writes them: a list that was changed leads nowhere else.
-            let names = lines.filter(|line| is_name(line)).map(str::to_owned);
-            Ok(is_list.then(|| names.collect()))
+            let has_header = lines.next() == Some(MANIFEST_HEADER);
+            // Accept only page names, so that an edited manifest cannot delete other files.
+            let names = lines.filter(|line| is_page_name(line)).map(str::to_owned);
+            Ok(has_header.then(|| names.collect()))
         }
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
-            // A run that ended before its list was complete has left nothing else.
+            // A run that was killed before writing the manifest leaves only temporary files.
             for entry in fs::read_dir(dir)? {
                 if !is_half(&entry?.file_name()) {
                     return Ok(None);
@@ -118,16 +120,16 @@ fn own(dir: &Path) -> io::Result<Option<BTreeSet<String>>> {
     }
 }
 
-fn is_name(name: &str) -> bool {
+fn is_page_name(name: &str) -> bool {
     let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '.';
     name.ends_with(".html") && !name.starts_with('.') && name.chars().all(is_plain)
 }
 
-fn list(files: &BTreeSet<&String>) -> String {
+fn format_manifest(files: &BTreeSet<&String>) -> String {
     let names: String = files.iter().map(|file| format!("{file}\n")).collect();
-    format!("{HEAD}\n{names}")
+    format!("{MANIFEST_HEADER}\n{names}")
 }
 
-fn put(dir: &Path, name: &str, text: &str) -> io::Result<()> {
+fn write_file(dir: &Path, name: &str, text: &str) -> io::Result<()> {
     disk::put(&dir.join(name), text.as_bytes(), None)
 }

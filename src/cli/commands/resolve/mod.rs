@@ -1,4 +1,4 @@
-//! `cpcap resolve`: what the server makes of the Shoots among the inputs.
+//! `cpcap resolve`: shows Shoots after defaulting.
 
 pub(in crate::cli) mod args;
 
@@ -58,11 +58,11 @@ fn execute(
         for reason in resolved.unanswered.iter().chain(incomplete) {
             problems.report(&reason.clone().into());
         }
-        tell(resolved, args, (sources, settings.now), io)
+        report_results(resolved, args, (sources, settings.now), io)
     })
 }
 
-fn tell(
+fn report_results(
     resolved: &Resolved<'_>,
     args: &ResolveArgs,
     (sources, now): (&Sources, Time),
@@ -70,23 +70,26 @@ fn tell(
     io: &mut Io<'_>,
 ) -> CliResult {
     if resolved.shoots.is_empty() && resolved.unanswered.is_empty() {
-        return Err(CliError::input("the inputs have no Shoot"));
+        return Err(CliError::input("the input has no Shoot"));
     }
     shoots::complain_of_shapes(&resolved.profiles, sources, io);
-    // A Shoot that is written out has everything filled in.
+    // Only fully defaulted Shoots are printed as manifests.
     let views: Vec<&ShootView<'_>> = resolved
         .shoots
         .iter()
         .filter(|view| !args.write || view.unread.is_none())
         .collect();
-    let mut whole = true;
-    let mut texts = Vec::new();
+    let mut is_complete = true;
+    let mut manifests = Vec::new();
     for view in views.iter().filter(|_| args.write) {
         match view.written() {
-            Ok(text) => texts.push(text),
-            Err(why) => {
-                io.complain(&format!("{}: Shoot `{}` {why}", view.place.file, view.name));
-                whole = false;
+            Ok(text) => manifests.push(text),
+            Err(reason) => {
+                io.complain(&format!(
+                    "{}: Shoot `{}` {reason}",
+                    view.place.file, view.name
+                ));
+                is_complete = false;
             }
         }
     }
@@ -95,21 +98,21 @@ fn tell(
         return Ok(Exit::Failure);
     }
     if args.write {
-        io.stdout.write_all(texts.join("---\n").as_bytes())?;
-        for refusal in views.iter().flat_map(|view| &view.refusals) {
+        io.stdout.write_all(manifests.join("---\n").as_bytes())?;
+        for rejection in views.iter().flat_map(|view| &view.refusals) {
             io.complain(&format!(
-                "the server refuses {}: {}",
-                refusal.field, refusal.message
+                "the API server would reject {}: {}",
+                rejection.field, rejection.message
             ));
         }
     } else {
         print(args, &resolved.shoots, now, io)?;
     }
-    whole &= !views
+    is_complete &= !views
         .iter()
         .any(|view| matches!(view.admitted, Admitted::Unknown(_)));
     Ok(shoots::exit(
-        whole,
+        is_complete,
         views.iter().any(|view| !view.refusals.is_empty()),
     ))
 }

@@ -1,4 +1,4 @@
-//! `cpcap rules` and `cpcap schema`: what cpcap checks and what it prints, for people and programs.
+//! `cpcap rules`: lists the lint rules.
 
 pub(in crate::cli) mod args;
 

@@ -24,7 +24,7 @@ pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
         writeln!(io.stdout)?;
         return Ok(Exit::Success);
     };
-    // The schema describes the output, not an input: parts that may be left out are not required.
+    // Describe the serialised form, in which skipped fields are optional.
     let generator = SchemaSettings::draft2020_12()
         .for_serialize()
         .into_generator();
@@ -48,21 +48,21 @@ pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
         SchemaOf::Rules => generator.into_root_schema_for::<views::rules::RuleList<'static>>(),
         SchemaOf::Baseline => generator.into_root_schema_for::<Written>(),
         SchemaOf::Config => config_schema(),
-        // The settings are those of a file, where most may be left out.
+        // The settings use the configuration file's schema, in which most keys are optional.
         SchemaOf::Settings => {
             let generator = SchemaSettings::draft2020_12().into_generator();
             generator.into_root_schema_for::<views::config::SettingsReport<'static>>()
         }
         SchemaOf::Table => generator.into_root_schema_for::<views::table::Tables<'static>>(),
     };
-    RecursiveTransform(flowing_description).transform(&mut schema);
+    RecursiveTransform(unwrap_description).transform(&mut schema);
     serde_json::to_writer_pretty(&mut *io.stdout, &schema)?;
     writeln!(io.stdout)?;
     Ok(Exit::Success)
 }
 
-/// A description comes from a comment; the line ends of the source code are not part of it.
-fn flowing_description(schema: &mut schemars::Schema) {
+/// Removes the line breaks that descriptions inherit from doc comments.
+fn unwrap_description(schema: &mut schemars::Schema) {
     if let Some(serde_json::Value::String(text)) = schema.get_mut("description") {
         let paragraphs: Vec<String> = text
             .split("\n\n")
@@ -92,8 +92,8 @@ fn config_schema() -> schemars::Schema {
             selectors["anyOf"] = serde_json::json!([{"$ref": "#/$defs/Selector"}, {"type": "array", "items": {"$ref": "#/$defs/Selector"}}]);
         }
         definitions.insert("Selector".to_owned(), selector);
-        if let Some(one) = definitions.get_mut("Override") {
-            one["properties"]["severity"]["propertyNames"] =
+        if let Some(overrides) = definitions.get_mut("Override") {
+            overrides["properties"]["severity"]["propertyNames"] =
                 serde_json::json!({"$ref": "#/$defs/Selector"});
         }
     }

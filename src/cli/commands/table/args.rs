@@ -9,7 +9,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::cli::flags::{
     ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs,
 };
-use crate::cli::values;
+use crate::cli::values::{self, ImageSelector};
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::output::views::table::{Filters, Kind};
@@ -68,8 +68,8 @@ pub(in crate::cli) struct TableArgs {
     /// Filter by image name or glob, or by NAME:VERSION.
     ///
     /// Takes a comma-separated list. Can be repeated.
-    #[arg(long, short = 'i', value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::parse, help_heading = "Filters")]
-    pub image: Vec<NamePattern>,
+    #[arg(long, short = 'i', value_name = "NAME", value_delimiter = ',', value_parser = ImageSelector::parse, help_heading = "Filters")]
+    pub image: Vec<ImageSelector>,
     /// Filter by image version, version prefix or glob.
     ///
     /// Takes a comma-separated list. Can be repeated.
@@ -177,8 +177,8 @@ impl TableArgs {
     pub fn filters(&self) -> Filters {
         Filters {
             machine_types: self.machine_type.clone(),
-            images: self.image.clone(),
-            versions: self.version.clone(),
+            images: ImageSelector::names(&self.image),
+            versions: ImageSelector::versions(&self.image, &self.version),
             classifications: self.classification.clone(),
             architecture: self.architecture.clone(),
             usable: self.usable,

@@ -1,5 +1,4 @@
-//! `cpcap table`: which machine types and image versions of a profile fit, and what is available
-//! where.
+//! `cpcap table`: prints compatibility and availability matrices.
 
 pub(crate) mod args;
 
@@ -19,20 +18,22 @@ use args::{MatrixFormat, TableArgs};
 
 pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
     let filters = args.filters();
-    if let Some((flag, why)) = filters.out_of_place(args.kind()) {
-        return Err(CliError::usage(format!("{flag} has no effect here: {why}")));
+    if let Some((flag, reason)) = filters.out_of_place(args.kind()) {
+        return Err(CliError::usage(format!(
+            "{flag} has no effect here: {reason}"
+        )));
     }
     if args.ascii && args.format == MatrixFormat::Html {
         return Err(CliError::usage(
-            "--ascii has no effect here: browsers show all signs of a page",
+            "--ascii has no effect here: HTML reports always use Unicode symbols",
         ));
     }
     if args.expand && args.format == MatrixFormat::Html {
         return Err(CliError::usage(
-            "--expand has no effect here: `Each name` on the page gives each its own row",
+            "--expand has no effect here: the HTML report has its own control for grouping",
         ));
     }
-    // Without `=` the word reads as a path.
+    // Without `=`, the value of `--availability` is parsed as a path.
     if args.availability.is_some()
         && let Some(word) = args
             .paths
@@ -42,7 +43,7 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
         && !io.cwd.join(word).exists()
     {
         return Err(CliError::usage(format!(
-            "there is no file `{word}`; did you mean `--availability={word}`?"
+            "no file named `{word}`; did you mean `--availability={word}`?"
         )));
     }
     let request = InputRequest {
@@ -72,25 +73,25 @@ fn execute(
 ) -> CliResult {
     let (sources, filters) = (&loaded.sources, args.filters());
 
-    let (mut profiles, mut complaints) = (Vec::new(), Vec::new());
+    let (mut profiles, mut errors) = (Vec::new(), Vec::new());
     for item in snapshot.input.items.iter().filter(|item| {
         item.body.profile().is_some() && item.document.readable() && loaded.selection.includes(item)
     }) {
         match snapshot.profile_for(item) {
             Ok(profile) => match input_errors::explain_unusable(profile, sources) {
-                Some(why) => complaints.push(why),
+                Some(reason) => errors.push(reason),
                 None => profiles.push(profile),
             },
             Err(reason) => problems.report(&reason),
         }
     }
-    let none = profiles.is_empty()
-        && complaints.is_empty()
+    let no_profiles = profiles.is_empty()
+        && errors.is_empty()
         && problems.is_empty()
         && loaded.failures.is_empty();
-    if none {
-        complaints.push(
-            "the inputs have no CloudProfile; `cpcap lint --verbose` names skipped documents"
+    if no_profiles {
+        errors.push(
+            "the input has no CloudProfile; `cpcap lint --verbose` lists skipped documents"
                 .to_owned(),
         );
     }
@@ -103,7 +104,7 @@ fn execute(
     let mut empty = Vec::new();
     let options = table::Options {
         kind: args.kind(),
-        // Spreadsheets group for themselves, and pages unfold what is together.
+        // Spreadsheets and the HTML report have their own grouping controls.
         expand: match args.format {
             MatrixFormat::Csv => true,
             MatrixFormat::Html => false,
@@ -122,7 +123,7 @@ fn execute(
         match table::of_profile(profile, subject, &filters, options) {
             Ok(sheet) => sheets.push((profile, *written, sheet)),
             Err(reason) => empty.push(format!(
-                "nothing to show of {} `{}` in {}: {reason}",
+                "nothing to show for {} `{}` in {}: {reason}",
                 name.kind.as_str(),
                 name.qualified(),
                 subject.file
@@ -134,10 +135,10 @@ fn execute(
         print(args, sheets, &filters, options, io)?;
     }
     if unmatched.is_empty() {
-        complaints.extend(empty);
+        errors.extend(empty);
     }
-    for complaint in complaints.iter().chain(&unmatched) {
-        io.complain(complaint);
+    for error in errors.iter().chain(&unmatched) {
+        io.complain(error);
     }
     Ok(if shown == 0 || !unmatched.is_empty() {
         Exit::Failure
@@ -146,32 +147,32 @@ fn execute(
     })
 }
 
-/// The first tables of profiles, and the profiles before the server filled anything in.
-type Sheets<'p, 't> = Vec<(&'p Usable<'t>, &'p CloudProfile<'t>, Sheet<'t>)>;
+/// Each profile after and before defaulting, with its table.
+type ProfileTables<'p, 't> = Vec<(&'p Usable<'t>, &'p CloudProfile<'t>, Sheet<'t>)>;
 
 fn print<'t>(
     args: &TableArgs,
-    all: Sheets<'_, 't>,
+    tables: ProfileTables<'_, 't>,
     filters: &Filters,
     options: table::Options,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     let ascii = args.ascii;
-    let sheets = |all: Sheets<'_, 't>| -> Vec<Sheet<'t>> {
-        all.into_iter().map(|(_, _, sheet)| sheet).collect()
+    let sheets = |tables: ProfileTables<'_, 't>| -> Vec<Sheet<'t>> {
+        tables.into_iter().map(|(_, _, sheet)| sheet).collect()
     };
     let text = match args.format {
         MatrixFormat::Table => {
             let width = io.look(false).width;
-            let document = table::text(&sheets(all), Look { width, ascii });
+            let document = table::text(&sheets(tables), Look { width, ascii });
             io.page(document, args.display.quiet, args.display.color)
         }
         MatrixFormat::Markdown => {
-            let document = table::markdown(&sheets(all), ascii);
+            let document = table::markdown(&sheets(tables), ascii);
             document.quiet(args.display.quiet).markdown()
         }
-        MatrixFormat::Csv => return table::write_csv(&sheets(all), io.stdout),
-        MatrixFormat::Json => return io.json(&table::json(&sheets(all), options.now)),
+        MatrixFormat::Csv => return table::write_csv(&sheets(tables), io.stdout),
+        MatrixFormat::Json => return io.json(&table::json(&sheets(tables), options.now)),
         MatrixFormat::Html => {
             let options = pages::Options {
                 kind: options.kind,
@@ -183,7 +184,7 @@ fn print<'t>(
                 let subject = first.subject;
                 ProfilePage::new(profile, written, subject, Ok(first), options)
             };
-            let pages = all.into_iter().map(page).collect();
+            let pages = tables.into_iter().map(page).collect();
             pages::profiles(pages, Start::default(), options)
         }
     };

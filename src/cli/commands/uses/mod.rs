@@ -1,4 +1,4 @@
-//! `cpcap uses`: who uses what of the profiles among the inputs.
+//! `cpcap uses`: shows which objects use each entry of a profile.
 
 pub(crate) mod args;
 
@@ -51,7 +51,7 @@ fn execute(
         profile.asked &= loaded.selection.includes(profile.item);
     }
     let items = snapshot.objects();
-    let is_clear = report_ambiguities(&uses, snapshot, problems, io);
+    let is_unambiguous = report_ambiguities(&uses, snapshot, problems, io);
     problems.report_invalid_references(snapshot);
     // An unparsable Shoot is already reported as an input problem.
     for item in items
@@ -62,9 +62,9 @@ fn execute(
             problems.report(&Uncertainty::UnreadableField(item, path));
         }
     }
-    let asked = uses.profiles.iter().any(|profile| profile.asked);
+    let selected = uses.profiles.iter().any(|profile| profile.asked);
     if items.iter().any(|item| first_unread(item).is_some()) {
-        leave_out_unread(&mut uses, snapshot);
+        drop_incomplete_results(&mut uses, snapshot);
     }
     let found = uses.profiles.iter().any(|profile| profile.asked);
     if found {
@@ -78,13 +78,10 @@ fn execute(
             },
             io,
         )?;
-    } else if loaded.failures.is_empty() && !asked {
-        io.complain(
-            "the inputs have no CloudProfile and no NamespacedCloudProfile; name one, or a \
-             directory with some",
-        );
+    } else if loaded.failures.is_empty() && !selected {
+        io.complain("the input has no CloudProfile or NamespacedCloudProfile");
     }
-    Ok(if found && is_clear {
+    Ok(if found && is_unambiguous {
         Exit::Success
     } else {
         Exit::Failure
@@ -99,10 +96,10 @@ fn report_ambiguities(
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> bool {
-    let asked = || uses.profiles.iter().filter(|of| of.asked);
+    let selected = || uses.profiles.iter().filter(|profile| profile.asked);
     let is_shown = |item: &Item<'_>| {
-        asked().any(|of| {
-            let mut all = std::iter::once(of.item).chain(of.children.iter().copied());
+        selected().any(|profile| {
+            let mut all = std::iter::once(profile.item).chain(profile.children.iter().copied());
             all.any(|known| known.standing() == item.standing())
         })
     };
@@ -114,38 +111,42 @@ fn report_ambiguities(
     {
         problems.report(&Uncertainty::AmbiguousProfile(tie));
     }
-    // Where nobody asked about the nearer profile, its Shoots may be meant.
-    let has_them =
-        |of: &ProfileUses<'_>| !of.asked && of.shoots.iter().any(|of| of.through.is_none());
-    let are_elsewhere = |of: &&ProfileUses<'_>| {
-        let mut others = uses.profiles.iter().filter(|other| has_them(other));
-        others.any(|other| other.item.key() == of.item.key())
-            && shoots_near(of.item, snapshot.objects(), snapshot.sources)
+    // If the nearer profile is only context, the user probably expects its Shoots to be counted.
+    let is_context_with_shoots = |profile: &ProfileUses<'_>| {
+        !profile.asked && profile.shoots.iter().any(|shoot| shoot.through.is_none())
+    };
+    let is_shadowed = |profile: &&ProfileUses<'_>| {
+        let mut others = uses
+            .profiles
+            .iter()
+            .filter(|other| is_context_with_shoots(other));
+        others.any(|other| other.item.key() == profile.item.key())
+            && shoots_near(profile.item, snapshot.objects(), snapshot.sources)
                 .next()
                 .is_none()
     };
-    let doubts: Vec<String> = asked()
-        .filter(are_elsewhere)
+    let warnings: Vec<String> = selected()
+        .filter(is_shadowed)
         .map(|profile| messages::elsewhere(profile.item))
         .collect();
-    doubts.iter().for_each(|why| io.complain(why));
-    doubts.is_empty()
+    warnings.iter().for_each(|warning| io.complain(warning));
+    warnings.is_empty()
 }
 
-/// Leaves out what only texts that cpcap read in full say.
-fn leave_out_unread<'a>(uses: &mut Uses<'a>, snapshot: &Snapshot<'a>) {
+/// Removes the results that depend on unreadable fields.
+fn drop_incomplete_results<'a>(uses: &mut Uses<'a>, snapshot: &Snapshot<'a>) {
     for profile in &mut uses.profiles {
         let item = profile.item;
         let parent = snapshot.candidates(item);
-        // What a profile lacks, and what nobody uses of it, only the whole profile says.
+        // Missing and unused entries can only be determined from the complete profile.
         profile.asked &= std::iter::once(item)
             .chain(parent)
             .all(|item| first_unread(item).is_none());
     }
-    // A reference that cpcap could not read may well lead to a profile of the files.
-    uses.dangling.retain(|of| {
+    // An unreadable reference is not necessarily dangling.
+    uses.dangling.retain(|user| {
         let reference = ["spec.parent", "spec.cloudProfile", "spec.cloudProfileName"];
-        !of.name.is_empty() || !of.item.unread.hides_any(reference.map(FieldPath::from))
+        !user.name.is_empty() || !user.item.unread.hides_any(reference.map(FieldPath::from))
     });
 }
 

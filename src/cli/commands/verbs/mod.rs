@@ -1,4 +1,4 @@
-//! `cpcap verbs`: which custom verbs objects need, and who gets them.
+//! `cpcap verbs`: shows the custom RBAC verbs that NamespacedCloudProfiles require.
 
 pub(in crate::cli) mod args;
 
@@ -107,7 +107,7 @@ fn execute(
     if needs.is_empty() && loaded.failures.is_empty() && broken.is_empty() {
         input_errors::of_nothing(landscape, io);
     } else if args.rbac && !needs.is_empty() && text.is_empty() {
-        io.complain("the objects need no custom verb: there is nothing to grant");
+        io.complain("no custom verbs are required, so there is nothing to grant");
     }
     Ok(if ambiguous || needs.is_empty() {
         Exit::Failure

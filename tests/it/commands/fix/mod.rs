@@ -432,8 +432,9 @@ fn a_failed_write_does_not_count_as_fixed() {
     let ran = dir.run(&["lint", "--fix", "--format", "compact", "a.yaml", "b.yaml"]);
     assert_eq!(ran.exit.code(), 2);
     assert!(
-        ran.stderr
-            .starts_with("cpcap: cannot write a.yaml: it is read-only; nothing in it is fixed\n"),
+        ran.stderr.starts_with(
+            "cpcap: cannot write a.yaml: the file is read-only; nothing in it is fixed\n"
+        ),
         "{}",
         ran.stderr
     );

@@ -129,7 +129,7 @@ fn memory_grows_with_the_text_alone() {
         let end = String::from_utf8_lossy(&ran.stdout).into_owned();
         super::reads_well(&end);
         assert!(
-            ran.status.success() && !end.contains("does not give"),
+            ran.status.success() && !end.contains("not enough memory"),
             "{args} with {limit} KiB for {size} bytes: {end}"
         );
     }
@@ -148,8 +148,8 @@ fn too_little_memory_is_an_error() {
         assert_eq!(ran.code, Some(2), "{args}: {ran:?}");
         assert!(
             ran.stderr.contains(
-                "cannot read 1 file: 30 MiB of text need about 245 MiB of memory, which the system \
-                 does not give; name fewer files at once, or raise the limit of the process"
+                "cannot read 1 file: not enough memory: 30 MiB of input requires about 245 MiB; \
+                 pass fewer manifests or raise the memory limit"
             ),
             "{args}: {ran:?}"
         );

@@ -148,3 +148,44 @@ fn a_real_pipe_breaks_quietly() {
         }
     }
 }
+
+#[test]
+fn output_to_an_inherited_descriptor_keeps_the_rest_of_the_log() {
+    let dir = Dir::with(&[("a.yaml", super::FAULTY)]);
+    let command = "lint a.yaml -q --now 2026-11-27 -f compact";
+    let findings = dir.run(&super::words(command)).stdout;
+    assert_ne!(findings, "");
+    for (file, descriptor, redirection, kept) in [
+        ("/dev/stdout", 1, ">>", "old\n"),
+        ("/dev/stdout", 1, ">", ""),
+        ("/dev/stderr", 2, ">>", "old\n"),
+        ("/dev/fd/3", 3, ">>", "old\n"),
+        ("log", 1, ">>", "old\n"),
+    ] {
+        dir.write("log", "old\n");
+        let script = format!(
+            "(echo before >&{descriptor}; \"$CPCAP\" {command}={file}; echo after >&{descriptor}) \
+             {descriptor}{redirection} log"
+        );
+        assert!(shell(dir.path(), &script).status().unwrap().success());
+        let log = std::fs::read_to_string(dir.path().join("log")).unwrap();
+        assert_eq!(log, format!("{kept}before\n{findings}after\n"), "{script}");
+    }
+}
+
+/// The input is a FIFO that stays empty until the status line has appeared.
+#[test]
+fn a_slow_command_shows_a_status_line_on_a_terminal_and_clears_it() {
+    let dir = Dir::with(&[("a.yaml", &super::healthy())]);
+    let script = "mkfifo slow; : > log
+        (for _ in $(seq 600); do grep -q working log && break; sleep 0.1; done; cat a.yaml > slow) &
+        CI= TERM=xterm script -qec '\"$CPCAP\" table -f csv slow' /dev/null >> log; cat log";
+    let terminal = super::said(&mut shell(dir.path(), script)).stdout;
+    let (status, output) = terminal.rsplit_once("\r\x1b[K").expect(&terminal);
+    assert!(status.starts_with("\r\x1b[Ktable: working ("), "{status:?}");
+    let expected = dir.run(&["table", "-f", "csv", "a.yaml"]).stdout;
+    assert_eq!(
+        output.replace('\r', ""),
+        expected.replace('\r', "").replace("a.yaml", "slow")
+    );
+}

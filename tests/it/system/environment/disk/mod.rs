@@ -327,8 +327,7 @@ fn files_that_may_not_change() {
         assert_eq!((ran.code, &before), (Some(2), &contents(dir.path())));
         assert!(
             ran.stderr.contains(
-                "cannot write a.yaml: cpcap writes a new file beside it, and the user who runs \
-                 cpcap cannot create files in this directory"
+                "cannot write a.yaml: no permission to create a temporary file in its directory"
             ),
             "{ran:?}"
         );
@@ -344,9 +343,9 @@ fn files_that_may_not_change() {
             let ran = said(&mut user(dir.path(), &script));
             assert_eq!((ran.code, &before), (Some(2), &contents(dir.path())));
             let why = if bits == 0o444 {
-                "it is read-only"
+                "the file is read-only"
             } else {
-                "permission denied: the user who runs cpcap needs access to it"
+                "permission denied for the current user"
             };
             assert!(
                 ran.stderr.contains(&format!("cannot write a.yaml: {why}")),
@@ -418,18 +417,18 @@ fn a_changed_file_keeps_its_owner() {
 fn files_that_are_no_longer_what_they_were() {
     type Meanwhile = (&'static str, fn(&Path));
     const MEANWHILE: [Meanwhile; 4] = [
-        ("it is gone since cpcap read it", |path| {
+        ("the file was deleted after cpcap read it", |path| {
             fs::remove_file(path).unwrap();
         }),
-        ("it has changed since cpcap read it", |path| {
+        ("the file was modified after cpcap read it", |path| {
             let mut file = fs::OpenOptions::new().append(true).open(path).unwrap();
             file.write_all(b"# more\n").unwrap();
         }),
-        ("it is not a file", |path| {
+        ("not a regular file", |path| {
             fs::remove_file(path).unwrap();
             fs::create_dir(path).unwrap();
         }),
-        ("it is read-only", |path| {
+        ("the file is read-only", |path| {
             fs::set_permissions(path, Permissions::from_mode(0o444)).unwrap();
         }),
     ];

@@ -1,4 +1,4 @@
-//! What keeps cpcap from judging the whole of a profile.
+//! Determines which parts of a profile could not be validated.
 
 use crate::analysis::Uncertainty;
 use crate::analysis::landscape::Item;
@@ -11,33 +11,36 @@ use crate::check::lint::describe_uncertainty;
 use crate::cli::input_errors;
 use crate::gardener::provider;
 
-/// The reasons, as sentences.
+/// Messages about the parts of a profile that were not validated.
 #[derive(Debug, Default)]
-pub(super) struct Unknown {
-    /// Why there are no tables of the profile either.
-    tables: Option<String>,
+pub(super) struct ValidationGaps {
+    /// Set if no tables can be shown either.
+    unusable_reason: Option<String>,
     others: Vec<String>,
 }
 
-impl Unknown {
-    pub(super) fn untold(&self) -> Option<&str> {
-        self.tables.as_deref()
+impl ValidationGaps {
+    pub(super) fn unusable_reason(&self) -> Option<&str> {
+        self.unusable_reason.as_deref()
     }
 
-    pub(super) fn all(self) -> Vec<String> {
-        self.tables.into_iter().chain(self.others).collect()
+    pub(super) fn into_messages(self) -> Vec<String> {
+        self.unusable_reason
+            .into_iter()
+            .chain(self.others)
+            .collect()
     }
 }
 
-/// Why the server may refuse a profile although nothing says so.
-pub(super) fn unknown(
+/// Finds the reasons why a profile without findings could still be rejected.
+pub(super) fn find_gaps(
     item: &Item<'_>,
     profile: Result<&Usable<'_>, &Uncertainty<'_>>,
     parents: &Parents<'_>,
     sources: &Sources,
-) -> Unknown {
-    let nothing = |why: String| Unknown {
-        tables: Some(why),
+) -> ValidationGaps {
+    let unusable = |reason: String| ValidationGaps {
+        unusable_reason: Some(reason),
         others: Vec::new(),
     };
     if let Some(error) = item
@@ -50,27 +53,27 @@ pub(super) fn unknown(
             file: item.file,
             span: error.span,
         };
-        return nothing(describe_uncertainty(
+        return unusable(describe_uncertainty(
             &Uncertainty::UnreadableDocument(place),
             sources,
         ));
     }
     let profile = match profile {
         Ok(profile) => profile,
-        Err(reason) => return nothing(describe_uncertainty(reason, sources)),
+        Err(reason) => return unusable(describe_uncertainty(reason, sources)),
     };
-    let tables = input_errors::explain_unusable(profile, sources);
+    let unusable_reason = input_errors::explain_unusable(profile, sources);
     let mut others = Vec::new();
-    let mut both = std::iter::once(profile.item).chain(profile.parent);
+    let mut profile_and_parent = std::iter::once(profile.item).chain(profile.parent);
     let is_unread = |item: &&Item<'_>| {
         let provided = parents.provided(item, sources);
         !provided::unread(item, provided.as_ref()).is_empty()
     };
-    if tables.is_none()
-        && let Some(item) = both.find(is_unread)
+    if unusable_reason.is_none()
+        && let Some(item) = profile_and_parent.find(is_unread)
     {
         others.push(format!(
-            "{}: cpcap could not read all of it; `cpcap lint` says why",
+            "{}: some fields are unreadable; run `cpcap lint` for details",
             messages::object(item)
         ));
     }
@@ -79,5 +82,8 @@ pub(super) fn unknown(
     if !provider_type.is_empty() && extension.and_then(provider::find).is_none() {
         others.push(artifacts::unknown(provider_type));
     }
-    Unknown { tables, others }
+    ValidationGaps {
+        unusable_reason,
+        others,
+    }
 }

@@ -1,0 +1,229 @@
+//! Defines the completion candidates of each option.
+
+use std::ffi::{OsStr, OsString};
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use clap::builder::StyledStr;
+use clap::{Arg, Command, ValueEnum};
+use clap_complete::engine::{
+    ArgValueCandidates, ArgValueCompleter, CompletionCandidate, PathCompleter, ValueCompleter,
+    possible_value_candidates,
+};
+
+use crate::analysis::impact::Kind;
+use crate::base::config::{GATES, NEWEST_MINOR};
+use crate::base::finding::Severity;
+use crate::base::model::lifecycle::Classification;
+use crate::check::rules;
+use crate::cli::Io;
+use crate::cli::commands::completions::command_line::CommandLine;
+use crate::cli::commands::completions::profile_names;
+use crate::cli::commands::diff::git;
+use crate::gardener::provider;
+use crate::output::findings::Format;
+
+/// Attaches candidates to the arguments of `cli`. An option means the same in every subcommand.
+pub(super) fn attach(cli: Command, words: &[OsString], cursor: usize, io: &Io<'_>) -> Command {
+    let line = Arc::new(CommandLine::parse(&cli, words, cursor, io));
+    let from_line = |complete: fn(&CommandLine) -> Vec<CompletionCandidate>| {
+        let line = Arc::clone(&line);
+        ArgValueCandidates::new(move || {
+            let mut already_listed = line.current_list();
+            already_listed.pop();
+            let mut candidates = complete(&line);
+            candidates.retain(|candidate| {
+                !already_listed
+                    .iter()
+                    .any(|item| candidate.get_value() == OsStr::new(item))
+            });
+            candidates
+        })
+    };
+    let commands: Vec<(String, String)> = cli.get_subcommands().map(describe_command).collect();
+    let mut cli = cli.mut_subcommands(|subcommand| {
+        let is_lint = subcommand.get_name() == "lint";
+        subcommand.mut_args(|arg: Arg| match arg.get_long() {
+            Some("machine-type") => arg.add(from_line(profile_names::complete_machine_types)),
+            Some("image") => arg.add(from_line(profile_names::complete_images)),
+            // Without a value, `--version` prints the version of cpcap.
+            Some("version") if arg.get_action().takes_values() => {
+                arg.add(from_line(profile_names::complete_image_versions))
+            }
+            Some("like") => arg.add(from_line(profile_names::complete_existing_versions)),
+            Some("region") => arg.add(from_line(profile_names::complete_regions)),
+            Some("select" | "ignore") => arg.add(from_line(|_| complete_selectors())),
+            Some("severity") => arg.add(ArgValueCompleter::new(complete_severities)),
+            Some("format") if is_lint => arg.add(ArgValueCompleter::new(destination_completer(
+                io.cwd.clone(),
+            ))),
+            Some("provider-rules") => arg.add(ArgValueCandidates::new(complete_providers)),
+            Some("classification") if arg.get_possible_values().is_empty() => {
+                arg.add(fixed_candidates(without_help(
+                    Classification::ALL.map(Classification::as_str),
+                )))
+            }
+            Some("git" | "base") => {
+                arg.add(ArgValueCompleter::new(revision_completer(io.cwd.clone())))
+            }
+            Some("deny-impact") => arg.add(fixed_candidates(without_help(
+                ["any"].iter().chain(Kind::CODES).copied(),
+            ))),
+            Some("gardener-version") => {
+                arg.add(ArgValueCandidates::new(complete_gardener_versions))
+            }
+            Some("feature-gate") => arg.add(ArgValueCandidates::new(complete_feature_gates)),
+            None if arg.get_id() == "names" => arg.add(from_line(profile_names::complete_entry)),
+            None if arg.get_id() == "command" => arg.add(fixed_candidates(commands.clone())),
+            None if matches!(arg.get_id().as_str(), "rule" | "rules") => {
+                arg.add(ArgValueCandidates::new(complete_selectors))
+            }
+            _ => arg,
+        })
+    });
+    cli.build();
+    cli
+}
+
+fn candidate(name: impl Into<OsString>, help: &str) -> CompletionCandidate {
+    CompletionCandidate::new(name)
+        .help((!help.is_empty()).then(|| StyledStr::from(help.to_owned())))
+}
+
+fn complete_selectors() -> Vec<CompletionCandidate> {
+    let mut groups: Vec<&str> = rules::all().map(rules::Rule::group).collect();
+    groups.dedup();
+    let groups = groups
+        .into_iter()
+        .map(|group| candidate(group, "All rules in this group"));
+    groups
+        .chain(rules::all().map(|rule| candidate(rule.name, rule.summary)))
+        .collect()
+}
+
+/// Returns the name and the summary of a command.
+fn describe_command(command: &Command) -> (String, String) {
+    (
+        command.get_name().to_owned(),
+        command
+            .get_about()
+            .map(ToString::to_string)
+            .unwrap_or_default(),
+    )
+}
+
+fn without_help<'w>(words: impl IntoIterator<Item = &'w str>) -> Vec<(String, String)> {
+    words
+        .into_iter()
+        .map(|word| (word.to_owned(), String::new()))
+        .collect()
+}
+
+/// Offers a fixed list of words with their descriptions.
+fn fixed_candidates(words: Vec<(String, String)>) -> ArgValueCandidates {
+    ArgValueCandidates::new(move || {
+        words
+            .iter()
+            .map(|(word, help)| candidate(word.as_str(), help))
+            .collect()
+    })
+}
+
+/// Completes `RULE=LEVEL`, one side at a time.
+fn complete_severities(current: &OsStr) -> Vec<CompletionCandidate> {
+    let current = current.to_string_lossy();
+    let all: Vec<CompletionCandidate> = match current.split_once('=') {
+        Some((rule, _)) => Severity::ALL
+            .iter()
+            .map(|level| candidate(format!("{rule}={level}"), ""))
+            .collect(),
+        None => {
+            let append_equals = |rule: CompletionCandidate| {
+                let mut name = rule.get_value().to_owned();
+                name.push("=");
+                CompletionCandidate::new(name).help(rule.get_help().cloned())
+            };
+            complete_selectors()
+                .into_iter()
+                .map(append_equals)
+                .collect()
+        }
+    };
+    filter_by_prefix(all, &current)
+}
+
+/// Completes `BASE`, `BASE..HEAD` and `BASE...HEAD` with branches and tags.
+fn revision_completer(cwd: PathBuf) -> impl Fn(&OsStr) -> Vec<CompletionCandidate> {
+    move |current| {
+        let current = current.to_string_lossy();
+        let base = current.rfind("..").map_or("", |dots| &current[..dots + 2]);
+        filter_by_prefix(
+            git::names(&cwd)
+                .into_iter()
+                .map(|name| candidate(format!("{base}{name}"), ""))
+                .collect(),
+            &current,
+        )
+    }
+}
+
+/// Completes `FORMAT` and `FORMAT=FILE`.
+fn destination_completer(cwd: PathBuf) -> impl Fn(&OsStr) -> Vec<CompletionCandidate> {
+    let files = PathCompleter::any().current_dir(cwd);
+    move |current| {
+        let current = current.to_string_lossy();
+        match current.split_once('=') {
+            Some((format, file)) => {
+                let files = files.complete(OsStr::new(file)).into_iter();
+                files
+                    .map(|file| file.add_prefix(format!("{format}=")))
+                    .collect()
+            }
+            None => filter_by_prefix(
+                possible_value_candidates(
+                    Format::value_variants()
+                        .iter()
+                        .filter_map(Format::to_possible_value),
+                ),
+                &current,
+            ),
+        }
+    }
+}
+
+fn filter_by_prefix(mut all: Vec<CompletionCandidate>, current: &str) -> Vec<CompletionCandidate> {
+    all.retain(|candidate| candidate.get_value().to_string_lossy().starts_with(current));
+    all
+}
+
+fn complete_providers() -> Vec<CompletionCandidate> {
+    let off = candidate("off", "Skip provider validation");
+    std::iter::once(off)
+        .chain(
+            provider::ALL
+                .iter()
+                .map(|provider| candidate(provider.name, "")),
+        )
+        .collect()
+}
+
+fn complete_gardener_versions() -> Vec<CompletionCandidate> {
+    let oldest = GATES
+        .iter()
+        .map(|gate| gate.exists_from)
+        .min()
+        .unwrap_or(NEWEST_MINOR);
+    (oldest..=NEWEST_MINOR)
+        .rev()
+        .map(|minor| candidate(format!("1.{minor}"), ""))
+        .collect()
+}
+
+fn complete_feature_gates() -> Vec<CompletionCandidate> {
+    GATES
+        .iter()
+        .flat_map(|gate| {
+            ["true", "false"].map(|value| candidate(format!("{}={value}", gate.name), ""))
+        })
+        .collect()
+}

@@ -1,0 +1,205 @@
+//! Completes machine types, images, versions and regions from the user's profiles.
+
+use std::collections::HashSet;
+use std::ffi::OsStr;
+use std::io;
+
+use clap::{Args, Command, FromArgMatches};
+use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
+
+use crate::analysis::landscape::{Body, Item, Landscape, read};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::source::Sources;
+use crate::cli::Io;
+use crate::cli::commands::completions::command_line::CommandLine;
+use crate::cli::commands::completions::quoting::is_plain;
+use crate::cli::flags::InputArgs;
+use crate::cli::reader::Reader;
+use crate::gardener::matching::NamePattern;
+
+/// Larger files are skipped, because the user is waiting.
+const MAX_FILE_SIZE: u64 = 8 << 20;
+
+/// The list of a profile that supplies the candidates.
+enum ProfileList {
+    MachineTypes,
+    Images,
+    /// The versions of the matching images, or of all images if there are no patterns.
+    ImageVersions(Vec<NamePattern>),
+    KubernetesVersions,
+    Regions,
+}
+
+impl ProfileList {
+    fn versions_of<'a>(images: impl IntoIterator<Item = &'a str>) -> Self {
+        let names = images
+            .into_iter()
+            .filter_map(|image| image.split(':').next());
+        Self::ImageVersions(
+            names
+                .filter_map(|name| NamePattern::parse(name).ok())
+                .collect(),
+        )
+    }
+
+    /// Returns each name with its description.
+    fn names<'t>(&self, profile: &CloudProfile<'t>) -> Vec<(&'t str, &'t str)> {
+        match self {
+            Self::MachineTypes => profile
+                .machine_types
+                .iter()
+                .map(|machine| (*machine.name, ""))
+                .collect(),
+            Self::Images => profile
+                .machine_images
+                .iter()
+                .map(|image| (*image.name, ""))
+                .collect(),
+            Self::ImageVersions(patterns) => profile
+                .machine_images
+                .iter()
+                .filter(|image| {
+                    patterns.is_empty()
+                        || patterns.iter().any(|pattern| pattern.matches(*image.name))
+                })
+                .flat_map(|image| {
+                    image
+                        .versions
+                        .iter()
+                        .map(move |version| (*version.version(), *image.name))
+                })
+                .collect(),
+            Self::KubernetesVersions => profile
+                .kubernetes_versions
+                .iter()
+                .map(|entry| (*entry.version, ""))
+                .collect(),
+            Self::Regions => profile
+                .regions
+                .iter()
+                .map(|region| (*region.name, ""))
+                .collect(),
+        }
+    }
+}
+
+pub(super) fn complete_machine_types(line: &CommandLine) -> Vec<CompletionCandidate> {
+    load_candidates(line, &line.positionals, &ProfileList::MachineTypes)
+}
+
+pub(super) fn complete_regions(line: &CommandLine) -> Vec<CompletionCandidate> {
+    load_candidates(line, &line.positionals, &ProfileList::Regions)
+}
+
+pub(super) fn complete_images(line: &CommandLine) -> Vec<CompletionCandidate> {
+    complete_image_reference(line, &line.positionals)
+}
+
+/// Completes `--version` for the images given with `--image`.
+pub(super) fn complete_image_versions(line: &CommandLine) -> Vec<CompletionCandidate> {
+    let images = line
+        .values("image")
+        .into_iter()
+        .flat_map(|list| list.split(','));
+    load_candidates(line, &line.positionals, &ProfileList::versions_of(images))
+}
+
+/// Completes the positional arguments of `add` and `retire`: the entry, then paths.
+pub(super) fn complete_entry(line: &CommandLine) -> Vec<CompletionCandidate> {
+    let words: Vec<&str> = line.positionals.iter().map(String::as_str).collect();
+    let list = match words[..] {
+        ["kubernetes"] => ProfileList::KubernetesVersions,
+        ["machine-type"] => ProfileList::MachineTypes,
+        ["image"] => return complete_image_reference(line, &[]),
+        ["image", image] if !image.contains(':') => ProfileList::versions_of([image]),
+        _ => {
+            return PathCompleter::any()
+                .current_dir(&line.cwd)
+                .complete(OsStr::new(&line.current_list().join(",")));
+        }
+    };
+    load_candidates(line, &[], &list)
+}
+
+/// Completes `add --like` with the versions that can be copied.
+pub(super) fn complete_existing_versions(line: &CommandLine) -> Vec<CompletionCandidate> {
+    let list = match line.positionals.first().map(String::as_str) {
+        Some("kubernetes") => ProfileList::KubernetesVersions,
+        Some("image") => ProfileList::versions_of(line.positionals.get(1).map(String::as_str)),
+        _ => return Vec::new(),
+    };
+    load_candidates(line, line.positionals.get(2..).unwrap_or_default(), &list)
+}
+
+/// Completes `NAME` or `NAME:VERSION`.
+fn complete_image_reference(line: &CommandLine, paths: &[String]) -> Vec<CompletionCandidate> {
+    let Some((image, _)) = line
+        .current_list()
+        .pop()
+        .and_then(|word| word.split_once(':'))
+    else {
+        return load_candidates(line, paths, &ProfileList::Images);
+    };
+    let versions = load_candidates(line, paths, &ProfileList::versions_of([image]));
+    versions
+        .into_iter()
+        .map(|version| version.add_prefix(format!("{image}:")))
+        .collect()
+}
+
+/// Reads the profiles and returns the distinct names in `list`. Errors are ignored.
+fn load_candidates(
+    line: &CommandLine,
+    paths: &[String],
+    list: &ProfileList,
+) -> Vec<CompletionCandidate> {
+    let defaults = InputArgs::augment_args(Command::new("cpcap")).try_get_matches_from(["cpcap"]);
+    let Ok(mut options) = defaults.and_then(|matches| InputArgs::from_arg_matches(&matches)) else {
+        return Vec::new();
+    };
+    options.max_file_size = MAX_FILE_SIZE;
+    let mut io = Io {
+        stdin: &mut io::empty(),
+        stdout: &mut io::sink(),
+        stderr: &mut io::sink(),
+        env: &|_| None,
+        cwd: line.cwd.clone(),
+        now: line.now,
+        stdout_terminal: false,
+        stderr_terminal: false,
+        width: None,
+    };
+    let Ok(reader) = Reader::new(&options, &mut io) else {
+        return Vec::new();
+    };
+    let mut sources = Sources::default();
+    let (inputs, _) = reader.read(&line.profile_paths(paths), &mut sources, &mut io);
+    let files = read(&sources, &inputs);
+    let landscape = Landscape::new(&files);
+    let selected = line.values("profile");
+    let is_selected = |item: &Item<'_>| selected.iter().any(|name| *name == *item.object.meta.name);
+    let by_name = landscape.items.iter().any(is_selected);
+    let (mut seen, mut candidates) = (HashSet::new(), Vec::new());
+    for item in landscape
+        .items
+        .iter()
+        .filter(|item| !by_name || is_selected(item))
+    {
+        let names = match &item.body {
+            Body::CloudProfile(profile) => list.names(profile),
+            Body::NamespacedCloudProfile(child) => list.names(&child.spec),
+            Body::Shoot(_) => continue,
+        };
+        for (name, description) in names {
+            // Control characters separate candidates in the completion protocols.
+            if !name.is_empty() && !name.contains(char::is_control) && seen.insert(name) {
+                let is_safe = !description.is_empty() && description.chars().all(is_plain);
+                candidates.push(
+                    CompletionCandidate::new(name)
+                        .help(is_safe.then(|| description.to_owned().into())),
+                );
+            }
+        }
+    }
+    candidates
+}
