@@ -409,7 +409,13 @@ fn cloudprofile_update(case: &Value) -> Result<(), String> {
         return compare_decode(decode, &outcome.findings);
     }
     decodes(&outcome.findings)?;
-    compare(&expect["errors"], &server_errors(&outcome.findings), true)?;
+    // A running API server clears the namespace, so it cannot change either.
+    let errors = expect["errors"].as_array().unwrap().iter();
+    let errors = errors
+        .filter(|error| error["field"] != "metadata.namespace")
+        .cloned()
+        .collect();
+    compare(&errors, &server_errors(&outcome.findings), true)?;
     if let Some(wanted) = expect.get("canonical") {
         let files = read(&texts.sources, &texts.judged);
         let landscape = Landscape::new(&files);

@@ -164,10 +164,13 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mu
     let mut united = United::default();
     for (cluster, users) in &alike {
         let pool = cluster.pools.first();
-        pool.and_then(|pool| impossible(choice, pool, users))
-            .into_iter()
-            .chain(maintenance(choice, cluster, users))
-            .for_each(|impact| united.add(impact));
+        pool.and_then(|pool| {
+            impossible(choice, pool, users)
+                .or_else(|| blocked_by_new_capabilities(choice, pool, users))
+        })
+        .into_iter()
+        .chain(maintenance(choice, cluster, users))
+        .for_each(|impact| united.add(impact));
     }
     refused.done(&mut united);
     found.extend(united.done());
@@ -358,6 +361,62 @@ fn impossible<'a>(
     Some(impact)
 }
 
+/// A legacy profile tolerates existing pools whose machine type is gone or incompatible with their
+/// image. Once it defines capabilities, every update of their Shoots fails.
+fn blocked_by_new_capabilities<'a>(
+    choice: Choice<'_, 'a>,
+    pool: &Pool<'a>,
+    users: &[PoolUse<'a>],
+) -> Option<Impact<'a>> {
+    if *choice.vocabulary != [Cause::FirstMigration] {
+        return None;
+    }
+    let (new, image) = (choice.new, pool.image?);
+    let machine = new.machines.get(pool.machine_type);
+    if let Some(machine) = machine
+        && super::side::answer(
+            new,
+            *machine,
+            *new.versions.get(&(image.name, image.version))?,
+        )
+        .0
+    {
+        return None;
+    }
+    let gone = machine.is_none();
+    let mut impact = Impact::new(
+        What::Impossible {
+            refusal: Some(Refusal::EveryUpdate),
+            gone,
+        },
+        vec![Cause::FirstMigration],
+    );
+    impact.entry = gone.then(|| Entry::new(List::MachineType, pool.machine_type));
+    impact.machine_types.push(pool.machine_type);
+    impact.images.push((image.name, image.version));
+    impact.new = new.place(new.usable.profile.machine_capabilities.span);
+    impact.pools.extend(users);
+    Some(impact)
+}
+
+/// Why there is no provider image for the `target` version of a pool, if that is certain.
+pub(super) fn missing_artifact<'a>(
+    side: &Side<'a>,
+    pool: &Pool<'a>,
+    target: Option<&str>,
+    region: &'a str,
+) -> Option<Missing> {
+    let image = (pool.image?.name, target?);
+    let artifact = side.catalog.as_ref()?.find_for(
+        image,
+        region,
+        pool.machine_type,
+        pool.architecture,
+        pool.demand,
+    );
+    artifact.err().filter(Missing::is_certain)
+}
+
 /// The changes of the next window.
 fn maintenance<'a>(
     choice: Choice<'_, 'a>,
@@ -385,18 +444,7 @@ fn maintenance<'a>(
     let mut answers: BTreeMap<&'a str, (Option<Missing>, bool)> = BTreeMap::new();
     for user in users {
         let (missing, news) = answers.entry(user.region).or_insert_with(|| {
-            let missing = |side: &Side<'a>, target: Option<&str>| {
-                let (target, catalog) = target.zip(side.catalog.as_ref())?;
-                let asked = (image.name, target);
-                let found = catalog.find_for(
-                    asked,
-                    user.region,
-                    pool.machine_type,
-                    pool.architecture,
-                    pool.demand,
-                );
-                found.err().filter(Missing::is_certain)
-            };
+            let missing = |side, target| missing_artifact(side, pool, target, user.region);
             let misses = missing(choice.new, targets[1]);
             let news = was != is || misses.is_some() && missing(choice.old, targets[0]).is_none();
             (misses, news)

@@ -27,7 +27,7 @@ impl Store<'_> {
         let mut requests = Vec::new();
         self.plan_maintenance(&ids, &mut |id, updates| {
             let Some(stored) = self.get(id) else { return };
-            stored.base.subject();
+
             let (mut updated, mut overlay) = (stored.clone(), stored.overlay_copy());
             for (field, target) in updates {
                 overlay.set(field.path(), (*target).into());

@@ -21,7 +21,7 @@ pub(super) fn merge_request<'a>(
 ) -> (MergedRequest<'a>, Vec<Finding>) {
     let manifest = request.manifest;
     // Findings are matched to their object by the address of its subject, which copies share.
-    manifest.subject();
+    let _ = manifest.subject();
     let mut merged = StoredObject::from_manifest(manifest);
     let previous = stored.map(StoredObject::content);
     let mut conflicts = Vec::new();

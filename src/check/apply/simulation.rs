@@ -114,14 +114,15 @@ pub(crate) fn simulate<'a>(
     }
     // References are now resolved from where the new manifests are. Removed objects are pruned.
     for (id, change) in changes.iter().enumerate() {
-        let stored = store.get(id).cloned().zip(change.new);
-        store.set(
-            id,
-            stored.map(|(stored, manifest)| StoredObject {
-                home: manifest.home,
-                ..stored
-            }),
-        );
+        let mut stored = store.get(id).cloned().zip(change.new);
+        if let Some((stored, manifest)) = &mut stored {
+            stored.home = manifest.home;
+            // Findings about an unchanged object point to its current file.
+            if !change.is_changed && store.export(id).is_none() {
+                stored.base = manifest;
+            }
+        }
+        store.set(id, stored.map(|(stored, _)| stored));
     }
 
     let before = store.clone();

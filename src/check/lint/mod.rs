@@ -28,6 +28,7 @@ use crate::analysis::resolution::provided::{self, Provided};
 use crate::analysis::uses::dependents::Dependents;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Operation, Settings};
+use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
@@ -385,6 +386,7 @@ fn patch(item: &Item<'_>, settings: &Settings, out: &mut Vec<Finding>) {
         item,
         old: None,
         part: None,
+        apply_mode: ApplyMode::default(),
         settings,
     };
     let mut found = Vec::new();
@@ -420,6 +422,7 @@ fn object<'a>(
         item,
         old,
         part,
+        apply_mode: run.sources.deployment().apply_mode,
         settings,
     };
     let used = UsedView {
@@ -508,8 +511,8 @@ fn object<'a>(
             .and_then(|provided| provided.stage_of_decoding(item, false));
     }
     found.append(&mut profile_findings);
-    let apply_mode = run.sources.deployment().apply_mode;
-    rules::change::repeated_merge_key::report(item, apply_mode, &mut found);
+
+    rules::change::repeated_merge_key::report(item, view.apply_mode, &mut found);
     stages::put_off(found, out);
     is_complete && gaps.is_whole()
 }

@@ -251,6 +251,11 @@ fn by_itself(view: &NamespacedView<'_>) -> Vec<Finding> {
             check(view, &mut reporter.rewritten(view.rewriting.as_ref()));
         }
     }
+    for finding in &mut found {
+        if rules::namespaced::is_parent_lookup(finding.rule) {
+            finding.stage = Some(finding::Stage::Mutation);
+        }
+    }
     found
 }
 

@@ -102,6 +102,7 @@ impl<'a> Reading<'_, 'a> {
             item,
             old: None,
             part,
+            apply_mode: sources.deployment().apply_mode,
             settings: self.settings,
         };
         for rule in rules::all()

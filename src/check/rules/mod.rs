@@ -72,6 +72,7 @@ use crate::analysis::messages;
 use crate::analysis::uses::in_use::InUse;
 use crate::base::config::Settings;
 use crate::base::config::baseline::Entry;
+use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity, Stage, Subject};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::{FieldPath, Path};
@@ -248,6 +249,8 @@ pub struct ObjectView<'a> {
     pub old: Option<&'a Item<'a>>,
     /// `providerConfig`, where cpcap knows the provider.
     pub part: Option<&'a ProviderPart<'a>>,
+    /// How the object is sent to the API server.
+    pub apply_mode: ApplyMode,
     /// The settings of the run.
     pub settings: &'a Settings,
 }

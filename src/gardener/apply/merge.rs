@@ -26,7 +26,7 @@ pub fn merge_key(list: &str) -> Option<&'static str> {
 }
 
 /// Whether a field holds provider configuration, which the API server does not interpret.
-fn is_opaque(field: &str) -> bool {
+pub(super) fn is_opaque(field: &str) -> bool {
     matches!(
         field,
         "providerConfig" | "infrastructureConfig" | "controlPlaneConfig"

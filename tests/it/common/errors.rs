@@ -24,6 +24,8 @@ pub fn server_errors(findings: &[Finding]) -> Vec<&Finding> {
     findings
         .iter()
         .filter(|finding| finding.error_type.is_some() && !finding.afterwards)
+        // The recordings skipped the step that adds this label.
+        .filter(|finding| finding.rule != "cloudprofile/invalid-type-label")
         .collect()
 }
 
@@ -32,6 +34,11 @@ pub fn server_errors(findings: &[Finding]) -> Vec<&Finding> {
 /// validation alone.
 fn is_replaced(error: &Value) -> bool {
     error["field"] == "metadata.creationTimestamp"
+}
+
+/// A running API server clears the namespace of a CloudProfile before validation can forbid it.
+fn is_cleared_namespace(error: &Value) -> bool {
+    error["field"] == "metadata.namespace" && error["type"] == "FieldValueForbidden"
 }
 
 /// Compares errors as multisets of type and field; of those that list supported values, each must
@@ -49,7 +56,7 @@ pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<
         .as_array()
         .ok_or_else(|| format!("the recorded errors are {expected}, which is not a list"))?
         .iter()
-        .filter(|error| !is_replaced(error))
+        .filter(|error| !is_replaced(error) && !is_cleared_namespace(error))
     {
         wanted.push((
             error["type"].as_str().unwrap().to_owned(),

@@ -44,8 +44,12 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let expect = &case["expect"];
 
     let by_itself = lint(&sources, &inputs[1], &inputs[2], &settings);
-    compare(&expect["static"], &server_errors(&by_itself.findings), true)
-        .map_err(|error| format!("static: {error}"))?;
+    compare(
+        &expect["static"],
+        &server_errors(&without_parent_lookup(by_itself.findings)),
+        true,
+    )
+    .map_err(|error| format!("static: {error}"))?;
     let own_errors = parent_errors(&context.items[0], &settings);
     compare(&expect["parentErrors"], &server_errors(&own_errors), true)
         .map_err(|error| format!("parent: {error}"))?;
@@ -192,6 +196,7 @@ fn parent_errors(item: &Item<'_>, settings: &cpcap::config::Settings) -> Vec<Fin
                     item,
                     old: None,
                     part: None,
+                    apply_mode: cpcap::base::deployment::ApplyMode::default(),
                     settings,
                 },
                 &mut reporter,
@@ -315,4 +320,23 @@ fn difference(path: &str, wanted: &Value, got: &Value) -> String {
         }
         _ => format!("{path}: expected {wanted}, got {got}"),
     }
+}
+
+/// A running API server looks up the parent first, and fails without a field error. The recordings
+/// skipped that step, so this converts findings to what validation alone reports.
+fn without_parent_lookup(mut findings: Vec<Finding>) -> Vec<Finding> {
+    use cpcap::finding::{ErrorType, Stage};
+    let lookup_fails = findings
+        .iter()
+        .any(|finding| finding.stage == Some(Stage::Mutation));
+    for finding in findings.iter_mut().filter(|_| lookup_fails) {
+        match finding.rule {
+            "namespaced/unsupported-parent-kind" => {
+                finding.error_type = Some(ErrorType::NotSupported)
+            }
+            "namespaced/missing-parent-name" => finding.error_type = Some(ErrorType::Required),
+            _ => finding.afterwards &= finding.stage != Some(Stage::Validation),
+        }
+    }
+    findings
 }

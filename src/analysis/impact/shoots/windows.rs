@@ -1,7 +1,7 @@
 //! The changes of the next maintenance window of a Shoot.
 
 use super::Pen;
-use crate::analysis::impact::pools::{image_window, kubernetes_window};
+use crate::analysis::impact::pools::{image_window, kubernetes_window, missing_artifact};
 use crate::analysis::impact::{Entry, List, Side, What};
 use crate::base::source::Place;
 use crate::gardener::maintenance::{Cluster, Plan, Pool};
@@ -66,11 +66,25 @@ impl<'a> Pen<'_, 'a> {
         let of =
             |side: &Side<'a>, cluster: &Cluster<'a>| outcome(&side.maintenance.plan(cluster, now));
         let (was, is) = (of(profile_before, before), of(profile, after));
-        if is.is_none() || was == is {
+        let region = self.user.region;
+        let missing = |side: &Side<'a>, cluster: &Cluster<'a>, target: Option<&str>| {
+            missing_artifact(
+                side,
+                cluster.pools.first()?,
+                target.filter(|target| *target != "fails"),
+                region,
+            )
+        };
+        let was_missing = missing(profile_before, before, was.as_deref()).is_some();
+        let missing = missing(profile, after, is.as_deref());
+        if is.is_none() || was == is && (was_missing || missing.is_none()) {
             return;
         }
         let whose = self.whose(of(profile_before, after) != was, of(profile, before) != was);
-        let impact = self.add(What::Maintenance(None), whose, (was, is));
+        let impact = self.add(What::Maintenance(missing), whose, (was, is));
+        if impact.missing().is_some() {
+            impact.regions.push(region);
+        }
         impact.entry = Some(entry);
         (impact.old, impact.new) = (old, new);
     }

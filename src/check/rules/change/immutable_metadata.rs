@@ -34,10 +34,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         at: new.span,
         old_at: old.span,
     };
-    let mut changed = vec![
-        text("name", new.name, old.name),
-        text("namespace", new.namespace, old.namespace),
-    ];
+    let mut changed = vec![text("name", new.name, old.name)];
+    // The API server clears the namespace of a cluster-scoped object.
+    if view.item.object.kind.namespaced() {
+        changed.push(text("namespace", new.namespace, old.namespace));
+    }
     // The server fills it in where a file leaves it out.
     let uid = |of: &ObjectMeta<'_>| of.uid().value.unwrap_or_default().to_owned();
     if !uid(new).is_empty() {
@@ -50,7 +51,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         });
     }
     let metadata = Path::new("metadata");
-    let same = *new.name == *old.name && *new.namespace == *old.namespace;
+    let same = view.item.key() == stored.key();
     let kind = view.item.object.kind.as_str();
     let compared = if same {
         "the stored object".to_owned()

@@ -23,8 +23,9 @@ pub(crate) fn report(item: &Item<'_>, rejection: &Finding, out: &mut Vec<Finding
         rejection.message
     );
     let report = Report::new(rejection.place.span, field, message);
-    RULE.reporter_of(item, out).report(match &rejection.help {
-        Some(help) => report.help(help.as_str()),
-        None => report,
-    });
+    let help = match rejection.field.last_name() {
+        "cloudProfileName" => "replace `cloudProfileName` with `cloudProfile`",
+        _ => "set the full version in the manifest",
+    };
+    RULE.reporter_of(item, out).report(report.help(help));
 }

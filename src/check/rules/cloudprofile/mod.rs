@@ -16,6 +16,7 @@ mod empty_bastion;
 mod equivalent_versions;
 mod in_place_without_minimum;
 mod in_use;
+mod invalid_type_label;
 mod malformed_ca_bundle;
 mod malformed_image_version;
 mod malformed_in_place_minimum;
@@ -46,6 +47,7 @@ use crate::check::rules::Rule;
 /// The rules of the group, in the order of the rule table.
 pub static RULES: &[&Rule] = &[
     &missing_type::RULE,
+    &invalid_type_label::RULE,
     &missing_kubernetes_versions::RULE,
     &malformed_kubernetes_version::RULE,
     &undetermined_latest_version::RULE,

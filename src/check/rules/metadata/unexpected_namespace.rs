@@ -1,13 +1,12 @@
-use crate::base::finding::ErrorType;
 use crate::check::rules::metadata::removal;
 use crate::check::rules::{ObjectView, Report, Reporter};
 
 rule!(
     "metadata/unexpected-namespace",
-    Static,
-    Error,
+    Design,
+    Warning,
     Object(check),
-    "A CloudProfile with a namespace.",
+    "A CloudProfile has a namespace, which is ignored.",
     Part
 );
 
@@ -20,12 +19,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let report = Report::new(
         namespace.span,
         "metadata.namespace",
-        "a CloudProfile belongs to the whole landscape, so it has no namespace",
+        "a CloudProfile is cluster-scoped, so the API server ignores its namespace",
     )
-    .error(ErrorType::Forbidden)
     .value(*namespace)
     .help(
-        "remove the namespace, or write a NamespacedCloudProfile if the profile is for one project",
+        "remove the namespace, or use a NamespacedCloudProfile to restrict the profile to one project",
     );
     reporter.report(match removal(view, "namespace") {
         Some(edit) => report.unsafe_fix("remove the namespace", vec![edit]),

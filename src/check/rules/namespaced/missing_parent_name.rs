@@ -1,4 +1,3 @@
-use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
 use crate::check::rules::{NamespacedView, Report, Reporter};
 
@@ -7,7 +6,7 @@ rule!(
     Static,
     Error,
     Namespaced(check),
-    "A NamespacedCloudProfile that does not say which CloudProfile it adds to."
+    "A NamespacedCloudProfile does not specify the name of its parent."
 );
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
@@ -21,9 +20,8 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         Report::new(
             name.span,
             parent.field("name"),
-            "the parent has no name, so nobody knows which CloudProfile this one adds to",
+            "the name of the parent CloudProfile is missing",
         )
-        .error(ErrorType::Required)
         .help("set `spec.parent.name` to the name of the CloudProfile"),
     );
 }

@@ -77,3 +77,12 @@ pub(super) static ROLES: &[(Role, &[&Rule])] = &[
     (Role::Shadow, &[&shadowed_entry::RULE]),
     (Role::Unused, &[&override_without_effect::RULE]),
 ];
+
+/// Whether a rule reports a failed parent lookup, which ends a request before validation.
+pub(crate) fn is_parent_lookup(rule: &str) -> bool {
+    [
+        unsupported_parent_kind::RULE.name,
+        missing_parent_name::RULE.name,
+    ]
+    .contains(&rule)
+}

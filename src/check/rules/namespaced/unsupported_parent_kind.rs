@@ -1,4 +1,3 @@
-use crate::base::finding::ErrorType;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::Path;
 use crate::check::rules::{NamespacedView, Report, Reporter, edit};
@@ -8,7 +7,7 @@ rule!(
     Static,
     Error,
     Namespaced(check),
-    "A parent that is not a CloudProfile."
+    "The parent of a NamespacedCloudProfile is not a CloudProfile."
 );
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
@@ -21,21 +20,20 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     let parent = spec.field("parent");
     let message = match *kind {
         "" => "the parent has no kind; it must be a CloudProfile".to_owned(),
-        "NamespacedCloudProfile" => "a NamespacedCloudProfile adds to a CloudProfile, and not to \
-            another NamespacedCloudProfile"
-            .to_owned(),
+        "NamespacedCloudProfile" => {
+            "the parent must be a CloudProfile: NamespacedCloudProfiles cannot be nested".to_owned()
+        }
         other => format!(
             "the parent has kind `{}`, but it must be a CloudProfile",
             other.escape_debug()
         ),
     };
     let report = Report::new(kind.span, parent.field("kind"), message)
-        .error(ErrorType::NotSupported)
         .value(*kind)
-        .help(format!("write `kind: {cloud_profile}`"));
+        .help(format!("set `kind: {cloud_profile}`"));
     reporter.report(
         match edit::replace_name(view.item.text, kind.span, *kind, cloud_profile) {
-            Some(edit) => report.unsafe_fix(format!("write `{cloud_profile}`"), vec![edit]),
+            Some(edit) => report.unsafe_fix(format!("replace with `{cloud_profile}`"), vec![edit]),
             None => report,
         },
     );

@@ -1,14 +1,14 @@
 use crate::base::model::cursor::Cursor;
 use crate::check::rules::{ObjectView, Report, Reporter};
 
-use super::measure::{Bytes, LIMIT, Measured, is_small};
+use super::measure::{Bytes, LIMIT, Measured, is_small, stored_size};
 
 rule!(
     "size/client-side-apply",
     Size,
     Note,
     Object(check),
-    "An object that is too large for `kubectl apply` without `--server-side`."
+    "An object is too large for `kubectl apply` without `--server-side`."
 );
 
 /// The limit for all annotations of an object together, in bytes of keys and values.
@@ -18,19 +18,19 @@ const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     // The annotations are in the object, so they count twice.
-    if is_small(view.item, ANNOTATIONS_LIMIT / 2 - 1024) {
+    if view.apply_mode.is_server_side() || is_small(view.item, ANNOTATIONS_LIMIT / 2 - 1024) {
         return;
     }
     let size = view.item.size();
-    let needed = needed(view, size);
+    let needed = annotations_size(view, size);
     // `size/too-large` reports objects that the server cannot store at all.
-    if needed <= ANNOTATIONS_LIMIT || size > LIMIT {
+    if needed <= ANNOTATIONS_LIMIT || stored_size(view).is_some_and(|(size, _)| size > LIMIT) {
         return;
     }
     let measured = Measured::new(view.item);
     let message = format!(
         "client-side `kubectl apply` fails: it keeps a copy of the object in an annotation, and \
-         annotations would take {}, more than the {} allowed{}",
+         annotations would total {}, which exceeds their limit of {}{}",
         Bytes(needed),
         Bytes(ANNOTATIONS_LIMIT),
         measured.most()
@@ -47,7 +47,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 
 /// The size of the annotations after an apply: the others, and the copy, which leaves an earlier
 /// copy out.
-fn needed(view: &ObjectView<'_>, size: u64) -> u64 {
+fn annotations_size(view: &ObjectView<'_>, size: u64) -> u64 {
     let tree = &view.item.document.tree;
     let mut needed = size + LAST_APPLIED.len() as u64 + 1;
     for (key, value) in view.item.object.meta.more().annotations.iter() {

@@ -10,8 +10,7 @@ rule!(
     Size,
     Error,
     Admission(check),
-    "A NamespacedCloudProfile that is too large, or nearly so, together with its merged \
-        status."
+    "A NamespacedCloudProfile with its merged status is near or above the etcd size limit."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -34,7 +33,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         },
     );
     let rendered = serde_json::to_string(&spec).map_or(0, |text| text.len() as u64);
-    let status = rendered + provider_part(parent) + provider_part(own);
+    let status = rendered + provider_config_size(parent) + provider_config_size(own);
     let size = own.size() + status;
     // From 80 % on.
     if size * 5 < LIMIT * 4 {
@@ -43,15 +42,13 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let path = Path::new("status");
     let name = *parent.object.meta.name;
     let whole = format!(
-        "with the merged status of {} that the server writes into it, the object takes {} ({size} \
-         bytes)",
+        "including its merged status of {}, the object is {} ({size} bytes)",
         Bytes(status),
         Bytes(size)
     );
     let report = if size > LIMIT {
         let message = format!(
-            "{whole}, but etcd stores at most {}: the server cannot write the status, so nobody \
-             can use the profile",
+            "{whole}, which exceeds the etcd limit of {}: the status cannot be written, so no Shoot can use the profile",
             Bytes(LIMIT)
         );
         Report::new(
@@ -61,7 +58,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         )
     } else {
         let message = format!(
-            "{whole}, {} % of the {} that etcd can store",
+            "{whole}, which is {}% of the etcd limit of {}",
             size * 100 / LIMIT,
             Bytes(LIMIT)
         );
@@ -77,11 +74,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             .value(size)
             .also(
                 parent.object.meta.name.span.elsewhere(),
-                format!(
-                    "the parent \
-            takes {}",
-                    Bytes(parent.size())
-                ),
+                format!("the parent is {}", Bytes(parent.size())),
             )
             .help(format!(
                 "remove unused entries from `{name}`, then from this object: a child is at least \
@@ -90,7 +83,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     );
 }
 
-fn provider_part(item: &crate::analysis::landscape::Item<'_>) -> u64 {
+fn provider_config_size(item: &crate::analysis::landscape::Item<'_>) -> u64 {
     let tree = &item.document.tree;
     let part = tree
         .get(item.object.node, "spec")

@@ -5,14 +5,14 @@ use std::fmt;
 use crate::analysis::landscape::Item;
 use crate::base::model::cursor::Cursor;
 use crate::base::source::Span;
+use crate::check::rules::ObjectView;
+use crate::gardener::apply::{defaults_size, managed_fields_size};
 
 /// The limit of etcd for one request: 1.5 MiB.
 pub(super) const LIMIT: u64 = 1_572_864;
 /// The limit of the API server for one request: 3 MiB.
 pub(super) const REQUEST_LIMIT: u64 = 3 * 1024 * 1024;
-pub(super) const HELP: &str = "remove unused entries: first expired versions, then machine types \
-    and images. Remove values from flavors that equal the entire definition, and move regions \
-    that share little into their own CloudProfiles";
+pub(super) const HELP: &str = "remove expired versions and unused machine types and images, omit capabilities that list every value, or split the regions across several CloudProfiles";
 
 /// How many parts a message names.
 const NAMED: usize = 3;
@@ -20,6 +20,34 @@ const NAMED: usize = 3;
 /// Whether an object is so small that it need not be measured.
 pub(super) fn is_small(item: &Item<'_>, limit: u64) -> bool {
     item.document.tree.is_surely_within(item.object.node, limit)
+}
+
+/// Estimates the size in etcd, and says what it includes. Returns `None` for small objects.
+pub(super) fn stored_size(view: &ObjectView<'_>) -> Option<(u64, &'static str)> {
+    let item = view.item;
+    // Defaults and `managedFields` can be several times the size of terse list entries.
+    if is_small(item, LIMIT / 10) {
+        return None;
+    }
+    let defaults = item.body.profile().map_or(0, |profile| {
+        defaults_size(profile, item.object.kind.namespaced())
+    });
+    let size = item.size().saturating_add(defaults);
+    let has_managers = item
+        .cursor()
+        .field("metadata")
+        .field("managedFields")
+        .is_set();
+    Some(
+        if view.apply_mode.is_server_side() && !has_managers && item.is_decoded() {
+            (
+                size + managed_fields_size(item.cursor().field("spec")),
+                "defaults and `managedFields`",
+            )
+        } else {
+            (size, "defaults")
+        },
+    )
 }
 
 /// The bytes of all flavors of image versions in the core part as compact JSON.

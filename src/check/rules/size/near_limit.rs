@@ -1,29 +1,26 @@
 use crate::check::rules::{ObjectView, Report, Reporter};
 
-use super::measure::{Bytes, LIMIT, Measured, is_small};
+use super::measure::{Bytes, LIMIT, Measured, stored_size};
 
 rule!(
     "size/near-limit",
     Size,
     Warning,
     Object(check),
-    "An object that is nearly too large for etcd."
+    "An object uses at least 80% of the etcd size limit."
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    if is_small(view.item, LIMIT / 2) {
+    let Some((size, included)) = stored_size(view) else {
         return;
-    }
-    let size = view.item.size();
-    // From 80 % on.
+    };
     if size > LIMIT || size * 5 < LIMIT * 4 {
         return;
     }
     let measured = Measured::new(view.item);
     let message = format!(
-        "the object takes {} ({} bytes) as compact JSON, {} % of the {} that etcd stores{}",
+        "the object is about {} including {included}, which is {}% of the etcd limit of {}{}",
         Bytes(size),
-        size,
         size * 100 / LIMIT,
         Bytes(LIMIT),
         measured.most()

@@ -1,37 +1,28 @@
 use crate::check::rules::{ObjectView, Report, Reporter};
 
-use super::measure::{Bytes, LIMIT, Measured, REQUEST_LIMIT, is_small};
+use super::measure::{Bytes, LIMIT, Measured, REQUEST_LIMIT, stored_size};
 
 rule!(
     "size/too-large",
     Size,
     Error,
     Object(check),
-    "An object that is too large for the server or etcd."
+    "An object exceeds the size limit of etcd or the API server."
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    if is_small(view.item, LIMIT) {
+    let Some((size, included)) = stored_size(view).filter(|(size, _)| *size > LIMIT) else {
         return;
-    }
-    let size = view.item.size();
-    if size <= LIMIT {
-        return;
-    }
+    };
     let measured = Measured::new(view.item);
-    let refused_by = if size > REQUEST_LIMIT {
-        format!(
-            "the API server takes at most {} in one request",
-            Bytes(REQUEST_LIMIT)
-        )
+    let limit = if view.item.size() > REQUEST_LIMIT {
+        format!("the API server's request limit of {}", Bytes(REQUEST_LIMIT))
     } else {
-        format!("etcd stores at most {}", Bytes(LIMIT))
+        format!("the etcd limit of {}", Bytes(LIMIT))
     };
     let message = format!(
-        "the object takes {} ({} bytes) as compact JSON, but {refused_by}: the server cannot \
-         store it{}",
+        "the object is about {} including {included}, which exceeds {limit}{}",
         Bytes(size),
-        size,
         measured.most()
     );
     reporter.report(
