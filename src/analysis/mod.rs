@@ -7,6 +7,7 @@ pub mod landscape;
 pub mod messages;
 pub mod resolution;
 mod snapshot;
+pub(crate) mod source_map;
 mod uncertainty;
 pub mod uses;
 

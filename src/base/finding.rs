@@ -215,6 +215,38 @@ pub struct Finding {
 }
 
 impl Finding {
+    /// Creates a finding that a command reports itself. `code` takes the place of a rule name.
+    pub(crate) fn without_rule(
+        code: &'static str,
+        severity: Severity,
+        origin: Origin,
+        place: Place,
+        message: String,
+    ) -> Self {
+        Self {
+            rule: code,
+            severity,
+            origin,
+            stage: None,
+            subject: Arc::default(),
+            place,
+            field: FieldPath::ROOT,
+            error_type: None,
+            value: None,
+            message,
+            help: None,
+            related: Vec::new(),
+            fix: None,
+            meant: None,
+            anchor: String::new(),
+            needs: Vec::new(),
+            follows: false,
+            inherited: false,
+            cause: None,
+            afterwards: false,
+        }
+    }
+
     /// The same as something that the server reports only afterwards.
     #[must_use]
     pub fn put_off(mut self) -> Self {

@@ -4,6 +4,7 @@ use clap::builder::styling::{AnsiColor, Styles};
 use clap::{Parser, Subcommand};
 
 use crate::cli::commands::add::args::AddArgs;
+use crate::cli::commands::check::args::CheckArgs;
 use crate::cli::commands::completions::args::CompletionsArgs;
 use crate::cli::commands::config::args::ConfigArgs;
 use crate::cli::commands::diff::args::DiffArgs;
@@ -62,6 +63,7 @@ pub(super) enum Command {
     Render(Box<RenderArgs>),
     Verbs(Box<VerbsArgs>),
     Uses(Box<UsesArgs>),
+    Check(Box<CheckArgs>),
     Diff(Box<DiffArgs>),
     Migrate(Box<MigrateArgs>),
     Retire(Box<RetireArgs>),

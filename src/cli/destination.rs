@@ -1,44 +1,44 @@
 //! `--format FORMAT` and `--format FORMAT=FILE`: which forms a run writes, and where to.
 
 use std::ffi::OsStr;
+use std::marker::PhantomData;
 use std::path::{Path, PathBuf};
 
 use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 use clap::error::ErrorKind;
-use clap::{Arg, Command, Error};
+use clap::{Arg, Command, Error, ValueEnum};
 
 use crate::cli::paths::normal;
-use crate::cli::{CliError, CliResult};
-use crate::output::findings::Format;
+use crate::cli::{CliError, CliResult, inputs};
+use crate::output::findings::{Checkout, Format};
 
 /// A form, and the file that it goes to; without one to standard output.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Destination {
-    pub format: Format,
+pub(super) struct Destination<F = Format> {
+    pub format: F,
     pub file: Option<PathBuf>,
 }
 
 /// Reads `FORMAT` and `FORMAT=FILE`; help and suggestions are those of the formats.
-#[derive(Clone, Debug)]
-pub(super) struct DestinationParser;
+#[derive(Clone, Debug, Default)]
+pub(super) struct DestinationParser<F = Format>(PhantomData<F>);
 
-impl TypedValueParser for DestinationParser {
-    type Value = Destination;
+impl<F: ValueEnum + Send + Sync + 'static> TypedValueParser for DestinationParser<F> {
+    type Value = Destination<F>;
 
     fn parse_ref(
         &self,
         command: &Command,
         arg: Option<&Arg>,
         value: &OsStr,
-    ) -> Result<Destination, Error> {
+    ) -> Result<Destination<F>, Error> {
         let text = value.to_string_lossy();
         let (format, file) = text
             .split_once('=')
             .map_or((&*text, None), |(format, file)| (format, Some(file)));
         // Other commands call the default format `table`.
         let format = if format == "table" { "human" } else { format };
-        let format =
-            EnumValueParser::<Format>::new().parse_ref(command, arg, OsStr::new(format))?;
+        let format = EnumValueParser::<F>::new().parse_ref(command, arg, OsStr::new(format))?;
         match file {
             Some("") => {
                 let message = format!(
@@ -56,9 +56,7 @@ impl TypedValueParser for DestinationParser {
     }
 
     fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
-        let values: Vec<PossibleValue> = EnumValueParser::<Format>::new()
-            .possible_values()?
-            .collect();
+        let values: Vec<PossibleValue> = EnumValueParser::<F>::new().possible_values()?.collect();
         Some(Box::new(values.into_iter()))
     }
 }
@@ -68,20 +66,20 @@ impl TypedValueParser for DestinationParser {
 ///
 /// # Errors
 /// Why the flags contradict each other.
-pub(super) fn destinations(
-    formats: &[Destination],
+pub(super) fn destinations<F: Clone + Default>(
+    formats: &[Destination<F>],
     output: Option<PathBuf>,
     cwd: &Path,
-) -> CliResult<Vec<Destination>> {
+) -> CliResult<Vec<Destination<F>>> {
     let mut all = formats.to_vec();
-    let without_file = |all: &[Destination]| {
+    let without_file = |all: &[Destination<F>]| {
         all.iter()
             .filter(|destination| destination.file.is_none())
             .count()
     };
     if all.is_empty() || (output.is_some() && without_file(&all) == 0) {
         all.push(Destination {
-            format: Format::default(),
+            format: F::default(),
             file: None,
         });
     }
@@ -100,7 +98,7 @@ pub(super) fn destinations(
         }
     }
     for (index, one) in all.iter().enumerate() {
-        let same = |file: &PathBuf, other: &Destination| {
+        let same = |file: &PathBuf, other: &Destination<F>| {
             other
                 .file
                 .as_ref()
@@ -124,4 +122,13 @@ pub(super) fn destinations(
 fn is_same(cwd: &Path, a: &Path, b: &Path) -> bool {
     let full = |path: &Path| normal(&cwd.join(path));
     full(a) == full(b)
+}
+
+/// Finds the git checkout that contains `cwd`. CI formats name files relative to its root.
+pub(super) fn find_checkout(cwd: &Path) -> Option<Checkout> {
+    let root = cwd.ancestors().find(|dir| dir.join(".git").exists())?;
+    Some(Checkout::new(
+        &inputs::name(root),
+        &inputs::name(cwd.strip_prefix(root).ok()?),
+    ))
 }

@@ -46,6 +46,7 @@ pub(super) fn changeable(judged: &[Input], old: &[Input], sources: &Sources) -> 
         .iter()
         .map(|input| input.file)
         .filter(|file| !stored.contains(sources.get(*file).name()))
+        .filter(|file| sources.get(*file).rendered_from().is_none())
         .collect()
 }
 
@@ -135,6 +136,7 @@ pub(super) fn show(
 pub(super) struct Change {
     name: String,
     is_escaped: bool,
+    is_rendered: bool,
     old: String,
     new: String,
     is_stdin: bool,
@@ -145,6 +147,7 @@ impl Change {
         Self {
             name: source.name().to_owned(),
             is_escaped: source.is_escaped(),
+            is_rendered: source.rendered_from().is_some(),
             old: source.text().to_owned(),
             new: new.to_owned(),
             is_stdin,
@@ -153,6 +156,11 @@ impl Change {
 
     /// Puts the new text in the place of the old one.
     fn make(&self, cwd: &Path) -> io::Result<()> {
+        if self.is_rendered {
+            return Err(io::Error::other(
+                "it is rendered output; use --diff to see the edit, and make it in the source file",
+            ));
+        }
         if self.is_escaped {
             return Err(io::Error::other(
                 "its name is not UTF-8, and cpcap changes no such file; rename it first",

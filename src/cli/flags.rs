@@ -28,6 +28,45 @@ pub(super) struct InputArgs {
     /// Selects the configuration file.
     #[command(flatten)]
     pub file: FileArgs,
+    /// Skip named files that a search would skip.
+    ///
+    /// Applies `exclude` to files named on the command line, and ignores syntax errors in those that
+    /// contain no Gardener objects. Intended for pre-commit hooks.
+    #[arg(long, hide_short_help = true, help_heading = "Input")]
+    pub skip_unrelated: bool,
+    #[command(flatten)]
+    pub landscapes: LandscapeArgs,
+}
+
+/// Selects a landscape and controls Helm and Kustomize.
+#[derive(Clone, Debug, Default, Args)]
+pub(super) struct LandscapeArgs {
+    /// Use only this landscape from .cpcap.yaml.
+    #[arg(long, value_name = "NAME", help_heading = "Input")]
+    pub landscape: Option<String>,
+    /// Build kustomizations before reading them.
+    ///
+    /// Builds each kustomization that no other includes. Configured landscapes are always rendered.
+    #[arg(long, help_heading = "Input")]
+    pub render: bool,
+    /// Let Kustomize download remote bases.
+    #[arg(long, hide_short_help = true, help_heading = "Input")]
+    pub allow_remote: bool,
+    /// Time limit for each renderer [default: 120].
+    #[arg(
+        long,
+        value_name = "SECONDS",
+        hide_short_help = true,
+        help_heading = "Input"
+    )]
+    pub render_timeout: Option<u32>,
+}
+
+impl LandscapeArgs {
+    /// Whether a flag asks for rendering.
+    pub fn is_requested(&self) -> bool {
+        self.render || self.landscape.is_some()
+    }
 }
 
 /// Selects the configuration file.

@@ -1,7 +1,7 @@
 //! Expands files, directories, globs and `-` into input files, and reads them. Read failures are
 //! collected, so that one unreadable file does not hide the others.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::fmt;
 use std::fs::File;
 use std::io::Read;
@@ -20,10 +20,11 @@ use crate::cli::flags::InputArgs;
 use crate::cli::memory;
 use crate::cli::patches;
 use crate::cli::paths::{is_matched, normal};
+use crate::cli::repository::skipped_tracked_files;
 use crate::cli::values;
 
 /// A path that could not be read.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Failure {
     pub path: String,
     pub reason: String,
@@ -44,7 +45,7 @@ pub(super) fn collect(
     for path in paths {
         if path.as_os_str() == "-" {
             stdin = true;
-        } else {
+        } else if !(options.skip_unrelated && is_matched(exclude, &io.cwd.join(path))) {
             discover_files(
                 path,
                 SearchOptions {
@@ -121,7 +122,7 @@ fn read_files(
         let source = |text: String| {
             let source = Source::new(name.clone(), text)
                 .at(full_name(&path))
-                .found(searched)
+                .found(searched || options.skip_unrelated)
                 .escaped(is_escaped)
                 .below(root);
             source.patch_of(if searched {
@@ -453,24 +454,36 @@ fn search_directory(
     let walker = walker
         .filter_entry(move |entry| !is_matched(&exclude, entry.path()))
         .build();
+    let mut add_file = |path: &Path| {
+        if has_manifest_extension(path) && is_file_or_broken_link(path) {
+            let shown = display_path.join(path.strip_prefix(absolute).unwrap_or(path));
+            files
+                .entry((name(&shown), path.to_path_buf()))
+                .or_insert_with(|| DiscoveredFile {
+                    path: path.to_path_buf(),
+                    is_escaped: is_escaped(&shown),
+                    root: Some(root.clone()),
+                });
+            any = true;
+        }
+    };
+    let (mut directories, mut visited) = (Vec::new(), HashSet::new());
     for entry in walker {
         match entry {
             Ok(entry) => {
-                let path = entry.path();
-                if has_manifest_extension(path) && is_file_or_broken_link(path) {
-                    let below = path.strip_prefix(absolute).unwrap_or(path);
-                    let below = display_path.join(below);
-                    let found = || DiscoveredFile {
-                        path: path.to_path_buf(),
-                        is_escaped: is_escaped(&below),
-                        root: Some(root.clone()),
-                    };
-                    let key = (name(&below), path.to_path_buf());
-                    files.entry(key).or_insert_with(found);
-                    any = true;
+                add_file(entry.path());
+                if entry.file_type().is_some_and(|kind| kind.is_dir()) {
+                    directories.push(entry.path().to_owned());
                 }
+                visited.insert(entry.into_path());
             }
             Err(error) => failures.push(search_failure(&error, absolute, display_path)),
+        }
+    }
+    // git does not apply `.gitignore` to tracked files.
+    for path in skipped_tracked_files(absolute, &directories, &visited) {
+        if !is_matched(search.exclude, &path) {
+            add_file(&path);
         }
     }
     any

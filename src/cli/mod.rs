@@ -17,15 +17,18 @@ mod help;
 mod input_errors;
 mod inputs;
 mod io;
+mod landscapes;
 pub(crate) mod lsp;
 mod memory;
 mod patches;
 mod paths;
 mod plugin;
 mod problems;
+mod process;
 mod profile_selection;
 mod progress;
 mod reader;
+mod repository;
 mod runner;
 mod settings;
 mod shoots;
@@ -42,8 +45,8 @@ pub use io::{Exit, Io};
 
 use args::Command;
 use commands::{
-    add, completions, config, diff, explain, init, lint, maintain, man, match_, migrate, render,
-    report, resolve, retire, rules, schema, table, uses, verbs,
+    add, check, completions, config, diff, explain, init, lint, maintain, man, match_, migrate,
+    render, report, resolve, retire, rules, schema, table, uses, verbs,
 };
 use error::{CliError, CliResult};
 
@@ -154,6 +157,7 @@ fn dispatch(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
         Command::Render(args) => render::run(args, io),
         Command::Verbs(args) => verbs::run(args, io),
         Command::Uses(args) => uses::run(args, io),
+        Command::Check(args) => check::run(args, io),
         Command::Diff(args) => diff::run(args, io),
         Command::Resolve(args) => resolve::run(args, io),
         Command::Migrate(args) => migrate::run(args, io),

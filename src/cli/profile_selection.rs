@@ -11,6 +11,7 @@ use crate::cli::reader::Reader;
 use crate::cli::{CliError, CliResult, Io, inputs, values};
 
 /// The profiles that `--profile` selects.
+#[derive(Clone)]
 pub(super) struct ProfileSelection {
     values: Vec<PathBuf>,
     /// Whether the profiles are only used to resolve the references of Shoots.
@@ -28,6 +29,17 @@ impl ProfileSelection {
             is_context,
             names: Vec::new(),
             paths: Vec::new(),
+        }
+    }
+
+    /// Selects profiles among files that are already loaded.
+    pub fn by_name(names: &[PathBuf]) -> Self {
+        Self {
+            names: names
+                .iter()
+                .map(|name| name.display().to_string())
+                .collect(),
+            ..Self::new(&[], false)
         }
     }
 
@@ -135,7 +147,7 @@ impl ProfileSelection {
 }
 
 /// Whether `value` exists on disk or cannot be a profile name.
-fn is_path(value: &Path, cwd: &Path) -> bool {
+pub(super) fn is_path(value: &Path, cwd: &Path) -> bool {
     let is_name = |part: &str| {
         part.starts_with(|c: char| c.is_ascii_alphanumeric())
             && part

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use ignore::gitignore::Gitignore;
 
 use crate::analysis::landscape::Input;
+use crate::base::config::file::{Configuration, LandscapeConfig};
 use crate::base::config::{ProviderRules, Settings};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
@@ -17,6 +18,7 @@ use crate::cli::settings::{self, Found};
 use crate::cli::{CliError, CliResult, Io};
 
 /// How a command reads its files.
+#[derive(Clone)]
 pub(super) struct Reader<'a> {
     options: &'a InputArgs,
     found: Option<Found>,
@@ -36,6 +38,46 @@ impl<'a> Reader<'a> {
             found,
             exclude,
         })
+    }
+
+    pub fn options(&self) -> &'a InputArgs {
+        self.options
+    }
+
+    pub fn landscapes(&self) -> &[LandscapeConfig] {
+        self.found()
+            .map_or(&[], |config| config.file.landscapes.as_slice())
+    }
+
+    /// Whether a flag or the configuration file asks for rendering.
+    pub fn renders(&self) -> bool {
+        self.options.landscapes.is_requested() || !self.landscapes().is_empty()
+    }
+
+    /// Returns a reader that uses the Gardener version and feature gates of a landscape.
+    pub fn for_landscape(&self, name: Option<&str>) -> Self {
+        let mut reader = self.clone();
+        let landscape = self
+            .landscapes()
+            .iter()
+            .find(|landscape| name == Some(landscape.name.as_str()));
+        if let (Some(config), Some(landscape)) = (&mut reader.found, landscape) {
+            let general = &mut config.file.general;
+            general.gardener_minor = landscape.gardener_minor.or(general.gardener_minor);
+            general
+                .feature_gates
+                .extend_from_slice(&landscape.feature_gates);
+        }
+        reader
+    }
+
+    /// Returns a reader that uses another revision of the configuration file.
+    pub fn with_config(&self, file: &Configuration) -> Self {
+        let mut reader = self.clone();
+        if let Some(config) = &mut reader.found {
+            config.file = file.clone();
+        }
+        reader
     }
 
     pub fn found(&self) -> Option<&Found> {

@@ -1,6 +1,7 @@
 //! Runs a command that reads manifests: loads the configuration and the input files, calls the
 //! command, and reports the files that could not be read.
 
+use std::collections::HashSet;
 use std::path::PathBuf;
 
 use crate::analysis::landscape::Input;
@@ -9,7 +10,10 @@ use crate::base::config::baseline::is_baseline;
 use crate::base::source::{FileId, Sources};
 use crate::cli::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
 use crate::cli::inputs::Failure;
-use crate::cli::profile_selection::ProfileSelection;
+use crate::cli::landscapes::{
+    LandscapeManifests, for_each_landscape, require_one_landscape, select_landscapes,
+};
+use crate::cli::profile_selection::{ProfileSelection, is_path};
 use crate::cli::reader::Reader;
 use crate::cli::settings::args::{GateArgs, SettingsArgs};
 use crate::cli::values::When;
@@ -37,6 +41,8 @@ pub(super) struct InputRequest<'a> {
     /// Set by commands that report findings. Enables rule selection, suppressions and the baseline.
     pub rules: Option<&'a SettingsArgs>,
     pub skip_baseline: bool,
+    /// Set if the output is text that can be printed once for each landscape.
+    pub per_landscape: bool,
 }
 
 impl<'a> InputRequest<'a> {
@@ -56,6 +62,7 @@ impl<'a> InputRequest<'a> {
             now: None,
             rules: None,
             skip_baseline: false,
+            per_landscape: false,
         }
     }
 
@@ -72,7 +79,9 @@ impl<'a> InputRequest<'a> {
 }
 
 /// The files and settings that were loaded for an [`InputRequest`].
+#[derive(Clone)]
 pub(super) struct LoadedInputs<'a> {
+    landscape: Option<String>,
     /// Gives access to the configuration file.
     pub reader: Reader<'a>,
     pub sources: Sources,
@@ -92,6 +101,33 @@ pub(super) struct LoadedInputs<'a> {
 }
 
 impl LoadedInputs<'_> {
+    /// The name of the landscape that the files belong to, if one is configured.
+    pub fn landscape(&self) -> Option<&str> {
+        self.landscape.as_deref()
+    }
+
+    fn add_landscape(&mut self, manifests: &LandscapeManifests, selected: &HashSet<FileId>) {
+        self.landscape = manifests.name().map(str::to_owned);
+        self.reader = self.reader.for_landscape(manifests.name());
+        self.context = manifests.additional_context(&self.context, &self.sources);
+        for input in &manifests.new {
+            match selected.contains(&input.file) {
+                true => self.primary.push(*input),
+                false => self.context.push(*input),
+            }
+        }
+    }
+
+    fn configure(&mut self, request: &InputRequest<'_>, io: &mut Io<'_>) -> CliResult<()> {
+        self.settings = self.reader.server(
+            request.gates.unwrap_or(&GateArgs::default()),
+            request.provider.unwrap_or(&ProviderArgs::default()),
+            When::or_now(request.now, io.now),
+            io,
+        )?;
+        self.configure_rules(request, io)
+    }
+
     /// Returns the primary, context and old files, in that order.
     pub fn all(&self) -> Vec<Input> {
         [&self.primary[..], &self.context[..], &self.old[..]].concat()
@@ -128,8 +164,31 @@ pub(super) fn run(
     io: &mut Io<'_>,
     mut command: impl FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,
 ) -> CliResult {
-    let inputs = load(request, io)?;
-    let result = command(&inputs, io);
+    run_all(request, io, |landscapes, io| {
+        if !request.per_landscape {
+            require_one_landscape(
+                landscapes.iter().map(LoadedInputs::landscape),
+                "this command or output format",
+            )?;
+        }
+        for_each_landscape(
+            landscapes,
+            LoadedInputs::landscape,
+            io,
+            &mut |loaded, io| command(loaded, io),
+        )
+    })
+}
+
+/// Like [`run`], but passes all landscapes at once. There is at least one, and they share file IDs.
+pub(super) fn run_all(
+    request: &InputRequest<'_>,
+    io: &mut Io<'_>,
+    command: impl FnOnce(&[LoadedInputs<'_>], &mut Io<'_>) -> CliResult,
+) -> CliResult {
+    let landscapes = load(request, io)?;
+    let result = command(&landscapes, io);
+    let inputs = &landscapes[0];
     if inputs.failures.is_empty() {
         return result;
     }
@@ -140,31 +199,108 @@ pub(super) fn run(
     result.map(|_| Exit::Failure)
 }
 
-/// Reads the configuration file and all requested files.
-pub(super) fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<LoadedInputs<'a>> {
+/// Reads the configuration file and the requested files of each landscape.
+fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
     let reader = Reader::new(request.options, io)?;
-    let settings = reader.server(
-        request.gates.unwrap_or(&GateArgs::default()),
-        request.provider.unwrap_or(&ProviderArgs::default()),
-        When::or_now(request.now, io.now),
+    let mut landscapes = match load_landscapes(request, &reader, io)? {
+        Some(landscapes) => landscapes,
+        None => {
+            let (mut paths, mut with) = (request.paths.to_vec(), request.with.to_vec());
+            let mut selection =
+                ProfileSelection::new(request.profiles, request.profiles_are_context);
+            selection.add_paths(&mut paths, &mut with, &reader, io)?;
+            if paths.is_empty() {
+                paths.push(PathBuf::from("."));
+            }
+            vec![load_files(
+                request,
+                reader,
+                (&paths, &with),
+                selection,
+                Sources::default(),
+                io,
+            )?]
+        }
+    };
+    // A profile name only has to exist in one of the landscapes.
+    let mut error = None;
+    landscapes.retain_mut(|loaded| {
+        error = loaded
+            .selection
+            .narrow(&mut loaded.primary, &mut loaded.context, &loaded.sources)
+            .err();
+        error.is_none()
+    });
+    if let Some(error) = error.filter(|_| landscapes.is_empty()) {
+        return Err(error);
+    }
+    if !request.old.is_empty() || !request.stored.is_empty() {
+        require_one_landscape(
+            landscapes.iter().map(LoadedInputs::landscape),
+            "--old or --stored",
+        )?;
+    }
+    for loaded in &mut landscapes {
+        loaded.configure(request, io)?;
+    }
+    Ok(landscapes)
+}
+
+/// Renders the landscapes that the request refers to, if any.
+fn load_landscapes<'a>(
+    request: &InputRequest<'a>,
+    reader: &Reader<'a>,
+    io: &mut Io<'_>,
+) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
+    let (files, names): (Vec<PathBuf>, Vec<PathBuf>) = request
+        .profiles
+        .iter()
+        .cloned()
+        .partition(|value| is_path(value, &io.cwd));
+    let (mut paths, mut with) = (request.paths.to_vec(), request.with.to_vec());
+    let selection = if request.profiles_are_context {
+        with.extend(files);
+        ProfileSelection::by_name(&[])
+    } else {
+        paths.extend(files);
+        ProfileSelection::by_name(&names)
+    };
+    let Some(rendered) = select_landscapes(reader, &paths, io)? else {
+        return Ok(None);
+    };
+    let shared = load_files(
+        request,
+        reader.clone(),
+        (&rendered.other_paths, &with),
+        selection,
+        rendered.sources,
         io,
     )?;
-    let (mut paths, mut with) = (request.paths.to_vec(), request.with.to_vec());
-    let mut selection = ProfileSelection::new(request.profiles, request.profiles_are_context);
-    selection.add_paths(&mut paths, &mut with, &reader, io)?;
-    if paths.is_empty() {
-        paths.push(PathBuf::from("."));
-    }
-    let mut sources = Sources::default();
-    let (mut primary, mut context, mut failures) =
-        reader.read_with(&paths, &with, &mut sources, io);
-    let stdin = fixes::standard_input(&paths, &primary, &failures);
-    selection.narrow(&mut primary, &mut context, &sources)?;
+    let landscapes = rendered.landscapes.iter().map(|manifests| {
+        let mut loaded = shared.clone();
+        loaded.add_landscape(manifests, &rendered.selected);
+        loaded
+    });
+    Ok(Some(landscapes.collect()))
+}
+
+/// Reads plain files into `sources`.
+fn load_files<'a>(
+    request: &InputRequest<'a>,
+    reader: Reader<'a>,
+    (paths, with): (&[PathBuf], &[PathBuf]),
+    selection: ProfileSelection,
+    mut sources: Sources,
+    io: &mut Io<'_>,
+) -> CliResult<LoadedInputs<'a>> {
+    let (primary, mut context, mut failures) = reader.read_with(paths, with, &mut sources, io);
+    let stdin = fixes::standard_input(paths, &primary, &failures);
     let (old, old_failures) = reader.read(request.old, &mut sources, io);
     failures.extend(old_failures);
     context.extend(reader.configure_apply(request.apply, request.stored, &mut sources, io)?);
     sources.deployment_mut().objects_exist = request.objects_exist;
-    let mut inputs = LoadedInputs {
+    Ok(LoadedInputs {
+        landscape: None,
         reader,
         sources,
         primary,
@@ -173,8 +309,6 @@ pub(super) fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult
         stdin,
         selection,
         failures,
-        settings,
-    };
-    inputs.configure_rules(request, io)?;
-    Ok(inputs)
+        settings: Settings::at(io.now),
+    })
 }

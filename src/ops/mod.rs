@@ -2,6 +2,7 @@
 
 #[doc(hidden)]
 pub mod add;
+pub(crate) mod check;
 pub mod diff;
 pub mod maintain;
 #[doc(hidden)]

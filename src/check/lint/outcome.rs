@@ -1,13 +1,14 @@
 //! The result of a lint run.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::landscape::pairing::Rivals;
+use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Severity};
-use crate::base::source::{FileId, Place};
+use crate::base::source::{FileId, Place, Sources};
 use crate::check::lint::Answers;
 
 /// The findings and statistics of a lint run.
@@ -34,6 +35,67 @@ pub struct Outcome {
 }
 
 impl Outcome {
+    /// Adds the result of another landscape. A finding in a shared file is kept once.
+    pub(crate) fn merge(&mut self, other: Self) {
+        self.findings.extend(other.findings);
+        self.files.extend(other.files);
+        self.crowded.extend(other.crowded);
+        self.skipped.extend(other.skipped);
+        self.readers.quick += other.readers.quick;
+        self.readers.parser += other.readers.parser;
+        self.summary.documents += other.summary.documents;
+        self.summary.skipped += other.summary.skipped;
+        self.summary.ignored += other.summary.ignored;
+        self.summary.not_shown.warnings += other.summary.not_shown.warnings;
+        self.summary.not_shown.notes += other.summary.not_shown.notes;
+        self.remove_duplicates();
+    }
+
+    /// Moves findings in rendered text to the files that it was rendered from, where possible.
+    pub(crate) fn trace_rendered(&mut self, sources: &Sources) {
+        if self
+            .files
+            .iter()
+            .all(|file| sources.get(*file).rendered_from().is_none())
+        {
+            return;
+        }
+        let mut map = SourceMap::new(sources);
+        for finding in &mut self.findings {
+            map.relocate(finding);
+            self.files.push(finding.place.file);
+        }
+        self.remove_duplicates();
+    }
+
+    fn remove_duplicates(&mut self) {
+        let (mut files, mut findings) = (HashSet::new(), HashSet::new());
+        self.files.retain(|file| files.insert(*file));
+        self.findings.retain(|finding| {
+            findings.insert((
+                finding.rule,
+                finding.place,
+                finding.subject.qualified(),
+                finding.told(),
+            ))
+        });
+        self.findings.sort_by_key(|finding| finding.place.file);
+        self.recount();
+    }
+
+    /// Updates the summary after files or findings were added or removed.
+    pub(crate) fn recount(&mut self) {
+        let summary = &mut self.summary;
+        [summary.errors, summary.warnings, summary.notes] = Severity::ALL.map(|severity| {
+            self.findings
+                .iter()
+                .filter(|finding| finding.severity == severity)
+                .count()
+        });
+        summary.files = self.files.len();
+        summary.fixable = Fixable::of(&self.findings);
+    }
+
     /// The errors of a document.
     pub(crate) fn errors_of(&self, file: FileId, document: usize) -> Vec<Finding> {
         let errors = self.findings.iter().filter(|finding| {

@@ -1,6 +1,7 @@
 //! One module per subcommand: its arguments and its entry point.
 
 pub(crate) mod add;
+pub(super) mod check;
 pub(crate) mod completions;
 pub(crate) mod config;
 pub(crate) mod diff;

@@ -25,7 +25,7 @@ use crate::output::findings::{self, Look};
 const MAX_FILE_SIZE: u64 = 1 << 20;
 
 /// A parsed configuration file.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Found {
     /// The base directory for the paths in the file.
     pub dir: PathBuf,

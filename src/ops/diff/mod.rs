@@ -6,6 +6,7 @@ mod families;
 mod findings;
 mod objects;
 mod removed;
+mod rendering;
 mod shadows;
 mod shoots;
 mod stored_shoots;
@@ -221,15 +222,18 @@ pub fn diff<T>(
         .into_iter()
         .partition(|finding| is_context(finding.place.file));
     unchecked.extend::<Vec<Finding>>(of_context);
-    tell(&Diff {
-        objects,
-        has_objects,
-        unreadable,
-        refused,
-        unchecked,
-        open,
-        notes,
-    })
+    tell(
+        &Diff {
+            objects,
+            has_objects,
+            unreadable,
+            refused,
+            unchecked,
+            open,
+            notes,
+        }
+        .with_rendering(sources, asks_users),
+    )
 }
 
 impl<'s> Revisions<'s> {

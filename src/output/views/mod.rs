@@ -3,6 +3,7 @@
 pub mod add;
 mod artifact_name;
 pub mod changes;
+pub(crate) mod check;
 pub mod config;
 pub mod diff;
 pub mod maintain;

@@ -19,7 +19,7 @@ use crate::check::rules;
 use crate::cli::Io;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::profile_names;
-use crate::cli::commands::diff::git;
+use crate::cli::repository::ref_names;
 use crate::gardener::provider;
 use crate::output::findings::Format;
 
@@ -158,7 +158,7 @@ fn revision_completer(cwd: PathBuf) -> impl Fn(&OsStr) -> Vec<CompletionCandidat
         let current = current.to_string_lossy();
         let base = current.rfind("..").map_or("", |dots| &current[..dots + 2]);
         filter_by_prefix(
-            git::names(&cwd)
+            ref_names(&cwd)
                 .into_iter()
                 .map(|name| candidate(format!("{base}{name}"), ""))
                 .collect(),

@@ -4,7 +4,8 @@ use clap::Args;
 
 /// Create a .cpcap.yaml in the current directory.
 ///
-/// All settings in the new file are commented out. An existing file is never overwritten.
+/// If the directory has Helm charts or Kustomize overlays, the file proposes `landscapes`. All other
+/// settings are commented out. An existing file is never overwritten.
 #[derive(Debug, Args)]
 #[command(after_help = "Examples:\n  cpcap init && $EDITOR .cpcap.yaml")]
 pub(in crate::cli) struct InitArgs {

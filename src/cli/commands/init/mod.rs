@@ -6,6 +6,7 @@ use std::io;
 
 use crate::base::config::file::NAME;
 use crate::cli::disk;
+use crate::cli::landscapes::propose_landscapes;
 use crate::cli::{CliError, CliResult, Exit, Io};
 
 use args::InitArgs;
@@ -13,7 +14,12 @@ use args::InitArgs;
 const TEMPLATE: &str = include_str!("template.yaml");
 
 pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
-    match disk::create(&io.cwd.join(NAME), TEMPLATE.as_bytes()) {
+    let proposal = propose_landscapes(&io.cwd);
+    let mut text = TEMPLATE.to_owned();
+    text.extend(proposal.iter().map(|section| {
+        format!("\n# Proposed from the charts and overlays in this directory.\n{section}")
+    }));
+    match disk::create(&io.cwd.join(NAME), text.as_bytes()) {
         Ok(()) => {}
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             return Err(CliError::usage(format!(
@@ -29,6 +35,9 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
     }
     if !args.quiet {
         writeln!(io.stdout, "wrote {NAME}")?;
+        if let Some(section) = proposal {
+            write!(io.stdout, "\nReview the proposed landscapes:\n\n{section}")?;
+        }
     }
     Ok(Exit::Success)
 }

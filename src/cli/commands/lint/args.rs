@@ -33,7 +33,7 @@ pub(in crate::cli) struct LintArgs {
     /// Output format.
     ///
     /// To write several formats in one run, repeat the option with FORMAT=FILE. [default: human]
-    #[arg(long, short = 'f', value_name = "FORMAT[=FILE]", value_parser = DestinationParser, help_heading = "Output")]
+    #[arg(long, short = 'f', value_name = "FORMAT[=FILE]", value_parser = <DestinationParser>::default(), help_heading = "Output")]
     pub format: Vec<Destination>,
     /// Write output to FILE instead of stdout.
     #[arg(long, short = 'o', value_name = "FILE", help_heading = "Output")]

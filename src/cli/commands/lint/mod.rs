@@ -13,14 +13,15 @@ use crate::base::source::Sources;
 use crate::check::apply::lint_applied;
 use crate::check::fix::Job;
 use crate::check::lint::Outcome;
-use crate::cli::destination::{Destination, destinations};
+use crate::cli::destination::{Destination, destinations, find_checkout};
 use crate::cli::flags::OperationArg;
-use crate::cli::inputs::{self, Failure};
+use crate::cli::inputs::Failure;
+use crate::cli::landscapes::require_one_landscape;
 use crate::cli::progress;
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::settings::Found;
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, disk, fixes, input_errors, settings};
-use crate::output::findings::{self, Checkout, Format, Look};
+use crate::output::findings::{self, Format, Look};
 
 use args::LintArgs;
 
@@ -37,7 +38,7 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
         skip_baseline: args.write_baseline,
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
-    runner::run(&request, io, |loaded, io| {
+    runner::run_all(&request, io, |loaded, io| {
         execute(args, &destinations, loaded, io)
     })
 }
@@ -45,36 +46,31 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
 fn execute(
     args: &LintArgs,
     destinations: &[Destination],
-    loaded: &LoadedInputs<'_>,
+    landscapes: &[LoadedInputs<'_>],
     io: &mut Io<'_>,
 ) -> CliResult {
+    if args.fix || args.diff {
+        require_one_landscape(landscapes.iter().map(LoadedInputs::landscape), "fixing")?;
+    }
+    let loaded = &landscapes[0];
     let sources = &loaded.sources;
     let (chosen, found) = (&args.settings, loaded.reader.found());
     overwrites_nothing(args, found, destinations, &io.cwd)?;
     let (judged, context, old, stdin) =
         (&loaded.primary, &loaded.context, &loaded.old, loaded.stdin);
-    let settings = Settings {
-        operation: args.operation.unwrap_or_default().into(),
-        preview: args.preview.chosen(),
-        ..loaded.settings.clone()
-    };
-
     let deny = settings::deny(chosen, found);
-
-    let outcome = lint_applied(
-        sources,
-        judged,
-        context,
-        old,
-        &settings,
-        &mut progress::set_count,
-    );
-
+    let mut outcome = lint_landscapes(args, landscapes);
     if args.write_baseline {
         return write_baseline(
             baseline::path(chosen, found, &io.cwd).as_deref(),
             &outcome,
-            (&loaded.all(), sources),
+            (
+                &landscapes
+                    .iter()
+                    .flat_map(LoadedInputs::all)
+                    .collect::<Vec<_>>(),
+                sources,
+            ),
             &loaded.failures,
             args.display.quiet,
             io,
@@ -99,7 +95,7 @@ fn execute(
             context,
             old,
             files: &files,
-            settings: &settings,
+            settings: &lint_settings(args, loaded),
             with_unsafe: args.unsafe_fixes,
         };
         let mut done = fixes::run(sources, outcome, job);
@@ -120,6 +116,7 @@ fn execute(
             return Ok(end.exit());
         }
         end.failed |= !fixes::write(sources, &mut done, stdin, job, io)?;
+        done.outcome.trace_rendered(&done.sources);
         end.found = fails(&done.outcome);
         let stream = if stdin.is_some() {
             Stream::Error
@@ -136,6 +133,7 @@ fn execute(
         )?;
         return Ok(end.exit());
     }
+    outcome.trace_rendered(sources);
     match print(
         args,
         deny,
@@ -148,6 +146,31 @@ fn execute(
         printed => end.failed |= !printed?,
     }
     Ok(end.exit())
+}
+
+fn lint_settings(args: &LintArgs, loaded: &LoadedInputs<'_>) -> Settings {
+    Settings {
+        operation: args.operation.unwrap_or_default().into(),
+        preview: args.preview.chosen(),
+        ..loaded.settings.clone()
+    }
+}
+
+/// Lints each landscape on its own, and merges the results.
+fn lint_landscapes(args: &LintArgs, landscapes: &[LoadedInputs<'_>]) -> Outcome {
+    let mut outcomes = landscapes.iter().map(|loaded| {
+        lint_applied(
+            &loaded.sources,
+            &loaded.primary,
+            &loaded.context,
+            &loaded.old,
+            &lint_settings(args, loaded),
+            &mut progress::set_count,
+        )
+    });
+    let mut merged = outcomes.next().unwrap_or_default();
+    outcomes.for_each(|outcome| merged.merge(outcome));
+    merged
 }
 
 struct End {
@@ -300,7 +323,7 @@ fn print(
         io.color(false, args.display.color),
     );
     let width = io.columns();
-    let checkout = checkout(&io.cwd);
+    let checkout = find_checkout(&io.cwd);
     let look = |terminal: bool, color: bool| Look {
         color,
         width,
@@ -379,15 +402,6 @@ fn print(
         ));
     }
     Ok(written)
-}
-
-/// The checkout of git that a directory lies in.
-fn checkout(cwd: &Path) -> Option<Checkout> {
-    let root = cwd.ancestors().find(|dir| dir.join(".git").exists())?;
-    Some(Checkout::new(
-        &inputs::name(root),
-        &inputs::name(cwd.strip_prefix(root).ok()?),
-    ))
 }
 
 fn write_file(

@@ -24,6 +24,7 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         provider: Some(&args.provider),
         now: args.clock.now,
         profiles_are_context: true,
+        per_landscape: args.format == Default::default(),
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

@@ -57,6 +57,8 @@ pub(in crate::cli) enum SchemaOf {
     Uses,
     /// Output of `cpcap diff --format json`
     Diff,
+    /// Output of `cpcap check --format json`
+    Check,
     /// Output of `cpcap maintain --format json`
     Maintain,
     /// Output of `cpcap migrate --format json`

@@ -33,6 +33,7 @@ pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
         SchemaOf::Match => generator.into_root_schema_for::<views::match_::MatchReport<'static>>(),
         SchemaOf::Verbs => generator.into_root_schema_for::<views::verbs::VerbsReport<'static>>(),
         SchemaOf::Uses => generator.into_root_schema_for::<views::uses::UsesReport<'static>>(),
+        SchemaOf::Check => generator.into_root_schema_for::<views::check::CheckJson<'static>>(),
         SchemaOf::Diff => generator.into_root_schema_for::<views::diff::DiffReport<'static>>(),
         SchemaOf::Maintain => generator.into_root_schema_for::<MaintainReport<'static>>(),
         SchemaOf::Migrate => {

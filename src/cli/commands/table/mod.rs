@@ -51,6 +51,7 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
         with: &args.context.with,
         provider: Some(&args.provider),
         now: args.clock.now,
+        per_landscape: args.format == Default::default(),
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

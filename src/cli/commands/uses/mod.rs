@@ -24,6 +24,7 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
         profiles: &args.profile.profiles,
         with: &args.context.with,
         now: args.clock.now,
+        per_landscape: args.format == Default::default(),
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

@@ -20,6 +20,7 @@ pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> CliResult {
     let request = InputRequest {
         profiles: &args.profile.profiles,
         old: &args.old,
+        per_landscape: args.format == Default::default(),
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

@@ -33,21 +33,29 @@ pub(crate) enum ReportSection {
     /// Otherwise routine changes that match `--deny-impact`.
     Denied,
     Unknown,
+    Policy,
+    Accepted,
     Advice,
+    Warning,
     Unanalyzed,
     Routine,
+    Existing,
     Note,
 }
 
 impl ReportSection {
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 12] = [
         Self::Rejected,
         Self::Risk,
         Self::Denied,
         Self::Unknown,
+        Self::Policy,
+        Self::Accepted,
         Self::Advice,
+        Self::Warning,
         Self::Unanalyzed,
         Self::Routine,
+        Self::Existing,
         Self::Note,
     ];
 
@@ -57,6 +65,10 @@ impl ReportSection {
             Self::Risk => "Risks to running Shoots",
             Self::Denied => "Denied by --deny-impact",
             Self::Unknown => "Could not be checked",
+            Self::Policy => "This change modifies the check itself",
+            Self::Accepted => "Accepted risks",
+            Self::Warning => "New warnings",
+            Self::Existing => "Errors that the base already has",
             Self::Advice => "Before you apply",
             Self::Unanalyzed => "Changed fields whose effect is not analyzed",
             Self::Routine => "Changes",
@@ -66,16 +78,16 @@ impl ReportSection {
 
     /// Returns whether a format may hide the section until the reader expands it.
     pub fn is_collapsible(self) -> bool {
-        matches!(self, Self::Routine | Self::Note)
+        matches!(self, Self::Routine | Self::Existing | Self::Note)
     }
 
     fn default_symbol(self) -> &'static str {
         match self {
             Self::Rejected | Self::Denied => "✗",
-            Self::Risk => "!",
+            Self::Risk | Self::Policy | Self::Accepted | Self::Warning => "!",
             Self::Unknown => "?",
             Self::Unanalyzed | Self::Routine => "~",
-            Self::Advice | Self::Note => "•",
+            Self::Advice | Self::Existing | Self::Note => "•",
         }
     }
 }
@@ -116,6 +128,13 @@ impl ReportEntry {
             .map(|label| format!("{}: {}", sources.place_of(label.place), label.text))
             .collect();
         details.extend(finding.help.iter().map(|help| format!("help: {help}")));
+        // A file that was not read has no position, and its message already names it.
+        if finding.rule.starts_with("input/") {
+            return Self {
+                details,
+                ..Self::new(section, "", &finding.message)
+            };
+        }
         details.push(format!("rule: {}", finding.rule));
         Self {
             location: sources.place_of(finding.place),

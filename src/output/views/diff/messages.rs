@@ -10,7 +10,7 @@ use crate::output::views::short_artifact_name;
 const MAX_NAMES: usize = 4;
 
 /// Explains why the verdict is unknown, and how to resolve that.
-pub(super) fn uncertainty(open: &Open, sources: &Sources) -> String {
+pub(crate) fn uncertainty(open: &Open, sources: &Sources) -> String {
     let subject = format!("{} {}", open.subject.kind(), open.subject.qualified());
     let (at, users) = (
         locations(&open.places, sources),

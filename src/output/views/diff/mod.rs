@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use crate::analysis::impact::{Impact, Kind};
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::ops::diff::{ChangedObject, Open, Verdict};
+use crate::ops::diff::{ChangedObject, Diff, Open, Verdict};
 use crate::output::Document;
 
 pub use changes::Changes;
@@ -27,7 +27,7 @@ pub(crate) use entry::{ReportEntry, ReportSection, Status};
 pub use json::{DiffReport, SCHEMA_VERSION, json};
 pub use markdown::{LIMIT, markdown};
 pub(crate) use matrix::{CellChange, ChangeMatrix};
-pub(crate) use report::ChangeReport as Told;
+pub(crate) use messages::uncertainty;
 pub(crate) use report::ChangeReport;
 
 /// The findings of a comparison, grouped by their effect on the verdict.
@@ -82,6 +82,37 @@ pub struct View<'v> {
 }
 
 impl<'v> View<'v> {
+    /// Calls `render` with a view of `diff`.
+    pub(crate) fn with<T>(
+        diff: &Diff<'_>,
+        denied: &BTreeSet<Kind>,
+        end: End,
+        sources: &Sources,
+        render: impl FnOnce(View<'_>) -> T,
+    ) -> T {
+        let [unreadable, refused, unchecked, notes] = &[
+            &diff.unreadable,
+            &diff.refused,
+            &diff.unchecked,
+            &diff.notes,
+        ]
+        .map(|findings| findings.iter().collect::<Vec<_>>());
+        render(View {
+            objects: &diff.objects,
+            findings: Findings {
+                unreadable,
+                refused,
+                unchecked,
+                open: &diff.open,
+                notes,
+            },
+            denied,
+            verdict: diff.verdict(),
+            end,
+            sources,
+        })
+    }
+
     /// Renders the report for a terminal.
     pub(crate) fn text(self, extent: Extent) -> Document {
         ChangeReport::new(self, extent.expand).document(extent)

@@ -111,8 +111,17 @@ fn unknown_reasons(view: View<'_>) -> Vec<String> {
     let without_profile = unchecked
         .filter(|finding| rules::role(finding.rule) == Some(Role::Unchecked))
         .count();
-    let unreadable = findings.unreadable.len() + findings.unchecked.len() - without_profile;
+    let skipped = findings
+        .unchecked
+        .iter()
+        .filter(|finding| finding.rule.starts_with("input/"))
+        .count();
+    let unreadable =
+        findings.unreadable.len() + findings.unchecked.len() - without_profile - skipped;
     let mut reasons = Vec::new();
+    if skipped > 0 {
+        reasons.push("some files were not rendered or read".to_owned());
+    }
     if unreadable > 0 {
         reasons.push(format!(
             "{} could not be read",

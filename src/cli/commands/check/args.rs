@@ -1,0 +1,90 @@
+//! The arguments of `cpcap check`.
+
+use std::path::PathBuf;
+
+use clap::{Args, ValueEnum};
+
+use crate::cli::destination::{Destination, DestinationParser};
+use crate::cli::flags::{ApplyArgs, ClockArgs, DisplayArgs, InputArgs};
+use crate::cli::settings::args::SettingsArgs;
+
+/// Check a branch before it is merged.
+///
+/// Renders the merge base and the work tree with Helm and Kustomize, then lints and compares them.
+/// Fails if the API server would reject the change, if it adds an error, if it harms an existing
+/// Shoot, or if the result is unknown. Problems that the base already has do not fail the check.
+#[derive(Debug, Args)]
+#[command(disable_version_flag = true, after_help = EXAMPLES)]
+#[command(mut_arg("quiet", |arg| arg.help("Omit the verdict and the summary")))]
+#[command(mut_arg("render", |arg| arg.hide(true)), mut_arg("no_ignore", |arg| arg.hide(true)))]
+#[command(mut_arg("stdin_filename", |arg| arg.hide(true)), mut_arg("skip_unrelated", |arg| arg.hide(true)))]
+pub(in crate::cli) struct CheckArgs {
+    /// Revision that the change will be merged into.
+    ///
+    /// Defaults to the target of the pull request in GitHub Actions and GitLab CI, and otherwise to
+    /// the default branch.
+    #[arg(long, value_name = "REV", help_heading = "Input")]
+    pub base: Option<String>,
+    #[command(flatten)]
+    pub input: InputArgs,
+
+    /// Output format, optionally written to a file.
+    ///
+    /// Can be repeated, but only one format can go to stdout. [default: human]
+    #[arg(long, short = 'f', value_name = "FORMAT[=FILE]", value_parser = DestinationParser::<CheckFormat>::default(), help_heading = "Output")]
+    pub format: Vec<Destination<CheckFormat>>,
+    /// Write output to FILE instead of stdout.
+    #[arg(long, short = 'o', value_name = "FILE", help_heading = "Output")]
+    pub output: Option<PathBuf>,
+    /// Do not truncate lists.
+    #[arg(long, help_heading = "Output")]
+    pub expand: bool,
+    /// Show at most N items per section, worst first.
+    ///
+    /// Applies to the human format. Use 0 for no limit.
+    #[arg(long, value_name = "N", default_value_t = 100, help_heading = "Output")]
+    pub max_impacts: usize,
+    #[command(flatten)]
+    pub display: DisplayArgs,
+
+    #[command(flatten)]
+    pub settings: SettingsArgs,
+    #[command(flatten)]
+    pub clock: ClockArgs,
+    #[command(flatten)]
+    pub apply: ApplyArgs,
+}
+
+const EXAMPLES: &str = "\
+Exit codes:
+  0  The change passed
+  1  The change is rejected, adds an error or harms a Shoot, or the result is unknown
+  2  Invalid usage, git or a renderer failed, or there is nothing to check
+
+Examples:
+  cpcap check
+  cpcap check --base origin/release --landscape live
+  cpcap check --format human --format markdown=comment.md";
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
+pub(in crate::cli) enum CheckFormat {
+    /// Human-readable text.
+    #[default]
+    Human,
+    /// A pull request comment of at most 60 KB.
+    Markdown,
+    /// A complete HTML report, for use as a CI artifact.
+    Html,
+    /// JSON (see `cpcap schema check`).
+    Json,
+    /// One line per finding.
+    Compact,
+    /// SARIF 2.1.0, for code scanning.
+    Sarif,
+    /// GitHub Actions annotations.
+    Github,
+    /// A GitLab code quality report.
+    Gitlab,
+    /// JUnit XML.
+    Junit,
+}

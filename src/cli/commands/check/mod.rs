@@ -1,0 +1,251 @@
+//! `cpcap check`: the pre-merge check of a branch.
+
+pub(in crate::cli) mod args;
+mod output;
+
+use std::path::Path;
+
+use crate::analysis::landscape::Input;
+use crate::base::config::Settings;
+use crate::base::config::file::NAME;
+use crate::base::source::Sources;
+use crate::cli::destination::destinations;
+use crate::cli::landscapes::{LandscapeManifests, Workspace, require_one_landscape};
+use crate::cli::paths::normal;
+use crate::cli::reader::Reader;
+use crate::cli::repository::{Commit, FileTree, Repository};
+use crate::cli::values::When;
+use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, settings};
+use crate::ops::check::policy::{LandscapePolicy, describe_config_changes};
+use crate::ops::check::{CheckRequest, check_change};
+use crate::output::views::check::CheckReport;
+
+use args::{CheckArgs, CheckFormat};
+
+pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
+    let destinations = destinations(&args.format, args.output.clone(), &io.cwd)?;
+    let (reader, cwd) = (Reader::new(&args.input, io)?, io.cwd.clone());
+    let repository = Repository::discover(&cwd)?;
+    reject_external_paths(&reader, &repository.root)?;
+    let base = find_merge_base(&repository, args.base.as_deref(), io)?;
+    let old = FileTree::from_commit(&repository, &base, args.input.max_file_size)?;
+    let new = FileTree::from_work_tree(&repository, args.input.max_file_size)?;
+
+    let mut sources = Sources::default();
+    let mut with = reader.with_of_file(&cwd);
+    let mut workspace = Workspace::new((Some(&old), &new), &cwd, &reader, &mut sources, io);
+    let mut context = workspace.take_context(&mut with, &cwd)?;
+    workspace.ignore_files(
+        args.apply.stored.iter().chain(&args.settings.context.with),
+        &cwd,
+    );
+    workspace.ignore_files(
+        destinations
+            .iter()
+            .filter_map(|destination| destination.file.as_ref()),
+        &cwd,
+    );
+    let landscapes = workspace.load_rendered(&[String::new()])?;
+    let base_config = workspace.base_config.take();
+    if !args.apply.stored.is_empty() {
+        require_one_landscape(landscapes.iter().map(LandscapeManifests::name), "--stored")?;
+    }
+    output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
+    with.extend_from_slice(&args.settings.context.with);
+    let (named, failures) = reader.context(&with, &mut sources, io);
+    if let Some(failure) = failures.first() {
+        return Err(CliError::input(input_errors::of_failure(failure)));
+    }
+    context.extend(named);
+    context.extend(reader.configure_apply(
+        args.apply.mode,
+        &args.apply.stored,
+        &mut sources,
+        io,
+    )?);
+    let manifests: Vec<Input> = landscapes
+        .iter()
+        .flat_map(|landscape| &landscape.new)
+        .copied()
+        .collect();
+    let rules = rule_settings(args, &reader, &manifests, &mut sources, io)?;
+
+    let has_json = destinations
+        .iter()
+        .any(|destination| matches!(destination.format, CheckFormat::Json | CheckFormat::Html));
+    let mut report = CheckReport::new(&base.label, args.expand, has_json);
+    let policy = reader
+        .found()
+        .map(|config| config.file.policy.clone())
+        .unwrap_or_default();
+    let deny = settings::deny(&args.settings, reader.found());
+    for landscape in &landscapes {
+        let server = reader.for_landscape(landscape.name()).server(
+            &args.settings.gates,
+            &args.settings.provider,
+            rules.now,
+            io,
+        )?;
+        let base_gates = base_config
+            .as_ref()
+            .filter(|(_, text)| !text.is_empty())
+            .and_then(|(config, _)| {
+                settings::gates(
+                    &args.settings.gates,
+                    reader
+                        .with_config(config)
+                        .for_landscape(landscape.name())
+                        .found(),
+                )
+                .ok()
+            });
+        sources.gaps.clone_from(&landscape.gaps);
+        let request = CheckRequest {
+            sources: &sources,
+            old: &landscape.old,
+            new: &landscape.new,
+            context: &landscape.additional_context(&context, &sources),
+            base_gates: base_gates.unwrap_or(server.gates),
+            settings: &Settings {
+                gates: server.gates,
+                provider_rules: server.provider_rules,
+                ..rules.clone()
+            },
+            deny,
+        };
+        let policy = LandscapePolicy {
+            policy: &policy,
+            landscape: landscape.name(),
+            now: rules.now,
+        };
+        check_change(request, |diff, lint| {
+            if lint.objects == 0
+                && !diff.has_objects
+                && diff.unchecked.is_empty()
+                && diff.unreadable.is_empty()
+            {
+                let scope = landscape.name().map_or_else(
+                    || "the repository".to_owned(),
+                    |name| format!("landscape `{name}`"),
+                );
+                return Err(CliError::input(format!(
+                    "nothing to check: {scope} has no CloudProfile, NamespacedCloudProfile or Shoot"
+                )));
+            }
+            Ok(report.add_landscape(diff, lint, policy, &sources)?)
+        })?;
+    }
+    if let Some((_, old_text)) = &base_config {
+        let new_text = reader
+            .found()
+            .and_then(|config| config.sources.iter().next())
+            .map_or("", |(_, source)| source.text());
+        for change in describe_config_changes(old_text, new_text) {
+            report.add_policy_change(
+                reader.found().map_or(NAME, |config| config.name()),
+                change,
+                &mut sources,
+            );
+        }
+    }
+    if let Some(path) = baseline::path(&args.settings, reader.found(), &cwd)
+        && new
+            .relative_path(&normal(&cwd.join(&path)))
+            .is_some_and(|path| !old.is_unchanged(&new, &path))
+    {
+        report.add_policy_change(
+            &path.to_string_lossy(),
+            "the baseline of accepted findings changed".to_owned(),
+            &mut sources,
+        );
+    }
+    output::write_report(args, &destinations, (&report, &sources), rules.now, io)?;
+    Ok(if report.passed() {
+        Exit::Success
+    } else {
+        Exit::Findings
+    })
+}
+
+/// Finds the commit at which `HEAD` diverged from the branch that it will be merged into.
+fn find_merge_base(repository: &Repository, base: Option<&str>, io: &Io<'_>) -> CliResult<Commit> {
+    let variable = |names: &[&str]| {
+        names
+            .iter()
+            .find_map(|name| (io.env)(name).filter(|value| !value.is_empty()))
+    };
+    // The first is only set in GitLab's merged results pipelines, where `HEAD` includes the target.
+    let commit = variable(&[
+        "CI_MERGE_REQUEST_TARGET_BRANCH_SHA",
+        "CI_MERGE_REQUEST_DIFF_BASE_SHA",
+    ]);
+    let branch = variable(&[
+        "GITHUB_BASE_REF",
+        "CI_MERGE_REQUEST_TARGET_BRANCH_NAME",
+        "CI_DEFAULT_BRANCH",
+    ]);
+    let target = match (base.or(commit.as_deref()), branch) {
+        (Some(revision), _) => repository.resolve(revision)?,
+        (None, Some(branch)) => repository.branch(&branch)?,
+        (None, None) => repository.default_branch()?,
+    };
+    let merge_base = repository.merge_base(&target, &repository.resolve("HEAD")?)?;
+    Ok(if merge_base.id == target.id && target.label != target.id {
+        target
+    } else {
+        merge_base
+    })
+}
+
+/// A pull request controls the configuration file, so it must not pull outside files into a report.
+fn reject_external_paths(reader: &Reader<'_>, root: &Path) -> CliResult<()> {
+    let Some(config) = reader
+        .found()
+        .filter(|config| normal(&config.dir).starts_with(root))
+    else {
+        return Ok(());
+    };
+    let real_root = root.canonicalize().unwrap_or_else(|_| root.to_owned());
+    for path in config.file.with.iter().chain(&config.file.baseline) {
+        let absolute = config.dir.join(&path.value);
+        let mut matches = glob::glob(&absolute.to_string_lossy())
+            .into_iter()
+            .flatten()
+            .flatten()
+            .chain([absolute.clone()]);
+        if !normal(&absolute).starts_with(root)
+            || matches.any(|path| {
+                path.canonicalize()
+                    .is_ok_and(|real| !real.starts_with(&real_root))
+            })
+        {
+            return Err(CliError::Config(format!(
+                "{}: `{}` is outside the repository; pass it on the command line instead",
+                config.name(),
+                path.value
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// Returns the settings that all landscapes share: the time, rule selection and the baseline.
+fn rule_settings(
+    args: &CheckArgs,
+    reader: &Reader<'_>,
+    manifests: &[Input],
+    sources: &mut Sources,
+    io: &mut Io<'_>,
+) -> CliResult<Settings> {
+    let (rules, config) = (&args.settings, reader.found());
+    let path = baseline::path(rules, config, &io.cwd);
+    Ok(Settings {
+        choice: settings::choice(rules, config, manifests, sources, &io.cwd),
+        level: settings::level(rules, config),
+        silences: true,
+        baseline: path
+            .map(|path| baseline::load(&path, manifests, args.input.max_file_size, sources, io))
+            .transpose()?,
+        ..Settings::at(When::or_now(args.clock.now, io.now))
+    })
+}

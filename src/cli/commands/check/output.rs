@@ -1,0 +1,149 @@
+//! Writes the report of `cpcap check` in each requested format.
+
+use std::io;
+use std::path::Path;
+
+use crate::base::model::time::Time;
+use crate::base::source::Sources;
+use crate::cli::commands::check::args::{CheckArgs, CheckFormat};
+use crate::cli::destination::{Destination, find_checkout};
+use crate::cli::paths::normal;
+use crate::cli::repository::{FileTree, is_manifest_name};
+use crate::cli::{CliError, CliResult, Io, disk};
+use crate::output::findings::{self, Format, Look};
+use crate::output::json;
+use crate::output::pages::{self, Compared, Sides};
+use crate::output::views::check::CheckReport;
+use crate::output::views::diff::Extent;
+
+/// Fails if an output file is a YAML file, or a JSON file of the base revision.
+pub(super) fn reject_overwriting_inputs(
+    destinations: &[Destination<CheckFormat>],
+    base: &FileTree,
+    cwd: &Path,
+) -> CliResult<()> {
+    for file in destinations
+        .iter()
+        .filter_map(|destination| destination.file.as_ref())
+    {
+        let absolute = normal(&cwd.join(file));
+        let is_input = |path: String| {
+            is_manifest_name(&path) && (base.contains(&path) || !path.ends_with(".json"))
+        };
+        if absolute.exists() && base.relative_path(&absolute).is_some_and(is_input) {
+            return Err(CliError::usage(format!(
+                "the report would overwrite {}, which is an input",
+                file.display()
+            )));
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn write_report(
+    args: &CheckArgs,
+    destinations: &[Destination<CheckFormat>],
+    result: (&CheckReport, &Sources),
+    now: Time,
+    io: &mut Io<'_>,
+) -> CliResult<()> {
+    let mut stdout = Vec::new();
+    for Destination { format, file } in destinations {
+        let bytes = format_report(
+            args,
+            *format,
+            result,
+            now,
+            file.is_none() && io.stdout_terminal,
+            io,
+        )?;
+        match file {
+            Some(file) => disk::write(&io.cwd.join(file), &bytes)
+                .map_err(|error| CliError::write(file.display(), error))?,
+            None => stdout = bytes,
+        }
+    }
+    if args.format.is_empty() && (io.env)("GITHUB_ACTIONS").is_some_and(|value| value == "true") {
+        stdout.extend(format_report(
+            args,
+            CheckFormat::Github,
+            result,
+            now,
+            false,
+            io,
+        )?);
+    }
+    match io.stdout.write_all(&stdout) {
+        // A closed pipe must not turn a failed check into exit code 0.
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
+        written => Ok(written?),
+    }
+}
+
+fn format_report(
+    args: &CheckArgs,
+    format: CheckFormat,
+    (report, sources): (&CheckReport, &Sources),
+    now: Time,
+    is_terminal: bool,
+    io: &Io<'_>,
+) -> io::Result<Vec<u8>> {
+    let quiet = args.display.quiet;
+    let format = match format {
+        CheckFormat::Human => {
+            let is_unlimited = args.expand || args.max_impacts == 0;
+            let extent = Extent {
+                expand: args.expand,
+                max_impacts: if is_unlimited {
+                    usize::MAX
+                } else {
+                    args.max_impacts
+                },
+                only_impacts: false,
+            };
+            let look = io.look(io.color(is_terminal, args.display.color));
+            return Ok(report
+                .change_report()
+                .document(extent)
+                .quiet(quiet)
+                .text(look)
+                .into_bytes());
+        }
+        CheckFormat::Markdown => return Ok(report.change_report().markdown().into_bytes()),
+        CheckFormat::Json => return Ok(json::text(&report.json(sources))?.into_bytes()),
+        CheckFormat::Html => {
+            let compared = Compared {
+                sides: Sides::Git(report.base.clone(), Vec::new()),
+                now,
+                is_named: args.clock.now.is_some(),
+            };
+            return Ok(pages::diff(
+                &report.change_report(),
+                &compared,
+                Vec::new(),
+                &report.json(sources),
+                quiet,
+            )
+            .into_bytes());
+        }
+        CheckFormat::Compact => Format::Compact,
+        CheckFormat::Sarif => Format::Sarif,
+        CheckFormat::Github => Format::Github,
+        CheckFormat::Gitlab => Format::Gitlab,
+        CheckFormat::Junit => Format::Junit,
+    };
+    let (checkout, mut bytes) = (find_checkout(&io.cwd), Vec::new());
+    let look = Look {
+        checkout: checkout.as_ref(),
+        quiet,
+        ..Look::default()
+    };
+    findings::write(
+        format,
+        &report.annotations(sources),
+        sources,
+        look,
+        &mut bytes,
+    )?;
+    Ok(bytes)
+}

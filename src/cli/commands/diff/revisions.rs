@@ -1,0 +1,183 @@
+//! Loads both sides of a comparison, from git or from two paths.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use crate::analysis::landscape::Input;
+use crate::base::source::{FileId, Sources};
+use crate::cli::commands::diff::args::DiffArgs;
+use crate::cli::inputs::Failure;
+use crate::cli::landscapes::{LandscapeManifests, Workspace};
+use crate::cli::paths::normal;
+use crate::cli::reader::Reader;
+use crate::cli::repository::{Commit, FileTree, Repository};
+use crate::cli::{CliError, CliResult, Io, input_errors};
+
+#[derive(Default)]
+pub(super) struct DiffInputs {
+    pub sources: Sources,
+    pub landscapes: Vec<LandscapeManifests>,
+    pub context: Vec<Input>,
+    /// The files to compare. `None` means all.
+    pub selected: Option<BTreeSet<FileId>>,
+    /// The context paths that could not be read.
+    pub failures: Vec<Failure>,
+}
+
+impl DiffInputs {
+    pub fn load(args: &DiffArgs, reader: &Reader<'_>, io: &mut Io<'_>) -> CliResult<Self> {
+        let mut inputs = Self::default();
+        // Configured context is read from the revision if it exists there; `--with` always from disk.
+        let mut with = reader.with_of_file(&io.cwd);
+        match &args.git {
+            Some(range) => inputs.load_git(range, &args.paths, &mut with, reader, io)?,
+            None => inputs.load_paths(&args.paths, reader, io)?,
+        }
+        with.extend_from_slice(&args.context.with);
+        let (context, failures) = reader.context(&with, &mut inputs.sources, io);
+        inputs.context.extend(context);
+        Ok(Self { failures, ..inputs })
+    }
+
+    fn load_git(
+        &mut self,
+        range: &str,
+        paths: &[PathBuf],
+        with: &mut Vec<PathBuf>,
+        reader: &Reader<'_>,
+        io: &Io<'_>,
+    ) -> CliResult<()> {
+        let repository = Repository::discover(&io.cwd)?;
+        let (base, head) = resolve_range(&repository, range)?;
+        let limit = reader.options().max_file_size;
+        let old = FileTree::from_commit(&repository, &base, limit)?;
+        let new = match &head {
+            Some(head) => FileTree::from_commit(&repository, head, limit)?,
+            None => FileTree::from_work_tree(&repository, limit)?,
+        };
+        let revisions = format!(
+            "{} or {}",
+            base.label,
+            new.label.as_deref().unwrap_or("the work tree")
+        );
+        let mut selected = Vec::new();
+        for path in paths {
+            let shown = path.display().to_string();
+            let Some(path) = new.relative_path(&normal(&io.cwd.join(path))) else {
+                return Err(CliError::usage(format!(
+                    "{shown} is outside the repository"
+                )));
+            };
+            if old.files_in(&path).is_empty() && new.files_in(&path).is_empty() {
+                let is_revision = head.is_none() && repository.resolve(&shown).is_ok();
+                let hint = if is_revision {
+                    format!("; did you mean `{range}..{shown}`?")
+                } else {
+                    String::new()
+                };
+                return Err(CliError::input(format!(
+                    "{shown} does not exist in {revisions}{hint}"
+                )));
+            }
+            selected.push(path);
+        }
+        let mut workspace = Workspace::new(
+            (Some(&old), &new),
+            &repository.root,
+            reader,
+            &mut self.sources,
+            io,
+        );
+        self.context = workspace.take_context(with, &io.cwd)?;
+        if reader.renders() {
+            self.landscapes = workspace.load_rendered(&[String::new()])?;
+        } else {
+            let manifests = workspace.load_plain(&selected)?;
+            self.context = manifests.additional_context(&self.context, &self.sources);
+            self.landscapes = vec![manifests];
+        }
+        for path in &selected {
+            for landscape in &self.landscapes {
+                self.selected
+                    .get_or_insert_default()
+                    .extend(landscape.files_in(&new.root.join(path), &self.sources));
+            }
+        }
+        if let Some(files) = self.selected.as_ref().filter(|files| !files.is_empty()) {
+            let is_selected = |input: &Input| files.contains(&input.file);
+            self.landscapes.retain(|landscape| {
+                !landscape.gaps.is_empty()
+                    || landscape.old.iter().chain(&landscape.new).any(is_selected)
+            });
+        }
+        Ok(())
+    }
+
+    fn load_paths(
+        &mut self,
+        paths: &[PathBuf],
+        reader: &Reader<'_>,
+        io: &mut Io<'_>,
+    ) -> CliResult<()> {
+        let [old, new] = paths else {
+            return Err(CliError::usage(
+                "expected two files or directories, OLD and NEW, or --git BASE...HEAD",
+            ));
+        };
+        let (options, cwd) = (reader.options(), io.cwd.clone());
+        let roots = [old, new].map(|path| normal(&cwd.join(path)));
+        let trees = roots
+            .iter()
+            .all(|root| root.is_dir())
+            .then(|| roots.map(|root| FileTree::from_directory(&root, options.max_file_size)));
+        let mut manifests = LandscapeManifests::default();
+        if let Some([old, new]) = &trees {
+            let mut workspace =
+                Workspace::new((Some(old), new), &cwd, reader, &mut self.sources, io);
+            if options.landscapes.is_requested() {
+                self.landscapes = workspace.load_rendered(&[String::new()])?;
+                return Ok(());
+            }
+            manifests.gaps = workspace.unrendered_files(&[]);
+        } else if options.landscapes.is_requested() {
+            return Err(CliError::usage(
+                "--render and --landscape require two directories or --git",
+            ));
+        }
+        for (path, inputs) in [(old, &mut manifests.old), (new, &mut manifests.new)] {
+            let failures;
+            (*inputs, failures) = reader.read(std::slice::from_ref(path), &mut self.sources, io);
+            if let Some(failure) = failures.first() {
+                return Err(CliError::input(input_errors::of_failure(failure)));
+            }
+        }
+        self.landscapes = vec![manifests];
+        Ok(())
+    }
+}
+
+/// Resolves `A..B`, `A...B` or `A` as `git diff` does. A head of `None` is the work tree.
+fn resolve_range(repository: &Repository, range: &str) -> CliResult<(Commit, Option<Commit>)> {
+    let sides = range.split_once("...").or_else(|| range.split_once(".."));
+    let base = sides.map_or(range, |(base, _)| base);
+    // An unset shell variable must not compare a revision with itself.
+    if base.is_empty() {
+        return Err(CliError::usage(
+            "--git: the base is empty; expected a range such as `origin/main...HEAD`",
+        ));
+    }
+    let mut base = repository.resolve(base)?;
+    let Some((_, head)) = sides else {
+        if !repository.has_work_tree()? {
+            return Err(CliError::usage(format!(
+                "--git: there is no work tree to compare with; specify two revisions, such as `{range}..HEAD`"
+            )));
+        }
+        return Ok((base, None));
+    };
+    let head = repository.resolve(if head.is_empty() { "HEAD" } else { head })?;
+    if range.contains("...") {
+        base = repository.merge_base(&base, &head)?;
+    }
+    Ok((base, Some(head)))
+}

@@ -1,0 +1,74 @@
+//! Why a source cannot be rendered.
+
+use std::{fmt, io};
+
+use crate::cli::process::ProcessError;
+use crate::cli::repository::SkipReason;
+
+#[derive(Debug)]
+pub(in crate::cli) enum RenderError {
+    Missing(String),
+    OutsideRepository(String),
+    Remote(String),
+    /// A generator or transformer that is itself built by Kustomize, and so cannot be inspected.
+    GeneratedPlugin(String),
+    InvalidYaml(String),
+    UnsupportedFileName(String),
+    TooManyDependencies,
+    Unavailable(String, SkipReason),
+    Renderer(&'static str, ProcessError),
+    Export(io::Error),
+}
+
+impl fmt::Display for RenderError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Missing(path) => write!(f, "{path} does not exist, or git ignores it"),
+            Self::OutsideRepository(path) => {
+                write!(f, "`{path}` is absolute or outside the repository")
+            }
+            Self::Remote(url) => write!(f, "`{url}` is remote; use --allow-remote if you trust it"),
+            Self::GeneratedPlugin(path) => write!(
+                f,
+                "the plugin configuration built from {path} could load remote files; use --allow-remote if you trust it"
+            ),
+            Self::InvalidYaml(location) => write!(f, "invalid YAML at {location}"),
+            Self::UnsupportedFileName(path) => write!(
+                f,
+                "Helm does not support commas or quotes in the file name `{path}`"
+            ),
+            Self::TooManyDependencies => {
+                f.write_str("the chart's local dependencies are circular or too numerous")
+            }
+            Self::Unavailable(path, reason) => {
+                write!(f, "cannot read {path}: {reason}; {}", reason.help())
+            }
+            Self::Renderer(program, error) => {
+                let help = match error {
+                    ProcessError::TimedOut(_) => "; raise the limit with --render-timeout",
+                    ProcessError::TooMuchOutput => "; raise it with --max-file-size",
+                    _ => "",
+                };
+                write!(f, "`{program}` {error}{help}")
+            }
+            Self::Export(error) => write!(f, "cannot write a temporary file: {error}"),
+        }
+    }
+}
+
+impl std::error::Error for RenderError {}
+
+/// A [`RenderError`] with the source and revision in which it occurred.
+#[derive(Debug)]
+pub(in crate::cli) struct SourceError {
+    pub source: String,
+    pub error: RenderError,
+}
+
+impl fmt::Display for SourceError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cannot load {}: {}", self.source, self.error)
+    }
+}
+
+impl std::error::Error for SourceError {}

@@ -1,0 +1,20 @@
+//! Loads the manifests of each landscape from plain files, kustomizations and Helm charts.
+
+mod error;
+mod gaps;
+mod helm;
+mod inventory;
+mod kustomize;
+mod loader;
+mod proposal;
+mod render;
+mod sections;
+mod selection;
+mod variables;
+mod workspace;
+
+pub(super) use loader::LandscapeManifests;
+pub(super) use proposal::propose_landscapes;
+pub(super) use sections::{for_each_landscape, require_one_landscape};
+pub(super) use selection::select_landscapes;
+pub(super) use workspace::Workspace;

@@ -1,0 +1,34 @@
+//! Finds tracked files that a directory search skips because they match `.gitignore`.
+
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+
+use crate::cli::repository::git::tracked_ignored_files;
+use crate::cli::repository::is_manifest_name;
+
+/// Returns the tracked files in `root` that are not hidden and were not `visited`.
+///
+/// git is only run if the search skipped a manifest or a subdirectory of one of `directories`.
+pub(in crate::cli) fn skipped_tracked_files(
+    root: &Path,
+    directories: &[PathBuf],
+    visited: &HashSet<PathBuf>,
+) -> Vec<PathBuf> {
+    let mut children = directories
+        .iter()
+        .flat_map(|directory| directory.read_dir().into_iter().flatten().flatten());
+    let was_skipped = |child: std::fs::DirEntry| {
+        let name = child.file_name().to_string_lossy().into_owned();
+        !name.starts_with('.')
+            && !visited.contains(&child.path())
+            && (is_manifest_name(&name) || child.path().is_dir())
+    };
+    if !root.ancestors().any(|parent| parent.join(".git").exists()) || !children.any(was_skipped) {
+        return Vec::new();
+    }
+    let names = tracked_ignored_files(root).into_iter();
+    names
+        .filter(|name| !name.split('/').any(|part| part.starts_with('.')))
+        .map(|name| root.join(name))
+        .collect()
+}

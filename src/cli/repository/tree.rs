@@ -1,0 +1,232 @@
+//! A set of files whose contents are read on demand.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::fs::File;
+use std::io::{self, Read};
+use std::ops::Bound;
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+
+use crate::cli::process::ProcessError;
+use crate::cli::repository::blobs::BlobReader;
+use crate::cli::repository::{is_manifest_name, is_within, split_path};
+use crate::cli::{disk, values};
+
+/// Why the contents of a path are unavailable.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::cli) enum SkipReason {
+    TooLarge(u64),
+    MissingSubmodule,
+    UnresolvedLink,
+    Filtered,
+    Unreadable(String),
+}
+
+impl SkipReason {
+    /// Describes how to make the contents available.
+    pub fn help(&self) -> &'static str {
+        match self {
+            Self::TooLarge(_) => "raise the limit with --max-file-size",
+            Self::MissingSubmodule => {
+                "run `git submodule update --init --recursive` with full history"
+            }
+            Self::UnresolvedLink => "link to a file in the repository",
+            Self::Filtered => "unlock the repository or install the filter",
+            Self::Unreadable(_) => "make the file readable",
+        }
+    }
+}
+
+impl fmt::Display for SkipReason {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::TooLarge(limit) => write!(f, "it is larger than {}", values::sized(*limit)),
+            Self::MissingSubmodule => f.write_str("the submodule's commit is not available"),
+            Self::UnresolvedLink => {
+                f.write_str("the symbolic link is broken or leaves the repository")
+            }
+            Self::Filtered => {
+                f.write_str("it is encoded by a git filter, such as git-crypt or LFS")
+            }
+            Self::Unreadable(reason) => f.write_str(reason),
+        }
+    }
+}
+
+impl std::error::Error for SkipReason {}
+
+impl From<io::Error> for SkipReason {
+    fn from(error: io::Error) -> Self {
+        Self::Unreadable(disk::reason(&error))
+    }
+}
+
+#[derive(Clone)]
+pub(super) enum FileStorage {
+    Disk,
+    Git(Rc<BlobReader>),
+    Unavailable(SkipReason),
+}
+
+#[derive(Clone)]
+pub(super) struct TreeEntry {
+    pub storage: FileStorage,
+    /// The git object ID, unless the file is untracked or modified.
+    pub id: Option<String>,
+    /// The real path of a file that is reached through a symbolic link.
+    pub link_target: Option<String>,
+    /// For a file with a clean/smudge filter, its path within its own repository or submodule.
+    pub filter_path: Option<String>,
+}
+
+impl TreeEntry {
+    pub fn new(storage: FileStorage, id: Option<&str>) -> Self {
+        Self {
+            storage,
+            id: id.map(str::to_owned),
+            link_target: None,
+            filter_path: None,
+        }
+    }
+}
+
+/// The files of one revision, with submodules and symbolic links expanded.
+pub(in crate::cli) struct FileTree {
+    pub root: PathBuf,
+    /// The name of the revision. `None` for files on disk.
+    pub label: Option<String>,
+    pub max_file_size: u64,
+    pub(super) entries: BTreeMap<String, TreeEntry>,
+}
+
+impl FileTree {
+    /// Lists `path` itself if it is a file, or the files inside it, in order.
+    pub fn files_in<'t>(&'t self, path: &str) -> Vec<&'t str> {
+        let from = self
+            .entries
+            .range::<str, _>((Bound::Included(path), Bound::Unbounded));
+        from.map(|(file, _)| file.as_str())
+            .take_while(|file| file.starts_with(path))
+            .filter(|file| is_within(file, path))
+            .collect()
+    }
+
+    /// Lists the YAML and JSON files in `path`, and unavailable directories that may contain some.
+    /// A link to a manifest in the same directory is omitted, because it would be a duplicate.
+    pub fn manifests_in<'t>(&'t self, path: &str) -> Vec<&'t str> {
+        let mut files = self.files_in(path);
+        files.retain(|file| {
+            let target = self.real_path(file);
+            let is_alias = target != *file
+                && is_manifest_name(target)
+                && split_path(target).0 == split_path(file).0;
+            *file == path
+                || is_manifest_name(file) && !is_alias
+                || self.is_unavailable_directory(file)
+        });
+        files
+    }
+
+    fn is_unavailable_directory(&self, path: &str) -> bool {
+        match self.entries.get(path).map(|entry| &entry.storage) {
+            Some(FileStorage::Unavailable(reason)) => {
+                *reason == SkipReason::MissingSubmodule || self.root.join(path).is_dir()
+            }
+            _ => false,
+        }
+    }
+
+    pub fn contains(&self, path: &str) -> bool {
+        self.entries.contains_key(path)
+    }
+
+    /// Resolves symbolic links in the path of a file.
+    pub fn real_path<'t>(&'t self, path: &'t str) -> &'t str {
+        self.entries
+            .get(path)
+            .and_then(|entry| entry.link_target.as_deref())
+            .unwrap_or(path)
+    }
+
+    /// Converts a normalized absolute path. Returns `None` if it is outside the tree.
+    pub fn relative_path(&self, path: &Path) -> Option<String> {
+        let path = path.strip_prefix(&self.root).ok()?.to_string_lossy();
+        Some(path.replace(std::path::MAIN_SEPARATOR, "/"))
+    }
+
+    /// Returns whether `path` has the same contents in both trees, or exists in neither.
+    pub fn is_unchanged(&self, other: &Self, path: &str) -> bool {
+        match (self.entries.get(path), other.entries.get(path)) {
+            (Some(left), Some(right)) => match (&left.id, &right.id) {
+                (Some(left), Some(right)) => left == right,
+                _ => self
+                    .read(path)
+                    .is_ok_and(|bytes| other.read(path) == Ok(bytes)),
+            },
+            (left, right) => left.is_none() && right.is_none(),
+        }
+    }
+
+    /// Reads a file as it would be checked out.
+    pub fn read(&self, path: &str) -> Result<Vec<u8>, SkipReason> {
+        let entry = self
+            .entries
+            .get(path)
+            .ok_or_else(|| io::Error::from(io::ErrorKind::NotFound))?;
+        let limit = self.max_file_size;
+        let bytes = match &entry.storage {
+            FileStorage::Unavailable(reason) => return Err(reason.clone()),
+            FileStorage::Disk => self.read_from_disk(self.real_path(path))?,
+            FileStorage::Git(blobs) => {
+                let id = entry.id.as_deref().unwrap_or_default();
+                let stored = blobs.read(id, limit)?.ok_or(SkipReason::TooLarge(limit))?;
+                match &entry.filter_path {
+                    None => stored,
+                    Some(path) => blobs.repository.read_filtered(id, path, limit).map_err(
+                        |error| match error {
+                            ProcessError::TooMuchOutput => SkipReason::TooLarge(limit),
+                            _ => SkipReason::Filtered,
+                        },
+                    )?,
+                }
+            }
+        };
+        // git passes the stored bytes through when the filter is not installed.
+        let is_opaque = || {
+            is_manifest_name(path)
+                && !bytes.is_empty()
+                && (bytes.contains(&0) || !bytes.contains(&b':'))
+        };
+        if bytes.starts_with(b"\0GITCRYPT")
+            || bytes.starts_with(b"version https://git-lfs")
+            || entry.filter_path.is_some() && is_opaque()
+        {
+            return Err(SkipReason::Filtered);
+        }
+        Ok(bytes)
+    }
+
+    /// Reads a file as text. An unavailable file is empty.
+    pub fn read_lossy(&self, path: &str) -> String {
+        crate::base::yaml::decode_text(self.read(path).unwrap_or_default())
+            .unwrap_or_else(|(_, text)| text)
+    }
+
+    /// Reads a regular file from disk even if git ignores it, unless it resolves outside the root.
+    pub fn read_ignored(&self, path: &str) -> Option<Vec<u8>> {
+        let real = self.root.join(path).canonicalize().ok()?;
+        let is_inside = real.starts_with(self.root.canonicalize().ok()?) && real.is_file();
+        is_inside.then(|| self.read_from_disk(path).ok())?
+    }
+
+    fn read_from_disk(&self, path: &str) -> Result<Vec<u8>, SkipReason> {
+        let mut file = File::open(self.root.join(path))?;
+        if file.metadata()?.len() > self.max_file_size {
+            return Err(SkipReason::TooLarge(self.max_file_size));
+        }
+        let mut bytes = Vec::new();
+        file.read_to_end(&mut bytes)?;
+        Ok(bytes)
+    }
+}

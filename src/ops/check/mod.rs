@@ -1,0 +1,115 @@
+//! The computation behind `cpcap check`: lints a revision and compares it with its base.
+
+mod new_findings;
+pub mod policy;
+
+use std::collections::HashSet;
+
+use crate::analysis::landscape::{Input, ReadFile, read};
+use crate::base::config::{Choice, Gates, Settings};
+use crate::base::finding::Severity;
+use crate::base::source::{FileId, Sources};
+use crate::check::lint::lint_read;
+use crate::ops::diff::{Diff, Revisions, diff};
+
+pub use new_findings::LintComparison;
+
+/// Two revisions of one landscape. A file that did not change has the same ID in both.
+#[derive(Clone, Copy)]
+pub struct CheckRequest<'a> {
+    pub sources: &'a Sources,
+    pub old: &'a [Input],
+    pub new: &'a [Input],
+    pub context: &'a [Input],
+    pub settings: &'a Settings,
+    /// The feature gates that were configured in the base revision.
+    pub base_gates: Gates,
+    /// The lowest severity at which a new finding fails the check.
+    pub deny: Severity,
+}
+
+/// Lints and compares the revisions, and passes the results to `report`.
+///
+/// Unchanged files are parsed once. They are linted against the base only if they have an error.
+pub fn check_change<T>(
+    request: CheckRequest<'_>,
+    report: impl FnOnce(&Diff<'_>, LintComparison) -> T,
+) -> T {
+    let CheckRequest {
+        sources, settings, ..
+    } = request;
+    let (new, mut context) = (read(sources, request.new), read(sources, request.context));
+    let in_base: HashSet<FileId> = request.old.iter().map(|input| input.file).collect();
+    // An unreadable file stays on both sides, where `diff` recognizes it as an existing problem.
+    let is_readable = |file: &ReadFile<'_>| {
+        file.template.is_none()
+            && file
+                .documents
+                .iter()
+                .all(|document| document.problems.is_empty())
+    };
+    let shared: HashSet<FileId> = new
+        .iter()
+        .filter(|file| in_base.contains(&file.file) && is_readable(file))
+        .map(|file| file.file)
+        .collect();
+    let old: Vec<Input> = request
+        .old
+        .iter()
+        .filter(|input| !shared.contains(&input.file))
+        .copied()
+        .collect();
+    let old = read(sources, &old);
+
+    let exports = &sources.deployment().stored_files;
+    let lint = |files: Vec<&ReadFile<'_>>, others: Vec<&ReadFile<'_>>, settings: &Settings| {
+        let others: Vec<&ReadFile<'_>> = others
+            .into_iter()
+            .chain(
+                context
+                    .iter()
+                    .filter(|file| !exports.contains(&file.file.0)),
+            )
+            .collect();
+        lint_read(sources, [&files, &others, &[]], settings, &mut |_, _| {})
+    };
+    let outcome = lint(new.iter().collect(), Vec::new(), settings);
+    let (changed, unchanged): (Vec<_>, Vec<_>) = new
+        .into_iter()
+        .partition(|file| !shared.contains(&file.file));
+    let mut comparison = LintComparison::new(outcome, request.deny, &shared, sources, |relevant| {
+        let (mut files, others): (Vec<_>, Vec<_>) = unchanged
+            .iter()
+            .partition(|file| relevant.contains(&file.file));
+        files.extend(&old);
+        let settings = Settings {
+            gates: request.base_gates,
+            baseline: None,
+            level: Severity::Note,
+            ..settings.clone()
+        };
+        lint(files, others, &settings).findings
+    });
+
+    context.extend(unchanged);
+    let revisions = Revisions {
+        sources,
+        old,
+        new: changed,
+        context,
+        are_files: false,
+        asked: None,
+    };
+    // Suppressing a finding does not make the API server accept the object.
+    let unsuppressed = Settings {
+        choice: Choice::default(),
+        level: Severity::Note,
+        silences: false,
+        baseline: None,
+        ..settings.clone()
+    };
+    diff(revisions, &unsuppressed, |diff| {
+        comparison.reconcile(diff, sources);
+        report(diff, comparison)
+    })
+}

@@ -1,0 +1,146 @@
+//! Separates the findings that a change introduces from those that the base already has.
+
+use std::collections::{HashMap, HashSet};
+
+use crate::analysis::source_map::SourceMap;
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::model::object::{ObjectKind, qualified};
+use crate::base::source::{FileId, Sources};
+use crate::check::lint::Outcome;
+use crate::check::rules::{self, Role};
+use crate::ops::diff::{Diff, State};
+
+/// The result of linting a revision, compared with its base.
+#[derive(Debug, Default)]
+pub struct LintComparison {
+    /// New findings that fail the check.
+    pub errors: Vec<Finding>,
+    /// New findings of a lower severity in changed files.
+    pub warnings: Vec<Finding>,
+    /// Findings that would fail the check if the base did not have them too.
+    pub existing: Vec<Finding>,
+    /// The number of other findings, which only `lint` lists.
+    pub unlisted: usize,
+    /// The number of Gardener objects that were linted.
+    pub objects: usize,
+}
+
+/// Identifies a finding independently of its position in the file.
+fn identity(finding: &Finding) -> (&'static str, String) {
+    let subject = &finding.subject;
+    (
+        finding.rule,
+        format!(
+            "{} {} {}",
+            subject.kind(),
+            subject.qualified(),
+            finding.anchor
+        ),
+    )
+}
+
+impl LintComparison {
+    /// `lint_base` lints the base revision of the changed files and of the given ones.
+    pub(super) fn new(
+        outcome: Outcome,
+        deny: Severity,
+        unchanged: &HashSet<FileId>,
+        sources: &Sources,
+        lint_base: impl FnOnce(&HashSet<FileId>) -> Vec<Finding>,
+    ) -> Self {
+        let Outcome {
+            mut findings,
+            summary,
+            files,
+            ..
+        } = outcome;
+        let total = findings.len();
+        findings
+            .retain(|finding| finding.severity >= deny || !unchanged.contains(&finding.place.file));
+        let mut result = Self {
+            unlisted: total - findings.len(),
+            objects: summary.documents - summary.skipped,
+            ..Self::default()
+        };
+        if findings.is_empty() {
+            return result;
+        }
+        // A finding in a file that no longer exists may have moved to any other file.
+        let paths: HashSet<&str> = files.iter().map(|file| sources.get(*file).path()).collect();
+        let path = |finding: &Finding| {
+            Some(sources.get(finding.place.file).path()).filter(|path| paths.contains(path))
+        };
+        let mut in_base: HashMap<_, usize> = HashMap::new();
+        for finding in lint_base(&findings.iter().map(|finding| finding.place.file).collect()) {
+            *in_base
+                .entry((identity(&finding), path(&finding)))
+                .or_default() += 1;
+        }
+        for finding in findings {
+            let existed = [path(&finding), None].into_iter().any(|path| {
+                let count = in_base
+                    .get_mut(&(identity(&finding), path))
+                    .filter(|count| **count > 0);
+                count.map(|count| *count -= 1).is_some()
+            });
+            match (existed, finding.severity >= deny) {
+                (false, true) => result.errors.push(finding),
+                (false, false) => result.warnings.push(finding),
+                (true, true) => result.existing.push(finding),
+                (true, false) => result.unlisted += 1,
+            }
+        }
+        result
+    }
+
+    /// Drops the findings that `diff` reports more accurately, and traces the rest to their sources.
+    pub(super) fn reconcile(&mut self, diff: &Diff<'_>, sources: &Sources) {
+        // `lint` validates a Shoot as a new one. For an existing Shoot, `diff` has validated the
+        // update or reports a risk, which the policy may accept.
+        let mut covered = HashSet::new();
+        for object in &diff.objects {
+            if object.item.object.kind == ObjectKind::Shoot && object.state == State::Changed {
+                covered.insert((object.item.file, object.item.object.qualified()));
+            }
+            for (impact, _) in object
+                .classify_impacts()
+                .into_iter()
+                .filter(|(_, risk)| risk.is_some_and(|risk| risk.date.is_none()))
+            {
+                covered.extend(
+                    impact
+                        .pools
+                        .iter()
+                        .map(|pool| (pool.at.file, qualified(pool.namespace, pool.shoot))),
+                );
+            }
+        }
+        let is_covered = |finding: &Finding| {
+            (matches!(finding.origin, Origin::Admission | Origin::Provider)
+                || rules::role(finding.rule) == Some(Role::Unchecked))
+                && finding.subject.kind() == ObjectKind::Shoot.as_str()
+                && covered.contains(&(finding.place.file, finding.subject.qualified()))
+        };
+        let reported = [&diff.refused, &diff.unreadable, &diff.unchecked]
+            .into_iter()
+            .flatten();
+        let reported: HashSet<_> = reported
+            .map(|finding| (finding.rule, finding.place))
+            .collect();
+        let noted: HashSet<_> = diff
+            .notes
+            .iter()
+            .map(|finding| (finding.rule, finding.place))
+            .collect();
+        let mut map = SourceMap::new(sources);
+        for findings in [&mut self.errors, &mut self.warnings, &mut self.existing] {
+            findings.retain(|finding| !is_covered(finding));
+            findings.retain_mut(|finding| {
+                map.relocate(finding);
+                !reported.contains(&(finding.rule, finding.place))
+            });
+        }
+        self.warnings
+            .retain(|finding| !noted.contains(&(finding.rule, finding.place)));
+    }
+}
