@@ -1,0 +1,161 @@
+#!/usr/bin/env python3
+"""Compares cpcap with kubeconform, and each command at 1x and 10x the input. Runs on Linux.
+
+Builds cpcap with Cargo, and kubeconform with Go unless it is on the PATH.
+Exits with 1 if ten times the input costs any command more than 13 times the CPU time.
+"""
+
+import argparse
+import os
+import shutil
+import statistics
+import subprocess
+import sys
+import tempfile
+from dataclasses import dataclass
+from pathlib import Path
+
+import inputs
+
+ROOT = Path(__file__).resolve().parent.parent
+GROWTH_LIMIT = 13
+CONTEXT = "--with project.yaml --with shoots.yaml"
+GROWTH_COMMANDS = [
+    "lint .",
+    "lint --diff .",
+    "check --base main",
+    "diff --git main",
+    "match -p profile.yaml -m m0.large",
+    "table profile.yaml",
+    f"report profile.yaml {CONTEXT} -o .site",
+    "render project.yaml --with profile.yaml",
+    "verbs project.yaml --with profile.yaml",
+    f"uses profile.yaml {CONTEXT}",
+    "resolve shoots.yaml --with profile.yaml --with project.yaml",
+    "maintain shoots.yaml --with profile.yaml --with project.yaml",
+    f"add kubernetes 1.33.11 --like 1.33.9 -p profile.yaml {CONTEXT}",
+    f"retire kubernetes 1.33.9 -p profile.yaml {CONTEXT}",
+    "migrate --diff legacy.yaml",
+    "lsp --check",
+]
+
+
+@dataclass(frozen=True)
+class Usage:
+    cpu_seconds: float
+    peak_mib: float
+    exit_code: int
+
+
+@dataclass(frozen=True)
+class Command:
+    program: Path
+    arguments: str
+    directory: Path
+
+    def run(self) -> Usage:
+        argv = [str(self.program), *self.arguments.split()]
+        process = subprocess.Popen(argv, cwd=self.directory, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        if process.returncode not in (0, 1, 2):
+            sys.exit(f"{argv} crashed with status {process.returncode}")
+        return Usage(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, process.returncode)
+
+
+def measure(first: Command, second: Command, runs: int) -> list[Usage]:
+    """Median CPU time and peak memory of two commands, run alternately so that load affects both."""
+    rounds = [(first.run(), second.run()) for _ in range(runs)]
+    return [
+        Usage(
+            statistics.median(usage.cpu_seconds for usage in samples),
+            max(usage.peak_mib for usage in samples),
+            samples[0].exit_code,
+        )
+        for samples in zip(*rounds, strict=True)
+    ]
+
+
+def commit_and_change(directory: Path, profile: str) -> None:
+    identity = ["-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com"]
+    for arguments in ("init -q -b main", "add .", "commit -q -m base"):
+        subprocess.run(["git", *identity, *arguments.split()], cwd=directory, check=True)
+    inputs.add_patch_release(directory / profile)
+
+
+def find_kubeconform() -> Path:
+    if found := shutil.which("kubeconform"):
+        return Path(found)
+    directory = ROOT / "target/tools/bin"
+    module = "github.com/yannh/kubeconform/cmd/kubeconform@v0.7.0"
+    subprocess.run(["go", "install", module], env=os.environ | {"GOBIN": str(directory)}, check=True)
+    return directory / "kubeconform"
+
+
+def print_comparisons(cpcap: Path, other: Path | None, work: Path, runs: int) -> None:
+    (work / "profile.yaml").write_text(inputs.profile("large", versions=62, machine_types=242))
+    landscape = work / "landscape"
+    inputs.write_landscape(landscape)
+    commit_and_change(landscape, "profile-0.yaml")
+    shutil.copytree(ROOT / "docs/schemas", work / "schemas")
+    kubeconform, schemas = find_kubeconform(), "-schema-location schemas/{{.ResourceKind}}.schema.json"
+    lint_profile, lint_landscape = Command(cpcap, "lint profile.yaml", work), Command(cpcap, "lint .", landscape)
+    pairs = {
+        "kubeconform / `lint`, large profile": (Command(kubeconform, f"{schemas} profile.yaml", work), lint_profile),
+        "kubeconform / `lint`, landscape": (Command(kubeconform, f"{schemas} landscape", work), lint_landscape),
+        "`check` / `lint`, landscape": (Command(cpcap, "check --base main", landscape), lint_landscape),
+    }
+    if other:
+        for command in (lint_profile, lint_landscape, Command(cpcap, "diff --git main", landscape)):
+            pairs[f"`{command.arguments}` / other build"] = (
+                command,
+                Command(other, command.arguments, command.directory),
+            )
+    print("| Comparison | CPU time (ms) | Ratio | Peak memory (MiB) | Exit codes |\n| --- | --- | --- | --- | --- |")
+    for name, commands in pairs.items():
+        first, second = measure(*commands, runs)
+        print(
+            f"| {name} | {first.cpu_seconds * 1000:.0f} / {second.cpu_seconds * 1000:.0f}"
+            f" | {first.cpu_seconds / second.cpu_seconds:.2f} | {first.peak_mib:.0f} / {second.peak_mib:.0f}"
+            f" | {first.exit_code} / {second.exit_code} |",
+            flush=True,
+        )
+
+
+def print_growth(cpcap: Path, work: Path, runs: int) -> float:
+    """Prints how CPU time grows with ten times the input, and returns the largest factor."""
+    kinds, scales = ("valid", "invalid"), (1, 10)
+    for kind in kinds:
+        for scale in scales:
+            inputs.write_scaled(work / f"{kind}-{scale}", scale, mistakes=kind == "invalid")
+            commit_and_change(work / f"{kind}-{scale}", "profile.yaml")
+    print("\n| Command | Valid input | Invalid input |\n| --- | --- | --- |")
+    factors = []
+    for arguments in GROWTH_COMMANDS:
+        cells = []
+        for kind in kinds:
+            small, large = (Command(cpcap, arguments, work / f"{kind}-{scale}") for scale in scales)
+            before, after = measure(small, large, runs)
+            factors.append(after.cpu_seconds / before.cpu_seconds)
+            cells.append(f"{factors[-1]:.1f}× ({after.cpu_seconds * 1000:.0f} ms, exit {after.exit_code})")
+        name = arguments.split()[0] + (" --diff" if "--diff" in arguments else "")
+        print(f"| `{name}` | {' | '.join(cells)} |", flush=True)
+    return max(factors)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--binary", type=Path, help="measure this binary instead of building one")
+    parser.add_argument("--against", type=Path, help="also compare with another cpcap binary")
+    parser.add_argument("--runs", type=int, default=5, help="runs per command (default: 5)")
+    options = parser.parse_args()
+    if not options.binary:
+        subprocess.run(["cargo", "build", "--locked", "--release", "--target-dir", "target"], cwd=ROOT, check=True)
+    cpcap = (options.binary or ROOT / "target/release/cpcap").resolve()
+    with tempfile.TemporaryDirectory() as work:
+        print_comparisons(cpcap, options.against and options.against.resolve(), Path(work), options.runs)
+        return int(print_growth(cpcap, Path(work), options.runs) > GROWTH_LIMIT)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
