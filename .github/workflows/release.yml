@@ -15,6 +15,8 @@ concurrency:
 env:
   # Another compiler writes other bytes.
   RUST: "1.95.0"
+  CYCLONEDX: cargo-cyclonedx@0.5.10
+  MATURIN: maturin@1.16.0
   CARGO_TERM_COLOR: always
 
 jobs:
@@ -47,15 +49,16 @@ jobs:
     strategy:
       matrix:
         include:
-          # An old Linux, since the binary wants a C library that is at least as new.
-          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-22.04 }
-          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-22.04-arm }
-          - { target: x86_64-unknown-linux-musl, runner: ubuntu-22.04 }
-          - { target: aarch64-unknown-linux-musl, runner: ubuntu-22.04-arm }
+          # The container sets the oldest glibc that the binary runs on.
+          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-24.04, container: "rust:1.95-bookworm" }
+          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, container: "rust:1.95-bookworm" }
+          - { target: x86_64-unknown-linux-musl, runner: ubuntu-24.04, container: "rust:1.95-bookworm" }
+          - { target: aarch64-unknown-linux-musl, runner: ubuntu-24.04-arm, container: "rust:1.95-bookworm" }
           - { target: x86_64-apple-darwin, runner: macos-15-intel }
           - { target: aarch64-apple-darwin, runner: macos-15 }
           - { target: x86_64-pc-windows-msvc, runner: windows-2022 }
     runs-on: ${{ matrix.runner }}
+    container: ${{ matrix.container }} # zizmor: ignore[unpinned-images]
     timeout-minutes: 60
     permissions:
       contents: read
@@ -74,8 +77,9 @@ jobs:
           rustup default "$RUST"
       - name: Build
         run: |
-          binary=$(tools/build "$TARGET")
-          mkdir binary
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          cargo install --locked "$CYCLONEDX" "$MATURIN"
+          binary=$(tools/build --wheel binary/wheels "$TARGET")
           cp -- "$binary" binary/
       - name: Try it
         run: |
@@ -111,6 +115,7 @@ jobs:
           rustup toolchain install "$RUST" --profile minimal
           rustup default "$RUST"
           cargo fetch --locked
+          cargo install --locked "$CYCLONEDX"
       - name: Package
         env:
           REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
@@ -120,8 +125,7 @@ jobs:
             target=${folder#binaries/binary-}
             binary=$(echo "$folder"/cpcap*)
             tools/package archive "$binary" "$target" packages/out
-            # On PyPI, one for each system: that of musl runs on old systems, too.
-            tools/package wheel "$binary" "$target" packages/out
+            cp "$folder"/wheels/*.whl packages/out/
             tools/package sbom "$target" > "packages/out/cpcap-$target.cdx.json"
           done
           version=$(sed -n 's/^version = "\(.*\)"$/\1/p' Cargo.toml | head -1)
@@ -144,7 +148,8 @@ jobs:
   # Two builds on another machine than the first: three times the same bytes.
   reproducible:
     needs: package
-    runs-on: ubuntu-22.04
+    runs-on: ubuntu-24.04
+    container: rust:1.95-bookworm
     timeout-minutes: 90
     permissions:
       contents: read
@@ -156,12 +161,11 @@ jobs:
         with:
           name: binary-x86_64-unknown-linux-gnu
           path: released
-      - uses: actions/setup-python@v5
-        with:
-          python-version: "3.12"
       - run: |
           rustup toolchain install "$RUST" --profile minimal
           rustup default "$RUST"
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          cargo install --locked "$CYCLONEDX" "$MATURIN"
           tools/reproducible --keep again
           cmp released/cpcap again/cpcap
 

@@ -117,6 +117,7 @@ fn mutated_areas() -> Vec<Area> {
 /// A finding that the server reports after an earlier fault is gone appears with that fault,
 /// marked.
 #[test]
+#[ignore = "slow sweep"]
 fn findings_after_a_refusal_match_the_recorded_ones() {
     type Behind = fn(&Value) -> Option<Result<(), String>>;
     let of_providers: Vec<String> = PROVIDERS

@@ -40,7 +40,7 @@ fn provider_schema_tables() {
     let mut out = String::from(
         "//! Field tables of the `providerConfig`s, generated from `testdata/schema.json` by \
          `tests/it/system/generated.rs`: do not edit.\n#![allow(missing_docs)]\n\nuse \
-         crate::model::schema::{Field, Omit, Shape, Type};\n",
+         crate::base::model::schema::{Field, Omit, Shape, Type};\n",
     );
     for (provider, schema) in schema["providers"].as_object().unwrap() {
         let roots: Vec<&str> = schema["roots"]

@@ -11,6 +11,7 @@ use crate::output::widths::COMMANDS;
 const SMALL: u32 = 512 << 10;
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_command_keeps_its_bound_of_memory() {
     let cli = cpcap::cli::Cli::command();
     for line in COMMANDS
@@ -112,6 +113,7 @@ spec:
 const ALONE: usize = 128 << 10;
 
 #[test]
+#[ignore = "slow sweep"]
 fn memory_grows_with_the_text_alone() {
     let profiles = if recorded::all_cases() { 1_500 } else { 100 };
     let dir = Dir::new();

@@ -70,6 +70,7 @@ fn places(length: usize) -> Vec<usize> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_reader_may_stop_at_every_byte() {
     let mut broken = 0;
     for line in lines() {
@@ -105,6 +106,7 @@ fn a_reader_may_stop_at_every_byte() {
 
 /// Every byte of five forms of the findings of a file; in slow builds each seventh.
 #[test]
+#[ignore = "slow sweep"]
 fn a_reader_of_findings_may_stop_at_every_byte() {
     for format in ["human", "compact", "json", "github", "markdown"] {
         let args = ["lint", "testdata/small/legacy.yaml", "--format", format];

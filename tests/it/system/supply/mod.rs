@@ -207,3 +207,41 @@ fn releases_are_for_the_systems_whose_dependencies_are_checked() {
     assert_eq!(krew.len(), 5);
     assert!(krew.iter().all(|target| built.contains(&target.as_str())));
 }
+
+/// `cargo install --git` searches the whole repository and fails if several packages have a binary.
+#[test]
+fn only_the_main_package_has_a_binary() {
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo
+        .args(["metadata", "--no-deps", "--offline", "--format-version=1"])
+        .current_dir(root().join("fuzz/coverage"));
+    let metadata: Value = serde_json::from_slice(&passed(&mut cargo)).unwrap();
+    let targets = metadata["packages"][0]["targets"].as_array().unwrap();
+    let kinds: Vec<_> = targets.iter().map(|target| &target["kind"][0]).collect();
+    assert_eq!(kinds, ["example"]);
+}
+
+/// A feature that only a dev-dependency enables makes `cargo test` rebuild what `cargo run` built.
+#[test]
+fn running_and_testing_share_one_build() {
+    let crates = |edges: &str| -> BTreeSet<String> {
+        let mut cargo = Command::new(env!("CARGO"));
+        cargo
+            .args([
+                "tree",
+                "--locked",
+                "--offline",
+                "--prefix=none",
+                "--format={p} {f}",
+                edges,
+            ])
+            .current_dir(root());
+        let tree = String::from_utf8(passed(&mut cargo)).unwrap();
+        tree.lines()
+            .map(|line| line.trim_end_matches(" (*)").to_owned())
+            .collect()
+    };
+    let (running, testing) = (crates("--edges=no-dev"), crates("--edges=normal,build,dev"));
+    let rebuilt: Vec<_> = running.difference(&testing).collect();
+    assert!(running.len() > 50 && rebuilt.is_empty(), "{rebuilt:#?}");
+}

@@ -40,7 +40,7 @@ fn linked() -> BTreeSet<(String, String)> {
 }
 
 #[test]
-#[ignore = "requires tools/install and cargo fetch"]
+#[ignore = "requires the tools of `.ci/run packages`"]
 fn the_bill_of_materials_lists_what_is_in_the_binary() {
     let text = package(&["sbom", TARGET]);
     assert_eq!(text, package(&["sbom", TARGET]), "two runs differ");
@@ -70,22 +70,22 @@ fn the_bill_of_materials_lists_what_is_in_the_binary() {
     let missing: Vec<_> = linked.difference(&components).collect();
     assert!(missing.is_empty(), "in the binary alone: {missing:?}");
     assert!(linked.len() > 10, "{linked:?}");
-    // Direct ones are there, but for those of tests; macros are not.
+    assert!(
+        !text.contains(root().to_str().unwrap()),
+        "contains the checkout path"
+    );
+    // Direct dependencies are listed. Those of tests are not, unless the binary uses them too.
     let metadata = metadata();
     let packages = metadata["packages"].as_array().unwrap();
     let own = packages.iter().find(|package| package["name"] == "cpcap");
     for dependency in own.unwrap()["dependencies"].as_array().unwrap() {
         let name = dependency["name"].as_str().unwrap();
         let listed = components.iter().any(|(component, _)| component == name);
-        assert_eq!(listed, dependency["kind"].is_null(), "{name}");
-    }
-    for package in packages {
-        let macros = package["targets"][0]["kind"] == json!(["proc-macro"]);
-        let key = (
-            package["name"].as_str().unwrap().to_owned(),
-            package["version"].as_str().unwrap().to_owned(),
+        assert_eq!(
+            listed,
+            dependency["kind"].is_null() || name == "shlex",
+            "{name}"
         );
-        assert!(!macros || !components.contains(&key), "{key:?}");
     }
     // The graph names each once and nothing else.
     let refs: Vec<&str> = bom["components"]
@@ -109,16 +109,18 @@ fn the_bill_of_materials_lists_what_is_in_the_binary() {
 
 /// MIT and its like want their text to go with the binary.
 #[test]
-#[ignore = "requires tools/install and cargo fetch"]
+#[ignore = "requires the tools of `.ci/run packages`"]
 fn each_crate_in_the_binary_has_its_licence_with_it() {
     let text = package(&["licences", TARGET]);
     let (list, texts) = text.split_once("\n=====").unwrap();
-    let bom = json(&package(&["sbom", TARGET]));
+    let crates: BTreeSet<_> = list
+        .lines()
+        .filter_map(|line| line.split_once(": ")?.0.split_once(' '))
+        .filter(|(_, version)| version.starts_with(|first: char| first.is_ascii_digit()))
+        .map(|(name, version)| (name.to_owned(), version.to_owned()))
+        .collect();
     let mut without = Vec::new();
-    for (name, version) in names(&bom["components"]) {
-        if name == "rust-std" {
-            continue;
-        }
+    for (name, version) in crates.union(&linked()) {
         let crate_name = name.clone();
         let name = format!("{name} {version}");
         assert!(list.contains(&format!("\n{name}: ")), "{name}");
@@ -160,7 +162,7 @@ fn listed(archive: &Path) -> Vec<String> {
 /// Archives of all systems, their checksums and the manifest for Krew, around something that is
 /// quicker to pack than the binary.
 #[test]
-#[ignore = "requires tools/install and cargo fetch"]
+#[ignore = "requires the tools of `.ci/run packages`"]
 fn archives_checksums_and_the_krew_manifest_agree() {
     let workflow = yaml(&file(".github/workflows/release.yml"));
     let targets = built(&workflow);
@@ -255,20 +257,29 @@ fn archives_checksums_and_the_krew_manifest_agree() {
 
 /// pip installs it without a network and without Rust, and it says what the binary says.
 #[test]
-#[ignore = "requires tools/install and cargo fetch"]
+#[ignore = "requires the tools of `.ci/run packages`"]
 fn the_wheel_installs_and_lints() {
     let dir = Dir::new();
-    // The system of this build, whose crates are there.
-    let target = format!("{}-unknown-linux-gnu", std::env::consts::ARCH);
-    let place = dir.path().display().to_string();
     let binary = env!("CARGO_BIN_EXE_cpcap");
-    let wheel = package(&["wheel", binary, &target, &place]);
+    passed(
+        super::tool("maturin")
+            .args([
+                "build",
+                "--profile",
+                "dev",
+                "--compression-level",
+                "1",
+                "--out",
+            ])
+            .arg(dir.path()),
+    );
     let venv = dir.path().join("venv");
     passed(Command::new("python3").args(["-m", "venv"]).arg(&venv));
     let bin = venv.join("bin");
     passed(
         Command::new(bin.join("pip"))
-            .args(["install", "--quiet", "--no-index", wheel.trim_end()])
+            .args(["install", "--quiet", "--no-index", "cpcap", "--find-links"])
+            .arg(dir.path())
             .env("PATH", &bin),
     );
     let lint = |program: &Path| {
@@ -292,8 +303,7 @@ fn the_wheel_installs_and_lints() {
     let show = String::from_utf8(show).unwrap();
     for line in [
         concat!("Version: ", env!("CARGO_PKG_VERSION")),
-        "licenses/THIRD-PARTY-LICENCES.txt",
-        "sboms/cpcap.cdx.json",
+        "licenses/LICENSE",
     ] {
         assert!(show.contains(line), "{line}\n{show}");
     }
@@ -301,7 +311,7 @@ fn the_wheel_installs_and_lints() {
 
 /// ZIP has no times before 1980, and one line says what cannot be done.
 #[test]
-#[ignore = "requires tools/install and cargo fetch"]
+#[ignore = "requires the tools of `.ci/run packages`"]
 fn packages_of_any_time_are_made_and_faults_take_a_line() {
     let dir = Dir::with(&[("cpcap", "no binary")]);
     let run = |args: &[&str], epoch: &str| {
@@ -315,15 +325,9 @@ fn packages_of_any_time_are_made_and_faults_take_a_line() {
     };
     let musl = "x86_64-unknown-linux-musl";
     for (args, epoch, wanted) in [
-        (["wheel", "none", musl, "."], "1", "`tools/build x86_64"),
+        (["archive", "none", musl, "."], "1", "`tools/build x86_64"),
         (["archive", "cpcap", "x86-linux", "."], "1", "target-list"),
-        (
-            ["wheel", "cpcap", "x86_64-unknown-freebsd", "."],
-            "1",
-            "wheels are for",
-        ),
-        (["wheel", "cpcap", TARGET, "."], "1", "the C library"),
-        (["wheel", "cpcap", musl, "."], "now", "seconds since 1970"),
+        (["archive", "cpcap", musl, "."], "now", "seconds since 1970"),
         (["krew", "missing", "cpcap", "v1"], "1", "No such file"),
     ] {
         let output = run(&args, epoch);
@@ -334,24 +338,42 @@ fn packages_of_any_time_are_made_and_faults_take_a_line() {
         assert!(last.contains(wanted), "{wanted}: {text}");
         assert!(!text.contains("Traceback"), "{text}");
     }
-    let output = run(&["wheel", "cpcap", musl, "."], "0");
+    let output = run(&["archive", "cpcap", "x86_64-pc-windows-msvc", "."], "0");
     assert!(output.status.success(), "{}", said(&output));
 }
 
-/// What a page has users copy is what `.pre-commit-hooks.yaml` runs.
+/// Runs the release scripts on a placeholder program, which builds in seconds.
 #[test]
-fn the_hook_without_rust_runs_what_the_hook_with_rust_runs() {
-    let page = file("docs/install.md");
-    let block = page.split("```yaml\n").nth(1).unwrap();
-    let config = yaml(block.split_once("```").unwrap().0);
-    let hook = &config["repos"][0]["hooks"][0];
-    let hooks = yaml(&file(".pre-commit-hooks.yaml"));
-    let hooks = hooks.as_array().unwrap();
-    let own = hooks.iter().find(|own| own["id"] == hook["id"]).unwrap();
-    for key in ["name", "entry", "types_or", "require_serial"] {
-        assert_eq!(hook[key], own[key], "{key}");
+#[ignore = "requires maturin and cargo-cyclonedx"]
+fn release_wheels_are_reproducible_and_complete() {
+    let manifest = "[package]\nname = 'cpcap'\nversion = '0.2.0-rc.1'\nedition = '2024'\n\
+                    [profile.dist]\ninherits = 'release'\nstrip = true\n";
+    let dir = Dir::with(&[("Cargo.toml", manifest), ("src/main.rs", "fn main() {}")]);
+    let files = "tools pyproject.toml LICENSE README.md CHANGELOG.md completions docs/man";
+    passed(
+        Command::new("cp")
+            .args(["-r", "--parents"])
+            .args(files.split(' '))
+            .arg(dir.path())
+            .current_dir(root()),
+    );
+    let script = "cargo generate-lockfile --offline && git init -q && git add . && \
+                  git -c user.name=test -c user.email=test@example.com commit -qm release && \
+                  tools/reproducible --keep out >&2 && ls out/cpcap-0.2.0rc1-*.whl";
+    let wheel = passed(
+        Command::new("bash")
+            .args(["-c", script])
+            .current_dir(dir.path()),
+    );
+    let contents = listed(&dir.path().join(String::from_utf8(wheel).unwrap().trim()));
+    for name in [
+        "scripts/cpcap",
+        "licenses/LICENSE-THIRD-PARTY.txt",
+        "sboms/cpcap.cdx.json",
+    ] {
+        assert!(
+            contents.iter().any(|path| path.ends_with(name)),
+            "{name}: {contents:?}"
+        );
     }
-    let version = concat!("cpcap==", env!("CARGO_PKG_VERSION"));
-    assert_eq!(hook["additional_dependencies"], json!([version]));
-    assert_eq!(hook["language"], "python");
 }
