@@ -1,10 +1,10 @@
-//! `cpcap lsp --check`: asks the server about a folder as an editor does, and says what it finds.
+//! `cpcap lsp --check`: drives the language server like an editor and reports what is missing.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
 use lsp_server::{Message, Notification, Request, Response};
-use lsp_types::notification::{self as note, Notification as _};
+use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request::{self as ask, Request as _};
 use serde_json::{Value as Json, json};
 
@@ -34,14 +34,14 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
         server,
         asked: 0,
         faults: String::new(),
-        told: BTreeSet::new(),
+        published: BTreeSet::new(),
     };
     let root = names::uri(&cwd);
     client.ask(
         ask::Initialize::METHOD,
         json!({"processId": null, "rootUri": root, "capabilities": {}}),
     );
-    client.tell(note::Initialized::METHOD, json!({}));
+    client.tell(notifications::Initialized::METHOD, json!({}));
     let Some(folder) = client.server.folders.first() else {
         io.complain(&format!("the name of {} is not UTF-8", cwd.display()));
         return Ok(Exit::Failure);
@@ -51,15 +51,15 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
         checked.opened.all += 1;
         let document = json!({"uri": uri, "languageId": "yaml", "version": 1, "text": text});
         client.tell(
-            note::DidOpenTextDocument::METHOD,
+            notifications::DidOpenTextDocument::METHOD,
             json!({"textDocument": document}),
         );
     }
     client.server.tell();
     client.listen();
-    checked.opened.with = client.told.len();
+    checked.opened.with = client.published.len();
     client.ask(ask::Shutdown::METHOD, Json::Null);
-    // The server says of a folder what a command says on standard error.
+    // Forward the server's log messages.
     io.stderr.write_all(client.faults.as_bytes())?;
     checked.misses =
         !found || !client.faults.is_empty() || checked.opened.with < checked.opened.all;
@@ -72,14 +72,14 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     })
 }
 
-/// An editor in the same process.
+/// An in-process LSP client.
 struct Client<'a> {
     server: Server<'a>,
     asked: i32,
-    /// What went wrong, in lines.
+    /// Error responses and log messages, one per line.
     faults: String,
-    /// The texts whose findings came.
-    told: BTreeSet<String>,
+    /// The URIs for which diagnostics were published.
+    published: BTreeSet<String>,
 }
 
 impl Client<'_> {
@@ -104,20 +104,20 @@ impl Client<'_> {
         self.listen();
     }
 
-    /// Takes what the server says.
+    /// Processes the server's pending messages.
     fn listen(&mut self) {
         for message in self.server.outgoing() {
             match message {
                 Message::Response(Response {
                     error: Some(error), ..
                 }) => self.faults += &format!("cpcap: {}\n", error.message),
-                Message::Notification(of) if of.method == note::LogMessage::METHOD => {
-                    let message = of.params["message"].as_str().unwrap_or_default();
+                Message::Notification(notification) if notification.method == notifications::LogMessage::METHOD => {
+                    let message = notification.params["message"].as_str().unwrap_or_default();
                     self.faults += &format!("{message}\n");
                 }
-                Message::Notification(of) if of.method == note::PublishDiagnostics::METHOD => {
-                    let uri = of.params["uri"].as_str().unwrap_or_default();
-                    self.told.insert(uri.to_owned());
+                Message::Notification(notification) if notification.method == notifications::PublishDiagnostics::METHOD => {
+                    let uri = notification.params["uri"].as_str().unwrap_or_default();
+                    self.published.insert(uri.to_owned());
                 }
                 _ => {}
             }
@@ -125,14 +125,15 @@ impl Client<'_> {
     }
 }
 
-/// Texts to open: their names and what stands in them.
+/// The URIs and contents of the files to open.
 type Samples = Vec<(lsp_types::Uri, String)>;
 
-/// What a folder has, with the first text of each kind, and whether nothing is missing, which is said.
+/// Summarises a folder and prints its problems. Also returns one sample file per kind, and whether
+/// there were no problems.
 fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Samples, bool) {
     let sources = &folder.sources;
-    let [inputs, around] = folder.inputs();
-    let [files, context_files] = [inputs, around].map(|inputs| read(sources, inputs));
+    let [inputs, context_inputs] = folder.inputs();
+    let [files, context_files] = [inputs, context_inputs].map(|inputs| read(sources, inputs));
     let preview = args.preview.chosen();
     let manifests = Manifests::with_preview(&files, &context_files, preview);
     let snapshot = manifests.snapshot(sources, folder.provider_rules());
@@ -205,7 +206,7 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
         unreadable,
         passed,
         templates: templates.len(),
-        context: around.len(),
+        context: context_inputs.len(),
         objects: count.into_iter().collect(),
         shoots,
         children,

@@ -1,4 +1,4 @@
-//! What a client can do, and what the server says that it can.
+//! Negotiates client and server capabilities.
 
 use lsp_types::{
     ClientCapabilities, CodeActionKind, CodeActionOptions, CodeActionProviderCapability,
@@ -9,9 +9,10 @@ use lsp_types::{
 };
 use serde_json::Value as Json;
 
+use crate::cli::lsp::plain_text;
 use crate::cli::lsp::features::{self, Encoding};
 
-/// What a client can do.
+/// The client capabilities that the server adapts to.
 #[derive(Clone, Copy, Debug, Default)]
 #[allow(
     clippy::struct_excessive_bools,
@@ -19,35 +20,40 @@ use crate::cli::lsp::features::{self, Encoding};
 )]
 pub(super) struct Abilities {
     pub encoding: Encoding,
-    /// It asks for findings itself.
+    /// Supports pull diagnostics.
     pub pulls: bool,
-    /// It wants to hear that it should ask again: for findings, for hints, for lenses.
+    /// Supports refresh requests for diagnostics, inlay hints and code lenses, respectively.
     pub refreshes: bool,
     pub refreshes_hints: bool,
     pub refreshes_lenses: bool,
-    /// It reads edits of versions of texts.
+    /// Supports versioned workspace edits.
     pub versioned: bool,
-    /// It tells of files that change on disk, and of those in any directory.
+    /// Can watch files inside the workspace, and outside it, respectively.
     pub watches: bool,
     pub watches_anywhere: bool,
-    /// It knows snippets.
+    /// Supports snippet completions.
     pub snippets: bool,
-    /// It shows documents.
+/// Prefers plain text to Markdown in hovers.
+pub plain_hovers: bool,
+/// Prefers plain text to Markdown in completion documentation.
+pub plain_documentation: bool,
+    /// Supports `window/showDocument`.
     pub shows_documents: bool,
-    /// It says its settings when asked.
+    /// Supports `workspace/configuration`.
     pub configures: bool,
-    /// It tells of changes of its settings if asked to.
+    /// Supports registering for configuration changes.
     pub registers_settings: bool,
 }
 
 impl Abilities {
-    /// `raw`: the same as JSON, where `lsp-types` has another name for a field than the protocol.
+    /// `raw` is the same data as JSON, for a field that `lsp-types` names differently from the
+    /// protocol.
     pub fn of(client: &ClientCapabilities, raw: &Json) -> Self {
         let offered = client.general.as_ref();
         let offered = offered.and_then(|general| general.position_encodings.as_deref());
         let text = client.text_document.as_ref();
         let workspace = client.workspace.as_ref();
-        let files = workspace.and_then(|of| of.did_change_watched_files);
+        let files = workspace.and_then(|workspace| workspace.did_change_watched_files);
         Self {
             encoding: Encoding::of(offered.unwrap_or_default()),
             pulls: text.is_some_and(|text| text.diagnostic.is_some()),
@@ -74,7 +80,9 @@ impl Abilities {
                 .and_then(|text| text.completion.as_ref()?.completion_item.as_ref())
                 .and_then(|item| item.snippet_support)
                 .unwrap_or_default(),
-            shows_documents: client
+            plain_hovers: plain_text::is_preferred(text.and_then(|text| text.hover.as_ref()?.content_format.as_deref())),
+plain_documentation: plain_text::is_preferred(text.and_then(|text| text.completion.as_ref()?.completion_item.as_ref()).and_then(|item| item.documentation_format.as_deref())),
+shows_documents: client
                 .window
                 .as_ref()
                 .and_then(|window| window.show_document.as_ref())
@@ -93,7 +101,7 @@ impl Abilities {
         }
     }
 
-    /// What the server can do for it.
+    /// The capabilities to announce to this client.
     pub fn answered(self) -> ServerCapabilities {
         ServerCapabilities {
             position_encoding: Some(self.encoding.kind()),

@@ -1,4 +1,4 @@
-//! What is wrong with a configuration file that is open, as it stands in its buffer.
+//! Diagnostics for an open `.cpcap.yaml`.
 
 use std::path::Path;
 
@@ -16,16 +16,16 @@ pub(super) fn is_config(path: &Path) -> bool {
     path.file_name().is_some_and(|name| name == NAME)
 }
 
-/// The faults of a configuration file.
+/// Validates the buffer of a configuration file.
 pub(super) fn diagnostics(path: &Path, source: &Source, encoding: Encoding) -> Vec<Diagnostic> {
-    // A search passes over the problems of other people's files, and this one is ours.
+    // Use a fresh source: syntax errors are ignored in non-manifests that a directory search found.
     let mut sources = Sources::default();
     let file = sources.add(Source::new(source.name(), source.text()));
     let (config, mut faults) = checked(Input { file, fault: None }, &sources);
     if let (Some(config), Some(dir)) = (config, path.parent()) {
         faults.extend(beyond(&config, dir));
     }
-    let of = |fault: Fault| {
+    let convert = |fault: Fault| {
         let message = match fault.field.as_str() {
             "" => fault.message,
             field => format!("{field}: {}", fault.message),
@@ -36,10 +36,10 @@ pub(super) fn diagnostics(path: &Path, source: &Source, encoding: Encoding) -> V
             span: fault.span,
         }
     };
-    features::faults(faults.into_iter().map(of), source, encoding)
+    features::faults(faults.into_iter().map(convert), source, encoding)
 }
 
-/// What does not hold together, or names what is not there.
+/// Checks for conflicting feature gates and missing paths.
 fn beyond(config: &ConfigFile, dir: &Path) -> Vec<Fault> {
     let fault = |field: &str, span: Span, message: String| Fault {
         field: field.to_owned(),

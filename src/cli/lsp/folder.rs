@@ -1,5 +1,4 @@
-//! A folder of the workspace: its files as they are on disk, with the texts of open buffers in their
-//! places.
+//! A workspace folder: its files on disk, overlaid with the open buffers.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -21,36 +20,35 @@ use crate::cli::settings::Found;
 use crate::cli::{Io, baseline, settings};
 use crate::ops::migrate::{Request, Texts, plan};
 
-/// What of the process a folder needs.
+/// The server's arguments and process environment.
 #[derive(Clone, Copy)]
 pub(super) struct World<'a> {
     pub args: &'a LspArgs,
     pub env: &'a dyn Fn(&str) -> Option<String>,
-    /// The time, which passes while the server runs.
+    /// Returns the current time. The server can run for days.
     pub clock: &'a dyn Fn() -> Time,
-    /// The directory of the process.
+    /// The working directory.
     pub cwd: &'a Path,
 }
 
-/// A folder, and all that is read because of it.
+/// The files and settings of one workspace folder.
 pub(super) struct Folder {
     pub root: PathBuf,
-    /// Whether all its files are read, and not only those that are open.
+    /// Whether all files are loaded, rather than only the open ones.
     pub searched: bool,
     pub sources: Sources,
-    /// The texts of the folder.
+    /// The folder's files.
     inputs: Vec<Input>,
-    /// Those that are on disk: they stay when nobody has them open.
+    /// The files that exist on disk, and so remain after they are closed.
     on_disk: BTreeSet<FileId>,
-    /// The texts that only give context, by `with`.
-    around: Vec<Input>,
-    /// The places of texts that are gone. New texts take them, so that a day of files that come and go
-    /// needs no more memory than an hour.
+    /// The context files from `with`.
+    context_inputs: Vec<Input>,
+    /// The IDs of removed files. Reusing them keeps memory bounded in long sessions.
     unused: Vec<FileId>,
-    /// The files and directories outside of the folder that these are from.
+    /// The context paths outside the folder.
     with: BTreeSet<PathBuf>,
     found: Option<Found>,
-    /// Whether the configuration file has faults, so that it does not count.
+    /// Whether the configuration file is invalid and ignored.
     faulty: bool,
     gates: Gates,
     baseline: Option<Baseline>,
@@ -58,29 +56,29 @@ pub(super) struct Folder {
 }
 
 impl Folder {
-    /// Reads a folder; only its configuration if it is not to be searched. Also returns what should
-    /// be told to a person. A configuration file with faults counts as none.
-    pub fn read(root: &Path, searched: bool, world: World<'_>) -> (Self, String) {
-        let mut said = Vec::new();
+    /// Loads a folder's configuration and, if `searched`, its files. Also returns warnings for the
+    /// user. An invalid configuration file is ignored.
+    pub fn read(root: &Path, searched: bool, environment: World<'_>) -> (Self, String) {
+        let mut warnings = Vec::new();
         let mut io = Io {
             stdin: &mut std::io::empty(),
             stdout: &mut std::io::sink(),
-            stderr: &mut said,
-            env: world.env,
+            stderr: &mut warnings,
+            env: environment.env,
             cwd: root.to_owned(),
-            now: (world.clock)(),
+            now: (environment.clock)(),
             stdout_terminal: false,
             stderr_terminal: false,
             width: None,
         };
-        let mut without = world.args.input.clone();
+        let mut without = environment.args.input.clone();
         without.file.no_config = true;
         without.file.config = None;
         let mut faulty = false;
-        let reader = Reader::new(&world.args.input, &mut io).or_else(|error| {
+        let reader = Reader::new(&environment.args.input, &mut io).or_else(|error| {
             faulty = true;
             error.report(&mut io);
-            io.complain("the settings of this file do not count until it is mended");
+            io.complain("ignoring the configuration file until it is fixed");
             Reader::new(&without, &mut io)
         });
         let mut folder = Self {
@@ -89,7 +87,7 @@ impl Folder {
             sources: Sources::default(),
             inputs: Vec::new(),
             on_disk: BTreeSet::new(),
-            around: Vec::new(),
+            context_inputs: Vec::new(),
             unused: Vec::new(),
             with: BTreeSet::new(),
             found: None,
@@ -99,20 +97,20 @@ impl Folder {
             settings: Settings::at(io.now),
         };
         if let Ok(reader) = reader {
-            folder.fill(reader, world.args, &mut io);
+            folder.fill(reader, environment.args, &mut io);
         }
-        folder.settle(world);
-        (folder, String::from_utf8_lossy(&said).into_owned())
+        folder.settle(environment);
+        (folder, String::from_utf8_lossy(&warnings).into_owned())
     }
 
     fn fill(&mut self, reader: Reader<'_>, args: &LspArgs, io: &mut Io<'_>) {
         let chosen = &args.settings;
         let paths: &[PathBuf] = if self.searched { &[".".into()] } else { &[] };
-        let (mut inputs, around, failures) =
+        let (mut inputs, context_inputs, failures) =
             reader.read_with(paths, &chosen.context.with, &mut self.sources, io);
         inputs.retain(|input| !is_baseline(self.sources.get(input.file).text()));
-        // A folder without such files is nothing to complain of.
-        for failure in failures.iter().filter(|of| of.path != ".") {
+        // A folder without manifests is not an error.
+        for failure in failures.iter().filter(|failure| failure.path != ".") {
             io.complain(&format!("cannot read {}: {}", failure.path, failure.reason));
         }
         let found = reader.found();
@@ -126,7 +124,7 @@ impl Folder {
             .map(|path| normal(&io.cwd.join(path)))
             .filter(|path| !path.starts_with(&self.root))
             .collect();
-        let all: Vec<Input> = inputs.iter().chain(&around).copied().collect();
+        let all: Vec<Input> = inputs.iter().chain(&context_inputs).copied().collect();
         self.baseline = baseline::path(chosen, found, &io.cwd).and_then(|path| {
             let limit = args.input.max_file_size;
             baseline::load(&path, &all, limit, &mut self.sources, io)
@@ -134,31 +132,31 @@ impl Folder {
                 .ok()
         });
         self.on_disk = inputs.iter().map(|input| input.file).collect();
-        (self.inputs, self.around) = (inputs, around);
+        (self.inputs, self.context_inputs) = (inputs, context_inputs);
         self.found = reader.into_found();
     }
 
-    /// Works out the settings for the texts that there are.
-    fn settle(&mut self, world: World<'_>) {
-        let all: Vec<Input> = self.inputs.iter().chain(&self.around).copied().collect();
-        let (chosen, found) = (&world.args.settings, self.found.as_ref());
-        let place = (self.root.as_path(), (world.clock)());
+    /// Recomputes the settings after files were added or removed.
+    fn settle(&mut self, environment: World<'_>) {
+        let all: Vec<Input> = self.inputs.iter().chain(&self.context_inputs).copied().collect();
+        let (chosen, found) = (&environment.args.settings, self.found.as_ref());
+        let place = (self.root.as_path(), (environment.clock)());
         let texts = (&all[..], &self.sources);
         self.settings = Settings {
             baseline: self.baseline.clone(),
-            preview: world.args.preview.chosen(),
+            preview: environment.args.preview.chosen(),
             ..settings::settings(chosen, found, self.gates, texts, place)
         };
     }
 
-    /// Whether a file lies in the folder.
+    /// Whether a path is inside the folder.
     pub fn holds(&self, path: &Path) -> bool {
         path.starts_with(&self.root)
     }
 
-    /// The texts of the folder, and those that only give context.
+    /// The folder's files and the context files.
     pub fn inputs(&self) -> [&[Input]; 2] {
-        [&self.inputs, &self.around]
+        [&self.inputs, &self.context_inputs]
     }
 
     /// The configuration file, if there is one.
@@ -166,50 +164,50 @@ impl Folder {
         self.found.as_ref()
     }
 
-    /// Whether there is a configuration file that does not count.
+    /// Whether the configuration file is invalid and ignored.
     pub fn is_config_faulty(&self) -> bool {
         self.faulty
     }
 
-    /// By whose rules `providerConfig`s are judged.
+    /// The provider rules to apply.
     pub fn provider_rules(&self) -> &ProviderRules {
         &self.settings.provider_rules
     }
 
-    /// The files and directories outside of the folder whose texts give context.
+    /// The context paths outside the folder.
     pub fn with(&self) -> impl Iterator<Item = PathBuf> + '_ {
         self.with.iter().cloned()
     }
 
-    /// How deep the folder lies, to find the innermost one of a file.
+    /// The depth of the root, used to pick the innermost folder for a file.
     pub fn depth(&self) -> usize {
         self.root.components().count()
     }
 
-    /// The text of a file, where the folder has it, also as context.
+    /// Looks up a loaded file, including context files.
     pub fn known(&self, path: &Path) -> Option<FileId> {
         let full = full_name(path);
-        let mut all = self.inputs.iter().chain(&self.around);
+        let mut all = self.inputs.iter().chain(&self.context_inputs);
         all.find(|input| self.sources.get(input.file).path() == full)
             .map(|input| input.file)
     }
 
-    /// Whether a text was on disk when the folder was read: others are in a buffer alone.
+    /// Whether a file existed on disk when the folder was loaded.
     pub fn is_saved(&self, file: FileId) -> bool {
-        let mut around = self.around.iter();
-        self.on_disk.contains(&file) || around.any(|input| input.file == file)
+        let mut context_inputs = self.context_inputs.iter();
+        self.on_disk.contains(&file) || context_inputs.any(|input| input.file == file)
     }
 
-    /// Whether a text is as it was saved.
-    pub fn is_same(&self, file: FileId, path: &Path, world: World<'_>) -> bool {
-        let mut all = self.inputs.iter().chain(&self.around);
+    /// Whether the loaded contents match the file on disk.
+    pub fn is_same(&self, file: FileId, path: &Path, environment: World<'_>) -> bool {
+        let mut all = self.inputs.iter().chain(&self.context_inputs);
         let is_whole = all.any(|input| input.file == file && input.fault.is_none());
-        let saved = inputs::read_path(path, world.args.input.max_file_size).map(decode_text);
+        let saved = inputs::read_path(path, environment.args.input.max_file_size).map(decode_text);
         is_whole && matches!(saved, Ok(Ok(text)) if text == self.sources.get(file).text())
     }
 
-    /// The text of a file: a new one where the folder does not have it.
-    pub fn file(&mut self, path: &Path, world: World<'_>) -> FileId {
+    /// Looks up a file, adding it as an empty one if needed.
+    pub fn file(&mut self, path: &Path, environment: World<'_>) -> FileId {
         if let Some(file) = self.known(path) {
             return file;
         }
@@ -225,65 +223,64 @@ impl Folder {
             None => self.sources.add(source),
         };
         self.inputs.push(Input { file, fault: None });
-        self.settle(world);
+        self.settle(environment);
         file
     }
 
-    /// Takes the text of a buffer.
+    /// Replaces a file's contents with those of a buffer.
     pub fn put(&mut self, file: FileId, text: &str) {
         self.sources.replace(file, text);
-        let all = self.inputs.iter_mut().chain(&mut self.around);
+        let all = self.inputs.iter_mut().chain(&mut self.context_inputs);
         for input in all.filter(|input| input.file == file) {
             input.fault = None;
         }
     }
 
-    /// Takes the text of a file that is open no longer as it was saved; forgets it where it is not
-    /// there, or where only the buffer counted.
-    pub fn restore(&mut self, file: FileId, path: &Path, world: World<'_>) {
-        let is_context = self.around.iter().any(|input| input.file == file);
-        let bytes = inputs::read_path(path, world.args.input.max_file_size);
+    /// Reloads a closed file from disk, or drops it if it was loaded only because it was open.
+    pub fn restore(&mut self, file: FileId, path: &Path, environment: World<'_>) {
+        let is_context = self.context_inputs.iter().any(|input| input.file == file);
+        let bytes = inputs::read_path(path, environment.args.input.max_file_size);
         match bytes.map(decode_text) {
             Ok(Ok(text)) if is_context || self.on_disk.contains(&file) => self.put(file, &text),
             _ => {
                 self.inputs.retain(|input| input.file != file);
-                self.around.retain(|input| input.file != file);
+                self.context_inputs.retain(|input| input.file != file);
                 self.on_disk.remove(&file);
                 self.sources.reuse(file, Source::new("", ""));
                 self.unused.push(file);
-                self.settle(world);
+                self.settle(environment);
             }
         }
     }
 
-    /// The numbers of what it keeps: texts, their bytes, and the places of texts.
+    /// The number of files, bytes, file IDs and saved files, for leak tests.
     #[cfg(test)]
     pub fn kept(&self) -> [usize; 4] {
-        let texts = self.inputs.len() + self.around.len();
+        let texts = self.inputs.len() + self.context_inputs.len();
         let bytes = self.sources.iter().map(|(_, source)| source.text().len());
         let places = self.sources.len();
         [texts, bytes.sum(), places, self.on_disk.len()]
     }
 
-    /// The findings in open texts; all others of the folder are their context.
+    /// Lints the open files, with the rest of the folder as context.
     pub fn judged(&self, open: &[FileId], now: Time) -> Outcome {
         let (judged, context) = self.parts(open);
         let settings = self.settings_at(now);
         lint_among(&self.sources, &judged, &context, &[], &settings)
     }
 
-    /// The findings in all texts.
+    /// Lints all files.
     pub fn judged_whole(&self, now: Time) -> Outcome {
         let settings = self.settings_at(now);
-        lint_among(&self.sources, &self.inputs, &self.around, &[], &settings)
+        lint_among(&self.sources, &self.inputs, &self.context_inputs, &[], &settings)
     }
 
-    /// The texts of the folder.
+    /// The folder's files.
     pub fn files(&self) -> impl Iterator<Item = FileId> + '_ {
         self.inputs.iter().map(|input| input.file)
     }
 
-    /// A text after all safe fixes; none if there are none that hold.
+    /// A file with all safe fixes applied, or `None` if there are none.
     pub fn fixed(&self, file: FileId, outcome: Outcome, now: Time) -> Option<String> {
         let (judged, context) = self.parts(&[file]);
         let files = [file].into();
@@ -299,8 +296,8 @@ impl Folder {
         (fixed.count() > 0).then(|| fixed.sources.get(file).text().to_owned())
     }
 
-    /// A text after the migration of its profiles, as `cpcap migrate --write` writes it; none where
-    /// that refuses a profile of it, or its proof fails.
+    /// A file as `cpcap migrate --write` would write it, or `None` if migration or verification
+    /// fails.
     pub fn migrated(&self, file: FileId, now: Time) -> Option<String> {
         let (inputs, context) = self.parts(&[file]);
         let texts = Texts {
@@ -314,7 +311,7 @@ impl Folder {
         (text != self.sources.get(file).text()).then_some(text)
     }
 
-    /// Answers about a text; `whole`: with all others of the folder.
+    /// Analyses one file, together with the rest of the folder if `whole` is set.
     pub fn view<T>(
         &self,
         file: FileId,
@@ -325,7 +322,7 @@ impl Folder {
     ) -> Option<T> {
         let own = [Input { file, fault: None }];
         let inputs: [&[Input]; 2] = if whole {
-            [&self.inputs, &self.around]
+            [&self.inputs, &self.context_inputs]
         } else {
             [&own, &[]]
         };
@@ -338,7 +335,7 @@ impl Folder {
             .inputs
             .iter()
             .partition(|input| open.contains(&input.file));
-        context.extend(&self.around);
+        context.extend(&self.context_inputs);
         (judged, context)
     }
 

@@ -1,6 +1,6 @@
-//! Messages on standard input and output. A malformed message gets an error, and the next one is
-//! read.
+//! LSP message framing. A malformed message gets an error response, and reading continues.
 
+use std::fmt;
 use std::io::{self, BufRead, Read, Write};
 
 use lsp_server::{ErrorCode, Message, Notification, RequestId};
@@ -9,32 +9,40 @@ use lsp_types::{CancelParams, NumberOrString};
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 
-/// Messages with a longer body are not read.
+/// The maximum size of a message body.
 const LONGEST: u64 = 256 << 20;
-/// Headers that are longer are none.
+/// The maximum length of a header line.
 const LONGEST_LINE: u64 = 4096;
-/// The bytes in which the name of a length and its number fit.
+/// Enough bytes for a complete `Content-Length` header.
 const SHORTEST_LINE: usize = 64;
-/// The name of a length, and what follows it.
+/// The header name, in lower case.
 const LENGTH: &str = "content-length:";
 
-/// What came in.
+/// The result of reading one frame.
 #[derive(Debug)]
 pub(super) enum Received {
     Message(Message),
-    /// Something else; with the reason.
+    /// A malformed message, with the reason.
     Broken(String),
 }
 
+#[derive(Debug)]
+enum HeaderError { MissingLength, InvalidLength(String), TooLong(u64) }
+
+impl fmt::Display for HeaderError { fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result { match self {
+Self::MissingLength => f.write_str("missing Content-Length header"),
+Self::InvalidLength(value) => write!(f, "invalid Content-Length {value:?}"),
+Self::TooLong(length) => write!(f, "{length} bytes exceed the limit of {LONGEST}"), } } }
+
 impl Received {
-    /// Whether it withdraws a request.
+    /// Whether this message cancels the given request.
     pub fn cancels(&self, id: &RequestId) -> bool {
         let Self::Message(Message::Notification(Notification { method, params })) = self else {
             return false;
         };
         method == Cancel::METHOD
             && serde_json::from_value::<CancelParams>(params.clone())
-                .is_ok_and(|of| number(of.id) == *id)
+                .is_ok_and(|cancel| number(cancel.id) == *id)
     }
 }
 
@@ -45,15 +53,15 @@ fn number(id: NumberOrString) -> RequestId {
     }
 }
 
-/// Reads the next message; none at the end of the input. After a body that is shorter or longer than
-/// its header says, it finds the next header.
+/// Reads the next message, or `None` at end of input. After a wrong `Content-Length`, it
+/// resynchronises at the next header.
 ///
 /// # Errors
-/// When the input cannot be read.
+/// Fails if the input cannot be read.
 pub(super) fn read(from: &mut impl BufRead) -> io::Result<Option<Received>> {
     let length = match header(from)? {
         None => return Ok(None),
-        Some(Err(why)) => return Ok(Some(Received::Broken(why))),
+        Some(Err(why)) => return Ok(Some(Received::Broken(why.to_string()))),
         Some(Ok(length)) => length,
     };
     let mut body = Vec::new();
@@ -62,7 +70,7 @@ pub(super) fn read(from: &mut impl BufRead) -> io::Result<Option<Received>> {
         return Ok(None);
     }
     let message = serde_json::from_slice(&body).and_then(|body: Value| {
-        // Without its identifier a request would be a notification, which nobody answers.
+        // A request with an invalid ID would otherwise parse as a notification and get no response.
         let id = body.get("id").filter(|_| body.get("method").is_some());
         let id = id.map(RequestId::deserialize).transpose();
         id.and_then(|_| serde_json::from_value(body))
@@ -73,8 +81,8 @@ pub(super) fn read(from: &mut impl BufRead) -> io::Result<Option<Received>> {
     }))
 }
 
-/// Reads a header: the length of the body in bytes, or why there is none.
-fn header(from: &mut impl BufRead) -> io::Result<Option<Result<u64, String>>> {
+/// Reads the headers and returns the body length.
+fn header(from: &mut impl BufRead) -> io::Result<Option<Result<u64, HeaderError>>> {
     let (mut length, mut is_empty) = (None, true);
     let mut line = Vec::new();
     loop {
@@ -83,7 +91,7 @@ fn header(from: &mut impl BufRead) -> io::Result<Option<Result<u64, String>>> {
             return Ok(None);
         }
         if read as u64 == LONGEST_LINE && !line.ends_with(b"\n") {
-            // No header is that long, but one may begin at the end of this.
+            // This is too long for a header, but one may start near its end.
             line.drain(..line.len() - SHORTEST_LINE);
             continue;
         }
@@ -93,34 +101,33 @@ fn header(from: &mut impl BufRead) -> io::Result<Option<Result<u64, String>>> {
         line.clear();
         if text.is_empty() && !is_empty {
             return Ok(Some(
-                length.unwrap_or_else(|| Err("its header has no length".to_owned())),
+                length.unwrap_or(Err(HeaderError::MissingLength)),
             ));
         }
         is_empty &= text.is_empty();
-        // The rest of a longer body may stand in front.
+        // The remainder of an overlong body may precede the header.
         if let Some(at) = text.rfind(LENGTH) {
             let value = text[at + LENGTH.len()..].trim();
             length = Some(match value.parse() {
                 Ok(length) if length <= LONGEST => Ok(length),
-                Ok(length) => Err(format!("it has {length} bytes, more than {LONGEST}")),
-                Err(_) => Err(format!("its length is {value:?}")),
+                Ok(length) => Err(HeaderError::TooLong(length)),
+                Err(_) => Err(HeaderError::InvalidLength(value.to_owned())),
             });
         }
     }
 }
 
-/// Answers something that cannot be read. Nobody knows which request it was, so the identifier is
-/// null.
+/// Responds to a malformed message. Its ID is unknown, so the response has a null ID.
 ///
 /// # Errors
-/// When the output cannot be written.
+/// Fails if the output cannot be written.
 pub(super) fn write_unreadable(why: &str, to: &mut dyn Write) -> io::Result<()> {
     let body = json!({
         "jsonrpc": "2.0",
         "id": null,
         "error": {
             "code": ErrorCode::ParseError as i32,
-            "message": format!("cpcap cannot read a message: {why}"),
+            "message": format!("malformed message: {why}"),
         },
     })
     .to_string();

@@ -1,6 +1,5 @@
-//! `cpcap lsp`: a language server. Reads messages, keeps the texts of open buffers, and hands
-//! questions to `lsp`. All answers come from one thread, so none is about an older text than the
-//! one before it.
+//! `cpcap lsp`: the language server's main loop. One thread handles all messages, so responses
+//! always reflect the latest edit.
 
 pub(super) mod args;
 mod check;
@@ -12,6 +11,7 @@ mod folder;
 mod messages;
 mod names;
 mod pages;
+mod plain_text;
 mod server;
 mod setup;
 #[cfg(test)]
@@ -35,10 +35,10 @@ use folder::World;
 use messages::Received;
 use server::{Server, Then};
 
-/// How long nobody types before findings are worked out: longer than between two keys.
+/// The delay before linting after an edit, so that a burst of keystrokes causes one run.
 const PAUSE: Duration = Duration::from_millis(60);
 
-/// Maximum number of messages that are read before they are answered; a client that sends more waits.
+/// The maximum number of queued messages. Beyond it, the client blocks.
 const AHEAD: usize = 1024;
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
@@ -56,7 +56,7 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
         cwd,
     });
     let (incoming, messages) = mpsc::sync_channel(AHEAD);
-    // The thread ends with the process: nothing else can wake it where it waits for input.
+    // Never joined: a blocking read on stdin cannot be interrupted.
     let reading = thread::Builder::new().spawn(move || {
         let mut stdin = BufReader::new(io::stdin());
         while let Ok(Some(message)) = messages::read(&mut stdin) {
@@ -73,7 +73,7 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let mut queue: VecDeque<Received> = VecDeque::new();
     loop {
         if queue.is_empty() {
-            let next = if server.has_news() {
+            let next = if server.has_pending_diagnostics() {
                 messages.recv_timeout(PAUSE)
             } else {
                 messages.recv().map_err(|_| RecvTimeoutError::Disconnected)
@@ -85,19 +85,19 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
                     send(server.outgoing(), stdout)?;
                     continue;
                 }
-                // Without an `exit` the client has died.
+                // The input ended without `exit`, so the client has crashed.
                 Err(RecvTimeoutError::Disconnected) => return Ok(Exit::Failure),
             }
         }
-        // Requests that are withdrawn already need no answer.
+        // Read ahead to detect requests that are already cancelled.
         queue.extend(messages.try_iter().take(AHEAD - queue.len().min(AHEAD)));
         let Some(received) = queue.pop_front() else {
             continue;
         };
         let then = match received {
             Received::Message(message) => {
-                let withdrawn = |id: &_| queue.iter().any(|next| next.cancels(id));
-                server.take(message, withdrawn)
+                let is_cancelled = |id: &_| queue.iter().any(|next| next.cancels(id));
+                server.take(message, is_cancelled)
             }
             Received::Broken(why) => {
                 messages::write_unreadable(&why, stdout)?;

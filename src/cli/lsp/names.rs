@@ -1,36 +1,55 @@
-//! Names of files as editors write them: `file:///profiles/a%20b.yaml`.
+//! Converts between paths and `file:` URIs (RFC 8089).
 
 use std::path::{Path, PathBuf};
 
 use lsp_types::Uri;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-/// The characters that stand for themselves in the path of a URI.
-const KEPT: &AsciiSet = &NON_ALPHANUMERIC
-    .remove(b'/')
-    .remove(b'-')
-    .remove(b'.')
-    .remove(b'_')
-    .remove(b'~');
+/// Everything except `/` and the unreserved characters is percent-encoded.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 
-/// The path of a file; none for anything else, such as a buffer without a file.
+/// The path of a `file:` URI. `None` for other schemes and, except on Windows, for other hosts.
 pub(super) fn path(uri: &Uri) -> Option<PathBuf> {
-    let rest = uri.as_str().strip_prefix("file://")?;
-    let rest = rest.split(['?', '#']).next().unwrap_or_default();
-    let at = rest.find('/')?;
-    let path = percent_decode_str(&rest[at..]).decode_utf8().ok()?;
-    // `/c:/profiles` is `c:/profiles` on Windows.
-    let bytes = path.as_bytes();
-    let has_drive = cfg!(windows) && bytes.get(2) == Some(&b':');
-    Some(PathBuf::from(if has_drive { &path[1..] } else { &path }))
+    decode_uri(uri.as_str(), cfg!(windows)).map(PathBuf::from)
 }
 
-/// The URI of a file.
+/// The URI of an absolute path.
 pub(super) fn uri(path: &Path) -> Option<Uri> {
-    let path = path.to_str()?.replace('\\', "/");
-    let slash = if path.starts_with('/') { "" } else { "/" };
-    let path = utf8_percent_encode(&path, KEPT);
-    format!("file://{slash}{path}").parse().ok()
+    encode_path(path.to_str()?, cfg!(windows)).parse().ok()
+}
+
+fn decode_uri(uri: &str, windows: bool) -> Option<String> {
+    let (scheme, rest) = uri.split(['?', '#']).next()?.split_once(':')?;
+    if !scheme.eq_ignore_ascii_case("file") {
+        return None;
+    }
+    let rest = percent_decode_str(rest).decode_utf8().ok()?;
+    let (host, path) = match rest.strip_prefix("//") {
+        Some(rest) => rest.split_at(rest.find('/')?),
+        None => ("", &*rest),
+    };
+    if !host.is_empty() && !host.eq_ignore_ascii_case("localhost") {
+        return windows.then(|| format!("//{host}{path}"));
+    }
+    let from_drive = path.strip_prefix('/').unwrap_or(path);
+    if windows && from_drive.as_bytes().get(1) == Some(&b':') {
+        return Some(from_drive.to_owned());
+    }
+    path.starts_with('/').then(|| path.to_owned())
+}
+
+fn encode_path(path: &str, windows: bool) -> String {
+    let mut path = path.to_owned();
+    if windows {
+        // Canonical paths have a verbatim prefix, which URIs do not use.
+        path = path.replace('\\', "/").replace("//?/UNC/", "//").replace("//?/", "");
+    }
+    let slashes = match path.as_bytes() {
+        [b'/', b'/', ..] if windows => "",
+        [b'/', ..] => "//",
+        _ => "///",
+    };
+    format!("file:{slashes}{}", utf8_percent_encode(&path, ESCAPED))
 }
 
 #[cfg(test)]
@@ -38,12 +57,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_go_both_ways() {
-        for path in ["/a/b.yaml", "/a b/ü#?%.yaml", "/c:/x.yaml"] {
-            let uri = uri(Path::new(path)).expect("a URI");
-            assert_eq!(super::path(&uri), Some(PathBuf::from(path)), "{uri:?}");
+    fn paths_round_trip() {
+        for (path, windows) in [("/a/b.yaml", false), ("/a b/ü#?%\\.yaml", false), ("/c:/x.yaml", false), ("c:/x.yaml", true), ("//wsl$/Debian/x.yaml", true)] {
+            let uri = encode_path(path, windows);
+            assert_eq!(decode_uri(&uri, windows).as_deref(), Some(path), "{uri}");
         }
-        let uri: Uri = "untitled:Untitled-1".parse().expect("a URI");
-        assert_eq!(path(&uri), None);
+        assert_eq!(encode_path(r"\\?\UNC\server\a", true), "file://server/a");
+        assert_eq!(encode_path(r"\\?\C:\a", true), "file:///C%3A/a");
+    }
+
+    #[test]
+    fn all_uri_forms_are_decoded() {
+        for (uri, unix, windows) in [
+            ("file:/a", Some("/a"), Some("/a")),
+            ("FILE://localhost/a#L1", Some("/a"), Some("/a")),
+            ("file://server/a", None, Some("//server/a")),
+            ("file:////server/a", Some("//server/a"), Some("//server/a")),
+            ("file:c:/a", None, Some("c:/a")),
+            ("untitled:Untitled-1", None, None),
+        ] {
+            assert_eq!(decode_uri(uri, false).as_deref(), unix, "{uri}");
+            assert_eq!(decode_uri(uri, true).as_deref(), windows, "{uri}");
+        }
     }
 }

@@ -1,8 +1,6 @@
-//! The pages of rules as files, for builds that do not know where the pages are: an editor can only
-//! show what has a name.
+//! Writes rule documentation to temporary files, because an editor can only open a URI. Not needed
+//! if the build has a documentation URL.
 
-use std::fs;
-use std::path::PathBuf;
 
 use lsp_types::Uri;
 
@@ -10,47 +8,31 @@ use crate::cli::disk;
 use crate::cli::lsp::features;
 use crate::cli::lsp::names;
 
-/// How many names of directories are tried.
-const TRIES: u32 = 64;
 
-/// A directory of this process, which goes with it.
+
+/// A temporary directory that is created on first use and removed on exit.
 #[derive(Default)]
 pub(super) struct Pages {
-    dir: Option<PathBuf>,
+    dir: Option<tempfile::TempDir>,
 }
 
 impl Pages {
-    /// The name of the page of a rule; none if there is no such rule, or it cannot be written.
+    /// The URI of a rule's documentation. `None` if the rule is unknown or the file cannot be
+    /// written.
     pub fn uri(&mut self, rule: &str) -> Option<Uri> {
         if let Some(url) = crate::docs_url(rule) {
             return url.parse().ok();
         }
         let page = features::page(rule)?;
         if self.dir.is_none() {
-            self.dir = new_dir();
+            self.dir = tempfile::TempDir::with_prefix("cpcap-").ok();
         }
         let path = self
             .dir
-            .as_ref()?
+            .as_ref()?.path()
             .join(format!("{}.md", rule.replace('/', "-")));
         disk::put(&path, page.as_bytes(), None).ok()?;
         names::uri(&path)
     }
 }
 
-/// A directory that nobody else has: one that is there already is not taken.
-fn new_dir() -> Option<PathBuf> {
-    let mut all = (0..TRIES).map(|nth| {
-        let name = format!("cpcap-{}-{nth}", std::process::id());
-        std::env::temp_dir().join(name)
-    });
-    all.find(|dir| fs::create_dir(dir).is_ok())
-}
-
-impl Drop for Pages {
-    fn drop(&mut self) {
-        if let Some(dir) = &self.dir {
-            drop(fs::remove_dir_all(dir));
-        }
-    }
-}

@@ -1,11 +1,11 @@
-//! The state of the server, and its answer to each message.
+//! The server's state and message dispatch.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
 use lsp_server::{ErrorCode, Message, Notification, Request, RequestId, Response};
-use lsp_types::notification::{self as note, Notification as _};
+use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request::{self as ask, Request as _};
 use lsp_types::{
     CodeLens, CodeLensParams, CompletionParams, ConfigurationItem, ConfigurationParams,
@@ -13,13 +13,14 @@ use lsp_types::{
     DidChangeWorkspaceFoldersParams, DidCloseTextDocumentParams, DidOpenTextDocumentParams,
     DocumentHighlight, DocumentHighlightParams, DocumentLink, DocumentLinkParams,
     DocumentSymbolParams, ExecuteCommandParams, FoldingRangeParams, GotoDefinitionParams,
-    HoverParams, InlayHintParams, LogMessageParams, MessageType, PrepareRenameResponse,
+    Documentation, HoverContents, HoverParams, InlayHintParams, LogMessageParams, MessageType, PrepareRenameResponse,
     ReferenceParams, RenameParams, SelectionRangeParams, TextDocumentPositionParams, Uri,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value as Json;
 
+use crate::cli::lsp::plain_text::strip_markdown;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::Outcome;
@@ -29,34 +30,34 @@ use crate::cli::lsp::folder::{Folder, World};
 use crate::cli::lsp::names;
 use crate::cli::lsp::pages::Pages;
 
-/// What follows a message.
+/// What the main loop does after a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Then {
     Next,
-    /// The client wants no more; in order only after `shutdown`.
+    /// Exit. This is orderly only if `shutdown` came first.
     End {
         in_order: bool,
     },
 }
 
-/// A text that a client has opened.
+/// A document that is open in the client.
 pub(super) struct Open {
     pub uri: Uri,
     pub version: i32,
-    /// Its folder, by position.
+    /// The index of its folder.
     pub folder: usize,
     pub file: FileId,
-    /// All folders that have it, also as context, with its place in each.
+    /// Its file ID in every folder that loads it, including as context.
     pub copies: Vec<(usize, FileId)>,
 }
 
-/// The findings of a folder.
+/// The cached findings of a folder.
 pub(super) struct Known {
-    /// The time that they are true of.
+    /// The time at which they were computed.
     pub at: Time,
-    /// Those in open texts.
+    /// The findings in open documents.
     pub outcome: Outcome,
-    /// Those in all texts, once somebody asked.
+    /// The findings in all files, computed on request.
     pub whole: Option<Outcome>,
 }
 
@@ -70,41 +71,40 @@ enum Phase {
 }
 
 pub(super) struct Server<'a> {
-    pub world: World<'a>,
+    pub environment: World<'a>,
     phase: Phase,
     pub client: Abilities,
-    /// The settings of the client, first those that it started with.
+    /// The initial and the current client settings.
     pub options: [Options; 2],
-    /// The request for the settings of the client that is on its way.
-    asked_settings: Option<RequestId>,
-    /// The directories outside of folders whose files the client watches.
+    /// The pending `workspace/configuration` request.
+    settings_request: Option<RequestId>,
+    /// The watched paths outside the workspace.
     pub watched: BTreeSet<PathBuf>,
     pub pages: Pages,
     pub folders: Vec<Folder>,
-    /// By the text of their URI.
+    /// The open documents, by URI.
     pub open: BTreeMap<String, Open>,
-    /// The folders whose findings are to be told.
-    pub news: BTreeSet<usize>,
-    /// What is known of a folder, while nothing in it and not the day changes.
+    /// The folders whose diagnostics need to be published.
+    pub dirty_folders: BTreeSet<usize>,
+    /// The findings by folder, valid until a file or the date changes.
     pub known: BTreeMap<usize, Known>,
-    /// Files changed on disk, or settings: the folders are read again before the next answer. One
-    /// reading is enough for many such messages.
+    /// Whether files or settings changed. The folders are reloaded once, before the next response.
     stale: bool,
-    /// Findings may differ though nobody typed.
-    pub afresh: bool,
-    /// How often all folders were read again.
+    /// Whether findings may have changed without an edit.
+    pub needs_refresh: bool,
+    /// The number of full reloads.
     #[cfg(test)]
-    pub readings: usize,
+    pub reloads: usize,
     pub outgoing: Vec<Message>,
     requests: i32,
-    /// What was said of each folder when it was read last.
-    pub said: BTreeMap<PathBuf, String>,
+    /// The warnings last logged for each folder.
+    pub warnings: BTreeMap<PathBuf, String>,
 }
 
-/// An answer, or why there is none.
+/// A result or a JSON-RPC error.
 type Answer = Result<Json, (ErrorCode, String)>;
 
-/// The names of texts to the client: open ones as it calls them.
+/// Maps files to URIs, keeping the client's spelling for open documents.
 pub(super) struct Texts<'s> {
     pub open: BTreeMap<FileId, (&'s Uri, i32)>,
     pub versioned: bool,
@@ -129,46 +129,46 @@ impl Names for Texts<'_> {
 }
 
 impl<'a> Server<'a> {
-    pub fn new(world: World<'a>) -> Self {
+    pub fn new(environment: World<'a>) -> Self {
         Self {
-            world,
+            environment,
             phase: Phase::Uninitialized,
             client: Abilities::default(),
             options: [Options::default(); 2],
-            asked_settings: None,
+            settings_request: None,
             watched: BTreeSet::new(),
             pages: Pages::default(),
             folders: Vec::new(),
             open: BTreeMap::new(),
-            news: BTreeSet::new(),
+            dirty_folders: BTreeSet::new(),
             known: BTreeMap::new(),
             stale: false,
-            afresh: false,
+            needs_refresh: false,
             #[cfg(test)]
-            readings: 0,
+            reloads: 0,
             outgoing: Vec::new(),
             requests: 0,
-            said: BTreeMap::new(),
+            warnings: BTreeMap::new(),
         }
     }
 
-    /// Whether there are findings to tell once nobody types.
-    pub fn has_news(&self) -> bool {
-        self.stale || self.afresh || !self.news.is_empty()
+    /// Whether diagnostics are waiting to be published.
+    pub fn has_pending_diagnostics(&self) -> bool {
+        self.stale || self.needs_refresh || !self.dirty_folders.is_empty()
     }
 
-    /// The messages for the client since the last time.
+    /// Takes the queued messages for the client.
     pub fn outgoing(&mut self) -> Vec<Message> {
         std::mem::take(&mut self.outgoing)
     }
 
-    /// Takes a message. A panic ends the answer, never the server.
-    pub fn take(&mut self, message: Message, withdrawn: impl Fn(&RequestId) -> bool) -> Then {
+    /// Handles one message. A panic fails that request but not the server.
+    pub fn take(&mut self, message: Message, is_cancelled: impl Fn(&RequestId) -> bool) -> Then {
         match message {
             Message::Request(request) => {
                 let id = request.id.clone();
-                let answer = if withdrawn(&id) {
-                    Err((ErrorCode::RequestCanceled, "withdrawn".to_owned()))
+                let answer = if is_cancelled(&id) {
+                    Err((ErrorCode::RequestCanceled, "request cancelled".to_owned()))
                 } else {
                     catch_unwind(AssertUnwindSafe(|| self.answer(request)))
                         .unwrap_or_else(|_| Err((ErrorCode::InternalError, BROKEN.to_owned())))
@@ -179,22 +179,22 @@ impl<'a> Server<'a> {
                 }));
                 Then::Next
             }
-            Message::Notification(of) if of.method == note::Exit::METHOD => Then::End {
+            Message::Notification(notification) if notification.method == notifications::Exit::METHOD => Then::End {
                 in_order: self.phase == Phase::Stopping,
             },
-            Message::Notification(of) => {
+            Message::Notification(notification) => {
                 if self.phase == Phase::Running
-                    && catch_unwind(AssertUnwindSafe(|| self.hear(of))).is_err()
+                    && catch_unwind(AssertUnwindSafe(|| self.hear(notification))).is_err()
                 {
                     self.log(MessageType::ERROR, BROKEN);
                 }
                 Then::Next
             }
-            // Whatever other answers say changes nothing.
-            Message::Response(of) => {
-                if self.asked_settings.as_ref() == Some(&of.id) {
-                    self.asked_settings = None;
-                    if let Some(Json::Array(all)) = of.result {
+            // Only the response with the settings matters.
+            Message::Response(response) => {
+                if self.settings_request.as_ref() == Some(&response.id) {
+                    self.settings_request = None;
+                    if let Some(Json::Array(all)) = response.result {
                         all.iter().for_each(|settings| self.configure(settings));
                     }
                 }
@@ -211,197 +211,202 @@ impl<'a> Server<'a> {
         match (self.phase, request.method.as_str()) {
             (Phase::Uninitialized, ask::Initialize::METHOD) => {
                 let raw = request.params["capabilities"].clone();
-                let answer = self.initialize(params(request.params)?, &raw);
+                let answer = self.initialize(parse_params(request.params)?, &raw);
                 self.phase = Phase::Running;
                 value(answer)
             }
             (Phase::Uninitialized, _) => Err((
                 ErrorCode::ServerNotInitialized,
-                "`initialize` comes first".to_owned(),
+                "the server is not initialized".to_owned(),
             )),
             (Phase::Stopping, _) => Err((
                 ErrorCode::InvalidRequest,
-                "only `exit` comes after `shutdown`".to_owned(),
+                "the server is shutting down".to_owned(),
             )),
             (Phase::Running, ask::Initialize::METHOD) => Err((
                 ErrorCode::InvalidRequest,
-                "`initialize` comes once".to_owned(),
+                "the server is already initialized".to_owned(),
             )),
             (Phase::Running, ask::Shutdown::METHOD) => {
                 self.phase = Phase::Stopping;
                 Ok(Json::Null)
             }
             (Phase::Running, ask::DocumentDiagnosticRequest::METHOD) => {
-                value(self.pulled(&params(request.params)?))
+                value(self.pulled(&parse_params(request.params)?))
             }
             (Phase::Running, ask::WorkspaceDiagnosticRequest::METHOD) => {
-                value(self.pulled_whole(&params(request.params)?))
+                value(self.pulled_whole(&parse_params(request.params)?))
             }
             (Phase::Running, ask::CodeActionRequest::METHOD) => {
-                value(self.actions(&params(request.params)?))
+                value(self.actions(&parse_params(request.params)?))
             }
             (Phase::Running, ask::ExecuteCommand::METHOD) => {
-                let of: ExecuteCommandParams = params(request.params)?;
-                let rule = of.arguments.first().and_then(Json::as_str);
-                match rule.filter(|_| of.command == features::SHOW_PAGE) {
+                let params: ExecuteCommandParams = parse_params(request.params)?;
+                let rule = params.arguments.first().and_then(Json::as_str);
+                match rule.filter(|_| params.command == features::SHOW_PAGE) {
                     Some(rule) => self.show_page(rule),
                     None => return Err((ErrorCode::InvalidParams, NO_COMMAND.to_owned())),
                 }
                 Ok(Json::Null)
             }
-            (Phase::Running, ask::HoverRequest::METHOD) => {
-                let of: HoverParams = params(request.params)?;
-                let at = of.text_document_position_params;
-                value(
-                    self.at(&at, |view, byte, _| features::hover(view, byte))
-                        .flatten(),
-                )
+(Phase::Running, _) => self.handle_position_request(request), } }
+
+fn handle_position_request(&mut self, request: Request) -> Answer { match request.method.as_str() {
+            ask::HoverRequest::METHOD => {
+                let params: HoverParams = parse_params(request.params)?;
+                let at = params.text_document_position_params;
+                let mut hover = self.at(&at, |view, byte, _| features::hover(view, byte)).flatten();
+if self.client.plain_hovers && let Some(hover) = &mut hover && let HoverContents::Markup(content) = &mut hover.contents { strip_markdown(content); }
+value(hover)
             }
-            (Phase::Running, ask::Completion::METHOD) => {
-                let of: CompletionParams = params(request.params)?;
-                let at = of.text_document_position;
-                let with_holes = self.client.snippets;
-                value(self.at(&at, |view, byte, _| {
-                    features::completions(view, byte, with_holes)
-                }))
+            ask::Completion::METHOD => {
+                let params: CompletionParams = parse_params(request.params)?;
+                let at = params.text_document_position;
+                let with_placeholders = self.client.snippets;
+                let mut items = self.at(&at, |view, byte, _| features::completions(view, byte, with_placeholders));
+for item in items.iter_mut().flatten() { if self.client.plain_documentation && let Some(Documentation::MarkupContent(content)) = &mut item.documentation { strip_markdown(content); } }
+value(items)
             }
-            (Phase::Running, ask::GotoDefinition::METHOD) => {
-                let of: GotoDefinitionParams = params(request.params)?;
-                let at = of.text_document_position_params;
+            ask::GotoDefinition::METHOD => {
+                let params: GotoDefinitionParams = parse_params(request.params)?;
+                let at = params.text_document_position_params;
                 value(self.at(&at, features::definitions))
             }
-            (Phase::Running, ask::References::METHOD) => {
-                let of: ReferenceParams = params(request.params)?;
-                let declared = of.context.include_declaration;
-                value(self.at(&of.text_document_position, |view, byte, names| {
+            ask::References::METHOD => {
+                let params: ReferenceParams = parse_params(request.params)?;
+                let declared = params.context.include_declaration;
+                value(self.at(&params.text_document_position, |view, byte, names| {
                     features::references(view, byte, declared, names)
                 }))
             }
-            (Phase::Running, ask::PrepareRenameRequest::METHOD) => {
-                let at: TextDocumentPositionParams = params(request.params)?;
+            ask::PrepareRenameRequest::METHOD => {
+                let at: TextDocumentPositionParams = parse_params(request.params)?;
                 let found = self.at(&at, |view, byte, _| features::renamable(view, byte));
                 value(found.flatten().map(|(range, placeholder)| {
                     PrepareRenameResponse::RangeWithPlaceholder { range, placeholder }
                 }))
             }
-            (Phase::Running, ask::Rename::METHOD) => {
-                let of: RenameParams = params(request.params)?;
-                let edit = self.at(&of.text_document_position, |view, byte, names| {
-                    features::rename(view, byte, &of.new_name, names)
+            ask::Rename::METHOD => {
+                let params: RenameParams = parse_params(request.params)?;
+                let edit = self.at(&params.text_document_position, |view, byte, names| {
+                    features::rename(view, byte, &params.new_name, names)
                 });
                 value(
                     edit.transpose()
-                        .map_err(|why| (ErrorCode::RequestFailed, why))?,
+                        .map_err(|error| (ErrorCode::RequestFailed, error.to_string()))?,
                 )
             }
-            (Phase::Running, ask::DocumentHighlightRequest::METHOD) => {
-                let of: DocumentHighlightParams = params(request.params)?;
-                let at = of.text_document_position_params;
+            ask::DocumentHighlightRequest::METHOD => {
+                let params: DocumentHighlightParams = parse_params(request.params)?;
+                let at = params.text_document_position_params;
                 let highlight = |range| DocumentHighlight { range, kind: None };
                 let found = self.at(&at, |view, byte, _| features::highlights(view, byte));
                 let found = found.unwrap_or_default().into_iter();
                 value(found.map(highlight).collect::<Vec<_>>())
             }
-            (Phase::Running, ask::DocumentSymbolRequest::METHOD) => {
-                let of: DocumentSymbolParams = params(request.params)?;
-                value(self.view(&of.text_document.uri, false, features::symbols))
+_ => self.handle_document_request(request), } }
+
+fn handle_document_request(&mut self, request: Request) -> Answer { match request.method.as_str() {
+            ask::DocumentSymbolRequest::METHOD => {
+                let params: DocumentSymbolParams = parse_params(request.params)?;
+                value(self.view(&params.text_document.uri, false, features::symbols))
             }
-            (Phase::Running, ask::FoldingRangeRequest::METHOD) => {
-                let of: FoldingRangeParams = params(request.params)?;
-                value(self.view(&of.text_document.uri, false, features::folds))
+            ask::FoldingRangeRequest::METHOD => {
+                let params: FoldingRangeParams = parse_params(request.params)?;
+                value(self.view(&params.text_document.uri, false, features::folds))
             }
-            (Phase::Running, ask::DocumentLinkRequest::METHOD) => {
-                let of: DocumentLinkParams = params(request.params)?;
-                value(self.links(&of.text_document.uri))
+            ask::DocumentLinkRequest::METHOD => {
+                let params: DocumentLinkParams = parse_params(request.params)?;
+                value(self.links(&params.text_document.uri))
             }
-            (Phase::Running, ask::DocumentLinkResolve::METHOD) => {
-                let mut link: DocumentLink = params(request.params)?;
+            ask::DocumentLinkResolve::METHOD => {
+                let mut link: DocumentLink = parse_params(request.params)?;
                 if let Some(rule) = link.data.as_ref().and_then(Json::as_str) {
                     link.target = self.pages.uri(rule);
                 }
                 value(link)
             }
-            (Phase::Running, ask::InlayHintRequest::METHOD) => {
-                let of: InlayHintParams = params(request.params)?;
-                let uri = of.text_document.uri;
+            ask::InlayHintRequest::METHOD => {
+                let params: InlayHintParams = parse_params(request.params)?;
+                let uri = params.text_document.uri;
                 let [_, options] = self.options;
-                // What a Shoot gets is a matter of other texts too.
+                // Hints for Shoots need their profiles from other files.
                 let has_shoots = self.view(&uri, false, features::has_shoots) == Some(true);
                 value(self.view(&uri, has_shoots, |view| {
-                    features::hints(view, of.range, options)
+                    features::hints(view, params.range, options)
                 }))
             }
-            (Phase::Running, ask::CodeLensRequest::METHOD) => {
-                let of: CodeLensParams = params(request.params)?;
+            ask::CodeLensRequest::METHOD => {
+                let params: CodeLensParams = parse_params(request.params)?;
                 let [_, options] = self.options;
                 if !options.uses {
                     return value(Vec::<CodeLens>::new());
                 }
-                value(self.view(&of.text_document.uri, true, features::lenses))
+                value(self.view(&params.text_document.uri, true, features::lenses))
             }
-            (Phase::Running, ask::SelectionRangeRequest::METHOD) => {
-                let of: SelectionRangeParams = params(request.params)?;
-                value(self.view(&of.text_document.uri, false, |view| {
-                    features::selections(view, &of.positions)
+            ask::SelectionRangeRequest::METHOD => {
+                let params: SelectionRangeParams = parse_params(request.params)?;
+                value(self.view(&params.text_document.uri, false, |view| {
+                    features::selections(view, &params.positions)
                 }))
             }
-            (Phase::Running, method) => Err((
+            method => Err((
                 ErrorCode::MethodNotFound,
-                format!("cpcap does not answer {method}"),
+                format!("unsupported method {method}"),
             )),
         }
     }
 
-    fn hear(&mut self, of: Notification) {
-        if of.method.starts_with("textDocument/") {
+    fn hear(&mut self, notification: Notification) {
+        if notification.method.starts_with("textDocument/") {
             self.freshen();
         }
-        match of.method.as_str() {
-            note::Initialized::METHOD => {
+        match notification.method.as_str() {
+            notifications::Initialized::METHOD => {
                 self.watch();
                 self.watch_settings();
                 self.ask_settings();
             }
-            note::DidOpenTextDocument::METHOD => {
-                if let Ok(of) = params::<DidOpenTextDocumentParams>(of.params) {
-                    let document = of.text_document;
+            notifications::DidOpenTextDocument::METHOD => {
+                if let Ok(params) = parse_params::<DidOpenTextDocumentParams>(notification.params) {
+                    let document = params.text_document;
                     self.open(document.uri, document.version, &document.text);
                 }
             }
-            note::DidChangeTextDocument::METHOD => {
-                if let Ok(of) = params::<DidChangeTextDocumentParams>(of.params) {
-                    self.change(of);
+            notifications::DidChangeTextDocument::METHOD => {
+                if let Ok(params) = parse_params::<DidChangeTextDocumentParams>(notification.params) {
+                    self.change(params);
                 }
             }
-            note::DidCloseTextDocument::METHOD => {
-                if let Ok(of) = params::<DidCloseTextDocumentParams>(of.params) {
-                    self.close(&of.text_document.uri);
+            notifications::DidCloseTextDocument::METHOD => {
+                if let Ok(params) = parse_params::<DidCloseTextDocumentParams>(notification.params) {
+                    self.close(&params.text_document.uri);
                 }
             }
-            note::DidChangeWorkspaceFolders::METHOD => {
-                if let Ok(of) = params::<DidChangeWorkspaceFoldersParams>(of.params) {
-                    let gone: Vec<PathBuf> = paths(&of.event.removed);
+            notifications::DidChangeWorkspaceFolders::METHOD => {
+                if let Ok(params) = parse_params::<DidChangeWorkspaceFoldersParams>(notification.params) {
+                    let gone: Vec<PathBuf> = paths(&params.event.removed);
                     let kept = self.folders.iter().filter(|folder| folder.searched);
                     let kept = kept.map(|folder| folder.root.clone());
                     let mut roots: Vec<PathBuf> =
                         kept.filter(|root| !gone.contains(root)).collect();
-                    roots.extend(paths(&of.event.added));
+                    roots.extend(paths(&params.event.added));
                     self.resettle(&roots);
                 }
             }
-            note::DidChangeWatchedFiles::METHOD => {
-                let of = params::<DidChangeWatchedFilesParams>(of.params);
-                let is_known = |of: DidChangeWatchedFilesParams| {
-                    let all = &of.changes;
+            notifications::DidChangeWatchedFiles::METHOD => {
+                let params = parse_params::<DidChangeWatchedFilesParams>(notification.params);
+                let is_known = |params: DidChangeWatchedFilesParams| {
+                    let all = &params.changes;
                     !all.is_empty() && all.iter().all(|change| self.is_known(change))
                 };
-                self.stale |= !of.is_ok_and(is_known);
+                self.stale |= !params.is_ok_and(is_known);
             }
-            note::DidChangeConfiguration::METHOD => {
+            notifications::DidChangeConfiguration::METHOD => {
                 if self.client.configures {
                     self.ask_settings();
-                } else if let Ok(of) = params::<DidChangeConfigurationParams>(of.params) {
-                    self.configure(&of.settings);
+                } else if let Ok(params) = parse_params::<DidChangeConfigurationParams>(notification.params) {
+                    self.configure(&params.settings);
                 }
                 self.stale = true;
             }
@@ -421,7 +426,7 @@ impl<'a> Server<'a> {
         id
     }
 
-    /// Asks the client for its settings, where it says them when asked.
+    /// Requests the client's settings, if it supports that.
     fn ask_settings(&mut self) {
         if self.client.configures {
             let item = ConfigurationItem {
@@ -429,7 +434,7 @@ impl<'a> Server<'a> {
                 section: Some(features::SECTION.to_owned()),
             };
             let asked = ConfigurationParams { items: vec![item] };
-            self.asked_settings = Some(self.request::<ask::WorkspaceConfiguration>(&asked));
+            self.settings_request = Some(self.request::<ask::WorkspaceConfiguration>(&asked));
         }
     }
 
@@ -439,31 +444,31 @@ impl<'a> Server<'a> {
             message: message.to_owned(),
         };
         self.outgoing.push(Message::Notification(Notification::new(
-            note::LogMessage::METHOD.to_owned(),
+            notifications::LogMessage::METHOD.to_owned(),
             params,
         )));
     }
 
     pub(super) fn add_folder(&mut self, path: &Path, searched: bool) -> usize {
-        let (folder, said) = Folder::read(path, searched, self.world);
-        // Each reading would say the same again.
-        if self.said.insert(path.to_owned(), said.clone()).as_ref() != Some(&said)
-            && !said.is_empty()
+        let (folder, warnings) = Folder::read(path, searched, self.environment);
+        // Do not repeat the same warnings on every reload.
+        if self.warnings.insert(path.to_owned(), warnings.clone()).as_ref() != Some(&warnings)
+            && !warnings.is_empty()
         {
-            self.log(MessageType::WARNING, said.trim_end());
+            self.log(MessageType::WARNING, warnings.trim_end());
         }
         self.folders.push(folder);
         self.folders.len() - 1
     }
 
-    /// Reads all folders again where something changed on disk.
+    /// Reloads the folders if anything changed on disk.
     pub(super) fn freshen(&mut self) {
         if std::mem::take(&mut self.stale) {
             self.read_again();
         }
     }
 
-    /// Reads all folders again, and puts open texts into them.
+    /// Reloads all folders, keeping the open buffers.
     fn read_again(&mut self) {
         let roots: Vec<PathBuf> = self
             .folders
@@ -471,11 +476,11 @@ impl<'a> Server<'a> {
             .filter(|folder| folder.searched)
             .map(|folder| folder.root.clone())
             .collect();
-        self.afresh = true;
+        self.needs_refresh = true;
         self.resettle(&roots);
     }
 
-    /// Works in these folders from now on.
+    /// Replaces the set of workspace folders.
     fn resettle(&mut self, roots: &[PathBuf]) {
         let text_of = |open: &Open| {
             let source = self.folders.get(open.folder)?.sources.get(open.file);
@@ -488,15 +493,15 @@ impl<'a> Server<'a> {
         self.stale = false;
         #[cfg(test)]
         {
-            self.readings += 1;
+            self.reloads += 1;
         }
-        self.news.clear();
+        self.dirty_folders.clear();
         for root in roots {
             self.add_folder(root, true);
         }
         self.watch_around();
         for (uri, version, text) in texts {
-            // One text that cpcap cannot bear takes no other one along.
+            // A panic on one document must not lose the others.
             if catch_unwind(AssertUnwindSafe(|| self.open(uri, version, &text))).is_err() {
                 self.log(MessageType::ERROR, BROKEN);
             }
@@ -504,13 +509,13 @@ impl<'a> Server<'a> {
     }
 }
 
-const NO_COMMAND: &str = "cpcap has no such command";
+const NO_COMMAND: &str = "unknown command";
 
-/// What a client hears where cpcap fails; the panic itself goes to standard error.
+/// The message that the client gets after a panic. The details go to stderr.
 pub(super) const BROKEN: &str =
-    "cpcap failed to answer; please report this with the text and the message on standard error";
+    "internal error in cpcap; please report it with the file and the server's stderr output";
 
-pub(super) fn params<T: DeserializeOwned>(params: Json) -> Result<T, (ErrorCode, String)> {
+pub(super) fn parse_params<T: DeserializeOwned>(params: Json) -> Result<T, (ErrorCode, String)> {
     serde_json::from_value(params).map_err(|error| (ErrorCode::InvalidParams, error.to_string()))
 }
 

@@ -1,9 +1,9 @@
-//! The agreement with a client: its folders, its settings, and the files that it watches.
+//! Initialisation: workspace folders, client settings and file watchers.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use lsp_types::notification::{self as note, Notification as _};
+use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request as ask;
 use lsp_types::{
     DidChangeWatchedFilesRegistrationOptions, FileChangeType, FileEvent, FileSystemWatcher,
@@ -17,34 +17,34 @@ use crate::cli::lsp::client::Abilities;
 use crate::cli::lsp::folder::Folder;
 use crate::cli::lsp::{config, names};
 
-/// The files that count.
+/// The files to watch.
 const FILES: &str = "**/*.{yaml,yml,json}";
 
-/// The name of the registration of directories outside of folders.
+/// The registration ID of watchers outside the workspace.
 const AROUND: &str = "files around";
 
 impl Server<'_> {
-    pub(super) fn initialize(&mut self, of: InitializeParams, raw: &Json) -> Json {
-        self.client = Abilities::of(&of.capabilities, raw);
-        if let Some(settings) = &of.initialization_options {
+    pub(super) fn initialize(&mut self, params: InitializeParams, raw: &Json) -> Json {
+        self.client = Abilities::of(&params.capabilities, raw);
+        if let Some(settings) = &params.initialization_options {
             self.configure(settings);
             self.options[0] = self.options[1];
         }
         #[allow(deprecated, reason = "older clients know no folders")]
-        let roots: Vec<Uri> = match (of.workspace_folders, of.root_uri) {
+        let roots: Vec<Uri> = match (params.workspace_folders, params.root_uri) {
             (Some(folders), _) => folders.into_iter().map(|folder| folder.uri).collect(),
             (None, root) => root.into_iter().collect(),
         };
-        for path in roots.iter().filter_map(names::path) {
-            self.add_folder(&path, true);
-        }
+        for root in &roots { if let Some(path) = names::path(root) { self.add_folder(&path, true); } else {
+let message = format!("cannot read {}: not a local folder", root.as_str());
+self.log(MessageType::WARNING, &message); } }
         json!({
             "capabilities": self.client.answered(),
             "serverInfo": {"name": "cpcap", "version": env!("CARGO_PKG_VERSION")},
         })
     }
 
-    /// Takes settings of the client, on top of those that it started with.
+    /// Applies client settings on top of the initialisation options.
     pub(super) fn configure(&mut self, settings: &Json) {
         let before = self.options[1];
         let (now, wrong) = self.options[0].with(settings);
@@ -57,7 +57,7 @@ impl Server<'_> {
         }
     }
 
-    /// Says that the client should ask for hints and lenses again.
+    /// Asks the client to refresh inlay hints and code lenses.
     pub(super) fn refresh_remarks(&mut self) {
         if self.client.refreshes_hints {
             self.request::<ask::InlayHintRefreshRequest>(&Json::Null);
@@ -67,7 +67,7 @@ impl Server<'_> {
         }
     }
 
-    /// Whether all folders already have what changed on disk, as after an open text was saved.
+    /// Whether a file event needs no reload, such as when an open document is saved.
     pub(super) fn is_known(&self, change: &FileEvent) -> bool {
         let Some(path) = names::path(&change.uri) else {
             return false;
@@ -80,10 +80,10 @@ impl Server<'_> {
             let Some(file) = folder.known(&path) else {
                 continue;
             };
-            // The buffer counts as long as the text is open.
-            let is_open = |of: &Open| of.copies.contains(&(at, file));
+            // An open buffer takes precedence over the file.
+            let is_open = |document: &Open| document.copies.contains(&(at, file));
             let is_open = self.open.values().any(is_open);
-            if !folder.is_saved(file) || !(is_open || folder.is_same(file, &path, self.world)) {
+            if !folder.is_saved(file) || !(is_open || folder.is_same(file, &path, self.environment)) {
                 return false;
             }
             known = true;
@@ -91,7 +91,7 @@ impl Server<'_> {
         known
     }
 
-    /// Asks to hear of files that change on disk.
+    /// Registers the file watchers.
     pub(super) fn watch(&mut self) {
         if !self.client.watches {
             return;
@@ -101,27 +101,27 @@ impl Server<'_> {
         self.watch_around();
     }
 
-    /// Asks to hear of files that only give context and lie outside of all folders.
+    /// Registers watchers for context files outside the workspace.
     pub(super) fn watch_around(&mut self) {
         if !self.client.watches || !self.client.watches_anywhere {
             return;
         }
         let folders = self.folders.iter();
-        let around: BTreeSet<PathBuf> = folders.flat_map(Folder::with).collect();
-        if around == self.watched {
+        let context_inputs: BTreeSet<PathBuf> = folders.flat_map(Folder::with).collect();
+        if context_inputs == self.watched {
             return;
         }
         if !self.watched.is_empty() {
             let gone = Unregistration {
                 id: AROUND.to_owned(),
-                method: note::DidChangeWatchedFiles::METHOD.to_owned(),
+                method: notifications::DidChangeWatchedFiles::METHOD.to_owned(),
             };
             self.request::<ask::UnregisterCapability>(&UnregistrationParams {
                 unregisterations: vec![gone],
             });
         }
         let pattern = |path: &PathBuf| {
-            // Of a single file its own directory is watched.
+            // A single file is watched through its directory.
             let (dir, pattern) = match path.is_file() {
                 true => (path.parent()?, path.file_name()?.to_str()?),
                 false => (path.as_path(), FILES),
@@ -130,8 +130,8 @@ impl Server<'_> {
             let pattern = pattern.to_owned();
             Some(GlobPattern::Relative(RelativePattern { base_uri, pattern }))
         };
-        let patterns: Vec<GlobPattern> = around.iter().filter_map(pattern).collect();
-        self.watched = around;
+        let patterns: Vec<GlobPattern> = context_inputs.iter().filter_map(pattern).collect();
+        self.watched = context_inputs;
         if !patterns.is_empty() {
             self.register_files(AROUND, patterns);
         }
@@ -146,14 +146,14 @@ impl Server<'_> {
             watchers: patterns.into_iter().map(watcher).collect(),
         };
         let options = serde_json::to_value(options).ok();
-        self.register(id, note::DidChangeWatchedFiles::METHOD, options);
+        self.register(id, notifications::DidChangeWatchedFiles::METHOD, options);
     }
 
-    /// Asks to hear of settings that change.
+    /// Registers for configuration changes.
     pub(super) fn watch_settings(&mut self) {
         if self.client.registers_settings {
             let options = json!({"section": crate::cli::lsp::features::SECTION});
-            let method = note::DidChangeConfiguration::METHOD;
+            let method = notifications::DidChangeConfiguration::METHOD;
             self.register("settings", method, Some(options));
         }
     }

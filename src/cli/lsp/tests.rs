@@ -1,4 +1,4 @@
-//! The server in this process: what it keeps after a day of edits, and that it outlives its own faults.
+//! In-process tests of memory use, caching and panic recovery.
 
 use std::cell::Cell;
 use std::fs;
@@ -20,24 +20,24 @@ const PROFILE: &str = include_str!("../../../testdata/maintain/profile.yaml");
 const SHOOTS: &str = include_str!("../../../testdata/maintain/shoots.yaml");
 
 #[derive(clap::Parser)]
-struct Line {
+struct TestCommandLine {
     #[command(flatten)]
     args: LspArgs,
 }
 
-/// An editor in the same process.
-struct Editor<'a> {
+/// An in-process client.
+struct TestClient<'a> {
     server: Server<'a>,
     asked: i32,
     edits: i32,
 }
 
-impl<'a> Editor<'a> {
-    /// One that has the directory of the process as its folder.
-    fn new(world: World<'a>) -> Self {
-        let root = names::uri(world.cwd);
+impl<'a> TestClient<'a> {
+    /// Initialises a server with the working directory as its workspace.
+    fn new(environment: World<'a>) -> Self {
+        let root = names::uri(environment.cwd);
         let mut editor = Self {
-            server: Server::new(world),
+            server: Server::new(environment),
             asked: 0,
             edits: 0,
         };
@@ -68,7 +68,7 @@ impl<'a> Editor<'a> {
             params,
         });
         self.server.take(message, |_| false);
-        let answer = self.server.outgoing().into_iter().find_map(|of| match of {
+        let answer = self.server.outgoing().into_iter().find_map(|message| match message {
             Message::Response(response) => Some(response),
             Message::Request(_) | Message::Notification(_) => None,
         });
@@ -80,7 +80,7 @@ impl<'a> Editor<'a> {
         self.tell("textDocument/didOpen", json!({"textDocument": document}));
     }
 
-    /// Types a key, or takes it back.
+    /// Alternately inserts and removes a comment line.
     fn edit(&mut self, uri: &str) {
         let (end, text) = if self.edits % 2 == 0 {
             (0, "# x\n")
@@ -99,30 +99,30 @@ impl<'a> Editor<'a> {
         );
     }
 
-    /// The numbers of all that the server keeps.
+    /// The sizes of all collections in the server.
     fn kept(&self) -> Vec<usize> {
-        let of = &self.server;
+        let server = &self.server;
         let mut kept = vec![
-            of.open.len(),
-            of.news.len(),
-            of.known.len(),
-            of.said.len(),
-            of.outgoing.len(),
-            of.folders.len(),
+            server.open.len(),
+            server.dirty_folders.len(),
+            server.known.len(),
+            server.warnings.len(),
+            server.outgoing.len(),
+            server.folders.len(),
         ];
-        kept.extend(of.folders.iter().flat_map(super::folder::Folder::kept));
+        kept.extend(server.folders.iter().flat_map(super::folder::Folder::kept));
         kept
     }
 }
 
-/// An hour: texts come, change and go, files get other names, settings change. All is in the end as
-/// it was at first; only names that come once are new in each round.
-fn hour(editor: &mut Editor<'_>, round: usize, dir: &Path) {
+/// Opens, edits, renames and closes files and changes settings, ending in the initial state. Each
+/// round uses some new file names.
+fn simulate_session(editor: &mut TestClient<'_>, round: usize, dir: &Path) {
     let uri = |path: PathBuf| names::uri(&path).map(|uri| uri.as_str().to_owned());
     let texts = [
         (uri(dir.join("work/profile.yaml")), PROFILE),
         (uri(dir.join("work/shoots.yaml")), SHOOTS),
-        // Not saved yet, without a file, and outside of all folders.
+        // An unsaved file, an untitled buffer and a file outside the workspace.
         (uri(dir.join(format!("work/new-{round}.yaml"))), SHOOTS),
         (Some(format!("untitled:Untitled-{round}")), PROFILE),
         (uri(dir.join(format!("elsewhere-{round}/a.yaml"))), SHOOTS),
@@ -133,7 +133,7 @@ fn hour(editor: &mut Editor<'_>, round: usize, dir: &Path) {
     }
     for _ in 0..20 {
         for (uri, _) in &texts {
-            // Two edits leave the text as it was.
+            // The second edit undoes the first.
             editor.edit(uri);
             editor.edit(uri);
         }
@@ -168,16 +168,16 @@ fn hour(editor: &mut Editor<'_>, round: usize, dir: &Path) {
 }
 
 #[test]
-fn a_day_of_edits_needs_no_more_than_half_a_day() {
+fn memory_use_is_bounded_in_long_sessions() {
     let dir = std::env::temp_dir().join(format!("cpcap-soak-{}", std::process::id()));
     fs::create_dir_all(dir.join("work")).expect("a directory");
     for (name, text) in [("profile", PROFILE), ("shoots", SHOOTS), ("other", SHOOTS)] {
         fs::write(dir.join(format!("work/{name}.yaml")), text).expect("a file");
     }
     fs::write(dir.join("work/.cpcap.yaml"), "").expect("a file");
-    let line = Line::parse_from(["cpcap"]);
+    let line = TestCommandLine::parse_from(["cpcap"]);
     let work = dir.join("work");
-    let mut editor = Editor::new(World {
+    let mut editor = TestClient::new(World {
         args: &line.args,
         env: &|_| None,
         clock: &clock,
@@ -185,19 +185,19 @@ fn a_day_of_edits_needs_no_more_than_half_a_day() {
     });
     let mut kept = Vec::new();
     for round in 0..100 {
-        hour(&mut editor, round, &dir);
-        // Each is at another distance from the last time that all files were read.
+        simulate_session(&mut editor, round, &dir);
+        // Sample at different intervals after the last full reload.
         if [9, 59, 99].contains(&round) {
             kept.push(editor.kept());
         }
     }
     fs::remove_dir_all(&dir).expect("a directory");
     assert_eq!(editor.edits, 20_000);
-    assert!(kept.iter().all(|of| *of == kept[0]), "{kept:?}");
+    assert!(kept.iter().all(|sizes| *sizes == kept[0]), "{kept:?}");
 }
 
-/// A directory of a test, with texts.
-fn made(name: &str, texts: &[(&str, &str)]) -> PathBuf {
+/// Creates a temporary directory with files.
+fn create_dir(name: &str, texts: &[(&str, &str)]) -> PathBuf {
     let dir = std::env::temp_dir().join(format!("cpcap-{name}-{}", std::process::id()));
     for (name, text) in texts {
         let path = dir.join(name);
@@ -211,18 +211,17 @@ fn uri(path: &Path) -> String {
     names::uri(path).expect("a URI").as_str().to_owned()
 }
 
-/// Many findings in one text need no more readings of it than a few do.
 #[test]
-fn one_reading_is_enough_for_the_comments_of_all_findings() {
+fn suppression_comments_are_verified_in_one_parse() {
     let head = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: a}\n";
     let types = (0..400).map(|at| format!("  - {{name: m{at}, colour: red}}\n"));
     let text = format!(
         "{head}spec:\n  machineTypes:\n{}",
         types.collect::<String>()
     );
-    let dir = made("actions", &[]);
-    let line = Line::parse_from(["cpcap"]);
-    let mut editor = Editor::new(World {
+    let dir = create_dir("actions", &[]);
+    let line = TestCommandLine::parse_from(["cpcap"]);
+    let mut editor = TestClient::new(World {
         args: &line.args,
         env: &|_| None,
         clock: &clock,
@@ -246,29 +245,29 @@ fn one_reading_is_enough_for_the_comments_of_all_findings() {
         let all = editor.request("textDocument/codeAction", params).result;
         let all = all.expect("actions");
         let all = all.as_array().expect("actions").iter();
-        let silence = |of: &&Json| {
-            of["title"]
+        let silence = |action: &&Json| {
+            action["title"]
                 .as_str()
-                .is_some_and(|of| of.starts_with("silence"))
+                .is_some_and(|title| title.starts_with("suppress"))
         };
         (all.filter(silence).count(), READINGS.get())
     };
     assert_eq!(actions(json!({"diagnostics": []})), (50, 1));
-    // What an editor asks when it saves, and what it asks about one finding.
+    // The requests that an editor sends on save and for a single diagnostic.
     let only = json!({"diagnostics": found, "only": ["source.fixAll.cpcap"]});
     assert_eq!(actions(only), (0, 0));
     let last = found
         .iter()
-        .rfind(|of| of["code"] == "schema/unknown-field");
+        .rfind(|diagnostic| diagnostic["code"] == "schema/unknown-field");
     assert_eq!(actions(json!({"diagnostics": [last]})), (1, 1));
-    // One bad place takes no other one along, and is found by halves.
+    // Bisection isolates an unsafe position without losing the others.
     let broken = text.replacen(
         "{name: m7, colour: red}",
         "{name: m7,\n    zone: \"a\n  b\",\n    colour: red}",
         1,
     );
     editor.open("untitled:a", &broken);
-    let (silenced, readings) = {
+    let (silenced, reloads) = {
         let params = json!({
             "textDocument": document,
             "range": {"start": {"line": 0, "character": 0}, "end": {"line": 999, "character": 0}},
@@ -281,19 +280,19 @@ fn one_reading_is_enough_for_the_comments_of_all_findings() {
             READINGS.get(),
         )
     };
-    assert!(silenced > 0 && readings <= 13, "{silenced} {readings}");
+    assert!(silenced > 0 && reloads <= 13, "{silenced} {reloads}");
     fs::remove_dir_all(&dir).ok();
 }
 
-/// Folders are read again for what changed, once for many messages, and not because a text was saved.
+/// Several events cause one reload, and saving an open document causes none.
 #[test]
-fn folders_are_read_again_only_for_what_they_do_not_have() {
-    let dir = made(
+fn folders_reload_only_for_external_changes() {
+    let dir = create_dir(
         "watch",
         &[("profile.yaml", PROFILE), ("shoots.yaml", SHOOTS)],
     );
-    let line = Line::parse_from(["cpcap"]);
-    let mut editor = Editor::new(World {
+    let line = TestCommandLine::parse_from(["cpcap"]);
+    let mut editor = TestClient::new(World {
         args: &line.args,
         env: &|_| None,
         clock: &clock,
@@ -302,8 +301,8 @@ fn folders_are_read_again_only_for_what_they_do_not_have() {
     let [profile, shoots, new] =
         ["profile.yaml", "shoots.yaml", "new.yaml"].map(|name| uri(&dir.join(name)));
     editor.open(&profile, PROFILE);
-    let readings = |editor: &mut Editor<'_>, changes: &[(&str, u8)], expected: usize| {
-        let before = editor.server.readings;
+    let reloads = |editor: &mut TestClient<'_>, changes: &[(&str, u8)], expected: usize| {
+        let before = editor.server.reloads;
         for (uri, kind) in changes {
             let changes = json!([{"uri": uri, "type": kind}]);
             editor.tell(
@@ -316,36 +315,35 @@ fn folders_are_read_again_only_for_what_they_do_not_have() {
             json!({"textDocument": {"uri": profile}}),
         );
         editor.server.tell();
-        assert_eq!(editor.server.readings - before, expected, "{changes:?}");
+        assert_eq!(editor.server.reloads - before, expected, "{changes:?}");
     };
-    readings(&mut editor, &[(&profile, 2)], 0);
+    reloads(&mut editor, &[(&profile, 2)], 0);
     editor.edit(&profile);
-    readings(&mut editor, &[(&profile, 2), (&shoots, 2)], 0);
+    reloads(&mut editor, &[(&profile, 2), (&shoots, 2)], 0);
     fs::write(dir.join("shoots.yaml"), format!("# x\n{SHOOTS}")).expect("a file");
-    readings(&mut editor, &[(&profile, 2), (&shoots, 2), (&shoots, 2)], 1);
-    readings(&mut editor, &[(&shoots, 2)], 0);
-    // A text that is saved for the first time.
+    reloads(&mut editor, &[(&profile, 2), (&shoots, 2), (&shoots, 2)], 1);
+    reloads(&mut editor, &[(&shoots, 2)], 0);
+    // A new file is saved for the first time.
     editor.open(&new, SHOOTS);
     fs::write(dir.join("new.yaml"), SHOOTS).expect("a file");
-    readings(&mut editor, &[(&new, 1), (&new, 2)], 1);
-    readings(&mut editor, &[(&new, 2)], 0);
-    // Settings count as saved.
+    reloads(&mut editor, &[(&new, 1), (&new, 2)], 1);
+    reloads(&mut editor, &[(&new, 2)], 0);
+    // The configuration is always read from disk.
     let settings = uri(&dir.join(".cpcap.yaml"));
     fs::write(dir.join(".cpcap.yaml"), "").expect("a file");
     editor.open(&settings, "");
-    readings(&mut editor, &[(&settings, 2)], 1);
-    readings(&mut editor, &[(&shoots, 3)], 1);
+    reloads(&mut editor, &[(&settings, 2)], 1);
+    reloads(&mut editor, &[(&shoots, 3)], 1);
     fs::remove_dir_all(&dir).ok();
 }
 
-/// Findings are those of the day, and the same as long as nothing changes on it.
 #[test]
-fn findings_follow_the_day() {
-    let dir = made("day", &[]);
-    let line = Line::parse_from(["cpcap"]);
+fn findings_are_cached_until_the_date_changes() {
+    let dir = create_dir("day", &[]);
+    let line = TestCommandLine::parse_from(["cpcap"]);
     let time = Cell::new("2027-02-28T10:00:00Z");
     let clock = || Time::parse(time.get()).expect("a time");
-    let mut editor = Editor::new(World {
+    let mut editor = TestClient::new(World {
         args: &line.args,
         env: &|_| None,
         clock: &clock,
@@ -374,20 +372,19 @@ fn findings_follow_the_day() {
     assert_eq!(answers[0], answers[1]);
     assert_ne!(answers[1].0, answers[2].0);
     assert_eq!(answers[2].1, Some(answers[2].2));
-    // An editor that is told hears of it without a change.
+    // Push clients get new diagnostics without an edit.
     time.set("2027-03-02T00:00:01Z");
     editor.ask(
         "textDocument/documentSymbol",
         json!({"textDocument": {"uri": "untitled:a"}}),
     );
-    assert!(editor.server.has_news());
+    assert!(editor.server.has_pending_diagnostics());
     fs::remove_dir_all(&dir).ok();
 }
 
-/// A directory outside of all folders is there as long as a text of its own is open, also where it
-/// has another one as context.
+/// An ad hoc folder is dropped even if one of its context files is still open.
 #[test]
-fn directories_go_with_their_last_text() {
+fn ad_hoc_folders_close_with_their_last_document() {
     let settings = "with: [../b]\n";
     let texts = [
         ("work/x.yaml", ""),
@@ -395,9 +392,9 @@ fn directories_go_with_their_last_text() {
         ("a/y.yaml", SHOOTS),
         ("b/x.yaml", PROFILE),
     ];
-    let dir = made("leave", &texts);
-    let (line, work) = (Line::parse_from(["cpcap"]), dir.join("work"));
-    let mut editor = Editor::new(World {
+    let dir = create_dir("leave", &texts);
+    let (line, work) = (TestCommandLine::parse_from(["cpcap"]), dir.join("work"));
+    let mut editor = TestClient::new(World {
         args: &line.args,
         env: &|_| None,
         clock: &clock,
@@ -417,18 +414,18 @@ fn directories_go_with_their_last_text() {
     fs::remove_dir_all(&dir).ok();
 }
 
-/// Nothing that fails while an answer is made ends the server: here, the clock.
+/// The panic is injected through the clock.
 #[test]
-fn a_crash_ends_one_answer() {
+fn a_panic_fails_only_one_request() {
     let dir = std::env::temp_dir().join(format!("cpcap-crash-{}", std::process::id()));
     fs::create_dir_all(&dir).expect("a directory");
-    let line = Line::parse_from(["cpcap"]);
+    let line = TestCommandLine::parse_from(["cpcap"]);
     let broken = Cell::new(false);
     let clock = || {
         assert!(!broken.get(), "the clock is broken, as this test wants");
         clock()
     };
-    let mut editor = Editor::new(World {
+    let mut editor = TestClient::new(World {
         args: &line.args,
         env: &|_| None,
         clock: &clock,
@@ -446,7 +443,7 @@ fn a_crash_ends_one_answer() {
     editor.open(uri, PROFILE);
     for _ in 0..3 {
         broken.set(true);
-        // The cached answer needs no clock.
+        // Invalidate the cache, which would not need the clock.
         editor.edit(uri);
         for (method, params) in asked {
             let error = editor.request(method, params.clone()).error;
@@ -454,10 +451,10 @@ fn a_crash_ends_one_answer() {
             assert_eq!(code, Some(ErrorCode::InternalError as i32), "{method}");
         }
         editor.server.tell();
-        let said = editor.server.outgoing();
-        let logs = |of: &Message| matches!(of, Message::Notification(of) if of.method == "window/logMessage");
-        assert!(!said.is_empty() && said.iter().all(logs), "{said:?}");
-        // A text that cannot be put into its folder does not take others along.
+        let warnings = editor.server.outgoing();
+        let logs = |message: &Message| matches!(message, Message::Notification(message) if message.method == "window/logMessage");
+        assert!(!warnings.is_empty() && warnings.iter().all(logs), "{warnings:?}");
+        // A document that fails to load must not affect the others.
         editor.open("untitled:b", PROFILE);
         editor.tell("workspace/didChangeWatchedFiles", json!({"changes": []}));
         broken.set(false);

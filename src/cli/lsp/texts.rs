@@ -1,10 +1,10 @@
-//! The texts of the server: open ones come, change and go, and questions about them are answered.
+//! Tracks open documents and serves diagnostics and code actions for them.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 
 use lsp_server::{Message, Notification};
-use lsp_types::notification::{self as note, Notification as _};
+use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request as ask;
 use lsp_types::{
     CodeActionOrCommand, CodeActionParams, CodeActionTriggerKind, DidChangeTextDocumentParams,
@@ -25,9 +25,9 @@ impl Server<'_> {
     pub(super) fn open(&mut self, uri: Uri, version: i32, text: &str) {
         let path = names::path(&uri);
         let folder = self.folder_of(path.as_deref(), &uri);
-        // A text without a file has its own name, and no other text refers to it.
+        // An untitled buffer uses its URI as a name and is analysed alone.
         let name = path.clone().unwrap_or_else(|| uri.as_str().into());
-        let file = self.folders[folder].file(&name, self.world);
+        let file = self.folders[folder].file(&name, self.environment);
         let mut copies = Vec::new();
         for (at, folder) in self.folders.iter().enumerate() {
             let known = path.as_deref().and_then(|path| folder.known(path));
@@ -47,8 +47,8 @@ impl Server<'_> {
         self.open.insert(open.uri.as_str().to_owned(), open);
     }
 
-    /// The innermost folder of a file; where there is none, its directory, or nothing but the text
-    /// itself.
+    /// The innermost workspace folder that contains a file. Otherwise creates an ad hoc folder for
+    /// its directory, or for the buffer alone.
     fn folder_of(&mut self, path: Option<&Path>, uri: &Uri) -> usize {
         let all = || self.folders.iter().enumerate();
         let holds = |path: &Path| {
@@ -57,7 +57,7 @@ impl Server<'_> {
         };
         let root = match path {
             Some(path) => path.parent().map_or_else(PathBuf::new, Into::into),
-            None => self.world.cwd.join(uri.as_str()),
+            None => self.environment.cwd.join(uri.as_str()),
         };
         let same = || all().find(|(_, folder)| !folder.searched && folder.root == root);
         match path.and_then(holds).or_else(same) {
@@ -66,7 +66,7 @@ impl Server<'_> {
         }
     }
 
-    /// Puts a text into all folders that have it.
+    /// Updates a document in every folder that loads it.
     fn put(&mut self, copies: &[(usize, FileId)], text: &str) {
         for (folder, file) in copies {
             self.folders[*folder].put(*file, text);
@@ -74,14 +74,14 @@ impl Server<'_> {
         }
     }
 
-    pub(super) fn change(&mut self, of: DidChangeTextDocumentParams) {
-        let Some(open) = self.open.get_mut(of.text_document.uri.as_str()) else {
+    pub(super) fn change(&mut self, params: DidChangeTextDocumentParams) {
+        let Some(open) = self.open.get_mut(params.text_document.uri.as_str()) else {
             return;
         };
-        open.version = of.text_document.version;
+        open.version = params.text_document.version;
         let (folder, file, copies) = (open.folder, open.file, open.copies.clone());
         let source = self.folders[folder].sources.get(file);
-        let text = features::edited(source, of.content_changes, self.client.encoding);
+        let text = features::edited(source, params.content_changes, self.client.encoding);
         self.put(&copies, text.text());
     }
 
@@ -92,28 +92,28 @@ impl Server<'_> {
         if !self.client.pulls {
             self.publish(open.uri.clone(), None, Vec::new());
         }
-        // What counts from now on is what was saved.
+        // Revert to the contents on disk.
         let path = names::path(&open.uri).unwrap_or_else(|| open.uri.as_str().into());
         for (folder, file) in open.copies {
-            self.folders[folder].restore(file, &path, self.world);
+            self.folders[folder].restore(file, &path, self.environment);
             self.changed(folder);
         }
-        // Other texts may be context of its folder, which nobody asks about any more.
-        let is_home = |of: &Open| of.folder == open.folder;
+        // Open context files do not keep an ad hoc folder alive.
+        let is_home = |other: &Open| other.folder == open.folder;
         if !self.folders[open.folder].searched && !self.open.values().any(is_home) {
             self.leave(open.folder);
         }
     }
 
-    /// Forgets a folder that was there only for texts that are open no longer.
+    /// Drops an ad hoc folder after its last document is closed.
     fn leave(&mut self, folder: usize) {
         let left = self.folders.remove(folder);
-        self.said.remove(&left.root);
-        // The later ones move up.
+        self.warnings.remove(&left.root);
+        // Later folders shift down by one.
         let moved = |at: usize| if at > folder { at - 1 } else { at };
         let others = |at: &usize| *at != folder;
-        let news = std::mem::take(&mut self.news).into_iter();
-        self.news = news.filter(others).map(moved).collect();
+        let dirty_folders = std::mem::take(&mut self.dirty_folders).into_iter();
+        self.dirty_folders = dirty_folders.filter(others).map(moved).collect();
         let known = std::mem::take(&mut self.known).into_iter();
         let known = known.filter(|(at, _)| others(at));
         self.known = known.map(|(at, known)| (moved(at), known)).collect();
@@ -126,19 +126,19 @@ impl Server<'_> {
 
     fn changed(&mut self, folder: usize) {
         self.known.remove(&folder);
-        self.news.insert(folder);
+        self.dirty_folders.insert(folder);
     }
 
-    /// The findings in the open texts of a folder.
+    /// The findings in a folder's open documents. Cached.
     pub(super) fn outcome(&mut self, folder: usize) -> &Outcome {
-        let of = |open: &&Open| open.folder == folder;
+        let in_folder = |open: &&Open| open.folder == folder;
         let files: Vec<FileId> = self
             .open
             .values()
-            .filter(of)
+            .filter(in_folder)
             .map(|open| open.file)
             .collect();
-        let (folders, clock) = (&self.folders, self.world.clock);
+        let (folders, clock) = (&self.folders, self.environment.clock);
         let known = self.known.entry(folder).or_insert_with(|| {
             let at = clock();
             Known {
@@ -150,36 +150,36 @@ impl Server<'_> {
         &known.outcome
     }
 
-    /// The time of answers about a folder: all of them agree with its findings.
+    /// The reference time for a folder, kept consistent with its cached findings.
     pub(super) fn now(&self, folder: usize) -> Time {
-        let now = (self.world.clock)();
+        let now = (self.environment.clock)();
         match self.known.get(&folder) {
             Some(known) if known.at.day() == now.day() => known.at,
             _ => now,
         }
     }
 
-    /// Forgets findings of another day: what expires meanwhile is found anew.
+    /// Invalidates findings from an earlier day, since versions may have expired.
     pub(super) fn forget_other_days(&mut self) {
         if self.known.is_empty() {
             return;
         }
-        let today = (self.world.clock)().day();
+        let today = (self.environment.clock)().day();
         let all = self.known.iter();
         let old = all.filter(|(_, known)| known.at.day() != today);
         let old: Vec<usize> = old.map(|(folder, _)| *folder).collect();
-        self.afresh |= !old.is_empty();
+        self.needs_refresh |= !old.is_empty();
         old.into_iter().for_each(|folder| self.changed(folder));
     }
 
-    /// Tells the client what is found now, or that it should ask.
+    /// Publishes diagnostics, or asks a pull client to refresh.
     pub(super) fn tell(&mut self) {
         if catch_unwind(AssertUnwindSafe(|| self.freshen())).is_err() {
             self.log(MessageType::ERROR, BROKEN);
         }
-        let folders = std::mem::take(&mut self.news);
-        // The client asks by itself about the text that changes, but not about others.
-        if std::mem::take(&mut self.afresh) || self.open.len() > 1 {
+        let folders = std::mem::take(&mut self.dirty_folders);
+        // A client refreshes the edited document by itself, but not the others.
+        if std::mem::take(&mut self.needs_refresh) || self.open.len() > 1 {
             self.refresh();
         }
         if self.client.pulls {
@@ -187,17 +187,17 @@ impl Server<'_> {
         }
         let mut all = Vec::new();
         for folder in folders {
-            let told = catch_unwind(AssertUnwindSafe(|| {
+            let published = catch_unwind(AssertUnwindSafe(|| {
                 self.outcome(folder);
-                let of = |open: &&Open| open.folder == folder;
-                let told = |open: &Open| {
+                let in_folder = |open: &&Open| open.folder == folder;
+                let published = |open: &Open| {
                     let found = self.diagnostics(open);
                     (open.uri.clone(), Some(open.version), found)
                 };
-                self.open.values().filter(of).map(told).collect::<Vec<_>>()
+                self.open.values().filter(in_folder).map(published).collect::<Vec<_>>()
             }));
-            match told {
-                Ok(told) => all.extend(told),
+            match published {
+                Ok(published) => all.extend(published),
                 Err(_) => self.log(MessageType::ERROR, BROKEN),
             }
         }
@@ -206,7 +206,7 @@ impl Server<'_> {
         }
     }
 
-    /// Says that the client should ask again for what depends on other texts.
+    /// Asks the client to refresh everything that depends on other files.
     fn refresh(&mut self) {
         if self.client.pulls && self.client.refreshes {
             self.request::<ask::WorkspaceDiagnosticRefresh>(&Json::Null);
@@ -221,12 +221,12 @@ impl Server<'_> {
             version,
         };
         self.outgoing.push(Message::Notification(Notification::new(
-            note::PublishDiagnostics::METHOD.to_owned(),
+            notifications::PublishDiagnostics::METHOD.to_owned(),
             params,
         )));
     }
 
-    /// The diagnostics of an open text, from what is known of its folder.
+    /// The diagnostics of an open document, from its folder's cached findings.
     pub(super) fn diagnostics(&self, open: &Open) -> Vec<lsp_types::Diagnostic> {
         if let Some(path) = names::path(&open.uri).filter(|path| config::is_config(path)) {
             let source = self.folders[open.folder].sources.get(open.file);
@@ -247,8 +247,8 @@ impl Server<'_> {
     }
 
     pub(super) fn texts(&self, folder: usize) -> Texts<'_> {
-        let of = |open: &&Open| open.folder == folder;
-        let open = self.open.values().filter(of);
+        let in_folder = |open: &&Open| open.folder == folder;
+        let open = self.open.values().filter(in_folder);
         Texts {
             open: open
                 .map(|open| (open.file, (&open.uri, open.version)))
@@ -258,15 +258,15 @@ impl Server<'_> {
         }
     }
 
-    pub(super) fn pulled(&mut self, of: &DocumentDiagnosticParams) -> DocumentDiagnosticReport {
+    pub(super) fn pulled(&mut self, params: &DocumentDiagnosticParams) -> DocumentDiagnosticReport {
         let mut items = Vec::new();
         if let Some(folder) = self
             .open
-            .get(of.text_document.uri.as_str())
+            .get(params.text_document.uri.as_str())
             .map(|open| open.folder)
         {
             self.outcome(folder);
-            if let Some(open) = self.open.get(of.text_document.uri.as_str()) {
+            if let Some(open) = self.open.get(params.text_document.uri.as_str()) {
                 items = self.diagnostics(open);
             }
         }
@@ -279,8 +279,8 @@ impl Server<'_> {
         })
     }
 
-    pub(super) fn actions(&mut self, of: &CodeActionParams) -> Vec<CodeActionOrCommand> {
-        let uri = &of.text_document.uri;
+    pub(super) fn actions(&mut self, params: &CodeActionParams) -> Vec<CodeActionOrCommand> {
+        let uri = &params.text_document.uri;
         let Some(folder) = self.open.get(uri.as_str()).map(|open| open.folder) else {
             return Vec::new();
         };
@@ -298,11 +298,11 @@ impl Server<'_> {
         let findings: Vec<_> = findings.zip(self.diagnostics(open)).collect();
         let texts = self.texts(folder);
         let asked = Asked {
-            range: of.range,
-            only: of.context.only.as_deref(),
-            shown: &of.context.diagnostics,
+            range: params.range,
+            only: params.context.only.as_deref(),
+            shown: &params.context.diagnostics,
             names: &texts,
-            by_person: of.context.trigger_kind != Some(CodeActionTriggerKind::AUTOMATIC),
+            by_person: params.context.trigger_kind != Some(CodeActionTriggerKind::AUTOMATIC),
             shows_pages: self.client.shows_documents,
         };
         let now = self.now(folder);
@@ -319,7 +319,7 @@ impl Server<'_> {
         .collect()
     }
 
-    /// Shows the page of a rule.
+    /// Opens a rule's documentation in the client.
     pub(super) fn show_page(&mut self, rule: &str) {
         let Some(uri) = self.pages.uri(rule).filter(|_| self.client.shows_documents) else {
             return;
@@ -338,7 +338,7 @@ impl Server<'_> {
         self.view(uri, true, |view| features::links(view, &texts))
     }
 
-    /// Answers about an open text; `whole`: with the other texts of its folder.
+    /// Analyses an open document, together with the rest of its folder if `whole` is set.
     pub(super) fn view<T>(
         &self,
         uri: &Uri,
@@ -356,7 +356,7 @@ impl Server<'_> {
         )
     }
 
-    /// Answers about a position in an open text, with the other texts of its folder.
+    /// Analyses an open document and its folder, and converts a position to an offset.
     pub(super) fn at<T>(
         &self,
         at: &TextDocumentPositionParams,

@@ -1,4 +1,4 @@
-//! The findings in all texts of the folders, also in those that nobody has open.
+//! Workspace diagnostics, which include files that are not open.
 
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -14,15 +14,14 @@ use crate::base::source::FileId;
 use crate::cli::lsp::features::{self, Names};
 
 impl Server<'_> {
-    /// The findings of each text that has any, and of those of which the client knows some. What it
-    /// knows already is not said again.
+    /// Reports each file that has or previously had diagnostics. Unchanged results are not resent.
     pub(super) fn pulled_whole(
         &mut self,
-        of: &WorkspaceDiagnosticParams,
+        params: &WorkspaceDiagnosticParams,
     ) -> WorkspaceDiagnosticReport {
-        let known = of.previous_result_ids.iter();
+        let known = params.previous_result_ids.iter();
         let mut known: BTreeMap<&str, &str> = known
-            .map(|of| (of.uri.as_str(), of.value.as_str()))
+            .map(|previous| (previous.uri.as_str(), previous.value.as_str()))
             .collect();
         let mut items = Vec::new();
         for (uri, version, found) in self.all_found() {
@@ -37,7 +36,7 @@ impl Server<'_> {
                 full(uri, version, found, id)
             });
         }
-        // These are no longer there.
+        // Clear the diagnostics of deleted files.
         let nothing = id(&[]);
         known.retain(|_, id| *id != nothing);
         for uri in known.into_keys().filter_map(|uri| uri.parse().ok()) {
@@ -46,7 +45,7 @@ impl Server<'_> {
         WorkspaceDiagnosticReport { items }
     }
 
-    /// All texts of the folders with their findings; open ones as they are in their buffers.
+    /// The diagnostics of every file, using the buffers of open documents.
     fn all_found(&mut self) -> Vec<(Uri, Option<i64>, Vec<Diagnostic>)> {
         let mut all: BTreeMap<String, (Uri, Option<i64>, Vec<Diagnostic>)> = BTreeMap::new();
         for folder in 0..self.folders.len() {
@@ -115,7 +114,7 @@ fn unchanged(
     })
 }
 
-/// What tells findings from others: equal ones have equal names.
+/// A result ID derived from the content, so that equal diagnostics have equal IDs.
 fn id(found: &[Diagnostic]) -> String {
     let mut hasher = DefaultHasher::new();
     let text = serde_json::to_string(found).unwrap_or_default();

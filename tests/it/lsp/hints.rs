@@ -123,7 +123,7 @@ fn every_kind_of_remark_can_be_switched_off() {
         client.open(&dir.path().join("profile.yaml"), PROFILE);
         client.open(&dir.path().join("web.yaml"), &shoot);
     };
-    let docs = std::fs::read_to_string(root().join("docs/editors.md")).unwrap();
+    let docs = std::fs::read_to_string(root().join("docs/guide/editors.md")).unwrap();
     for ([group, name], gone) in kinds {
         assert!(
             docs.contains(&format!("| `{group}.{name}` |")),

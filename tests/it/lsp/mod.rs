@@ -3,6 +3,7 @@
 mod actions;
 mod check;
 mod client;
+mod compatibility;
 mod edits;
 mod everywhere;
 mod folders;

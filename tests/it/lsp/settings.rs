@@ -1,4 +1,4 @@
-//! The settings of editors in `docs/editors.md`: each can be read, and names the command.
+//! The settings of editors in `docs/guide/editors.md`: each can be read, and names the command.
 
 use serde_json::Value;
 
@@ -7,7 +7,7 @@ use crate::common::{Dir, root};
 
 /// The blocks of a language in the part about the language server.
 fn blocks(language: &str) -> Vec<String> {
-    let page = std::fs::read_to_string(root().join("docs/editors.md")).unwrap();
+    let page = std::fs::read_to_string(root().join("docs/guide/editors.md")).unwrap();
     let (part, _) = page.split_once("\n## Schemas\n").unwrap();
     let start = format!("\n```{language}\n");
     let all = part.split(&start).skip(1);

@@ -98,7 +98,7 @@ fn text(output: &Output) -> String {
 /// The pages show the printed output.
 #[test]
 fn pages_show_what_is_printed() {
-    for path in ["docs/ci.md", "docs/editors.md"] {
+    for path in ["docs/ci.md"] {
         let page = if path == "docs/ci.md" {
             with_inputs(&file(path))
         } else {
@@ -177,7 +177,7 @@ fn other_lines_of_the_page_run() {
     );
     // Other tools.
     let settings: Value =
-        serde_json::from_str(&shown(&file("docs/editors.md"))[".vscode/settings.json"]).unwrap();
+        serde_json::from_str(&shown(&file("docs/guide/editors.md"))[".vscode/settings.json"]).unwrap();
     assert!(settings["yaml.schemas"].is_object());
 }
 

@@ -1,5 +1,4 @@
-//! Ways out of findings: their fixes, all safe fixes of a text at once, and comments that silence;
-//! and what can be made of a profile without a finding.
+//! Code actions: quick fixes, fix-all, suppression comments and profile refactorings.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,42 +17,41 @@ use crate::base::source::Span;
 use crate::check::fix::{Patch, is_kept};
 use crate::ops::retire::{NOTICE, announced, next_midnight};
 
-/// A question for actions.
+/// A code action request.
 #[derive(Clone, Copy)]
 pub struct Asked<'a> {
-    /// The part of the text.
+    /// The selected range.
     pub range: Range,
-    /// The kinds of actions that are wanted; none: all.
+    /// The requested action kinds, or `None` for all.
     pub only: Option<&'a [CodeActionKind]>,
-    /// The names of the text.
+    /// Maps files to URIs.
     pub names: &'a dyn Names,
-    /// The diagnostics that the client shows there.
+    /// The diagnostics that the client shows in the range.
     pub shown: &'a [Diagnostic],
-    /// Whether a person asks, and not the editor with each move of the cursor.
+    /// Whether the user invoked the request, rather than the editor on a cursor move.
     pub by_person: bool,
-    /// Whether the client can show the page of a rule.
+    /// Whether the client can open rule documentation.
     pub shows_pages: bool,
 }
 
-/// The command that shows the page of a rule. Its argument is the name of the rule.
+/// The command that opens a rule's documentation. Its argument is the rule name.
 pub const SHOW_PAGE: &str = "cpcap.showRulePage";
 
-/// What only the folder of a text knows; asked for only where it is wanted.
+/// Expensive rewrites that need the whole workspace folder, computed on demand.
 pub struct Ask<'a> {
-    /// The text after all safe fixes.
+    /// Returns the file with all safe fixes applied.
     pub fixed: &'a dyn Fn() -> Option<String>,
-    /// The text after the migration of its profiles.
+    /// Returns the file with its profiles migrated.
     pub migrated: &'a dyn Fn() -> Option<String>,
 }
 
-/// Maximum number of findings that get quick fixes in one answer: nobody reads more of them.
+/// Limits the findings per response, to keep the menu usable.
 const MOST: usize = 50;
 
-/// All safe fixes of a text.
+/// The action kind that applies all safe fixes in a file.
 pub const FIX_ALL: CodeActionKind = CodeActionKind::new("source.fixAll.cpcap");
 
-/// The ways out of the findings in a part of a text. `findings`: those of the text, each with its
-/// diagnostic.
+/// The code actions for a range. `findings` pairs each finding in the file with its diagnostic.
 #[must_use]
 pub fn actions(
     asked: &Asked<'_>,
@@ -79,7 +77,7 @@ pub fn actions(
                 title: if fix.safe {
                     line(&fix.title).into_owned()
                 } else {
-                    format!("{} (unsafe: look at the result)", line(&fix.title))
+                    format!("{} (unsafe: review the result)", line(&fix.title))
                 },
                 kind: Some(CodeActionKind::QUICKFIX),
                 diagnostics: Some(vec![diagnostic.clone()]),
@@ -90,7 +88,7 @@ pub fn actions(
         }
         if let Some(comment) = comment {
             all.push(CodeAction {
-                title: format!("silence {} here with a comment", finding.rule),
+                title: format!("suppress {} for this line", finding.rule),
                 kind: Some(CodeActionKind::QUICKFIX),
                 diagnostics: Some(vec![diagnostic.clone()]),
                 edit: Some(whole(edits(&[comment], positions))),
@@ -104,14 +102,14 @@ pub fn actions(
     let has_safe = findings
         .iter()
         .any(|(finding, _)| finding.fix.as_ref().is_some_and(|fix| fix.safe));
-    // An editor that asks on its own shows them only where it names their kind, as on saving.
+    // Automatic requests get fix-all only if they ask for that kind, as editors do on save.
     if has_safe
         && (asked.by_person || asked.only.is_some())
         && asked.wants(&FIX_ALL)
         && let Some(text) = (ask.fixed)()
     {
         all.push(CodeAction {
-            title: "make all safe fixes of cpcap".to_owned(),
+            title: "apply all safe cpcap fixes".to_owned(),
             kind: Some(FIX_ALL),
             edit: Some(whole(difference(positions, &text))),
             ..CodeAction::default()
@@ -135,12 +133,11 @@ pub fn actions(
     all
 }
 
-/// Each action once: a profile and the profiles below it have the same findings. It is the way out of
-/// all of them.
+/// Merges identical actions, which occur when a parent and its children share a finding.
 fn once(all: Vec<CodeAction>) -> Vec<CodeAction> {
     let mut found: Vec<CodeAction> = Vec::new();
     for action in all {
-        let same = |of: &&mut CodeAction| of.title == action.title && of.edit == action.edit;
+        let same = |other: &&mut CodeAction| other.title == action.title && other.edit == action.edit;
         match found.iter_mut().find(same) {
             Some(known) => {
                 let diagnostics = known.diagnostics.get_or_insert_default();
@@ -156,7 +153,7 @@ fn once(all: Vec<CodeAction>) -> Vec<CodeAction> {
     found
 }
 
-/// The commands that show the pages of the rules of findings, each once.
+/// One action per rule that opens its documentation.
 fn pages(asked: &Asked<'_>, findings: &[&(&Finding, Diagnostic)]) -> Vec<CodeAction> {
     if !asked.shows_pages {
         return Vec::new();
@@ -167,7 +164,7 @@ fn pages(asked: &Asked<'_>, findings: &[&(&Finding, Diagnostic)]) -> Vec<CodeAct
         known.push(diagnostic.clone());
     }
     let action = |(rule, diagnostics): (&str, Vec<Diagnostic>)| {
-        let title = format!("show the page of {rule}");
+        let title = format!("show documentation for {rule}");
         CodeAction {
             title: title.clone(),
             kind: Some(CodeActionKind::QUICKFIX),
@@ -184,8 +181,8 @@ fn pages(asked: &Asked<'_>, findings: &[&(&Finding, Diagnostic)]) -> Vec<CodeAct
     of_rule.into_iter().map(action).collect()
 }
 
-/// For the versions at a position that never expire: the text that says that they do, as the first
-/// edit of `cpcap retire` does.
+/// Offers the first step of `cpcap retire` for a version without an expiration date. Returns titles
+/// and new file contents.
 fn expirations(view: &View<'_>, span: Span) -> Vec<(String, String)> {
     let now = view.settings.now;
     let date = next_midnight(Time::from_unix(now.unix().saturating_add(NOTICE)));
@@ -195,13 +192,13 @@ fn expirations(view: &View<'_>, span: Span) -> Vec<(String, String)> {
         let Body::CloudProfile(profile) = &item.body else {
             continue;
         };
-        let kubernetes = profile.kubernetes_versions.iter().map(|of| {
+        let kubernetes = profile.kubernetes_versions.iter().map(|version| {
             let key = (What::KubernetesVersion, "");
-            (key, of)
+            (key, version)
         });
         let images = profile.machine_images.iter().flat_map(|image| {
             let key = (What::ImageVersion, *image.name);
-            image.versions.iter().map(move |of| (key, &of.expirable))
+            image.versions.iter().map(move |version| (key, &version.expirable))
         });
         for ((what, image), version) in kubernetes.chain(images) {
             let own = version.node.map(|node| item.document.tree.span(node));
@@ -215,7 +212,7 @@ fn expirations(view: &View<'_>, span: Span) -> Vec<(String, String)> {
                 && let Some(text) = announced(item, key, date, texts, view.settings)
             {
                 let title = format!(
-                    "let {} expire on {}, and deprecate it",
+                    "deprecate {} and set it to expire on {}",
                     uses::title(key),
                     date.date()
                 );
@@ -226,7 +223,7 @@ fn expirations(view: &View<'_>, span: Span) -> Vec<(String, String)> {
     found
 }
 
-/// The title of the migration of a text, where a position is in a profile without capabilities.
+/// The title of the migration action, if the cursor is in a legacy profile.
 fn migration(view: &View<'_>, span: Span) -> Option<String> {
     let profiles = view
         .items
@@ -248,12 +245,12 @@ fn migration(view: &View<'_>, span: Span) -> Option<String> {
     let here = profiles.clone().filter(is_legacy).find(is_here)?;
     Some(match profiles.count() {
         1 => format!("migrate {} to capabilities", messages::object(here)),
-        _ => "migrate the profiles of this file to capabilities".to_owned(),
+        _ => "migrate all profiles in this file to capabilities".to_owned(),
     })
 }
 
 impl Asked<'_> {
-    /// Whether an action of a kind is wanted: kinds with dots have kinds below them.
+    /// Whether the client requested this kind or one of its dotted prefixes.
     fn wants(&self, kind: &CodeActionKind) -> bool {
         self.only.is_none_or(|only| {
             only.iter().any(|wanted| {
@@ -263,13 +260,13 @@ impl Asked<'_> {
         })
     }
 
-    /// Whether it is about a finding: one that the client shows, where it shows any of cpcap.
+    /// Whether the request covers a diagnostic. If it lists none from cpcap, it covers all.
     fn is_about(&self, finding: &Diagnostic) -> bool {
-        let is_ours = |of: &&Diagnostic| of.source == finding.source;
+        let is_ours = |other: &&Diagnostic| other.source == finding.source;
         let mut shown = self.shown.iter().filter(is_ours).peekable();
-        let is_same = |of: &Diagnostic| {
-            let (a, b) = (of.range, finding.range);
-            of.code == finding.code && a.start <= b.end && b.start <= a.end
+        let is_same = |other: &Diagnostic| {
+            let (a, b) = (other.range, finding.range);
+            other.code == finding.code && a.start <= b.end && b.start <= a.end
         };
         shown.peek().is_none() || shown.any(is_same)
     }
@@ -280,7 +277,7 @@ fn edits(edits: &[Edit], positions: Positions<'_>) -> Vec<TextEdit> {
     edits.iter().map(one).collect()
 }
 
-/// The part that differs, as one edit.
+/// A single edit that replaces everything between the common prefix and suffix.
 fn difference(positions: Positions<'_>, new: &str) -> Vec<TextEdit> {
     let old = positions.source().text();
     let same = |(a, b): &(char, char)| a == b;
@@ -304,13 +301,13 @@ fn difference(positions: Positions<'_>, new: &str) -> Vec<TextEdit> {
     vec![TextEdit::new(positions.range(span), text)]
 }
 
-/// For each finding a comment that silences it, on a line of its own above it; none where the text
-/// would not read as before, as in JSON, which has no comments.
+/// For each finding, an edit that inserts a suppression comment above it. `None` in JSON, or if the
+/// comment would change the document's meaning.
 fn comments(findings: &[&(&Finding, Diagnostic)], file: &ReadFile<'_>) -> Vec<Option<Edit>> {
     let comment = |(finding, _): &&(&Finding, Diagnostic)| comment(finding, file);
     let all: Vec<Option<Edit>> = findings.iter().map(comment).collect();
-    // What a comment says changes nothing, only where it stands.
-    let places: BTreeMap<Span, &Edit> = all.iter().flatten().map(|of| (of.span, of)).collect();
+    // Only a comment's position affects parsing, so verify each position once.
+    let places: BTreeMap<Span, &Edit> = all.iter().flatten().map(|comment| (comment.span, comment)).collect();
     let places: Vec<&Edit> = places.into_values().collect();
     let kept = kept(&places, file);
     let is_kept = |edit: &Edit| kept.contains(&edit.span);
@@ -338,8 +335,8 @@ fn comment(finding: &Finding, file: &ReadFile<'_>) -> Option<Edit> {
     })
 }
 
-/// The places of those lines after which the text reads as before. Most do, so that one reading is
-/// enough for all; where some do not, halves are read until these are found.
+/// The positions at which a comment is harmless. Tries all at once, which usually succeeds, and
+/// bisects otherwise.
 fn kept(lines: &[&Edit], file: &ReadFile<'_>) -> BTreeSet<Span> {
     if lines.is_empty() {
         return BTreeSet::new();
@@ -368,6 +365,6 @@ fn reads_as_before(lines: &[&Edit], file: &ReadFile<'_>) -> bool {
 
 #[cfg(test)]
 std::thread_local! {
-    /// How often a text was read with comments in it.
+    /// The number of times a file was reparsed to verify comments.
     pub static READINGS: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
 }

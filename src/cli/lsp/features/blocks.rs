@@ -1,12 +1,12 @@
-//! Answers of other commands as parts of Markdown that show them as they are.
+//! Embeds command output in Markdown code blocks.
 
 use crate::output::views::match_::Look;
 use crate::output::{self, Document};
 
-/// The width of answers in columns: what a window beside a text can show.
+/// The number of columns that fit in a hover window.
 const WIDTH: usize = 80;
 
-/// What answers look like.
+/// The display options for hovers.
 pub(super) const LOOK: Look = Look {
     color: false,
     width: WIDTH,
@@ -14,7 +14,7 @@ pub(super) const LOOK: Look = Look {
     explain: false,
 };
 
-/// A document as a part of Markdown.
+/// Renders a document as a fenced code block.
 pub(super) fn block(document: &Document) -> String {
     let text = document.text(output::Look {
         width: WIDTH,

@@ -1,50 +1,50 @@
-//! What an editor finds in a folder, as a text for people.
+//! The report of `cpcap lsp --check`.
 
 use super::Encoding;
 use crate::analysis::messages;
 use crate::base::model::object::ObjectKind;
 use crate::output::{Document, Entry, Table, Widths};
 
-/// Maximum number of files that are named.
+/// The maximum number of file names to list.
 const SHOWN: usize = 8;
 
-/// How many of some objects have what they refer to.
+/// A number of successes out of a total.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Share {
-    /// Those that have it.
+    /// The successes.
     pub with: usize,
-    /// All of them.
+    /// The total.
     pub all: usize,
 }
 
-/// What an editor finds in a folder.
+/// What the language server found in a folder.
 #[derive(Debug)]
 pub struct Checked {
     /// The folder.
     pub folder: String,
     /// The configuration file, if there is one.
     pub configuration: Option<String>,
-    /// Whether a configuration file is there that does not count, as it has faults.
+    /// Whether an invalid configuration file is being ignored.
     pub faulty: bool,
     /// The number of files in the folder.
     pub files: usize,
-    /// The number of those that cannot be read, or not in full.
+    /// The number of files that are at least partly unreadable.
     pub unreadable: usize,
-    /// The names of files with a document that cannot be read, and that seems to be of others.
+    /// The files with an unparsable document that does not look like a Gardener manifest.
     pub passed: Vec<String>,
-    /// The number of templates that are not rendered.
+    /// The number of unrendered templates.
     pub templates: usize,
-    /// The number of files that only give context.
+    /// The number of context files.
     pub context: usize,
     /// The number of objects of each kind in the folder.
     pub objects: Vec<(ObjectKind, usize)>,
-    /// The Shoots whose profile is there.
+    /// The Shoots whose profile was found.
     pub shoots: Share,
-    /// The NamespacedCloudProfiles whose parent is there.
+    /// The NamespacedCloudProfiles whose parent was found.
     pub children: Share,
-    /// The number of texts that were opened, and those of them whose findings came.
+    /// The sample files for which diagnostics were published.
     pub opened: Share,
-    /// Whether something was named that an editor would miss.
+    /// Whether any problem was reported on stderr.
     pub misses: bool,
 }
 
@@ -66,16 +66,16 @@ impl Checked {
         let configuration = match &self.configuration {
             Some(name) => name.as_str(),
             None if self.faulty => {
-                "a file with faults, so it does not count; standard error names them"
+                "invalid and ignored (see the errors on stderr)"
             }
-            None => "none with valid settings; `cpcap init` writes a first one",
+            None => "none (create one with `cpcap init`)",
         };
         let mut files = self.files.to_string();
         for (number, what) in [
-            (self.unreadable, "not readable in full"),
+            (self.unreadable, "partly unreadable"),
             (
                 self.templates,
-                "not rendered, with findings only where they are certain",
+                "templated and only partly checked",
             ),
         ] {
             if number > 0 {
@@ -83,13 +83,13 @@ impl Checked {
             }
         }
         let context = match self.context {
-            0 => "none beside the folder; `with` or --with names more".to_owned(),
-            number => format!("{} of `with` and --with", messages::count(number, "file")),
+            0 => "none (add files with `with` or --with)".to_owned(),
+            number => format!("{} from `with` and --with", messages::count(number, "file")),
         };
         let passed = (!self.passed.is_empty()).then(|| {
             let names = messages::first(&self.passed, SHOWN, SHOWN);
-            let why = "documents that cpcap cannot read, and that name nothing of Gardener";
-            Entry::name("passed over", format!("{why}, in {names}"))
+            let why = "unparsable documents that are not Gardener manifests";
+            Entry::name("skipped", format!("{why}, in {names}"))
         });
         [
             Entry::name("folder", &self.folder),
@@ -101,9 +101,9 @@ impl Checked {
         .chain(passed)
         .chain([
             Entry::name(
-                "columns",
+                "positions",
                 Encoding::ALL
-                    .map(|of| of.kind().as_str().to_owned())
+                    .map(|encoding| encoding.kind().as_str().to_owned())
                     .join(" or "),
             ),
             Entry::name("schemas", "built in; `cpcap schema` prints them"),
@@ -113,36 +113,36 @@ impl Checked {
 
     fn needs(&self) -> Table {
         let of_kind = |kind: ObjectKind| {
-            let found = self.objects.iter().find(|(of, _)| *of == kind);
+            let found = self.objects.iter().find(|(counted, _)| *counted == kind);
             messages::count(found.map_or(0, |(_, number)| *number), kind.as_str())
         };
         let share = |share: Share| format!("{} of {}", share.with, share.all);
         let answered = format!(
             "{} of {}",
             self.opened.with,
-            messages::count(self.opened.all, "opened text")
+            messages::count(self.opened.all, "sample file")
         );
-        let mut table = Table::new(["Feature", "Needs", "Here"], Widths::Within);
+        let mut table = Table::new(["Feature", "Requires", "Found"], Widths::Within);
         for [feature, needs, here] in [
-            ["findings and fixes", "a text of Gardener", &answered],
+            ["diagnostics and quick fixes", "a Gardener manifest", &answered],
             [
-                "hover, completion, outline of profiles",
+                "CloudProfile hover and completion",
                 "a CloudProfile",
                 &of_kind(ObjectKind::CloudProfile),
             ],
             [
-                "the same of NamespacedCloudProfiles",
-                "their parents",
+                "NamespacedCloudProfile hover and completion",
+                "its parent",
                 &share(self.children),
             ],
             [
-                "what fits a worker pool",
-                "the profiles of Shoots",
+                "worker pool hover and completion",
+                "the Shoot's profile",
                 &share(self.shoots),
             ],
             [
-                "references, renames, numbers of users",
-                "the Shoots",
+                "references, rename and usage counts",
+                "Shoots",
                 &of_kind(ObjectKind::Shoot),
             ],
         ] {
@@ -153,15 +153,15 @@ impl Checked {
 
     fn verdict(&self) -> String {
         if self.objects.is_empty() && self.unreadable > 0 {
-            "An editor shows only why the files cannot be read."
+            "No manifest is readable, so the editor will only show syntax errors."
         } else if self.objects.is_empty() {
-            "An editor shows nothing in this folder, because it has no objects of Gardener."
+            "This folder has no Gardener manifests."
         } else if self.misses {
-            "An editor works here, but misses what standard error names."
+            "Some editor features are limited; see the errors on stderr."
         } else if !self.passed.is_empty() {
-            "An editor finds everything here but what is passed over."
+            "All editor features are available, except in the skipped documents."
         } else {
-            "An editor finds everything here."
+            "All editor features are available."
         }
         .to_owned()
     }

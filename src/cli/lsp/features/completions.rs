@@ -1,4 +1,4 @@
-//! What can stand at a position: fields that are not there yet, and values that the server knows.
+//! Completion of field names, values and list entries.
 
 use lsp_types::{
     CompletionItem, CompletionItemKind, CompletionTextEdit, Documentation, InsertTextFormat,
@@ -16,26 +16,26 @@ use crate::base::source::Span;
 use crate::edit::in_quotes_of;
 use crate::output::schemas;
 
-/// The completions at a byte. `with_holes`: the client knows snippets.
+/// The completions at an offset. Set `with_placeholders` if the client supports snippets.
 #[must_use]
-pub fn completions(view: &View<'_>, byte: u32, with_holes: bool) -> Vec<CompletionItem> {
+pub fn completions(view: &View<'_>, byte: u32, with_placeholders: bool) -> Vec<CompletionItem> {
     let (file, positions) = (view.file, view.positions);
     let Some(line) = line(file, byte) else {
         return Vec::new();
     };
-    let of_item = |item| {
+    let context_in = |item| {
         let block = || Some((line, place(item, file, &line)?));
         let (line, place) = in_brackets(item, file, byte).or_else(block)?;
         Some((item, line, place))
     };
-    let Some((item, line, place)) = view.items.iter().copied().find_map(of_item) else {
+    let Some((item, line, place)) = view.items.iter().copied().find_map(context_in) else {
         return Vec::new();
     };
-    // A word in the middle of which somebody completes goes as a whole.
-    let [before, behind] = line.word.map(|part| Span::at(part.len()).start);
+    // Completing in the middle of a word replaces the whole word.
+    let [before, after] = line.word.map(|part| Span::at(part.len()).start);
     let replaced = Span {
         start: byte - before,
-        end: byte + behind,
+        end: byte + after,
     };
     let complete = |label: &str, text: String| CompletionItem {
         label: label.to_owned(),
@@ -50,14 +50,14 @@ pub fn completions(view: &View<'_>, byte: u32, with_holes: bool) -> Vec<Completi
         .get(..replaced.start as usize)
         .and_then(|before| before.chars().next_back())
         .filter(|last| matches!(last, '"' | '\''));
-    // What stands in quotes already needs none.
+    // Do not add quotes inside quotes.
     let written = |value: &str| match quote {
         Some(_) => value.to_owned(),
         None => in_quotes_of("", item.document.json, value),
     };
-    let behind_colon = |key: String| if line.is_key { key } else { key + ": " };
+    let with_colon = |key: String| if line.is_key { key } else { key + ": " };
     let opening = |field: &Field| match line.is_key || line.in_brackets {
-        true => behind_colon(written(field.name)),
+        true => with_colon(written(field.name)),
         false => opening(field, line.column),
     };
     match line.key.or(place.list) {
@@ -92,23 +92,7 @@ pub fn completions(view: &View<'_>, byte: u32, with_holes: bool) -> Vec<Completi
         None => {
             let mut found = Vec::new();
             let new = snippet(view, item, &line, &place).filter(|_| !line.is_key);
-            if let Some(Snippet { label, text, plain }) = new {
-                let format = if with_holes {
-                    (
-                        InsertTextFormat::SNIPPET,
-                        InsertTextMode::ADJUST_INDENTATION,
-                    )
-                } else {
-                    (InsertTextFormat::PLAIN_TEXT, InsertTextMode::AS_IS)
-                };
-                found.push(CompletionItem {
-                    kind: Some(CompletionItemKind::SNIPPET),
-                    sort_text: Some("0".to_owned()),
-                    insert_text_format: Some(format.0),
-                    insert_text_mode: Some(format.1),
-                    ..complete(label, if with_holes { text } else { plain })
-                });
-            }
+            found.extend(new.map(|snippet| snippet_item(snippet, with_placeholders, complete)));
             let fields = place
                 .owner
                 .into_iter()
@@ -124,7 +108,7 @@ pub fn completions(view: &View<'_>, byte: u32, with_holes: bool) -> Vec<Completi
                         kind: MarkupKind::Markdown,
                         value: described(owner, field),
                     })),
-                    // Its lines have their columns already.
+                    // The text is already indented.
                     insert_text_mode: Some(InsertTextMode::AS_IS),
                     ..complete(field.name, opening(field))
                 });
@@ -134,7 +118,7 @@ pub fn completions(view: &View<'_>, byte: u32, with_holes: bool) -> Vec<Completi
                     found.push(CompletionItem {
                         kind: Some(CompletionItemKind::FIELD),
                         detail: detail.map(|text| clean(&text).into_owned()),
-                        ..complete(&clean(&name), behind_colon(written(&name)))
+                        ..complete(&clean(&name), with_colon(written(&name)))
                     });
                 }
             }
@@ -143,7 +127,7 @@ pub fn completions(view: &View<'_>, byte: u32, with_holes: bool) -> Vec<Completi
     }
 }
 
-/// A field with what comes behind its colon.
+/// A field name and colon, followed by the start of a nested block if needed.
 fn opening(field: &Field, column: usize) -> String {
     let name = field.name;
     match field.shape {
@@ -154,3 +138,20 @@ fn opening(field: &Field, column: usize) -> String {
         _ => format!("{name}: "),
     }
 }
+
+fn snippet_item(Snippet { label, text, plain }: Snippet, with_placeholders: bool, complete: impl Fn(&str, String) -> CompletionItem) -> CompletionItem {
+                let format = if with_placeholders {
+                    (
+                        InsertTextFormat::SNIPPET,
+                        InsertTextMode::ADJUST_INDENTATION,
+                    )
+                } else {
+                    (InsertTextFormat::PLAIN_TEXT, InsertTextMode::AS_IS)
+                };
+                CompletionItem {
+                    kind: Some(CompletionItemKind::SNIPPET),
+                    sort_text: Some("0".to_owned()),
+                    insert_text_format: Some(format.0),
+                    insert_text_mode: Some(format.1),
+                    ..complete(label, if with_placeholders { text } else { plain })
+                }}

@@ -1,4 +1,4 @@
-//! Findings as diagnostics.
+//! Converts findings to LSP diagnostics.
 
 use lsp_types::{
     CodeDescription, Diagnostic, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag,
@@ -12,7 +12,7 @@ use crate::base::sanitize::prose;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::check::rules::{self, Role};
 
-/// The findings of a text. Other places that explain one are related information.
+/// The diagnostics of one file. Secondary locations become related information.
 #[must_use]
 pub fn diagnostics(
     findings: &[Finding],
@@ -60,18 +60,18 @@ fn diagnostic(
     }
 }
 
-/// Something wrong with a text that is no object.
+/// An error in a configuration file.
 #[derive(Debug)]
 pub struct Fault {
-    /// The fault, with the reason.
+    /// The error message.
     pub message: String,
-    /// Advice, as an imperative.
+    /// How to fix it.
     pub help: Option<String>,
-    /// Where it is.
+    /// Its location.
     pub span: Span,
 }
 
-/// The faults of a text.
+/// Converts configuration errors to diagnostics.
 #[must_use]
 pub fn faults(
     all: impl Iterator<Item = Fault>,
@@ -89,7 +89,7 @@ pub fn faults(
     all.map(one).collect()
 }
 
-/// A message with its advice.
+/// Appends the help text to a message.
 fn with_help(text: &str, help: Option<&str>) -> String {
     let mut message = prose(text).into_owned();
     if let Some(help) = help {
@@ -99,15 +99,15 @@ fn with_help(text: &str, help: Option<&str>) -> String {
     message
 }
 
-fn severity(of: Severity) -> DiagnosticSeverity {
-    match of {
+fn severity(level: Severity) -> DiagnosticSeverity {
+    match level {
         Severity::Error => DiagnosticSeverity::ERROR,
         Severity::Warning => DiagnosticSeverity::WARNING,
         Severity::Note => DiagnosticSeverity::INFORMATION,
     }
 }
 
-/// The page of a rule, for builds that know where the pages are.
+/// The rule's documentation URL, if the build has one.
 fn page(rule: &str) -> Option<Uri> {
     crate::docs_url(rule)?.parse().ok()
 }

@@ -1,4 +1,4 @@
-//! The fields that lead to a byte, and what the tables of strict decoding say of each.
+//! Finds the YAML nodes that enclose an offset, with their schema types.
 
 use crate::analysis::landscape::Item;
 use crate::base::model::schema::{Field, Shape, Type, root};
@@ -6,15 +6,15 @@ use crate::base::source::Span;
 use crate::base::yaml::{Kind, NodeId, Tree, Turn};
 use crate::output::schemas;
 
-/// A value on the way from an object to a byte.
+/// A node on the path from an object's root to an offset.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Level {
     pub node: NodeId,
-    /// Its shape, where it is known.
+    /// Its schema type, if known.
     pub shape: Option<Shape>,
-    /// The field that it is the value of.
+    /// The schema field whose value it is.
     pub field: Option<Known>,
-    /// The key of a map that it is the value of.
+    /// Its key, if it is a map value.
     pub key: Option<NodeId>,
 }
 
@@ -23,11 +23,11 @@ pub(super) struct Level {
 pub(super) struct Known {
     pub owner: &'static Type,
     pub field: &'static Field,
-    /// The bytes of its key.
+    /// The location of its key.
     pub key: Span,
 }
 
-/// The values that lead to a byte of an object, from the outermost on; none where it lies outside.
+/// The nodes that enclose an offset, outermost first. Empty if it is outside the object.
 pub(super) fn levels(item: &Item<'_>, byte: u32) -> Vec<Level> {
     let tree = &item.document.tree;
     let Some(outermost) = tree.root() else {
@@ -54,9 +54,9 @@ pub(super) fn levels(item: &Item<'_>, byte: u32) -> Vec<Level> {
                 let (shape, field) = below(tree, shape, key, value);
                 (value, shape, field, Some(key))
             }
-            Turn::Item(_, of) => match shape {
-                Some(Shape::List(inner)) => (of, Some(*inner), None, None),
-                _ => (of, None, None, None),
+            Turn::Item(_, element) => match shape {
+                Some(Shape::List(inner)) => (element, Some(*inner), None, None),
+                _ => (element, None, None, None),
             },
         };
         node = next;
@@ -74,7 +74,7 @@ pub(super) fn levels(item: &Item<'_>, byte: u32) -> Vec<Level> {
     levels
 }
 
-/// The shape of a map's value, and the field, where the map has fields.
+/// The schema type of a map value and, if the map is a struct, its field.
 fn below(
     tree: &Tree<'_>,
     shape: Option<Shape>,
@@ -98,12 +98,12 @@ fn below(
     }
 }
 
-/// The value under a key of a map as written.
+/// The value of a key node, without resolving merges.
 fn value_of(tree: &Tree<'_>, map: NodeId, key: NodeId) -> Option<NodeId> {
     match tree.node(map).kind {
         Kind::Mapping(pairs) => pairs
             .iter()
-            .find(|(of, _)| *of == key)
+            .find(|(candidate, _)| *candidate == key)
             .map(|(_, value)| *value),
         _ => None,
     }

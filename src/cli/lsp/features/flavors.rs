@@ -1,4 +1,4 @@
-//! The flavors of an image version at a position, in the core part or in `providerConfig`.
+//! Hover text for flavors, in `spec.machineImages` or `providerConfig`.
 
 use super::View;
 use super::blocks::{LOOK, block};
@@ -13,10 +13,11 @@ use crate::output::views::match_ as table;
 /// Maximum number of flavors described at once.
 const SHOWN: usize = 4;
 
-/// What becomes of the flavor that a position is in; of all of a list at its key.
+/// Shows which machine types select the flavor under the cursor, or each flavor if it is on the
+/// list's key.
 pub(super) fn told<'v>(view: &View<'v>, item: &'v Item<'v>, levels: &[Level]) -> Option<String> {
     let tree = &item.document.tree;
-    let named = |level: &Level, name: &str| level.field.is_some_and(|of| of.field.name == name);
+    let named = |level: &Level, name: &str| level.field.is_some_and(|known| known.field.name == name);
     let list = levels
         .iter()
         .rposition(|level| named(level, "capabilityFlavors"))?;
@@ -42,8 +43,8 @@ pub(super) fn told<'v>(view: &View<'v>, item: &'v Item<'v>, levels: &[Level]) ->
         let at = matcher
             .versions()
             .iter()
-            .position(|of| *of.image.name == image && *of.version.version() == version)?;
-        let of = &matcher.versions()[at];
+            .position(|entry| *entry.image.name == image && *entry.version.version() == version)?;
+        let entry = &matcher.versions()[at];
         let asked = flavors
             .iter()
             .enumerate()
@@ -57,7 +58,7 @@ pub(super) fn told<'v>(view: &View<'v>, item: &'v Item<'v>, levels: &[Level]) ->
                     own
                 };
                 let row = matcher.layout().row(&capabilities(own));
-                let flavor = matcher.flavor_with(of, &row, near)?;
+                let flavor = matcher.flavor_with(entry, &row, near)?;
                 Some(block(&table::flavor(&matcher, at, flavor, LOOK)))
             })
             .take(SHOWN)

@@ -1,5 +1,4 @@
-//! Remarks within a text: how long it is until a date, what the server fills in for a Shoot, and the
-//! flavor that wins for a worker pool.
+//! Inlay hints: relative dates, Shoot defaults and each worker pool's selected flavor.
 
 use lsp_types::{InlayHint, InlayHintLabel, InlayHintTooltip, Range};
 
@@ -16,14 +15,14 @@ use crate::gardener::capability::Selected;
 use crate::ops::resolve::{PoolView, ShootView, Value};
 use crate::output::views::resolve::filled;
 
-/// A remark behind a byte.
+/// A hint to show after an offset.
 struct Remark {
     at: u32,
     label: String,
     tooltip: Option<String>,
 }
 
-/// The remarks in a part of the open text.
+/// The inlay hints in a range.
 #[must_use]
 pub fn hints(view: &View<'_>, range: Range, options: Options) -> Vec<InlayHint> {
     let span = view.positions.span(range);
@@ -37,14 +36,14 @@ pub fn hints(view: &View<'_>, range: Range, options: Options) -> Vec<InlayHint> 
             _ => {}
         }
     }
-    found.retain(|of| span.start <= of.at && of.at <= span.end);
-    found.sort_by_key(|of| of.at);
-    let hint = |of: Remark| InlayHint {
-        position: view.positions.position(of.at),
-        label: InlayHintLabel::String(clean(&of.label).into_owned()),
+    found.retain(|hint| span.start <= hint.at && hint.at <= span.end);
+    found.sort_by_key(|hint| hint.at);
+    let hint = |hint: Remark| InlayHint {
+        position: view.positions.position(hint.at),
+        label: InlayHintLabel::String(clean(&hint.label).into_owned()),
         kind: None,
         text_edits: None,
-        tooltip: of
+        tooltip: hint
             .tooltip
             .map(|text| InlayHintTooltip::String(clean(&text).into_owned())),
         padding_left: Some(true),
@@ -54,10 +53,10 @@ pub fn hints(view: &View<'_>, range: Range, options: Options) -> Vec<InlayHint> 
     found.into_iter().map(hint).collect()
 }
 
-/// The dates of the versions of a profile, in words.
+/// Adds a relative date to each expiration date and lifecycle stage.
 fn dates(profile: &CloudProfile<'_>, now: Time, found: &mut Vec<Remark>) {
     let images = profile.machine_images.iter();
-    let of_images = images.flat_map(|image| image.versions.iter().map(|of| &of.expirable));
+    let of_images = images.flat_map(|image| image.versions.iter().map(|entry| &entry.expirable));
     for version in profile.kubernetes_versions.iter().chain(of_images) {
         let stages = version.stages().iter().map(|stage| &stage.start_time);
         for date in std::iter::once(&version.expiration_date).chain(stages) {
@@ -85,12 +84,12 @@ fn of_shoot<'v>(view: &View<'v>, item: &'v Item<'v>, options: Options) -> Vec<Re
     let Some(shoot) = item.shoot() else {
         return Vec::new();
     };
-    let told = view.with_profile(item, |profile| {
+    let hints = view.with_profile(item, |profile| {
         pools::resolved(view, item, profile, false, |resolved| {
             remarks(&shoot, profile, resolved, options)
         })
     });
-    told.flatten().unwrap_or_default()
+    hints.flatten().unwrap_or_default()
 }
 
 fn remarks(
@@ -143,7 +142,7 @@ fn remarks(
     found
 }
 
-/// The bytes behind which the image of a worker pool is told: its version, or what comes before it.
+/// The value that image hints attach to: the version, else the image name, else the machine type.
 fn span_of_image(worker: &Worker<'_>) -> Span {
     match &worker.image {
         Some(image) if image.version.value.is_some() => image.version.span,
@@ -152,7 +151,7 @@ fn span_of_image(worker: &Worker<'_>) -> Span {
     }
 }
 
-/// The flavor that wins, with its capabilities.
+/// The selected flavor, with its capabilities as the tooltip.
 fn flavor(profile: &Usable<'_>, worker: &Worker<'_>, pool: &PoolView<'_>) -> Option<Remark> {
     let (label, tooltip) = match pool.flavor? {
         Selected::Nothing => return None,
@@ -160,13 +159,13 @@ fn flavor(profile: &Usable<'_>, worker: &Worker<'_>, pool: &PoolView<'_>) -> Opt
             let mut images = profile.profile.machine_images.iter();
             let versions = images.find(|image| *image.name == pool.image.value)?;
             let mut versions = versions.versions.iter();
-            let version = versions.find(|of| *of.version() == pool.version.value)?;
+            let version = versions.find(|entry| *entry.version() == pool.version.value)?;
             let flavor = version.capability_flavors.get(*one)?;
             let capabilities = messages::capabilities(&flavor.capabilities);
             (artifacts::flavors(&[*one]), capabilities)
         }
         Selected::Ambiguous(tied) => {
-            let label = format!("{} tie", artifacts::flavors(tied));
+            let label = format!("{} (ambiguous)", artifacts::flavors(tied));
             (label, artifacts::tie(tied))
         }
     };

@@ -1,5 +1,5 @@
-//! What stands at a byte, in words: a field, or an entry of a profile with what the other commands
-//! say about it.
+//! Hovers: field documentation, and the output of `match`, `resolve` and `uses` for profile
+//! entries.
 
 use lsp_types::{Hover, HoverContents, MarkupContent, MarkupKind};
 
@@ -7,6 +7,7 @@ use super::blocks::{LOOK, block};
 use super::fields::levels;
 use super::mentions::{Mention, Thing, key, mentions};
 use super::{View, flavors, pools};
+use crate::check::lint::describe_uncertainty;
 use crate::analysis::landscape::Item;
 use crate::analysis::messages;
 use crate::analysis::resolution::usable::Usable;
@@ -19,10 +20,10 @@ use crate::gardener::matching::{Matcher, NamePattern, Query, VersionPattern};
 use crate::output::markdown::escape;
 use crate::output::schemas;
 use crate::output::views::match_::{self as table, Asking, ProfileView};
-use crate::output::views::resolve as table_of_pools;
-use crate::output::views::uses as table_of_uses;
+use crate::output::views::resolve as resolve_view;
+use crate::output::views::uses as uses_view;
 
-/// The words about what stands at a byte of the open text.
+/// The hover at an offset, as Markdown.
 #[must_use]
 pub fn hover(view: &View<'_>, byte: u32) -> Option<Hover> {
     let (value, span) = view
@@ -49,26 +50,27 @@ fn told_at<'v>(view: &View<'v>, item: &'v Item<'v>, byte: u32) -> Option<(String
         return Some((all.join("\n\n"), known.key));
     }
     let pool = pools::pool(item, &levels);
-    let mention = mentions(item).into_iter().find(|of| is_here(&of.span));
+    let mention = mentions(item).into_iter().find(|mention| is_here(&mention.span));
     let span = mention.as_ref().map(|mention| mention.span).or_else(|| {
         let (_, map) = pool?;
         pools::name(item, map).filter(is_here)
     })?;
-    let thing = mention.as_ref().map(|mention| mention.thing);
+    if let Err(reason) = view.snapshot.require_unambiguous(item) { return Some((escape(&describe_uncertainty(&reason, view.sources)), span)); }
+let thing = mention.as_ref().map(|mention| mention.thing);
     let of_pool = || {
         let (at, _) = pool.filter(|_| thing.is_none_or(is_of_pool))?;
         of_pool(view, item, at, thing.is_none())
     };
-    let of_thing = || {
+    let symbol_text = || {
         let told: Vec<String> = told(view, item, mention.as_ref()?);
         (!told.is_empty()).then(|| told.join("\n\n"))
     };
-    let all = [of_pool(), of_thing(), flavor()];
+    let all = [of_pool(), symbol_text(), flavor()];
     let all: Vec<String> = all.into_iter().flatten().collect();
     (!all.is_empty()).then(|| (all.join("\n\n"), span))
 }
 
-/// Whether the answer about a worker pool is about such a name in it.
+/// Whether hovering over this symbol should also show its worker pool.
 fn is_of_pool(thing: Thing<'_>) -> bool {
     matches!(
         thing,
@@ -79,13 +81,13 @@ fn is_of_pool(thing: Thing<'_>) -> bool {
     )
 }
 
-/// What `cpcap resolve` says of a worker pool. `reasons`: with what `cpcap match` says of its
-/// machine type and its image version.
+/// The `cpcap resolve` output for a pool. `reasons` adds `cpcap match` for its machine type and
+/// image.
 fn of_pool<'v>(view: &View<'v>, item: &'v Item<'v>, at: usize, reasons: bool) -> Option<String> {
     let region = Some(Shoot::region_of(item.cursor()));
     view.with_profile(item, |profile| {
         pools::resolved(view, item, profile, true, |shoot| {
-            let mut text = block(&table_of_pools::pool(shoot, at));
+            let mut text = block(&resolve_view::pool(shoot, at));
             if let Some(pool) = shoot.pools.get(at).filter(|_| reasons) {
                 let (machine, image) = (pool.machine_type, pool.image.value);
                 let versions = [pool.version.value];
@@ -113,32 +115,32 @@ pub(super) fn described(owner: &Type, field: &Field) -> String {
     text
 }
 
-/// The type of the value of a field, as people name it.
+/// A field's type, for display.
 pub(super) fn shape_of(field: &Field) -> String {
     match (field.shape, field.name) {
-        (Shape::Quantity, "cpu" | "gpu") => "quantity: a number, such as `4`".to_owned(),
-        (of, _) => shape(&of),
+        (Shape::Quantity, "cpu" | "gpu") => "quantity, such as `4`".to_owned(),
+        (other, _) => shape(&other),
     }
 }
 
-fn shape(of: &Shape) -> String {
-    match of {
-        Shape::String => "text".to_owned(),
+fn shape(value_type: &Shape) -> String {
+    match value_type {
+        Shape::String => "string".to_owned(),
         Shape::Bool => "`true` or `false`".to_owned(),
         Shape::Int32 | Shape::Int64 => "integer".to_owned(),
         Shape::Float64 => "number".to_owned(),
         Shape::Quantity => "quantity, such as `16Gi`".to_owned(),
-        Shape::Time => "time, such as `2027-01-31T00:00:00Z`".to_owned(),
+        Shape::Time => "timestamp, such as `2027-01-31T00:00:00Z`".to_owned(),
         Shape::Duration => "duration, such as `1h30m`".to_owned(),
-        Shape::IntOrString => "integer or text".to_owned(),
-        Shape::Raw => "object of an extension".to_owned(),
-        Shape::List(of) => format!("list: {}", shape(of)),
-        Shape::Map(of) => format!("map: {}", shape(of)),
+        Shape::IntOrString => "integer or string".to_owned(),
+        Shape::Raw => "extension-specific object".to_owned(),
+        Shape::List(element) => format!("list of {}", shape(element)),
+        Shape::Map(element) => format!("map of {}", shape(element)),
         Shape::Object(_) => "object".to_owned(),
     }
 }
 
-/// What a profile says about an entry, part by part.
+/// Describes a profile entry as Markdown paragraphs.
 fn told<'v>(view: &View<'v>, item: &'v Item<'v>, mention: &Mention<'v>) -> Vec<String> {
     let uses = view.uses();
     let thing = mention.meant(item, &uses);
@@ -161,7 +163,7 @@ fn told<'v>(view: &View<'v>, item: &'v Item<'v>, mention: &Mention<'v>) -> Vec<S
             }
             Thing::KubernetesVersion(version) => {
                 let mut all = profile.profile.kubernetes_versions.iter();
-                let listed = all.find(|of| *of.version == version);
+                let listed = all.find(|entry| *entry.version == version);
                 let life = listed.map(|listed| table::life(listed, view.settings.now));
                 let written = mention.thing.name();
                 let is_filled = life.is_none() || written != version;
@@ -179,7 +181,7 @@ fn told<'v>(view: &View<'v>, item: &'v Item<'v>, mention: &Mention<'v>) -> Vec<S
     told.unwrap_or_default()
 }
 
-/// The Kubernetes version that the server makes of the beginning of one in a Shoot.
+/// Explains which Kubernetes version a prefix resolves to.
 fn kubernetes_of<'v>(
     view: &View<'v>,
     item: &'v Item<'v>,
@@ -189,12 +191,12 @@ fn kubernetes_of<'v>(
     pools::resolved(view, item, profile, false, |shoot| {
         let pools = shoot.pools.iter().map(|pool| pool.kubernetes);
         let mut all = std::iter::once(shoot.kubernetes).chain(pools);
-        all.find(|of| of.rule.is_some() && of.value.starts_with(written))
-            .and_then(table_of_pools::filled)
+        all.find(|version| version.rule.is_some() && version.value.starts_with(written))
+            .and_then(resolve_view::filled)
     })?
 }
 
-/// Who uses an entry of a profile or of its parent.
+/// Lists the users of an entry in a profile or its parent.
 fn used<'u>(
     view: &View<'_>,
     profile: &Usable<'_>,
@@ -204,27 +206,27 @@ fn used<'u>(
     let key = key(thing)?;
     let mut items = std::iter::once(profile.item).chain(profile.parent);
     let entry = items.find_map(|item| uses.of(item)?.listed(key))?;
-    let table = table_of_uses::View {
+    let table = uses_view::View {
         uses,
         sources: view.sources,
-        filter: table_of_uses::Filter::All,
+        filter: uses_view::Filter::All,
         expand: false,
     };
     Some(escape(&table.sentence(entry)))
 }
 
-/// What `cpcap match` says.
+/// Renders the output of `cpcap match`.
 fn fits(answer: ProfileView<'_, '_, '_>) -> String {
     block(&table::text(&[answer], LOOK).quiet(true))
 }
 
-/// The answer of `cpcap match` for a profile; `region`: in that region, if the profile has it.
+/// Runs a `cpcap match` query, limited to `region` if the profile has it.
 fn matched<T>(
     view: &View<'_>,
     profile: &Usable<'_>,
     [machine_types, images, versions]: [&[&str]; 3],
     region: Option<&str>,
-    tell: impl FnOnce(ProfileView<'_, '_, '_>) -> T,
+    render: impl FnOnce(ProfileView<'_, '_, '_>) -> T,
 ) -> Option<T> {
     let names = |names: &[&str]| {
         names
@@ -258,20 +260,20 @@ fn matched<T>(
     let about = (&matcher, catalog.as_ref());
     let file = view.sources.get(profile.item.file).name();
     let profile = (profile, &written);
-    Some(tell(ProfileView::new(profile, about, named, asking, file)))
+    Some(render(ProfileView::new(profile, about, named, asking, file)))
 }
 
-/// The definition of a capability, with the machine types that have a value.
+/// Describes a capability and, given a value, the machine types that support it.
 fn vocabulary(profile: &CloudProfile<'_>, name: &str, value: Option<&str>) -> Option<String> {
     let mut all = profile.machine_capabilities.iter();
-    let definition = all.find(|of| *of.name == name)?;
+    let definition = all.find(|capability| *capability.name == name)?;
     let values = definition
         .values
         .iter()
         .map(|value| messages::quoted(value.value));
     let values: Vec<String> = values.collect();
     let mut text = format!(
-        "Capability {}, the preferred value first: {}",
+        "Values of capability {}, in order of preference: {}",
         escape(&messages::quoted(name)),
         escape(&values.join(", "))
     );
@@ -279,17 +281,17 @@ fn vocabulary(profile: &CloudProfile<'_>, name: &str, value: Option<&str>) -> Op
         return Some(text);
     };
     let has = |capabilities: &crate::base::model::cloudprofile::Capabilities<'_>| {
-        let own = capabilities.iter().find(|of| *of.name == name);
-        own.is_none_or(|own| own.values.iter().any(|of| of.value == value))
+        let own = capabilities.iter().find(|capability| *capability.name == name);
+        own.is_none_or(|own| own.values.iter().any(|supported| supported.value == value))
     };
     let types: Vec<&str> = profile
         .machine_types
         .iter()
-        .filter(|of| has(&of.capabilities))
-        .map(|of| *of.name)
+        .filter(|machine| has(&machine.capabilities))
+        .map(|machine| *machine.name)
         .collect();
     text += &format!(
-        "\n\nMachine types with {}: {}",
+        "\n\nMachine types that support {}: {}",
         escape(&messages::quoted(value)),
         escape(&messages::some(types.iter().copied(), 8))
     );

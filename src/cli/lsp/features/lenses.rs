@@ -1,4 +1,4 @@
-//! Remarks above the entries of a text: who uses them.
+//! Code lenses that count the Shoots using each profile entry.
 
 use std::collections::BTreeMap;
 
@@ -9,13 +9,13 @@ use super::mentions::{Thing, mentions};
 use crate::analysis::landscape::Body;
 use crate::analysis::messages::count;
 
-/// For each entry of the profiles of the open text how many Shoots use it, where any is known to.
+/// One lens for each entry that at least one Shoot uses.
 #[must_use]
 pub fn lenses(view: &View<'_>) -> Vec<CodeLens> {
     let uses = view.uses();
     let mut found = Vec::new();
     for item in &view.items {
-        let Some(profile) = uses.profiles.iter().find(|of| std::ptr::eq(of.item, *item)) else {
+        let Some(profile) = uses.profiles.iter().find(|profile| std::ptr::eq(profile.item, *item)) else {
             continue;
         };
         let counts: BTreeMap<_, usize> = profile
@@ -34,13 +34,13 @@ pub fn lenses(view: &View<'_>) -> Vec<CodeLens> {
                 (Thing::of(entry.key), shoots.len())
             })
             .collect();
-        for mention in mentions(item).into_iter().filter(|of| of.defines) {
+        for mention in mentions(item).into_iter().filter(|mention| mention.defines) {
             let Some(shoots) = counts.get(&mention.thing).filter(|shoots| **shoots > 0) else {
                 continue;
             };
             found.push(CodeLens {
                 range: view.positions.range(mention.span),
-                // There is nothing to do about it.
+                // An empty command makes the lens a plain label.
                 command: Some(Command {
                     title: format!("used by {}", count(*shoots, "Shoot")),
                     command: String::new(),

@@ -1,5 +1,5 @@
-//! The line at a position, and where it belongs. A line that is being written seldom has its place in
-//! the tree, so its column decides.
+//! Determines the completion context. A half-typed line rarely parses correctly, so its indentation
+//! decides which map or list it belongs to.
 
 use std::collections::BTreeSet;
 
@@ -9,27 +9,27 @@ use crate::base::model::schema::{Shape, Type};
 use crate::base::source::Span;
 use crate::base::yaml::{Kind, Tree, Value};
 
-/// The line at a position.
+/// The line under the cursor.
 #[derive(Clone, Copy)]
 pub(super) struct Line<'t> {
-    /// The bytes in front of the first key, dashes included.
+    /// The column of the first key, after any dashes.
     pub column: usize,
     /// The column of the first dash.
     pub dash: usize,
-    /// Whether a dash begins a new element here.
+    /// Whether the line starts a list item.
     pub is_element: bool,
-    /// The key of the line, where the position is in its value.
+    /// The line's key, if the cursor is in its value.
     pub key: Option<&'t str>,
-    /// The word that is to be completed, up to the position and behind it.
+    /// The word being completed, split at the cursor.
     pub word: [&'t str; 2],
-    /// Whether a colon follows it, so that it is a key already.
+    /// Whether a colon already follows the word.
     pub is_key: bool,
-    /// Whether it stands in brackets.
+    /// Whether the cursor is in a flow collection.
     pub in_brackets: bool,
     pub start: u32,
 }
 
-/// The line at a byte; none in a comment.
+/// Parses the line at an offset. `None` inside a comment.
 pub(super) fn line<'t>(file: &ReadFile<'t>, byte: u32) -> Option<Line<'t>> {
     let span = file.source.line_span(file.source.line_index(byte));
     let before = file.text.get(span.start as usize..byte as usize)?;
@@ -66,7 +66,7 @@ pub(super) fn line<'t>(file: &ReadFile<'t>, byte: u32) -> Option<Line<'t>> {
     })
 }
 
-/// The rest of a word behind a byte, and whether a colon follows. `prefix`: what stands before it.
+/// The rest of the word that starts with `prefix`, and whether a colon follows it.
 fn behind<'t>(
     text: &'t str,
     byte: u32,
@@ -98,23 +98,23 @@ fn behind<'t>(
     Some((&rest[..end], after.trim_start().starts_with(':')))
 }
 
-/// Where a line belongs.
+/// The map or list that a line belongs to.
 pub(super) struct Place<'t> {
-    /// The type of the map that the line is an entry of.
+    /// The struct type of the enclosing map.
     pub owner: Option<&'static Type>,
-    /// The shape of that map.
+    /// The schema type of the enclosing map.
     pub shape: Option<Shape>,
-    /// The keys that it has already.
+    /// The keys that the map already has.
     pub keys: BTreeSet<&'t str>,
-    /// The values around it, from the outermost on.
+    /// The enclosing nodes, outermost first.
     pub around: Vec<Level>,
-    /// The key of the list of texts that the line is an element of.
+    /// The key of the enclosing list, if the line is an item in a list of strings.
     pub list: Option<&'t str>,
     /// The other elements of that list.
     pub others: Vec<&'t str>,
 }
 
-/// The place between the brackets around a byte of an object, and what stands there of it.
+/// The completion context inside a flow collection.
 pub(super) fn in_brackets<'t>(
     item: &'t Item<'_>,
     file: &ReadFile<'t>,
@@ -128,7 +128,7 @@ pub(super) fn in_brackets<'t>(
         span.start < byte && byte < span.end && text.starts_with(['{', '['])
     })?;
     let level = levels[at];
-    // Within a block there are no brackets, and a text in quotes may have any.
+    // Brackets inside a scalar do not open a nested collection.
     let is_innermost = levels[at + 1..]
         .iter()
         .all(|inner| matches!(tree.node(inner.node).kind, Kind::Scalar { .. }));
@@ -172,26 +172,25 @@ pub(super) fn in_brackets<'t>(
     Some((line, place))
 }
 
-/// The texts of a list that stand where they should.
+/// The strings in a list whose location satisfies `wanted`.
 fn texts<'t>(tree: &'t Tree<'_>, list: Level, wanted: impl Fn(Span) -> bool) -> Vec<&'t str> {
     let all = tree.items(list.node).iter();
-    all.filter(|of| wanted(tree.span(**of)))
-        .filter_map(|of| match tree.value(*of) {
+    all.filter(|node| wanted(tree.span(**node)))
+        .filter_map(|node| match tree.value(*node) {
             Value::String(text) => Some(text),
             _ => None,
         })
         .collect()
 }
 
-/// What is begun at the end of a text between brackets, behind the last comma, and where that is;
-/// none where other brackets are open.
+/// The offset and text of the item after the last top-level comma. `None` inside nested brackets.
 fn begun(text: &str) -> Option<(usize, &str)> {
     let (mut start, mut depth, mut quote, mut last) = (0, 0_usize, None, ' ');
     for (at, c) in text.char_indices() {
         match (quote, c) {
             (Some(open), c) if open == c => quote = None,
             (Some(_), _) => {}
-            // Within a word a quote is a letter.
+            // A quote in the middle of a word is an ordinary character.
             (None, '"' | '\'') if !last.is_alphanumeric() => quote = Some(c),
             (None, '{' | '[') => depth += 1,
             (None, '}' | ']') => depth = depth.checked_sub(1)?,
@@ -203,7 +202,7 @@ fn begun(text: &str) -> Option<(usize, &str)> {
     (depth == 0).then(|| (start, &text[start..]))
 }
 
-/// A key and what stands behind its colon.
+/// Splits a flow entry into key and value.
 fn colon(text: &str) -> Option<(&str, &str)> {
     let is_colon = |at: &usize| {
         let (key, rest) = (text[..*at].trim_end(), &text[at + 1..]);
@@ -213,14 +212,14 @@ fn colon(text: &str) -> Option<(&str, &str)> {
     Some((&text[..at], &text[at + 1..]))
 }
 
-/// The place of a line in an object, from what stands before it.
+/// Infers the completion context of a block-style line from the preceding lines.
 pub(super) fn place<'t>(
     item: &'t Item<'_>,
     file: &ReadFile<'_>,
     line: &Line<'_>,
 ) -> Option<Place<'t>> {
     let before = file.text.get(..line.start as usize)?;
-    // Comments and empty lines say nothing about the place.
+    // Skip comments and blank lines.
     let last = before
         .lines()
         .rev()
@@ -247,7 +246,7 @@ pub(super) fn place<'t>(
         let keys = if line.is_element {
             BTreeSet::new()
         } else {
-            // The key on this line may become another one.
+            // Exclude the key on this line, since it is being edited.
             let is_here =
                 |at: u32| file.source.line_span(file.source.line_index(at)).start == line.start;
             tree.entries(level.node)
@@ -271,7 +270,7 @@ pub(super) fn place<'t>(
     is_below.then(|| Place::new(shape, BTreeSet::new(), levels.clone()))
 }
 
-/// The place of a line that is an element of a list of texts.
+/// The completion context of an item in a list of strings.
 fn in_list<'t>(
     tree: &'t Tree<'_>,
     levels: &[Level],
@@ -282,7 +281,7 @@ fn in_list<'t>(
         return None;
     }
     let at = levels.iter().rposition(|level| {
-        let is_texts = matches!(level.shape, Some(Shape::List(of)) if matches!(of, Shape::String));
+        let is_texts = matches!(level.shape, Some(Shape::List(element)) if matches!(element, Shape::String));
         let key = level.key.map(|key| column_of(tree.span(key).start, file));
         is_texts && key.is_some_and(|column| column <= line.dash)
     })?;
@@ -303,7 +302,7 @@ fn column_of(byte: u32, file: &ReadFile<'_>) -> usize {
 impl<'t> Place<'t> {
     fn new(shape: Option<Shape>, keys: BTreeSet<&'t str>, around: Vec<Level>) -> Self {
         let owner = match shape {
-            Some(Shape::Object(of)) => Some(of),
+            Some(Shape::Object(owner)) => Some(owner),
             _ => None,
         };
         Self {

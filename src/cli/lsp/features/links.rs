@@ -1,5 +1,5 @@
-//! Links in a text: from the name of a profile to its place, and from a rule in a comment that
-//! silences it to its page.
+//! Document links from profile references to profiles, and from suppression comments to rule
+//! documentation.
 
 use lsp_types::{DocumentLink, Uri};
 use serde_json::json;
@@ -12,13 +12,13 @@ use crate::base::source::Span;
 use crate::check::rules;
 use crate::check::suppress::Silences;
 
-/// The links of the open text. Those to pages of rules have no target yet in builds that do not
-/// know where the pages are, but the rule as `data`.
+/// The links in a file. Without a documentation URL, a rule link carries the rule name in `data`
+/// and is resolved later.
 #[must_use]
 pub fn links(view: &View<'_>, names: &dyn Names) -> Vec<DocumentLink> {
     let mut found: Vec<(Span, DocumentLink)> = Vec::new();
     for item in &view.items {
-        for mention in mentions(item).into_iter().filter(|of| !of.defines) {
+        for mention in mentions(item).into_iter().filter(|mention| !mention.defines) {
             let target = target(view, item, &mention, names);
             found.extend(target.map(|target| (mention.span, link(view, mention.span, target))));
         }
@@ -28,8 +28,8 @@ pub fn links(view: &View<'_>, names: &dyn Names) -> Vec<DocumentLink> {
     let own = silences
         .all
         .iter()
-        .filter(|of| of.place.file == view.file.file);
-    for selector in own.flat_map(|of| &of.selectors) {
+        .filter(|suppression| suppression.place.file == view.file.file);
+    for selector in own.flat_map(|suppression| &suppression.selectors) {
         let Some(rule) = rules::find(&selector.text) else {
             continue;
         };
@@ -42,7 +42,7 @@ pub fn links(view: &View<'_>, names: &dyn Names) -> Vec<DocumentLink> {
                 data: Some(json!(rule.name)),
             },
         };
-        link.tooltip = Some(format!("the page of {}", rule.name));
+        link.tooltip = Some(format!("Documentation for {}", rule.name));
         found.push((selector.span, link));
     }
     found.sort_by_key(|(span, _)| *span);
@@ -58,7 +58,7 @@ fn link(view: &View<'_>, span: Span, target: Uri) -> DocumentLink {
     }
 }
 
-/// The place of the profile that a name refers to: its file, and the line of its name.
+/// The URI of the referenced profile, with the line number as a fragment.
 fn target<'v>(
     view: &View<'v>,
     item: &'v Item<'v>,
@@ -70,7 +70,7 @@ fn target<'v>(
     };
     let mut definers = view.definers(item).into_iter();
     let profile =
-        definers.find(|of| !std::ptr::eq(*of, item) && *of.object.meta.name.value == *name)?;
+        definers.find(|profile| !std::ptr::eq(*profile, item) && *profile.object.meta.name.value == *name)?;
     let line = profile
         .source
         .position(profile.object.meta.name.span.start)
@@ -79,7 +79,7 @@ fn target<'v>(
     format!("{}#L{line}", uri.as_str()).parse().ok()
 }
 
-/// The page of a rule, as Markdown.
+/// A rule's documentation, as Markdown.
 #[must_use]
 pub fn page(rule: &str) -> Option<&'static str> {
     rules::find(rule).map(|rule| rule.docs)

@@ -1,5 +1,4 @@
-//! The names of an object that stand for entries of a profile: where it defines them, and where it
-//! only uses them.
+//! Finds the definitions of, and references to, profile entries in an object.
 
 use crate::analysis::landscape::Item;
 use crate::analysis::uses::{Key, Uses, What};
@@ -9,7 +8,7 @@ use crate::base::source::Span;
 use crate::base::yaml::{Kind, NodeId, Tree, Value};
 use crate::output::schemas;
 
-/// An entry of a profile.
+/// Something that a profile defines and other fields can reference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Thing<'t> {
     MachineType(&'t str),
@@ -42,7 +41,7 @@ impl<'t> Thing<'t> {
         }
     }
 
-    /// An entry by the name that `cpcap uses` has for it.
+    /// Converts an entry key.
     pub fn of(key: Key<'t>) -> Self {
         match key.what {
             What::KubernetesVersion => Self::KubernetesVersion(key.name),
@@ -53,14 +52,14 @@ impl<'t> Thing<'t> {
         }
     }
 
-    /// What it is after a rename of another thing, or of itself: versions belong to an image, and
-    /// values to a capability.
+    /// This symbol after renaming `old`. Renaming an image or capability also affects its versions
+    /// or values.
     pub fn renamed(self, old: Self, new: &'t str) -> Self {
         match (self, old) {
             (Self::ImageVersion(image, version), Self::Image(name)) if image == name => {
                 Self::ImageVersion(new, version)
             }
-            (Self::Value(of, value), Self::Capability(name)) if of == name => {
+            (Self::Value(capability, value), Self::Capability(name)) if capability == name => {
                 Self::Value(new, value)
             }
             _ if self != old => self,
@@ -72,14 +71,14 @@ impl<'t> Thing<'t> {
             (Self::Region(_), _) => Self::Region(new),
             (Self::Capability(_), _) => Self::Capability(new),
             (Self::Profile(_), _) => Self::Profile(new),
-            (Self::Value(of, _), _) => Self::Value(of, new),
+            (Self::Value(capability, _), _) => Self::Value(capability, new),
         }
     }
 }
 
-/// The entry of a list whose users `cpcap uses` names; none for what stands in no such list.
-pub(super) fn key(of: Thing<'_>) -> Option<Key<'_>> {
-    let (what, image, name) = match of {
+/// The entry key of a symbol, if `cpcap uses` tracks that kind.
+pub(super) fn key(symbol: Thing<'_>) -> Option<Key<'_>> {
+    let (what, image, name) = match symbol {
         Thing::KubernetesVersion(name) => (What::KubernetesVersion, "", name),
         Thing::Image(name) => (What::MachineImage, "", name),
         Thing::ImageVersion(image, name) => (What::ImageVersion, image, name),
@@ -92,20 +91,19 @@ pub(super) fn key(of: Thing<'_>) -> Option<Key<'_>> {
     Some(Key { what, image, name })
 }
 
-/// A name in a text.
+/// One occurrence of a symbol.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Mention<'t> {
     pub thing: Thing<'t>,
     pub span: Span,
-    /// Whether the entry itself stands here.
+    /// Whether this is the definition rather than a reference.
     pub defines: bool,
-    /// The position of the worker pool around.
+    /// The index of the enclosing worker pool.
     pool: Option<usize>,
 }
 
 impl<'t> Mention<'t> {
-    /// The entry that is meant: the version that the server stores where a Shoot names the beginning
-    /// of one. `item`: the object of the name.
+    /// The symbol with any version prefix resolved. `item` is the object that contains it.
     pub fn meant<'u>(&self, item: &'u Item<'u>, uses: &'u Uses<'u>) -> Thing<'u>
     where
         't: 'u,
@@ -119,7 +117,7 @@ impl<'t> Mention<'t> {
     }
 }
 
-/// All names of an object, in the order of the text.
+/// All symbol occurrences in an object, in source order.
 pub(super) fn mentions<'t>(item: &'t Item<'_>) -> Vec<Mention<'t>> {
     let mut walk = Walk {
         tree: &item.document.tree,
@@ -138,15 +136,15 @@ pub(super) fn mentions<'t>(item: &'t Item<'_>) -> Vec<Mention<'t>> {
 
 struct Walk<'t, 's> {
     tree: &'t Tree<'s>,
-    /// The name of the image around.
+    /// The name of the enclosing image.
     image: Option<&'t str>,
-    /// The name of the capability around.
+    /// The name of the enclosing capability.
     capability: Option<&'t str>,
-    /// The position of the worker pool around.
+    /// The index of the enclosing worker pool.
     pool: Option<usize>,
     /// Whether the object is a profile itself.
     is_profile: bool,
-    /// The fields that lead here.
+    /// The field names from the root to the current node.
     path: Vec<&'t str>,
     found: Vec<Mention<'t>>,
 }
@@ -161,9 +159,9 @@ impl<'t> Walk<'t, '_> {
 
     fn value(&mut self, node: NodeId, shape: Option<Shape>) {
         let tree = self.tree;
-        // What an alias stands for is visited where it is written.
+        // Aliases are skipped; their value is visited at the anchor.
         match (&tree.node(node).kind, shape) {
-            (Kind::Mapping(pairs), Some(Shape::Object(of))) => {
+            (Kind::Mapping(pairs), Some(Shape::Object(owner))) => {
                 let image = self.image;
                 let is_image = self
                     .path
@@ -176,7 +174,7 @@ impl<'t> Walk<'t, '_> {
                     self.capability = self.text(node, "name");
                 }
                 for (key, value) in *pairs {
-                    let Some(field) = of.field(tree.key(*key)) else {
+                    let Some(field) = owner.field(tree.key(*key)) else {
                         continue;
                     };
                     let shape = match field.shape {
@@ -189,7 +187,7 @@ impl<'t> Walk<'t, '_> {
                 }
                 self.image = image;
             }
-            (Kind::Mapping(pairs), Some(Shape::Map(of))) => {
+            (Kind::Mapping(pairs), Some(Shape::Map(element))) => {
                 let is_capabilities = self
                     .path
                     .last()
@@ -206,18 +204,18 @@ impl<'t> Walk<'t, '_> {
                         self.capability = Some(name);
                     }
                     self.path.push("");
-                    self.value(*value, Some(*of));
+                    self.value(*value, Some(*element));
                     self.path.pop();
                 }
             }
-            (Kind::Sequence(items), Some(Shape::List(of))) => {
+            (Kind::Sequence(items), Some(Shape::List(element))) => {
                 let pool = self.pool;
                 let is_pools = !self.is_profile && self.path.ends_with(&["provider", "workers"]);
                 for (at, item) in items.iter().enumerate() {
                     if is_pools {
                         self.pool = Some(at);
                     }
-                    self.value(*item, Some(*of));
+                    self.value(*item, Some(*element));
                 }
                 self.pool = pool;
             }
@@ -238,7 +236,7 @@ impl<'t> Walk<'t, '_> {
         }
     }
 
-    /// The entry that a text stands for, by the fields that lead to it, and whether it stands here.
+    /// Classifies a string by the current path. Returns the symbol and whether this defines it.
     fn thing(&self, text: &'t str) -> Option<(Thing<'t>, bool)> {
         let in_config = self.path.contains(&"providerConfig");
         let in_status = self.path.first() == Some(&"status");

@@ -1,6 +1,5 @@
-//! The answers for editors, in the types of the Language Server Protocol: the same findings and the
-//! same algebra as those of the other commands, at positions in texts that are not saved yet. Reads
-//! no files, and knows neither messages nor the order in which they come.
+//! The language features, as pure functions from buffer contents to LSP types. They use the same
+//! analysis as the commands and know nothing about the transport.
 
 mod actions;
 mod blocks;
@@ -41,6 +40,6 @@ pub use options::{Options, SECTION};
 pub use outline::{folds, selections, symbols};
 pub use places::{definitions, highlights, references};
 pub use positions::{Encoding, Positions};
-pub use rename::{renamable, rename};
+pub use rename::{RenameError, renamable, rename};
 pub use text::edited;
 pub use view::{View, has_shoots, view};

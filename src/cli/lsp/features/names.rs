@@ -1,4 +1,4 @@
-//! Texts as a client names them, and edits of them.
+//! Maps files to the client's URIs and builds workspace edits.
 
 use std::collections::HashMap;
 
@@ -9,19 +9,19 @@ use lsp_types::{
 
 use crate::base::source::FileId;
 
-/// The names of texts to a client.
+/// How the client identifies documents.
 pub trait Names {
-    /// The name of a text; none if it has none.
+    /// The URI of a file, if it has one.
     fn uri(&self, file: FileId) -> Option<Uri>;
 
-    /// The version of a text that is open.
+    /// The version of an open document.
     fn version(&self, file: FileId) -> Option<i32>;
 
-    /// Whether the client reads edits of versions of texts.
+    /// Whether the client supports versioned edits.
     fn is_versioned(&self) -> bool;
 }
 
-/// Edits of texts, in the form that the client reads.
+/// Builds a workspace edit in the format that the client supports.
 pub(super) fn edit(names: &dyn Names, all: Vec<(FileId, Vec<TextEdit>)>) -> WorkspaceEdit {
     let named = all
         .into_iter()

@@ -1,20 +1,20 @@
-//! The remarks in texts that a client wants: its settings, as JSON.
+//! The client settings for inlay hints and code lenses.
 
 use serde_json::Value as Json;
 
-/// The name of the settings among those of a client.
+/// The name of cpcap's section in the client's settings.
 pub const SECTION: &str = "cpcap";
 
-/// The kinds of remarks. All are wanted until a client says otherwise.
+/// The enabled hints and lenses. All are on by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Options {
-    /// How long it is until a date.
+    /// Show relative dates.
     pub dates: bool,
-    /// The values that the server fills in for a Shoot.
+    /// Show the defaults that the API server sets on a Shoot.
     pub defaults: bool,
-    /// The flavor that wins for a worker pool.
+    /// Show each worker pool's selected flavor.
     pub flavors: bool,
-    /// How many Shoots use an entry.
+    /// Show how many Shoots use an entry.
     pub uses: bool,
 }
 
@@ -30,8 +30,8 @@ impl Default for Options {
 }
 
 impl Options {
-    /// The same after settings of a client, which may be those of `cpcap` or hold them under that
-    /// name. Also returns what is wrong with them; what is wrong changes nothing.
+    /// Applies client settings, which may be nested under `cpcap`. Invalid values are ignored and
+    /// returned as warnings.
     #[must_use]
     pub fn with(mut self, settings: &Json) -> (Self, Vec<String>) {
         let own = settings.get(SECTION).unwrap_or(settings);

@@ -1,4 +1,4 @@
-//! The structure of texts: symbols, parts to fold, and selections that grow.
+//! Document symbols, folding ranges and selection ranges.
 
 use lsp_types::{
     DocumentSymbol, FoldingRange, FoldingRangeKind, Position, SelectionRange, SymbolKind,
@@ -10,10 +10,10 @@ use crate::base::sanitize::named;
 use crate::base::source::Span;
 use crate::base::yaml::{Kind, NodeId, Tree, Value};
 
-/// The keys whose text names an entry of a list.
+/// The keys whose value labels a list item.
 const NAMES: [&str; 3] = ["name", "version", "key"];
 
-/// The objects of a text; in each the lists of its `spec`, and their entries by name.
+/// The outline: each object, the lists in its `spec`, and their named entries.
 #[must_use]
 pub fn symbols(view: &View<'_>) -> Vec<DocumentSymbol> {
     let positions = view.positions;
@@ -41,7 +41,7 @@ pub fn symbols(view: &View<'_>) -> Vec<DocumentSymbol> {
         .collect()
 }
 
-/// The entries of a map or list that have a name, down to some depth.
+/// The named children of a map or list, up to `depth` levels deep.
 fn below(
     tree: &Tree<'_>,
     node: NodeId,
@@ -93,7 +93,7 @@ fn symbol(
     children: Vec<DocumentSymbol>,
     positions: Positions<'_>,
 ) -> DocumentSymbol {
-    // An alias may name bytes outside of its entry, which the protocol forbids.
+    // With an alias, the name can be outside the entry's range, which the protocol forbids.
     let own = if whole.start <= own.start && own.end <= whole.end {
         own
     } else {
@@ -122,7 +122,7 @@ fn first_line(span: Span, positions: Positions<'_>) -> Span {
     }
 }
 
-/// The maps and lists of a text that take several lines, and its comments that do.
+/// One folding range for each multi-line map value.
 #[must_use]
 pub fn folds(view: &View<'_>) -> Vec<FoldingRange> {
     let file = view.file;
@@ -154,7 +154,7 @@ pub fn folds(view: &View<'_>) -> Vec<FoldingRange> {
     found
 }
 
-/// The line of the last byte that is no blank.
+/// The line of the last non-whitespace character in a span.
 fn last_line(file: &ReadFile<'_>, span: Span) -> u32 {
     let text = file.text.get(span.range()).unwrap_or_default();
     let end = span.start as usize + text.trim_end().len();
@@ -165,7 +165,7 @@ fn last_line(file: &ReadFile<'_>, span: Span) -> u32 {
     .start
 }
 
-/// For each position the values around it, from the innermost on.
+/// The enclosing nodes of each position, innermost first.
 #[must_use]
 pub fn selections(view: &View<'_>, at: &[Position]) -> Vec<SelectionRange> {
     let (file, positions) = (view.file, view.positions);

@@ -1,4 +1,4 @@
-//! Where an entry of a profile is defined, and where it is used.
+//! Go to definition, find references and document highlights.
 
 use lsp_types::{Location, Range};
 
@@ -9,16 +9,16 @@ use crate::analysis::landscape::Item;
 use crate::base::source::FileId;
 
 impl<'v> View<'v> {
-    /// The name of an entry at a byte, with its object.
+    /// The symbol at an offset, and the object that contains it.
     pub(super) fn mention_at(&self, byte: u32) -> Option<(Mention<'v>, &'v Item<'v>)> {
         self.items.iter().find_map(|item| {
             let mut all = mentions(item).into_iter();
-            let mention = all.find(|of| of.span.start <= byte && byte <= of.span.end)?;
+            let mention = all.find(|mention| mention.span.start <= byte && byte <= mention.span.end)?;
             Some((mention, *item))
         })
     }
 
-    /// The objects whose entries an object refers to.
+    /// The profiles that define the entries an object can reference.
     pub(super) fn definers(&self, item: &'v Item<'v>) -> Vec<&'v Item<'v>> {
         self.with_profile(item, |profile| {
             std::iter::once(profile.item)
@@ -37,7 +37,7 @@ impl<'v> View<'v> {
     }
 }
 
-/// Where the entry at a byte of the open text is defined: the profile comes before its parent.
+/// The definitions of the symbol at an offset, with the child's before the parent's.
 #[must_use]
 pub fn definitions(view: &View<'_>, byte: u32, names: &dyn Names) -> Vec<Location> {
     let Some((mention, item)) = view.mention_at(byte) else {
@@ -54,8 +54,8 @@ pub fn definitions(view: &View<'_>, byte: u32, names: &dyn Names) -> Vec<Locatio
     found
 }
 
-/// Where the entry at a byte of the open text is used: in its profile, in the
-/// NamespacedCloudProfiles and the Shoots of that. `declared`: also where it is defined.
+/// The references to the symbol at an offset, in its profile, children and Shoots. `declared`
+/// includes the definitions.
 #[must_use]
 pub fn references(view: &View<'_>, byte: u32, declared: bool, names: &dyn Names) -> Vec<Location> {
     let Some((mention, item)) = view.mention_at(byte) else {
@@ -65,7 +65,7 @@ pub fn references(view: &View<'_>, byte: u32, declared: bool, names: &dyn Names)
     let (thing, definers) = (mention.meant(item, &uses), view.definers(item));
     let is_definer = |item: &Item<'_>| {
         let mut all = definers.iter();
-        all.any(|of| std::ptr::eq(*of, item))
+        all.any(|definer| std::ptr::eq(*definer, item))
     };
     let mut found = Vec::new();
     for item in view.all() {
@@ -81,7 +81,7 @@ pub fn references(view: &View<'_>, byte: u32, declared: bool, names: &dyn Names)
     found
 }
 
-/// The places of the open text that mean the same entry as a byte.
+/// The occurrences in this file of the symbol at an offset.
 #[must_use]
 pub fn highlights(view: &View<'_>, byte: u32) -> Vec<Range> {
     let Some((mention, item)) = view.mention_at(byte) else {
@@ -90,7 +90,7 @@ pub fn highlights(view: &View<'_>, byte: u32) -> Vec<Range> {
     let uses = view.uses();
     let thing = mention.meant(item, &uses);
     let all = view.items.iter();
-    let all = all.flat_map(|item| mentions(item).into_iter().map(move |of| (*item, of)));
+    let all = all.flat_map(|item| mentions(item).into_iter().map(move |mention| (*item, mention)));
     all.filter(|(item, mention)| mention.meant(item, &uses) == thing)
         .map(|(_, mention)| view.positions.range(mention.span))
         .collect()

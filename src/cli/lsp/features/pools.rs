@@ -1,4 +1,4 @@
-//! The worker pool of a Shoot that stands at a position, and what `cpcap resolve` says of it.
+//! Locates and resolves the worker pool under the cursor.
 
 use super::View;
 use super::fields::Level;
@@ -8,29 +8,29 @@ use crate::base::source::Span;
 use crate::base::yaml::{NodeId, Value};
 use crate::ops::resolve::{ShootView, resolve_one};
 
-/// The worker pool that leads to a position, by its place in the list, and its map.
+/// The index and node of the enclosing worker pool.
 pub(super) fn pool(item: &Item<'_>, levels: &[Level]) -> Option<(usize, NodeId)> {
-    let is_list = |level: &Level| level.field.is_some_and(|of| of.field.name == "workers");
+    let is_list = |level: &Level| level.field.is_some_and(|known| known.field.name == "workers");
     let at = levels.iter().position(is_list)?;
     let pool = levels.get(at + 1)?.node;
     let items = item.document.tree.items(levels[at].node);
-    Some((items.iter().position(|of| *of == pool)?, pool))
+    Some((items.iter().position(|node| *node == pool)?, pool))
 }
 
-/// The bytes of the name of a worker pool.
+/// The location of a worker pool's name.
 pub(super) fn name(item: &Item<'_>, pool: NodeId) -> Option<Span> {
     let tree = &item.document.tree;
     let name = tree.get(pool, "name")?.value;
     matches!(tree.value(name), Value::String(_)).then(|| tree.span(name))
 }
 
-/// Asks what the server makes of a Shoot. `judged`: also whether it admits the Shoot.
+/// Resolves a Shoot's defaults and, if `validate` is set, its admission errors.
 pub(super) fn resolved<'v, T>(
     view: &View<'v>,
     item: &'v Item<'v>,
     profile: &Usable<'v>,
-    judged: bool,
-    tell: impl FnOnce(&ShootView<'_>) -> T,
+    validate: bool,
+    consume: impl FnOnce(&ShootView<'_>) -> T,
 ) -> Option<T> {
     let others: Vec<&ReadFile<'_>> = view
         .files
@@ -38,6 +38,6 @@ pub(super) fn resolved<'v, T>(
         .filter(|file| file.file != view.file.file)
         .collect();
     let files: [&[&ReadFile<'_>]; 2] = [&[view.file], &others];
-    let files = judged.then_some(files);
-    resolve_one(item, profile, view.sources, files, view.settings, tell)
+    let files = validate.then_some(files);
+    resolve_one(item, profile, view.sources, files, view.settings, consume)
 }

@@ -1,4 +1,4 @@
-//! Positions of the protocol: lines from 0, and columns in the units that both sides agreed on.
+//! Converts between byte offsets and LSP positions, in the negotiated encoding.
 
 use lsp_types::{Position, PositionEncodingKind, Range};
 
@@ -9,16 +9,16 @@ use crate::base::source::{Source, Span};
 pub enum Encoding {
     /// Bytes.
     Utf8,
-    /// Halves of characters beyond the first 65,536 count as well: what every client knows.
+    /// UTF-16 code units, which every client supports.
     #[default]
     Utf16,
 }
 
 impl Encoding {
-    /// All of them, the best first.
+    /// The supported encodings, in order of preference.
     pub const ALL: [Self; 2] = [Self::Utf8, Self::Utf16];
 
-    /// The best of those that a client offers.
+    /// Picks the preferred encoding among those that the client offers.
     #[must_use]
     pub fn of(offered: &[PositionEncodingKind]) -> Self {
         if offered.contains(&PositionEncodingKind::UTF8) {
@@ -38,7 +38,7 @@ impl Encoding {
     }
 }
 
-/// Positions in one text.
+/// Converts positions within one file.
 #[derive(Clone, Copy, Debug)]
 pub struct Positions<'s> {
     source: &'s Source,
@@ -46,19 +46,19 @@ pub struct Positions<'s> {
 }
 
 impl<'s> Positions<'s> {
-    /// The positions in a text.
+    /// Creates a converter for a file.
     #[must_use]
     pub fn new(source: &'s Source, encoding: Encoding) -> Self {
         Self { source, encoding }
     }
 
-    /// The text.
+    /// The file.
     #[must_use]
     pub fn source(&self) -> &'s Source {
         self.source
     }
 
-    /// The position of a byte; within a character, that of the character.
+    /// The position of an offset, rounded down to a character boundary.
     #[must_use]
     pub fn position(&self, byte: u32) -> Position {
         let line = self.source.line_index(byte);
@@ -81,8 +81,8 @@ impl<'s> Positions<'s> {
         Range::new(self.position(span.start), self.position(span.end))
     }
 
-    /// The byte of a position. What lies behind the end of a line or of the text means that end, as
-    /// the protocol says; what lies within a character means its begin.
+    /// The offset of a position. As the protocol requires, it is clamped to the line and file, and
+    /// rounded down to a character boundary.
     #[must_use]
     pub fn byte(&self, position: Position) -> u32 {
         let line = position.line as usize;
@@ -106,7 +106,7 @@ impl<'s> Positions<'s> {
         at
     }
 
-    /// The span of a range; empty where its end comes before its start.
+    /// The span of a range. A reversed range becomes empty.
     #[must_use]
     pub fn span(&self, range: Range) -> Span {
         let start = self.byte(range.start);

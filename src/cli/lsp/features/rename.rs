@@ -1,5 +1,6 @@
-//! A new name for an entry of a profile, everywhere that it is used.
+//! Renames a profile entry and all references to it.
 
+use std::fmt;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lsp_types::{Range, TextEdit, WorkspaceEdit};
@@ -7,7 +8,8 @@ use lsp_types::{Range, TextEdit, WorkspaceEdit};
 use super::mentions::{Mention, Thing, mentions};
 use super::names::{Names, edit};
 use super::{Positions, View};
-use crate::analysis::landscape::{Input, Item, Landscape, ReadFile, read};
+use crate::analysis::Manifests;
+use crate::analysis::landscape::{Input, Item, ReadFile, read};
 use crate::analysis::messages;
 use crate::base::finding::{Edit, Finding, Severity};
 use crate::base::source::{FileId, Sources};
@@ -15,11 +17,28 @@ use crate::check::fix::Patch;
 use crate::check::lint::judged_as_update;
 use crate::edit::in_quotes_of;
 
-/// The bytes of the name at a byte of the open text, where it can be renamed.
+/// Why a symbol cannot be renamed.
+#[derive(Debug)]
+pub enum RenameError { NoSymbol, ObjectName, EmptyName, AmbiguousProfile(String), Duplicate { profile: String, name: String }, UsedInContext(String), Alias, SideEffect(String), Rejected(String) }
+
+impl fmt::Display for RenameError { fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result { match self {
+Self::NoSymbol => f.write_str("there is nothing to rename here"),
+Self::ObjectName => f.write_str("`metadata.name` is immutable"),
+Self::EmptyName => f.write_str("the new name must not be empty"),
+Self::AmbiguousProfile(reason) => f.write_str(reason),
+Self::Duplicate { profile, name } => write!(f, "{profile} already defines {name}"),
+Self::UsedInContext(file) => write!(f, "the name is also used in the read-only context file {file}"),
+Self::Alias => f.write_str("cannot rename a value that is shared through a YAML alias"),
+Self::SideEffect(file) => write!(f, "the rename would have side effects in {file}"),
+Self::Rejected(error) => write!(f, "the API server would reject the rename: {error}"), } } }
+
+impl std::error::Error for RenameError {}
+
+/// The range and current name of the symbol at an offset.
 #[must_use]
 pub fn renamable(view: &View<'_>, byte: u32) -> Option<(Range, String)> {
     let all = view.items.iter().flat_map(|item| mentions(item));
-    let mut here = all.filter(|of| of.span.start <= byte && byte <= of.span.end);
+    let mut here = all.filter(|mention| mention.span.start <= byte && byte <= mention.span.end);
     let mention = here.next()?;
     Some((
         view.positions.range(mention.span),
@@ -27,51 +46,45 @@ pub fn renamable(view: &View<'_>, byte: u32) -> Option<(Range, String)> {
     ))
 }
 
-/// The edits that give the entry at a byte another name, in all texts of the folder.
+/// Renames the symbol at an offset throughout the workspace folder.
 ///
 /// # Errors
-/// Why the name cannot change: a sentence.
+/// Fails if the rename would be incomplete or the API server would reject it.
 pub fn rename(
     view: &View<'_>,
     byte: u32,
     new: &str,
     names: &dyn Names,
-) -> Result<WorkspaceEdit, String> {
+) -> Result<WorkspaceEdit, RenameError> {
     let (mention, item) = view
         .mention_at(byte)
-        .ok_or("nothing here has a name that can change")?;
+        .ok_or(RenameError::NoSymbol)?;
     let (thing, definers) = (mention.thing, view.definers(item));
     if matches!(thing, Thing::Profile(_)) {
         return Err(
-            "the name of an object cannot change: with another one it is another object".to_owned(),
+            RenameError::ObjectName
         );
     }
     if new.trim().is_empty() {
-        return Err(format!(
-            "{} needs a name; an empty one is none",
-            messages::quoted(thing.name())
-        ));
+        return Err(RenameError::EmptyName);
     }
-    let old = messages::quoted(thing.name());
+    let ties = view.snapshot.ties();
+if let Some(tie) = ties.of_user(item).or_else(|| definers.iter().find_map(|profile| ties.of(profile))) { return Err(RenameError::AmbiguousProfile(messages::tied(tie, view.sources))); }
     if new == thing.name() {
         return Ok(WorkspaceEdit::default());
     }
     let wanted = thing.renamed(thing, new);
     let mut edits = Edits::new();
-    // Those of the objects that define the entry.
+    // The edits in the defining profiles, which are applied to the cluster first.
     let mut first = Edits::new();
     for item in view.all() {
-        let is_definer = |of: &Item<'_>| definers.iter().any(|known| std::ptr::eq(*known, of));
+        let is_definer = |object: &Item<'_>| definers.iter().any(|known| std::ptr::eq(*known, object));
         if !view.definers(item).into_iter().any(is_definer) {
             continue;
         }
         for mention in mentions(item) {
             if mention.thing == wanted && mention.defines {
-                return Err(format!(
-                    "{} has {} already",
-                    messages::object(item),
-                    messages::quoted(new)
-                ));
+                return Err(RenameError::Duplicate { profile: messages::object(item), name: messages::quoted(new) });
             }
             if mention.thing == thing {
                 let written = item.text.get(mention.span.range()).unwrap_or_default();
@@ -87,36 +100,33 @@ pub fn rename(
     }
     let around = view.files.get(view.own..).unwrap_or_default();
     if let Some(file) = around.iter().find(|file| edits.contains_key(&file.file)) {
-        return Err(format!(
-            "{} uses {old} too, and only gives context: a rename does not change it",
-            file.source.name()
-        ));
+        return Err(RenameError::UsedInContext(file.source.name().to_owned()));
     }
-    let documents = definers.iter().map(|of| (of.file, of.document.index));
+    let documents = definers.iter().map(|definer| (definer.file, definer.document.index));
     check(view, [&first, &edits], (thing, new), &documents.collect())?;
-    let of_file = |(file, edits): (&FileId, &Vec<Edit>)| {
+    let text_edits = |(file, edits): (&FileId, &Vec<Edit>)| {
         let positions = Positions::new(view.sources.get(*file), view.encoding);
         let one = |edit: &Edit| TextEdit::new(positions.range(edit.span), edit.text.clone());
         (*file, edits.iter().map(one).collect())
     };
-    Ok(edit(names, edits.iter().map(of_file).collect()))
+    Ok(edit(names, edits.iter().map(text_edits).collect()))
 }
 
-/// The edits of texts.
+/// Edits by file.
 type Edits = BTreeMap<FileId, Vec<Edit>>;
 
-/// A document of a text.
+/// A file and a document index.
 type Document = (FileId, usize);
 
-/// Checks that the edited texts say what they should, and that the server accepts them: it takes one
-/// object after the other, first the profile, while all others still have the old name, and then
-/// these. Objects may share a text.
+/// Verifies that the edits change only this symbol, and that the API server accepts both steps:
+/// first the profile while its users still have the old name, then the users. They may share a
+/// file.
 fn check(
     view: &View<'_>,
     [first, all]: [&Edits; 2],
     (thing, new_name): (Thing<'_>, &str),
     definers: &BTreeSet<Document>,
-) -> Result<(), String> {
+) -> Result<(), RenameError> {
     let mut after: Sources = view.sources.clone();
     let mut step = |edits: &Edits| {
         let mut changed: BTreeMap<FileId, FileId> = BTreeMap::new();
@@ -127,10 +137,10 @@ fn check(
         }
         Some(changed)
     };
-    let no_edit = "the text does not let cpcap rename this: an alias stands for it";
-    let first = step(first).ok_or(no_edit)?;
-    let all = step(all).ok_or(no_edit)?;
-    let old_file = |file: &FileId| view.files.iter().find(|of| of.file == *file);
+    
+    let first = step(first).ok_or(RenameError::Alias)?;
+    let all = step(all).ok_or(RenameError::Alias)?;
+    let old_file = |file: &FileId| view.files.iter().find(|parsed| parsed.file == *file);
     let files_of = |changed: &BTreeMap<FileId, FileId>| {
         let file = |file: &FileId| Input {
             file: *file,
@@ -147,75 +157,71 @@ fn check(
     };
     let all_pairs = pairs(&all_files, &all);
     for (new, old) in &all_pairs {
-        let is = told(new, view, None);
-        let expected = told(old, view, Some((thing, new_name)));
-        if is != expected {
-            return Err(format!(
-                "{} does not read as it should afterwards",
-                old.source.name()
-            ));
+        let actual = describe(new, view, None);
+        let expected = describe(old, view, Some((thing, new_name)));
+        if actual != expected {
+            return Err(RenameError::SideEffect(old.source.name().to_owned()));
         }
     }
     let first_pairs = pairs(&first_files, &first);
-    let is_definer = |of: Document| definers.contains(&of);
-    let brought = brings(view, &after, &first_pairs, is_definer);
-    match brought.or_else(|| brings(view, &after, &all_pairs, |_| true)) {
+    let is_definer = |document: Document| definers.contains(&document);
+    let brought = new_errors(view, &after, &first_pairs, is_definer);
+    match brought.or_else(|| new_errors(view, &after, &all_pairs, |_| true)) {
         None => Ok(()),
-        Some(error) => Err(format!("the name cannot change: {error}")),
+        Some(error) => Err(RenameError::Rejected(error)),
     }
 }
 
-/// A text after a rename, and before it.
+/// A file after and before the rename.
 type Pair<'p, 's> = (&'p ReadFile<'s>, &'p ReadFile<'s>);
 
-/// The first refusal of changed documents as updates of what they were, beside those that there are
-/// already.
-fn brings(
+/// The first new error when the edited documents are validated as updates.
+fn new_errors(
     view: &View<'_>,
     after: &Sources,
     pairs: &[Pair<'_, '_>],
     is_asked: impl Fn(Document) -> bool,
 ) -> Option<String> {
     let is_replaced = |file| pairs.iter().any(|(_, old)| old.file == file);
-    let judged = |sources: &Sources, new: &[&ReadFile<'_>]| {
+    let lint = |sources: &Sources, new: &[&ReadFile<'_>]| {
         let outcome = judged_as_update(sources, view.files, new, is_replaced, view.settings);
         let mut findings = outcome.findings;
-        findings.retain(|of| of.severity == Severity::Error && of.stage.is_some());
+        findings.retain(|finding| finding.severity == Severity::Error && finding.stage.is_some());
         findings
     };
     let old_of = |file: FileId| {
         let pair = pairs.iter().find(|(new, _)| new.file == file);
         pair.map_or(file, |(_, old)| old.file)
     };
-    // A rename moves nothing, so a field stays what it was.
+    // A rename does not reorder anything, so field paths are comparable.
     let key = |finding: &Finding| {
         let (file, document) = (old_of(finding.place.file), finding.subject.document);
         (file, document, finding.rule, finding.field.clone())
     };
     let (new, old): (Vec<_>, Vec<_>) = pairs.iter().copied().unzip();
-    let known: BTreeSet<_> = judged(view.sources, &old).iter().map(key).collect();
-    let found = judged(after, &new);
-    let mut brings = found.iter().filter(|finding| {
+    let known: BTreeSet<_> = lint(view.sources, &old).iter().map(key).collect();
+    let found = lint(after, &new);
+    let mut new_errors = found.iter().filter(|finding| {
         let document = (old_of(finding.place.file), finding.subject.document);
         is_asked(document) && !known.contains(&key(finding))
     });
-    let told = |of: &Finding| format!("{}: {}", of.field, of.message);
-    brings.next().map(told)
+    let describe = |finding: &Finding| format!("{}: {}", finding.field, finding.message);
+    new_errors.next().map(describe)
 }
 
-/// The names of each object of a text, as words; after a rename, if there is one.
-fn told(
+/// Lists the symbols of each object in a file for comparison, optionally after a simulated rename.
+fn describe(
     file: &ReadFile<'_>,
     view: &View<'_>,
     renamed: Option<(Thing<'_>, &str)>,
 ) -> Vec<Vec<(String, bool)>> {
-    let landscape = Landscape::with_preview([file], view.settings.preview);
-    let of_item = |item| {
-        let told = |of: Mention<'_>| {
-            let thing = renamed.map_or(of.thing, |(old, new)| of.thing.renamed(old, new));
-            (format!("{thing:?}"), of.defines)
+    let landscape = Manifests::with_preview([file], [], view.settings.preview).input;
+    let symbols = |item| {
+        let describe = |mention: Mention<'_>| {
+            let thing = renamed.map_or(mention.thing, |(old, new)| mention.thing.renamed(old, new));
+            (format!("{thing:?}"), mention.defines)
         };
-        mentions(item).into_iter().map(told).collect()
+        mentions(item).into_iter().map(describe).collect()
     };
-    landscape.all().into_iter().map(of_item).collect()
+    landscape.all().into_iter().map(symbols).collect()
 }

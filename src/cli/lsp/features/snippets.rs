@@ -1,5 +1,4 @@
-//! Whole new entries of lists: versions, flavors and machine types, laid out as their neighbours
-//! are, with places to fill in.
+//! Snippets for new versions, flavors and machine types, modelled on neighbouring entries.
 
 use std::fmt::Write as _;
 
@@ -14,23 +13,23 @@ use crate::edit::in_quotes_of;
 /// A new entry.
 pub(super) struct Snippet {
     pub label: &'static str,
-    /// Its text, with places to fill in.
+    /// The text in snippet syntax.
     pub text: String,
-    /// The same with what stands there by default.
+    /// The text with default values, for clients without snippet support.
     pub plain: String,
 }
 
-/// A part of an entry.
+/// A node of a snippet.
 enum Part {
-    /// Stands as it is.
+    /// Literal text.
     Text(String),
-    /// A place to fill in, with what stands there by default, and its quotes.
+    /// A placeholder, with its default value and quote character.
     Hole(String, &'static str),
     Map(Vec<(String, Self)>, Flow),
     List(Vec<Self>, Flow),
 }
 
-/// Whether it is written in one line.
+/// Whether a collection uses flow style.
 type Flow = bool;
 
 /// A list whose entries have snippets.
@@ -43,7 +42,7 @@ enum What {
 }
 
 impl What {
-    /// The list that fields lead to.
+    /// Recognises a list by its field path.
     fn of(path: &[&str]) -> Option<Self> {
         Some(match path {
             ["spec", "kubernetes", "versions"] => Self::KubernetesVersion,
@@ -64,7 +63,7 @@ impl What {
     }
 }
 
-/// The new entry of the list that a line begins an element of.
+/// The snippet for a line that starts a new list item.
 pub(super) fn snippet<'v>(
     view: &View<'v>,
     item: &'v Item<'v>,
@@ -96,7 +95,7 @@ pub(super) fn snippet<'v>(
         like.map_or_else(|| copy.fresh(), |like| copy.entry(like))
     })??;
     let dash = dash(item)?;
-    // Editors move the lines after the first one as far as that line is indented.
+    // Editors add the current line's indentation to the following lines of a snippet.
     let layout = |holes, column| Layout {
         out: String::new(),
         holes,
@@ -113,16 +112,16 @@ pub(super) fn snippet<'v>(
     })
 }
 
-/// The maps in the lists that fields lead to.
+/// Collects the maps in all lists at a field path.
 fn below(tree: &Tree<'_>, node: NodeId, path: &[&str], found: &mut Vec<NodeId>) {
     match (&tree.node(node).kind, path) {
         (Kind::Sequence(items), []) => {
-            let is_map = |of: &&NodeId| matches!(tree.node(**of).kind, Kind::Mapping(_));
+            let is_map = |element: &&NodeId| matches!(tree.node(**element).kind, Kind::Mapping(_));
             found.extend(items.iter().filter(is_map));
         }
         (Kind::Sequence(items), path) => {
-            for of in *items {
-                below(tree, *of, path, found);
+            for element in *items {
+                below(tree, *element, path, found);
             }
         }
         (Kind::Mapping(_), [name, rest @ ..]) => {
@@ -134,7 +133,7 @@ fn below(tree: &Tree<'_>, node: NodeId, path: &[&str], found: &mut Vec<NodeId>) 
     }
 }
 
-/// How far lists are indented relative to their key, as the first list of the object has it.
+/// The indentation of dashes relative to their key, taken from the first list in `spec`.
 fn dash(item: &Item<'_>) -> Option<usize> {
     let tree = &item.document.tree;
     let column = |at: u32| {
@@ -156,7 +155,7 @@ fn dash(item: &Item<'_>) -> Option<usize> {
     Some(list.unwrap_or(0))
 }
 
-/// The making of an entry like another one.
+/// Builds a snippet from an existing entry.
 struct Copy<'c, 'v> {
     item: &'v Item<'v>,
     profile: &'c CloudProfile<'v>,
@@ -176,28 +175,28 @@ impl Copy<'_, '_> {
         let Kind::Mapping(pairs) = self.tree().node(like).kind else {
             return None;
         };
-        // What is said of the end of one version is not said of another.
+        // A new entry should not inherit the end of life of an old one.
         let is_left_out = |name| ["expirationDate", "lifecycle", "usable", "<<"].contains(&name);
         let pairs = pairs.iter().copied();
         let pairs = pairs.filter(|(key, _)| !is_left_out(self.tree().key(*key)));
         self.map(like, pairs, |name, value| self.value(name, value))
     }
 
-    /// A map like a node, of some of its entries.
+    /// Copies selected entries of a map, keeping its style.
     fn map(
         &self,
         node: NodeId,
         pairs: impl Iterator<Item = (NodeId, NodeId)>,
         value: impl Fn(&str, NodeId) -> Option<Part>,
     ) -> Option<Part> {
-        let entry = |(key, of): (NodeId, NodeId)| {
-            Some((self.written(key)?, value(self.tree().key(key), of)?))
+        let entry = |(key, child): (NodeId, NodeId)| {
+            Some((self.written(key)?, value(self.tree().key(key), child)?))
         };
         let entries: Option<Vec<_>> = pairs.map(entry).collect();
         Some(Part::Map(entries?, self.is_flow(node)))
     }
 
-    /// A value like that of a field.
+    /// Copies a field's value, replacing scalars with placeholders where appropriate.
     fn value(&self, name: &str, node: NodeId) -> Option<Part> {
         match &self.tree().node(node).kind {
             Kind::Mapping(_) if self.what == What::Flavor && name == "capabilities" => {
@@ -218,14 +217,14 @@ impl Copy<'_, '_> {
                 Some(Part::List(regions?, self.is_flow(node)))
             }
             Kind::Sequence(items) => {
-                let all: Option<Vec<Part>> = items.iter().map(|of| self.value(name, *of)).collect();
+                let all: Option<Vec<Part>> = items.iter().map(|element| self.value(name, *element)).collect();
                 Some(Part::List(all?, self.is_flow(node)))
             }
             Kind::Alias(_) => None,
         }
     }
 
-    /// Whether a new entry has the same there as the other one.
+    /// Whether a field is copied verbatim.
     fn is_kept(&self, name: &str) -> bool {
         match self.what {
             What::MachineType => false,
@@ -236,7 +235,7 @@ impl Copy<'_, '_> {
         }
     }
 
-    /// An entry of a region like that of another one.
+    /// Copies a region entry for a different region.
     fn in_region(&self, region: &str, like: NodeId) -> Option<Part> {
         let Kind::Mapping(pairs) = self.tree().node(like).kind else {
             return None;
@@ -256,7 +255,7 @@ impl Copy<'_, '_> {
         };
         let default = match name {
             "classification" => "supported",
-            // Nobody should take the artifact of another version for that of the new one.
+            // Leave image references empty, so that the old version's is not reused by accident.
             _ if self.in_config => "",
             "name" | "version" => "",
             _ if inner.contains('\n') => "",
@@ -265,14 +264,14 @@ impl Copy<'_, '_> {
         Part::Hole(default.to_owned(), quote)
     }
 
-    /// A value as it stands.
+    /// Copies a value verbatim.
     fn kept(&self, node: NodeId) -> Option<Part> {
         match &self.tree().node(node).kind {
             Kind::Mapping(pairs) => {
                 self.map(node, pairs.iter().copied(), |_, value| self.kept(value))
             }
             Kind::Sequence(items) => {
-                let all: Option<Vec<Part>> = items.iter().map(|of| self.kept(*of)).collect();
+                let all: Option<Vec<Part>> = items.iter().map(|element| self.kept(*element)).collect();
                 Some(Part::List(all?, self.is_flow(node)))
             }
             Kind::Scalar { .. } => self.written(node).map(Part::Text),
@@ -280,7 +279,7 @@ impl Copy<'_, '_> {
         }
     }
 
-    /// A key or a value of one line as it stands.
+    /// The source text of a node, if it fits on one line.
     fn written(&self, node: NodeId) -> Option<String> {
         let text = self.slice(node);
         (!text.contains('\n')).then(|| text.to_owned())
@@ -295,16 +294,16 @@ impl Copy<'_, '_> {
         self.slice(node).starts_with(['{', '['])
     }
 
-    /// A flavor of the core part: all capabilities, each with its values.
+    /// A flavor that lists every capability with all its values.
     fn flavor(&self, flow: Flow) -> Part {
-        let capability = |of: &CapabilityDefinition<'_>| {
-            let values: Vec<&str> = of.values.iter().map(|value| value.value).collect();
-            let values = match *of.name {
+        let capability = |definition: &CapabilityDefinition<'_>| {
+            let values: Vec<&str> = definition.values.iter().map(|value| value.value).collect();
+            let values = match *definition.name {
                 // A flavor has one architecture.
                 "architecture" => values.first().copied().unwrap_or_default().to_owned(),
                 _ => values.join(", "),
             };
-            let name = in_quotes_of("", false, *of.name);
+            let name = in_quotes_of("", false, *definition.name);
             let values = vec![Part::Hole(values, "")];
             (name, Part::List(values, true))
         };
@@ -312,7 +311,7 @@ impl Copy<'_, '_> {
         Part::Map(all.map(capability).collect(), flow)
     }
 
-    /// An entry where there is none to be like.
+    /// A default entry, for lists with nothing to copy.
     fn fresh(&self) -> Option<Part> {
         if self.in_config {
             return None;
@@ -350,12 +349,12 @@ impl Copy<'_, '_> {
     }
 }
 
-/// The text of an entry behind its dash.
+/// Formats a snippet as the text after a list dash.
 struct Layout {
     out: String,
-    /// Whether places to fill in are marked.
+    /// Whether to emit placeholders.
     holes: bool,
-    /// The number of the next one.
+    /// The number of the next placeholder.
     next: usize,
     /// How far lists are indented relative to their key.
     dash: usize,
@@ -370,7 +369,7 @@ impl Layout {
         self.out
     }
 
-    /// A part that stands at a column.
+    /// Writes a node in block style at a column.
     fn block(&mut self, part: &Part, column: usize) {
         match part {
             Part::Map(entries, false) if !entries.is_empty() => {
@@ -381,11 +380,11 @@ impl Layout {
                     self.text(name);
                     self.out.push(':');
                     match value {
-                        Part::Map(of, false) if !of.is_empty() => {
+                        Part::Map(children, false) if !children.is_empty() => {
                             self.line(column + 2);
                             self.block(value, column + 2);
                         }
-                        Part::List(of, false) if !of.is_empty() => {
+                        Part::List(children, false) if !children.is_empty() => {
                             self.line(column + self.dash);
                             self.block(value, column + self.dash);
                         }
@@ -461,7 +460,7 @@ impl Layout {
     }
 }
 
-/// A text without what means something in a snippet.
+/// Escapes snippet metacharacters.
 fn escaped(text: &str) -> String {
     text.replace('\\', "\\\\").replace('$', "\\$")
 }

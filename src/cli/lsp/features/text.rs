@@ -1,11 +1,11 @@
-//! Texts as a client edits them.
+//! Applies the client's edits to a buffer.
 
 use lsp_types::TextDocumentContentChangeEvent;
 
 use super::{Encoding, Positions};
 use crate::base::source::Source;
 
-/// A text after changes, one after the other. A change without a range is the whole new text.
+/// Applies changes in order. A change without a range replaces the whole buffer.
 #[must_use]
 pub fn edited(
     source: &Source,

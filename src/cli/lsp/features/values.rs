@@ -1,4 +1,4 @@
-//! The names that can stand at a position: of the vocabulary, and of the profile of a Shoot.
+//! Completion candidates that come from a profile: capabilities, machine types, versions and so on.
 
 use super::View;
 use super::line::Place;
@@ -12,26 +12,26 @@ use crate::base::model::shoot::Worker;
 use crate::base::yaml::Value;
 use crate::gardener::matching::Matcher;
 
-/// A name and what is to be said of it.
+/// A candidate and its optional detail text.
 pub(super) type Named = (String, Option<String>);
 
-/// The names of capabilities that can be keys of a map.
+/// The capability names, if the cursor is in a capabilities map.
 pub(super) fn keys<'v>(view: &View<'v>, item: &'v Item<'v>, place: &Place<'_>) -> Vec<Named> {
     if !is_capabilities(place) {
         return Vec::new();
     }
     let all = |profile: &Usable<'v>| {
         let all = profile.profile.machine_capabilities.iter();
-        all.map(|of| {
-            let values: Vec<&str> = of.values.iter().map(|value| value.value).collect();
-            ((*of.name).to_owned(), Some(values.join(", ")))
+        all.map(|capability| {
+            let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
+            ((*capability.name).to_owned(), Some(values.join(", ")))
         })
         .collect()
     };
     view.with_profile(item, all).unwrap_or_default()
 }
 
-/// The names that can stand under a key.
+/// The candidate values for a key.
 pub(super) fn values<'v>(
     view: &View<'v>,
     item: &'v Item<'v>,
@@ -52,8 +52,8 @@ pub(super) fn values<'v>(
         if is_capabilities(place) {
             let all = spec.machine_capabilities.iter();
             return all
-                .filter(|of| *of.name == key)
-                .flat_map(|of| of.values.iter())
+                .filter(|capability| *capability.name == key)
+                .flat_map(|capability| capability.values.iter())
                 .map(|value| (value.value.to_owned(), None))
                 .collect();
         }
@@ -63,23 +63,23 @@ pub(super) fn values<'v>(
         match &path[..] {
             [.., "machine", "type"] => machine_types(spec),
             [.., "machine", "image", "name"] => {
-                names(spec.machine_images.iter().map(|of| *of.name))
+                names(spec.machine_images.iter().map(|image| *image.name))
             }
             [.., "machine", "image", "version"] => versions(view, item, place, profile),
             ["spec", "kubernetes", "version"] | [.., "workers", "kubernetes", "version"] => {
                 by_stage(view, spec.kubernetes_versions.iter().collect())
             }
-            ["spec", "region"] => names(spec.regions.iter().map(|of| *of.name)),
+            ["spec", "region"] => names(spec.regions.iter().map(|region| *region.name)),
             [.., "workers", "zones"] => {
                 let region = text(item, item.object.node, &["spec", "region"]);
-                let regions = spec.regions.iter().filter(|of| Some(*of.name) == region);
-                names(regions.flat_map(|of| of.zones.iter().map(|zone| *zone.name)))
+                let regions = spec.regions.iter().filter(|entry| Some(*entry.name) == region);
+                names(regions.flat_map(|entry| entry.zones.iter().map(|zone| *zone.name)))
             }
             [.., "volume", "type"] => names(
                 spec.volume_types
                     .iter()
-                    .filter(|of| *of.usable != Some(false))
-                    .map(|of| *of.name),
+                    .filter(|volume| *volume.usable != Some(false))
+                    .map(|volume| *volume.name),
             ),
             _ => Vec::new(),
         }
@@ -104,14 +104,14 @@ fn profiles(view: &View<'_>, item: &Item<'_>, place: &Place<'_>) -> Vec<Named> {
             None => None,
         })
         .unwrap_or("CloudProfile");
-    let fits = |of: &&Item<'_>| {
-        of.object.kind.as_str() == kind
-            && (!of.object.kind.namespaced()
-                || *of.object.meta.namespace == *item.object.meta.namespace)
+    let fits = |profile: &&Item<'_>| {
+        profile.object.kind.as_str() == kind
+            && (!profile.object.kind.namespaced()
+                || *profile.object.meta.namespace == *item.object.meta.namespace)
     };
     let mut all: Vec<Named> = Vec::new();
-    for of in view.all().filter(fits) {
-        let (name, file) = (*of.object.meta.name, of.source.name().to_owned());
+    for profile in view.all().filter(fits) {
+        let (name, file) = (*profile.object.meta.name, profile.source.name().to_owned());
         match all.iter_mut().find(|(known, _)| known == name) {
             Some((_, Some(files))) => *files += &format!(", {file}"),
             _ => all.push((name.to_owned(), Some(file))),
@@ -124,36 +124,35 @@ fn machine_types(spec: &CloudProfile<'_>) -> Vec<Named> {
     let usable = spec
         .machine_types
         .iter()
-        .filter(|of| *of.usable != Some(false));
+        .filter(|machine| *machine.usable != Some(false));
     usable
-        .map(|of| {
-            let text = |of: Option<&crate::base::model::quantity::Quantity>| {
-                of.map_or_else(String::new, ToString::to_string)
+        .map(|machine| {
+            let text = |amount: Option<&crate::base::model::quantity::Quantity>| { amount.map_or_else(String::new, ToString::to_string)
             };
             let detail = format!(
                 "cpu {}, memory {}",
-                text(of.cpu.value.as_ref()),
-                text(of.memory.value.as_ref())
+                text(machine.cpu.value.as_ref()),
+                text(machine.memory.value.as_ref())
             );
-            ((*of.name).to_owned(), Some(detail))
+            ((*machine.name).to_owned(), Some(detail))
         })
         .collect()
 }
 
-/// Versions that are not expired: supported ones first, else in the order that they come in.
+/// The unexpired versions, with supported ones first.
 fn by_stage(view: &View<'_>, versions: Vec<&ExpirableVersion<'_>>) -> Vec<Named> {
     let now = view.settings.now;
     let mut all: Vec<&ExpirableVersion<'_>> = versions;
-    all.retain(|of| of.classification_at(now) != Classification::Expired);
-    all.sort_by_key(|of| of.classification_at(now) != Classification::Supported);
-    let named = |of: &&ExpirableVersion<'_>| {
-        let detail = of.classification_at(now).as_str().to_owned();
-        ((*of.version).to_owned(), Some(detail))
+    all.retain(|version| version.classification_at(now) != Classification::Expired);
+    all.sort_by_key(|version| version.classification_at(now) != Classification::Supported);
+    let named = |version: &&ExpirableVersion<'_>| {
+        let detail = version.classification_at(now).as_str().to_owned();
+        ((*version.version).to_owned(), Some(detail))
     };
     all.iter().map(named).collect()
 }
 
-/// The versions of an image that a pool can have, the best first.
+/// The image versions that are compatible with a pool, best first.
 fn versions<'v>(
     view: &View<'v>,
     item: &'v Item<'v>,
@@ -164,13 +163,13 @@ fn versions<'v>(
         return Vec::new();
     };
     let (tree, mut levels) = (&item.document.tree, place.around.iter());
-    let machine = levels.find(|level| level.field.is_some_and(|of| of.field.name == "machine"));
+    let machine = levels.find(|level| level.field.is_some_and(|known| known.field.name == "machine"));
     let Some(machine) = machine.map(|level| level.node) else {
         return Vec::new();
     };
     let span = tree.span(machine);
-    let is_here = |of: &Worker<'_>| {
-        let at = of.machine_type.span.start;
+    let is_here = |pool: &Worker<'_>| {
+        let at = pool.machine_type.span.start;
         span.start <= at && at < span.end
     };
     let image = text(item, machine, &["image", "name"]).unwrap_or_default();
@@ -180,11 +179,11 @@ fn versions<'v>(
     let Some(image) = prepared.offer.image(image) else {
         return Vec::new();
     };
-    // The server has filled in its architecture.
+    // Use the defaulted pool, which has an architecture.
     let workers = shoot.workers.iter().zip(stored.workers.iter());
     let worker = workers
         .filter(|(written, _)| is_here(written))
-        .map(|(_, of)| of)
+        .map(|(_, defaulted)| defaulted)
         .next();
     let listed = |version: &str| {
         let at = matcher
@@ -199,7 +198,7 @@ fn versions<'v>(
     by_stage(view, fitting.into_iter().filter_map(listed).collect())
 }
 
-/// The text at a path below a map.
+/// The string at a path below a map.
 fn text<'t>(item: &'t Item<'_>, map: crate::base::yaml::NodeId, path: &[&str]) -> Option<&'t str> {
     let tree = &item.document.tree;
     let mut steps = path.iter();
@@ -210,12 +209,12 @@ fn text<'t>(item: &'t Item<'_>, map: crate::base::yaml::NodeId, path: &[&str]) -
     }
 }
 
-/// Whether a place is a map of capabilities: under `capabilities`, or a flavor of the core part.
+/// Whether the cursor is in `capabilities` or in a flavor under `spec.machineImages`.
 fn is_capabilities(place: &Place<'_>) -> bool {
     matches!(place.shape, Some(Shape::Map(_)))
         && place.around.iter().rev().take(2).any(|level| {
             level
                 .field
-                .is_some_and(|of| matches!(of.field.name, "capabilities" | "capabilityFlavors"))
+                .is_some_and(|known| matches!(known.field.name, "capabilities" | "capabilityFlavors"))
         })
 }

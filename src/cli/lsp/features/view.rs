@@ -1,39 +1,36 @@
-//! An open text among the texts of its folder.
+//! The analysis of an open document and its workspace folder, built for each request.
 
 use super::{Encoding, Positions};
+use crate::analysis::{Manifests, Snapshot};
 use crate::analysis::landscape::{Body, Input, Item, Landscape, ReadFile, read};
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::referred::Referred;
 use crate::analysis::resolution::usable::Usable;
-use crate::analysis::uses::{Uses, collect_in_full};
+use crate::analysis::uses::{Uses};
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::{FileId, Sources};
 
-/// An open text, and what its objects refer to.
+/// An open document with its references resolved.
 pub struct View<'v> {
-    /// The open text.
+    /// The open document.
     pub file: &'v ReadFile<'v>,
-    /// All texts: first those of the folder, then those that only give context.
+    /// The folder's files, followed by the context files.
     pub(super) files: &'v [ReadFile<'v>],
-    /// How many belong to the folder.
+    /// The number of files that belong to the folder.
     pub(super) own: usize,
-    /// Positions in it.
+    /// Converts positions in the document.
     pub positions: Positions<'v>,
-    /// Its objects.
+    /// The objects in the document.
     pub items: Vec<&'v Item<'v>>,
-    /// All texts.
+    /// All source files.
     pub sources: &'v Sources,
     /// The settings of the folder.
     pub settings: &'v Settings,
     /// The unit of columns.
     pub encoding: Encoding,
-    landscapes: [&'v Landscape<'v>; 2],
-    parents: &'v Parents<'v>,
-    referred: &'v Referred<'v>,
+    pub(super) snapshot: &'v Snapshot<'v>,
 }
 
-/// Answers about an open text. `inputs`: the texts of its folder, and those that only give context.
+/// Analyses a document and passes the result to a callback. `inputs` is `[folder, context]`.
 pub fn view<T>(
     sources: &Sources,
     inputs: [&[Input]; 2],
@@ -43,21 +40,15 @@ pub fn view<T>(
     answer: impl FnOnce(&View<'_>) -> T,
 ) -> Option<T> {
     let files = read(sources, &inputs.concat());
-    let (own, around) = files.split_at(inputs[0].len());
-    let [landscape, around] =
-        [own, around].map(|files| Landscape::with_preview(files, settings.preview));
-    let (parents, stored) = (
-        Parents::new(&landscape, &around, &settings.provider_rules),
-        Landscape::default(),
-    );
-    let referred = Referred::new(&landscape, &around, &stored, &parents, sources);
-    let referred = referred.with(settings.preview);
+    let (own, context) = files.split_at(inputs[0].len());
+    let manifests = Manifests::with_preview(own, context, settings.preview);
+let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let view = View {
         file: files.iter().find(|read| read.file == file)?,
         files: &files,
         own: inputs[0].len(),
         positions: Positions::new(sources.get(file), encoding),
-        items: landscape
+        items: snapshot.input
             .all()
             .into_iter()
             .filter(|item| item.file == file)
@@ -65,14 +56,12 @@ pub fn view<T>(
         sources,
         settings,
         encoding,
-        landscapes: [&landscape, &around],
-        parents: &parents,
-        referred: &referred,
+        snapshot: &snapshot,
     };
     Some(answer(&view))
 }
 
-/// Whether the open text has Shoots.
+/// Whether the document contains a Shoot.
 #[must_use]
 pub fn has_shoots(view: &View<'_>) -> bool {
     let mut all = view.items.iter();
@@ -80,35 +69,31 @@ pub fn has_shoots(view: &View<'_>) -> bool {
 }
 
 impl<'v> View<'v> {
-    /// Asks the profile that an object is or, for a Shoot, refers to.
+    /// Calls a function with an object's effective profile, unless that is missing or ambiguous.
     pub(super) fn with_profile<T>(
         &self,
         item: &'v Item<'v>,
-        ask: impl FnOnce(&Usable<'v>) -> T,
+        query: impl FnOnce(&Usable<'v>) -> T,
     ) -> Option<T> {
         if matches!(item.body, Body::Shoot(_)) {
-            let (_, profile) = self.referred.of(item)?;
-            return profile.as_ref().ok().map(ask);
-        }
-        let usable = Usable::new(item, self.parents, self.sources)?.ok()?;
-        Some(ask(&usable))
+            return self.snapshot.profile_for(item).ok().map(query); }
+self.snapshot.require_unambiguous(item).ok()?;
+// The snapshot's copy has preview capabilities, which must not be suggested in a profile.
+        let usable = Usable::new(item, self.snapshot.parents(), self.sources)?.ok()?;
+        Some(query(&usable))
     }
 
-    /// Who uses what, as `cpcap uses` says it.
+    /// The users of all profile entries, as in `cpcap uses`.
     pub(super) fn uses(&self) -> Uses<'v> {
-        let [own, around] = self.landscapes;
-        let mut uses = collect_in_full(own, around, self.sources, self.settings.now);
-        uses.mark_strays(self.sources);
-        uses
-    }
+        self.snapshot.uses(self.settings.now) }
 
-    /// A profile before the server filled anything in.
-    pub(super) fn written(&self, profile: &Usable<'v>) -> CloudProfile<'v> {
-        profile.written(self.parents, self.sources)
+    /// A profile's merged spec before defaulting.
+    pub(super) fn written<'p>(&'p self, profile: &Usable<'p>) -> CloudProfile<'p> {
+        profile.written(self.snapshot.parents(), self.sources)
     }
 
     /// All objects of the folder and its context.
     pub(super) fn all(&self) -> impl Iterator<Item = &'v Item<'v>> {
-        self.landscapes.into_iter().flat_map(Landscape::all)
+        [self.snapshot.input, self.snapshot.context].into_iter().flat_map(Landscape::all)
     }
 }
