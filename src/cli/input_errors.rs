@@ -81,7 +81,7 @@ pub(super) fn of_nothing(landscape: &Landscape<'_>, io: &mut Io<'_>) {
 pub(super) fn of_unread_users(users: &[UnreadUser], sources: &Sources, io: &mut Io<'_>) {
     for user in users {
         io.complain(&format!(
-            "{}: cannot determine whether the update of {} affects this object: {}",
+            "{}: the update of {} may affect this object: {}",
             sources.place_of(user.place),
             user.profile,
             user.what,
@@ -183,15 +183,4 @@ pub(super) fn print_decoding_errors(
         io.complain(&format!("{name}: {more}{partial}{}", lint_hint(name)));
     }
     findings.iter().map(|finding| finding.place.file).collect()
-}
-
-pub(super) const UNREADABLE: &str = "cannot parse this document";
-
-pub(super) fn of_broken(files: &[&ReadFile<'_>], _: &str, sources: &Sources, io: &mut Io<'_>) {
-    print_syntax_problems(files, sources, io);
-}
-
-pub(super) fn of_lost(files: &[&ReadFile<'_>], _: &Sources, _: &mut Io<'_>) -> bool {
-    let mut problems = files.iter().flat_map(|file| file.syntax_problems());
-    problems.any(|problem| matches!(problem, Uncertainty::MissingSeparator { .. }))
 }

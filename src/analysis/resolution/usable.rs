@@ -375,17 +375,15 @@ impl fmt::Display for NoParent<'_> {
         let name = self.item.object.qualified();
         write!(f, "NamespacedCloudProfile `{name}` cannot be merged: ")?;
         if unsettled(self.item, &self.item.unread, &["spec.parent"]).is_some() {
-            return f.write_str("cpcap could not read spec.parent; `cpcap lint` says why");
+            return f.write_str("spec.parent is unreadable; run `cpcap lint` for details");
         }
         if self.parent.is_empty() {
-            f.write_str("it names no parent")?;
-        } else {
-            write!(
-                f,
-                "its parent CloudProfile `{}` is not among the files",
-                self.parent
-            )?;
+            return f.write_str("`spec.parent.name` is missing");
         }
-        f.write_str("; give its file with --with")
+        write!(
+            f,
+            "its parent CloudProfile `{}` is not in the input; add its file with --with",
+            self.parent
+        )
     }
 }

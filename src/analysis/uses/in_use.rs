@@ -160,6 +160,14 @@ pub fn asks_shoots(old: &CloudProfile<'_>, new: &CloudProfile<'_>, vocabulary: b
     Change::new(old, new, vocabulary).asks_shoots()
 }
 
+/// The Kubernetes versions that an update removes, with their locations in the stored object.
+pub(super) fn removed_kubernetes_versions<'a>(
+    old: &CloudProfile<'a>,
+    new: &CloudProfile<'a>,
+) -> BTreeMap<&'a str, Span> {
+    Change::new(old, new, false).kubernetes
+}
+
 /// Decides whether Shoots really lose a removed entry, or still get it from a parent or child.
 struct Goes<'g> {
     kubernetes: &'g dyn Fn(&str) -> bool,

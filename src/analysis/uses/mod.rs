@@ -8,6 +8,7 @@ mod keys;
 mod queries;
 pub mod stored;
 pub mod strays;
+pub(crate) mod unchecked;
 
 use std::collections::{HashMap, HashSet};
 

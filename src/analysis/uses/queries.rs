@@ -9,7 +9,7 @@ use crate::analysis::resolution::usable::Usable;
 use crate::analysis::uses::hidden::{self, Asked};
 use crate::analysis::uses::in_use::{self, InUse};
 use crate::analysis::uses::stored::InFull;
-use crate::analysis::uses::{Key, ProfileUses, User, What, strays};
+use crate::analysis::uses::{Key, ProfileUses, User, strays};
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
@@ -34,16 +34,8 @@ impl<'a> Snapshot<'a> {
         for (user, path) in self.unreadable_users(profile.item, &Asked::of(key.what)) {
             possible.push(Uncertainty::UnreadableField(user, path));
         }
-        // A missing NamespacedCloudProfile may override any version, which blocks its removal. Its
-        // machine types are its own, so only the worker pools matter for those.
-        let may_use = |shoot: &&Item<'_>| {
-            key.what != What::MachineType
-                || shoot.shoot().is_some_and(|shoot| {
-                    shoot
-                        .workers
-                        .iter()
-                        .any(|pool| *pool.machine_type == key.name)
-                })
+        let may_use = |shoot: &&'a Item<'a>| {
+            strays::may_be_overridden(key.what) || strays::requested_entries(shoot).contains(&key)
         };
         let orphans = self.orphaned_shoots(profile.item).into_iter();
         possible.extend(orphans.filter(may_use).map(Uncertainty::MissingProfile));

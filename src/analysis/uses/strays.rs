@@ -1,14 +1,13 @@
 //! Shoots whose NamespacedCloudProfile is missing. Its parent is unknown, so they count as possible
 //! users of any nearby CloudProfile.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 
 use crate::analysis::landscape::{Body, Item};
 use crate::analysis::resolution::references::{Profiles, nearest_file, shoots_near};
 use crate::analysis::uses::keys::references;
-use crate::analysis::uses::{Entry, Key, Presence, ProfileUses, Uses, What, in_use};
+use crate::analysis::uses::{Key, Presence, ProfileUses, Uses, What};
 use crate::base::model::object::ObjectKind;
-use crate::base::model::shoot::Worker;
 use crate::base::source::{FileId, Sources};
 
 /// The orphaned Shoots in a profile's landscape that have its provider type and are not being
@@ -57,72 +56,22 @@ fn provider_type<'a>(shoot: &Item<'a>) -> &'a str {
     }
 }
 
-/// The distinct entries and partial versions that a group of Shoots requests.
-#[derive(Default)]
-struct Asks<'a> {
-    named: BTreeSet<Key<'a>>,
-    /// The Kubernetes versions of Shoots with a partial or omitted version.
-    kubernetes: BTreeSet<&'a str>,
-    /// The image names and versions of those Shoots' pools.
-    images: BTreeSet<(&'a str, &'a str)>,
+/// Whether a missing NamespacedCloudProfile may override this kind of entry, which would block its
+/// removal from the parent. Machine and volume types matter only if a worker pool uses them.
+pub(super) fn may_be_overridden(kind: What) -> bool {
+    !matches!(kind, What::MachineType | What::VolumeType)
 }
 
-impl<'a> Asks<'a> {
-    fn add(&mut self, item: &Item<'a>) {
-        let Some(shoot) = item.shoot() else {
-            return;
-        };
-        let named = references(item, &shoot).into_iter();
-        self.named.extend(named.map(|(key, ..)| key));
-        if in_use::names_all(&shoot) {
-            return;
-        }
-        self.kubernetes.insert(*shoot.kubernetes_version);
-        let own = shoot.workers.iter().filter_map(Worker::kubernetes_version);
-        let own = own.map(|version| *version);
-        self.kubernetes.extend(own.filter(|own| !own.is_empty()));
-        self.images.extend(shoot.workers.iter().map(|worker| {
-            worker.image.map_or(("", ""), |image| {
-                (*image.name, image.version.unwrap_or_default())
-            })
-        }));
-    }
-
-    fn take(&mut self, other: &Self) {
-        self.named.extend(&other.named);
-        self.kubernetes.extend(&other.kubernetes);
-        self.images.extend(&other.images);
-    }
-
-    fn concern(&self, entry: &Entry<'a>, profile: &ProfileUses<'a>) -> bool {
-        let Key { what, image, name } = entry.key;
-        let may_be_given = |requested: &(&'a str, &'a str)| {
-            let (requested_image, written) = *requested;
-            let lists = profile.lists(Key {
-                name: written,
-                ..entry.key
-            });
-            (requested_image.is_empty() || requested_image == image)
-                && !lists
-                && in_use::leaves_open(written, name)
-        };
-        let is_open = || match what {
-            What::KubernetesVersion => {
-                let mut all = self.kubernetes.iter();
-                all.any(|written| in_use::leaves_open(written, name))
-            }
-            What::ImageVersion => self.images.iter().any(may_be_given),
-            What::MachineImage => self.images.iter().any(|(image, _)| image.is_empty()),
-            What::MachineType | What::VolumeType => false,
-        };
-        self.named.contains(&entry.key) || !entry.is_preview && is_open()
-    }
+/// The entries that a Shoot references.
+pub(super) fn requested_entries<'a>(item: &Item<'a>) -> Vec<Key<'a>> {
+    let keys = item.shoot().map(|shoot| references(item, &shoot));
+    keys.into_iter().flatten().map(|(key, ..)| key).collect()
 }
 
 impl<'a> Uses<'a> {
     /// Marks the entries that Shoots with a missing NamespacedCloudProfile may use.
     pub fn mark_strays(&mut self, sources: &Sources) {
-        let mut groups: BTreeMap<(FileId, &'a str), Asks<'a>> = BTreeMap::new();
+        let mut groups: BTreeMap<(FileId, &'a str), HashSet<Key<'a>>> = BTreeMap::new();
         let kind = ObjectKind::NamespacedCloudProfile.as_str();
         let orphans = self
             .dangling
@@ -131,7 +80,7 @@ impl<'a> Uses<'a> {
         let orphans = orphans.map(|reference| reference.item);
         for shoot in orphans.filter(|shoot| !shoot.object.meta.is_deleted()) {
             let group = groups.entry((shoot.home, provider_type(shoot)));
-            group.or_default().add(shoot);
+            group.or_default().extend(requested_entries(shoot));
         }
         if groups.is_empty() {
             return;
@@ -145,21 +94,17 @@ impl<'a> Uses<'a> {
             let namesakes = all.iter().filter(|other| other.key() == item.key());
             let homes: Vec<FileId> = namesakes.map(|other| other.home).collect();
             let is_near = |home| nearest_file(home, &homes, sources) == Some(item.home);
-            let mut requested = Asks::default();
+            let mut requested: HashSet<Key<'a>> = HashSet::new();
             for ((home, provider_type), group) in &groups {
                 if may_have_type(item, provider_type) && is_near(*home) {
                     profile.may_have_child = true;
-                    requested.take(group);
+                    requested.extend(group);
                 }
             }
-            let entries = profile.entries.iter().enumerate();
-            let open = entries.filter(|(_, entry)| {
-                entry.presence == Presence::Listed && requested.concern(entry, profile)
-            });
-            let open: Vec<usize> = open.map(|(at, _)| at).collect();
-            for at in open {
-                if let Some(entry) = profile.entries.get_mut(at) {
-                    entry.may_be_used_by_child = true;
+            if profile.may_have_child {
+                for entry in &mut profile.entries {
+                    entry.may_be_used_by_child = entry.presence == Presence::Listed
+                        && (may_be_overridden(entry.key.what) || requested.contains(&entry.key));
                 }
             }
         }

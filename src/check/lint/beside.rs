@@ -78,7 +78,7 @@ pub(super) fn unread_users<'a>(snapshot: &Snapshot<'a>, pairs: &Stored<'a>) -> V
             found.push(UnreadUser {
                 place: hidden::place(user, &path),
                 what: format!(
-                    "no file tells {} of {}",
+                    "cannot determine {} of {}",
                     hidden::untold(user, &path),
                     messages::object(user)
                 ),
@@ -102,7 +102,7 @@ pub(super) fn unread_users<'a>(snapshot: &Snapshot<'a>, pairs: &Stored<'a>) -> V
             .filter_map(Uncertainty::place)
             .map(|place| UnreadUser {
                 place,
-                what: "what stands here cannot be read".to_owned(),
+                what: "the document is unreadable".to_owned(),
                 profile: messages::object(first),
             }),
     );

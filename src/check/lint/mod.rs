@@ -280,7 +280,11 @@ fn check_snapshot<'a>(
         partial.extend(batch.partial);
     }
 
-    Judged { findings, partial }
+    Judged {
+        findings,
+        partial,
+        possible_users: run.references.possible_users.clone(),
+    }
 }
 
 /// Filters, sorts and counts the findings.
@@ -305,6 +309,7 @@ fn summarize<'a>(
     };
     let mut outcome = sink::finish(read, checked.findings, settings);
     outcome.unread_users = beside::unread_users(snapshot, pairs);
+    outcome.unread_users.extend(checked.possible_users);
     outcome.ambiguous = pairs.ambiguous.iter().map(Rivals::new).collect();
     outcome
 }
@@ -358,6 +363,7 @@ struct Judged {
     findings: Vec<Finding>,
     /// The documents that were only partly validated.
     partial: Vec<(FileId, usize)>,
+    possible_users: Vec<UnreadUser>,
 }
 
 /// Which sets of files may contain objects that could not be read.

@@ -210,7 +210,7 @@ pub struct FixCounts {
 pub struct UnreadUser {
     /// Its location.
     pub place: Place,
-    /// The reason, such as `cannot read spec.kubernetes.version of Shoot garden-a/web`.
+    /// The reason, such as `cannot determine spec.kubernetes.version of Shoot garden-a/web`.
     pub what: String,
     /// The updated profile, such as `CloudProfile aws`.
     pub profile: String,

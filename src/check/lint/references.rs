@@ -1,20 +1,27 @@
 //! Runs the rules for profile updates that conflict with existing users.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
-use crate::analysis::Snapshot;
 use crate::analysis::landscape::pairing::{Standing, Stored};
 use crate::analysis::landscape::{Item, Landscape};
 use crate::analysis::resolution::tied::Ties;
-use crate::analysis::uses::in_use::InUse;
+use crate::analysis::uses::hidden::is_clear;
+use crate::analysis::uses::in_use::{InUse, asks_shoots};
+use crate::analysis::uses::{ProfileUses, unchecked};
+use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::check::lint::{UnreadUser, describe_uncertainty};
 use crate::check::rules::{self, Check, ReferencesView};
 
 /// The conflicts of all updated profiles.
 #[derive(Default)]
 pub(super) struct References<'a> {
     by_place: ByPlace<'a>,
+    pinned_pools: ByPlace<'a>,
+    /// The Shoots that may use a removed entry through a missing profile or a partial version.
+    pub(super) possible_users: Vec<UnreadUser>,
 }
 
 impl<'a> References<'a> {
@@ -38,7 +45,8 @@ impl<'a> References<'a> {
             &settings.provider_rules,
         );
         let stored_profile = |profile: &'a Item<'a>| pairs.of(profile).unwrap_or(profile);
-        let mut by_place = BTreeMap::new();
+        let (mut by_place, mut pinned_pools) = (BTreeMap::new(), BTreeMap::new());
+        let mut possible_users = Vec::new();
         for uses in snapshot
             .uses_as_written()
             .profiles
@@ -51,6 +59,15 @@ impl<'a> References<'a> {
             let versions = before.stored_versions(uses, stored_profile, settings.now);
             let conflicts =
                 snapshot.conflicting_uses((old, uses.item), uses, &versions, settings.now);
+            if let Some(specs) = old.body.profile().zip(uses.item.body.profile()) {
+                let pools = unchecked::pinned_pools(specs.0, specs.1, uses, settings.now);
+                if !pools.is_empty() {
+                    pinned_pools.insert(uses.item.standing(), (old, pools));
+                }
+                possible_users.extend(find_possible_users(
+                    snapshot, specs, uses, &conflicts, settings,
+                ));
+            }
             if !conflicts.is_empty() {
                 by_place.insert(uses.item.standing(), (old, conflicts));
             }
@@ -58,20 +75,26 @@ impl<'a> References<'a> {
         let ties = snapshot.ties();
         if !ties.all.is_empty() {
             keep_certain(&mut by_place, ties);
+            keep_certain(&mut pinned_pools, ties);
         }
-        Self { by_place }
+        Self {
+            by_place,
+            pinned_pools,
+            possible_users,
+        }
     }
 
     pub(super) fn judge(&self, item: &'a Item<'a>, out: &mut Vec<Finding>) {
-        let (Some((stored, in_use)), Some(profile)) =
-            (self.by_place.get(&item.standing()), item.body.profile())
-        else {
+        let [conflicts, pools] =
+            [&self.by_place, &self.pinned_pools].map(|all| all.get(&item.standing()));
+        let (Some((stored, _)), Some(profile)) = (conflicts.or(pools), item.body.profile()) else {
             return;
         };
         let view = ReferencesView {
             profile,
             stored,
-            in_use,
+            in_use: conflicts.map_or(&[], |(_, conflicts)| conflicts),
+            pinned_pools: pools.map_or(&[], |(_, pools)| pools),
         };
         for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
             if let Check::References(check) = rule.check {
@@ -106,4 +129,43 @@ fn keep_certain<'a>(by_place: &mut ByPlace<'a>, ties: &Ties<'a>) {
         found.retain(|_| !open.next().unwrap_or_default());
     }
     by_place.retain(|_, (_, found)| !found.is_empty());
+}
+
+fn find_possible_users<'a>(
+    snapshot: &Snapshot<'a>,
+    (old, new): (&CloudProfile<'a>, &CloudProfile<'a>),
+    uses: &ProfileUses<'a>,
+    conflicts: &[InUse<'a>],
+    settings: &Settings,
+) -> Vec<UnreadUser> {
+    if !uses.item.unread.is_settled()
+        || !asks_shoots(old, new, !new.machine_capabilities.is_empty())
+    {
+        return Vec::new();
+    }
+    let parent = snapshot
+        .parent_of(uses.item)
+        .ok()
+        .map(|parent| &parent.profile);
+    let definite: HashSet<_> = conflicts
+        .iter()
+        .map(|conflict| std::ptr::from_ref(conflict.user))
+        .collect();
+    let mut partial = unchecked::partial_version_users((old, new), parent, uses, settings.now);
+    // Shoots with a conflict or an unreadable field are already reported.
+    partial.retain(|shoot| !definite.contains(&std::ptr::from_ref(*shoot)) && is_clear(shoot));
+    let orphans = snapshot
+        .orphaned_shoots(uses.item)
+        .into_iter()
+        .map(Uncertainty::MissingProfile);
+    orphans
+        .chain(partial.into_iter().map(Uncertainty::PartialVersion))
+        .filter_map(|reason| {
+            Some(UnreadUser {
+                place: reason.place()?,
+                what: describe_uncertainty(&reason, snapshot.sources),
+                profile: messages::object(uses.item),
+            })
+        })
+        .collect()
 }

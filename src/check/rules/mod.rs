@@ -271,6 +271,8 @@ pub struct ReferencesView<'a> {
     pub stored: &'a Item<'a>,
     /// The entries that come or go although others use them.
     pub in_use: &'a [InUse<'a>],
+    /// The worker pools whose own Kubernetes version is removed.
+    pub pinned_pools: &'a [InUse<'a>],
 }
 
 /// A CloudProfile as the server validates it.

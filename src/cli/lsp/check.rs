@@ -111,11 +111,15 @@ impl Client<'_> {
                 Message::Response(Response {
                     error: Some(error), ..
                 }) => self.faults += &format!("cpcap: {}\n", error.message),
-                Message::Notification(notification) if notification.method == notifications::LogMessage::METHOD => {
+                Message::Notification(notification)
+                    if notification.method == notifications::LogMessage::METHOD =>
+                {
                     let message = notification.params["message"].as_str().unwrap_or_default();
                     self.faults += &format!("{message}\n");
                 }
-                Message::Notification(notification) if notification.method == notifications::PublishDiagnostics::METHOD => {
+                Message::Notification(notification)
+                    if notification.method == notifications::PublishDiagnostics::METHOD =>
+                {
                     let uri = notification.params["uri"].as_str().unwrap_or_default();
                     self.published.insert(uri.to_owned());
                 }

@@ -9,8 +9,8 @@ use lsp_types::{
 };
 use serde_json::Value as Json;
 
-use crate::cli::lsp::plain_text;
 use crate::cli::lsp::features::{self, Encoding};
+use crate::cli::lsp::plain_text;
 
 /// The client capabilities that the server adapts to.
 #[derive(Clone, Copy, Debug, Default)]
@@ -33,10 +33,10 @@ pub(super) struct Abilities {
     pub watches_anywhere: bool,
     /// Supports snippet completions.
     pub snippets: bool,
-/// Prefers plain text to Markdown in hovers.
-pub plain_hovers: bool,
-/// Prefers plain text to Markdown in completion documentation.
-pub plain_documentation: bool,
+    /// Prefers plain text to Markdown in hovers.
+    pub plain_hovers: bool,
+    /// Prefers plain text to Markdown in completion documentation.
+    pub plain_documentation: bool,
     /// Supports `window/showDocument`.
     pub shows_documents: bool,
     /// Supports `workspace/configuration`.
@@ -80,9 +80,14 @@ impl Abilities {
                 .and_then(|text| text.completion.as_ref()?.completion_item.as_ref())
                 .and_then(|item| item.snippet_support)
                 .unwrap_or_default(),
-            plain_hovers: plain_text::is_preferred(text.and_then(|text| text.hover.as_ref()?.content_format.as_deref())),
-plain_documentation: plain_text::is_preferred(text.and_then(|text| text.completion.as_ref()?.completion_item.as_ref()).and_then(|item| item.documentation_format.as_deref())),
-shows_documents: client
+            plain_hovers: plain_text::is_preferred(
+                text.and_then(|text| text.hover.as_ref()?.content_format.as_deref()),
+            ),
+            plain_documentation: plain_text::is_preferred(
+                text.and_then(|text| text.completion.as_ref()?.completion_item.as_ref())
+                    .and_then(|item| item.documentation_format.as_deref()),
+            ),
+            shows_documents: client
                 .window
                 .as_ref()
                 .and_then(|window| window.show_document.as_ref())

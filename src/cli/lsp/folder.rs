@@ -138,7 +138,12 @@ impl Folder {
 
     /// Recomputes the settings after files were added or removed.
     fn settle(&mut self, environment: World<'_>) {
-        let all: Vec<Input> = self.inputs.iter().chain(&self.context_inputs).copied().collect();
+        let all: Vec<Input> = self
+            .inputs
+            .iter()
+            .chain(&self.context_inputs)
+            .copied()
+            .collect();
         let (chosen, found) = (&environment.args.settings, self.found.as_ref());
         let place = (self.root.as_path(), (environment.clock)());
         let texts = (&all[..], &self.sources);
@@ -272,7 +277,13 @@ impl Folder {
     /// Lints all files.
     pub fn judged_whole(&self, now: Time) -> Outcome {
         let settings = self.settings_at(now);
-        lint_among(&self.sources, &self.inputs, &self.context_inputs, &[], &settings)
+        lint_among(
+            &self.sources,
+            &self.inputs,
+            &self.context_inputs,
+            &[],
+            &settings,
+        )
     }
 
     /// The folder's files.

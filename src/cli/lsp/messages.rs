@@ -27,12 +27,21 @@ pub(super) enum Received {
 }
 
 #[derive(Debug)]
-enum HeaderError { MissingLength, InvalidLength(String), TooLong(u64) }
+enum HeaderError {
+    MissingLength,
+    InvalidLength(String),
+    TooLong(u64),
+}
 
-impl fmt::Display for HeaderError { fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result { match self {
-Self::MissingLength => f.write_str("missing Content-Length header"),
-Self::InvalidLength(value) => write!(f, "invalid Content-Length {value:?}"),
-Self::TooLong(length) => write!(f, "{length} bytes exceed the limit of {LONGEST}"), } } }
+impl fmt::Display for HeaderError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::MissingLength => f.write_str("missing Content-Length header"),
+            Self::InvalidLength(value) => write!(f, "invalid Content-Length {value:?}"),
+            Self::TooLong(length) => write!(f, "{length} bytes exceed the limit of {LONGEST}"),
+        }
+    }
+}
 
 impl Received {
     /// Whether this message cancels the given request.
@@ -100,9 +109,7 @@ fn header(from: &mut impl BufRead) -> io::Result<Option<Result<u64, HeaderError>
             .to_ascii_lowercase();
         line.clear();
         if text.is_empty() && !is_empty {
-            return Ok(Some(
-                length.unwrap_or(Err(HeaderError::MissingLength)),
-            ));
+            return Ok(Some(length.unwrap_or(Err(HeaderError::MissingLength))));
         }
         is_empty &= text.is_empty();
         // The remainder of an overlong body may precede the header.

@@ -6,7 +6,12 @@ use lsp_types::Uri;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 /// Everything except `/` and the unreserved characters is percent-encoded.
-const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'/')
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b'~');
 
 /// The path of a `file:` URI. `None` for other schemes and, except on Windows, for other hosts.
 pub(super) fn path(uri: &Uri) -> Option<PathBuf> {
@@ -42,7 +47,10 @@ fn encode_path(path: &str, windows: bool) -> String {
     let mut path = path.to_owned();
     if windows {
         // Canonical paths have a verbatim prefix, which URIs do not use.
-        path = path.replace('\\', "/").replace("//?/UNC/", "//").replace("//?/", "");
+        path = path
+            .replace('\\', "/")
+            .replace("//?/UNC/", "//")
+            .replace("//?/", "");
     }
     let slashes = match path.as_bytes() {
         [b'/', b'/', ..] if windows => "",
@@ -58,7 +66,13 @@ mod tests {
 
     #[test]
     fn paths_round_trip() {
-        for (path, windows) in [("/a/b.yaml", false), ("/a b/ü#?%\\.yaml", false), ("/c:/x.yaml", false), ("c:/x.yaml", true), ("//wsl$/Debian/x.yaml", true)] {
+        for (path, windows) in [
+            ("/a/b.yaml", false),
+            ("/a b/ü#?%\\.yaml", false),
+            ("/c:/x.yaml", false),
+            ("c:/x.yaml", true),
+            ("//wsl$/Debian/x.yaml", true),
+        ] {
             let uri = encode_path(path, windows);
             assert_eq!(decode_uri(&uri, windows).as_deref(), Some(path), "{uri}");
         }

@@ -1,14 +1,11 @@
 //! Writes rule documentation to temporary files, because an editor can only open a URI. Not needed
 //! if the build has a documentation URL.
 
-
 use lsp_types::Uri;
 
 use crate::cli::disk;
 use crate::cli::lsp::features;
 use crate::cli::lsp::names;
-
-
 
 /// A temporary directory that is created on first use and removed on exit.
 #[derive(Default)]
@@ -29,10 +26,10 @@ impl Pages {
         }
         let path = self
             .dir
-            .as_ref()?.path()
+            .as_ref()?
+            .path()
             .join(format!("{}.md", rule.replace('/', "-")));
         disk::put(&path, page.as_bytes(), None).ok()?;
         names::uri(&path)
     }
 }
-

@@ -16,7 +16,11 @@ pub(super) fn strip_markdown(content: &mut MarkupContent) {
         if line.starts_with("```") {
             in_block = !in_block;
         } else {
-            lines.push(if in_block { line.to_owned() } else { unescape_line(line) });
+            lines.push(if in_block {
+                line.to_owned()
+            } else {
+                unescape_line(line)
+            });
         }
     }
     content.kind = MarkupKind::PlainText;
@@ -28,7 +32,8 @@ fn unescape_line(line: &str) -> String {
     let mut chars = line.chars().peekable();
     while let Some(next) = chars.next() {
         in_code ^= next == '`';
-        let escaped = chars.next_if(|after| next == '\\' && !in_code && after.is_ascii_punctuation());
+        let escaped =
+            chars.next_if(|after| next == '\\' && !in_code && after.is_ascii_punctuation());
         plain.push(escaped.unwrap_or(next));
     }
     plain

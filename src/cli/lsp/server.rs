@@ -12,15 +12,15 @@ use lsp_types::{
     DidChangeConfigurationParams, DidChangeTextDocumentParams, DidChangeWatchedFilesParams,
     DidChangeWorkspaceFoldersParams, DidCloseTextDocumentParams, DidOpenTextDocumentParams,
     DocumentHighlight, DocumentHighlightParams, DocumentLink, DocumentLinkParams,
-    DocumentSymbolParams, ExecuteCommandParams, FoldingRangeParams, GotoDefinitionParams,
-    Documentation, HoverContents, HoverParams, InlayHintParams, LogMessageParams, MessageType, PrepareRenameResponse,
-    ReferenceParams, RenameParams, SelectionRangeParams, TextDocumentPositionParams, Uri,
+    DocumentSymbolParams, Documentation, ExecuteCommandParams, FoldingRangeParams,
+    GotoDefinitionParams, HoverContents, HoverParams, InlayHintParams, LogMessageParams,
+    MessageType, PrepareRenameResponse, ReferenceParams, RenameParams, SelectionRangeParams,
+    TextDocumentPositionParams, Uri,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value as Json;
 
-use crate::cli::lsp::plain_text::strip_markdown;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::Outcome;
@@ -29,6 +29,7 @@ use crate::cli::lsp::features::{self, Names, Options};
 use crate::cli::lsp::folder::{Folder, World};
 use crate::cli::lsp::names;
 use crate::cli::lsp::pages::Pages;
+use crate::cli::lsp::plain_text::strip_markdown;
 
 /// What the main loop does after a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -179,9 +180,13 @@ impl<'a> Server<'a> {
                 }));
                 Then::Next
             }
-            Message::Notification(notification) if notification.method == notifications::Exit::METHOD => Then::End {
-                in_order: self.phase == Phase::Stopping,
-            },
+            Message::Notification(notification)
+                if notification.method == notifications::Exit::METHOD =>
+            {
+                Then::End {
+                    in_order: self.phase == Phase::Stopping,
+                }
+            }
             Message::Notification(notification) => {
                 if self.phase == Phase::Running
                     && catch_unwind(AssertUnwindSafe(|| self.hear(notification))).is_err()
@@ -249,23 +254,41 @@ impl<'a> Server<'a> {
                 }
                 Ok(Json::Null)
             }
-(Phase::Running, _) => self.handle_position_request(request), } }
+            (Phase::Running, _) => self.handle_position_request(request),
+        }
+    }
 
-fn handle_position_request(&mut self, request: Request) -> Answer { match request.method.as_str() {
+    fn handle_position_request(&mut self, request: Request) -> Answer {
+        match request.method.as_str() {
             ask::HoverRequest::METHOD => {
                 let params: HoverParams = parse_params(request.params)?;
                 let at = params.text_document_position_params;
-                let mut hover = self.at(&at, |view, byte, _| features::hover(view, byte)).flatten();
-if self.client.plain_hovers && let Some(hover) = &mut hover && let HoverContents::Markup(content) = &mut hover.contents { strip_markdown(content); }
-value(hover)
+                let mut hover = self
+                    .at(&at, |view, byte, _| features::hover(view, byte))
+                    .flatten();
+                if self.client.plain_hovers
+                    && let Some(hover) = &mut hover
+                    && let HoverContents::Markup(content) = &mut hover.contents
+                {
+                    strip_markdown(content);
+                }
+                value(hover)
             }
             ask::Completion::METHOD => {
                 let params: CompletionParams = parse_params(request.params)?;
                 let at = params.text_document_position;
                 let with_placeholders = self.client.snippets;
-                let mut items = self.at(&at, |view, byte, _| features::completions(view, byte, with_placeholders));
-for item in items.iter_mut().flatten() { if self.client.plain_documentation && let Some(Documentation::MarkupContent(content)) = &mut item.documentation { strip_markdown(content); } }
-value(items)
+                let mut items = self.at(&at, |view, byte, _| {
+                    features::completions(view, byte, with_placeholders)
+                });
+                for item in items.iter_mut().flatten() {
+                    if self.client.plain_documentation
+                        && let Some(Documentation::MarkupContent(content)) = &mut item.documentation
+                    {
+                        strip_markdown(content);
+                    }
+                }
+                value(items)
             }
             ask::GotoDefinition::METHOD => {
                 let params: GotoDefinitionParams = parse_params(request.params)?;
@@ -275,9 +298,11 @@ value(items)
             ask::References::METHOD => {
                 let params: ReferenceParams = parse_params(request.params)?;
                 let declared = params.context.include_declaration;
-                value(self.at(&params.text_document_position, |view, byte, names| {
-                    features::references(view, byte, declared, names)
-                }))
+                value(
+                    self.at(&params.text_document_position, |view, byte, names| {
+                        features::references(view, byte, declared, names)
+                    }),
+                )
             }
             ask::PrepareRenameRequest::METHOD => {
                 let at: TextDocumentPositionParams = parse_params(request.params)?;
@@ -304,9 +329,12 @@ value(items)
                 let found = found.unwrap_or_default().into_iter();
                 value(found.map(highlight).collect::<Vec<_>>())
             }
-_ => self.handle_document_request(request), } }
+            _ => self.handle_document_request(request),
+        }
+    }
 
-fn handle_document_request(&mut self, request: Request) -> Answer { match request.method.as_str() {
+    fn handle_document_request(&mut self, request: Request) -> Answer {
+        match request.method.as_str() {
             ask::DocumentSymbolRequest::METHOD => {
                 let params: DocumentSymbolParams = parse_params(request.params)?;
                 value(self.view(&params.text_document.uri, false, features::symbols))
@@ -374,17 +402,21 @@ fn handle_document_request(&mut self, request: Request) -> Answer { match reques
                 }
             }
             notifications::DidChangeTextDocument::METHOD => {
-                if let Ok(params) = parse_params::<DidChangeTextDocumentParams>(notification.params) {
+                if let Ok(params) = parse_params::<DidChangeTextDocumentParams>(notification.params)
+                {
                     self.change(params);
                 }
             }
             notifications::DidCloseTextDocument::METHOD => {
-                if let Ok(params) = parse_params::<DidCloseTextDocumentParams>(notification.params) {
+                if let Ok(params) = parse_params::<DidCloseTextDocumentParams>(notification.params)
+                {
                     self.close(&params.text_document.uri);
                 }
             }
             notifications::DidChangeWorkspaceFolders::METHOD => {
-                if let Ok(params) = parse_params::<DidChangeWorkspaceFoldersParams>(notification.params) {
+                if let Ok(params) =
+                    parse_params::<DidChangeWorkspaceFoldersParams>(notification.params)
+                {
                     let gone: Vec<PathBuf> = paths(&params.event.removed);
                     let kept = self.folders.iter().filter(|folder| folder.searched);
                     let kept = kept.map(|folder| folder.root.clone());
@@ -405,7 +437,9 @@ fn handle_document_request(&mut self, request: Request) -> Answer { match reques
             notifications::DidChangeConfiguration::METHOD => {
                 if self.client.configures {
                     self.ask_settings();
-                } else if let Ok(params) = parse_params::<DidChangeConfigurationParams>(notification.params) {
+                } else if let Ok(params) =
+                    parse_params::<DidChangeConfigurationParams>(notification.params)
+                {
                     self.configure(&params.settings);
                 }
                 self.stale = true;
@@ -452,7 +486,11 @@ fn handle_document_request(&mut self, request: Request) -> Answer { match reques
     pub(super) fn add_folder(&mut self, path: &Path, searched: bool) -> usize {
         let (folder, warnings) = Folder::read(path, searched, self.environment);
         // Do not repeat the same warnings on every reload.
-        if self.warnings.insert(path.to_owned(), warnings.clone()).as_ref() != Some(&warnings)
+        if self
+            .warnings
+            .insert(path.to_owned(), warnings.clone())
+            .as_ref()
+            != Some(&warnings)
             && !warnings.is_empty()
         {
             self.log(MessageType::WARNING, warnings.trim_end());

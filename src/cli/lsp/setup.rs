@@ -35,9 +35,14 @@ impl Server<'_> {
             (Some(folders), _) => folders.into_iter().map(|folder| folder.uri).collect(),
             (None, root) => root.into_iter().collect(),
         };
-        for root in &roots { if let Some(path) = names::path(root) { self.add_folder(&path, true); } else {
-let message = format!("cannot read {}: not a local folder", root.as_str());
-self.log(MessageType::WARNING, &message); } }
+        for root in &roots {
+            if let Some(path) = names::path(root) {
+                self.add_folder(&path, true);
+            } else {
+                let message = format!("cannot read {}: not a local folder", root.as_str());
+                self.log(MessageType::WARNING, &message);
+            }
+        }
         json!({
             "capabilities": self.client.answered(),
             "serverInfo": {"name": "cpcap", "version": env!("CARGO_PKG_VERSION")},
@@ -83,7 +88,8 @@ self.log(MessageType::WARNING, &message); } }
             // An open buffer takes precedence over the file.
             let is_open = |document: &Open| document.copies.contains(&(at, file));
             let is_open = self.open.values().any(is_open);
-            if !folder.is_saved(file) || !(is_open || folder.is_same(file, &path, self.environment)) {
+            if !folder.is_saved(file) || !(is_open || folder.is_same(file, &path, self.environment))
+            {
                 return false;
             }
             known = true;

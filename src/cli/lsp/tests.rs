@@ -68,10 +68,14 @@ impl<'a> TestClient<'a> {
             params,
         });
         self.server.take(message, |_| false);
-        let answer = self.server.outgoing().into_iter().find_map(|message| match message {
-            Message::Response(response) => Some(response),
-            Message::Request(_) | Message::Notification(_) => None,
-        });
+        let answer = self
+            .server
+            .outgoing()
+            .into_iter()
+            .find_map(|message| match message {
+                Message::Response(response) => Some(response),
+                Message::Request(_) | Message::Notification(_) => None,
+            });
         answer.expect("an answer")
     }
 
@@ -453,7 +457,10 @@ fn a_panic_fails_only_one_request() {
         editor.server.tell();
         let warnings = editor.server.outgoing();
         let logs = |message: &Message| matches!(message, Message::Notification(message) if message.method == "window/logMessage");
-        assert!(!warnings.is_empty() && warnings.iter().all(logs), "{warnings:?}");
+        assert!(
+            !warnings.is_empty() && warnings.iter().all(logs),
+            "{warnings:?}"
+        );
         // A document that fails to load must not affect the others.
         editor.open("untitled:b", PROFILE);
         editor.tell("workspace/didChangeWatchedFiles", json!({"changes": []}));

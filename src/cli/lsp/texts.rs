@@ -194,7 +194,11 @@ impl Server<'_> {
                     let found = self.diagnostics(open);
                     (open.uri.clone(), Some(open.version), found)
                 };
-                self.open.values().filter(in_folder).map(published).collect::<Vec<_>>()
+                self.open
+                    .values()
+                    .filter(in_folder)
+                    .map(published)
+                    .collect::<Vec<_>>()
             }));
             match published {
                 Ok(published) => all.extend(published),

@@ -20,15 +20,15 @@ pub enum NotWritten {
 impl fmt::Display for NotWritten {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::InList => {
-                "is an item of a list: put it into its own document to have it filled in"
-            }
+            Self::InList => "is part of a List; move it to its own document to write its defaults",
             Self::Entangled => {
-                "cannot be filled in because other text would change too, such as an aliased value"
+                "cannot be edited without changing other values, for example through a YAML alias"
             }
         })
     }
 }
+
+impl std::error::Error for NotWritten {}
 
 impl ShootView<'_> {
     /// The Shoot's manifest with the defaults added and its formatting preserved.

@@ -6,6 +6,7 @@ pub(crate) mod landscape_scope;
 pub(crate) mod landscapes;
 pub(crate) mod partial_versions;
 pub(crate) mod possible_users;
+mod uncertainty;
 pub(crate) mod unreadable_artifacts;
 pub(crate) mod unreadable_values;
 pub(crate) mod users;

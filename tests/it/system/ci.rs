@@ -177,7 +177,8 @@ fn other_lines_of_the_page_run() {
     );
     // Other tools.
     let settings: Value =
-        serde_json::from_str(&shown(&file("docs/guide/editors.md"))[".vscode/settings.json"]).unwrap();
+        serde_json::from_str(&shown(&file("docs/guide/editors.md"))[".vscode/settings.json"])
+            .unwrap();
     assert!(settings["yaml.schemas"].is_object());
 }
 

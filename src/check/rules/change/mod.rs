@@ -14,6 +14,7 @@ mod limit_below_nodes;
 mod lowered_node_limit;
 mod machine_type_in_use;
 mod made_unavailable;
+mod pool_version_in_use;
 pub(crate) mod rejected_on_reapply;
 mod removed_in_use;
 pub(crate) mod repeated_merge_key;
@@ -30,6 +31,7 @@ pub static RULES: &[&Rule] = &[
     &lowered_node_limit::RULE,
     &made_unavailable::RULE,
     &removed_in_use::RULE,
+    &pool_version_in_use::RULE,
     &claimed_image::RULE,
     &limit_below_nodes::RULE,
     &machine_type_in_use::RULE,
@@ -61,6 +63,7 @@ pub(super) static ROLES: &[(Role, &[&Rule])] = &[
             &lowered_node_limit::RULE,
             &made_unavailable::RULE,
             &removed_in_use::RULE,
+            &pool_version_in_use::RULE,
             &claimed_image::RULE,
             &limit_below_nodes::RULE,
             &dropped_vocabulary::RULE,

@@ -137,7 +137,8 @@ pub fn actions(
 fn once(all: Vec<CodeAction>) -> Vec<CodeAction> {
     let mut found: Vec<CodeAction> = Vec::new();
     for action in all {
-        let same = |other: &&mut CodeAction| other.title == action.title && other.edit == action.edit;
+        let same =
+            |other: &&mut CodeAction| other.title == action.title && other.edit == action.edit;
         match found.iter_mut().find(same) {
             Some(known) => {
                 let diagnostics = known.diagnostics.get_or_insert_default();
@@ -198,7 +199,10 @@ fn expirations(view: &View<'_>, span: Span) -> Vec<(String, String)> {
         });
         let images = profile.machine_images.iter().flat_map(|image| {
             let key = (What::ImageVersion, *image.name);
-            image.versions.iter().map(move |version| (key, &version.expirable))
+            image
+                .versions
+                .iter()
+                .map(move |version| (key, &version.expirable))
         });
         for ((what, image), version) in kubernetes.chain(images) {
             let own = version.node.map(|node| item.document.tree.span(node));
@@ -307,7 +311,11 @@ fn comments(findings: &[&(&Finding, Diagnostic)], file: &ReadFile<'_>) -> Vec<Op
     let comment = |(finding, _): &&(&Finding, Diagnostic)| comment(finding, file);
     let all: Vec<Option<Edit>> = findings.iter().map(comment).collect();
     // Only a comment's position affects parsing, so verify each position once.
-    let places: BTreeMap<Span, &Edit> = all.iter().flatten().map(|comment| (comment.span, comment)).collect();
+    let places: BTreeMap<Span, &Edit> = all
+        .iter()
+        .flatten()
+        .map(|comment| (comment.span, comment))
+        .collect();
     let places: Vec<&Edit> = places.into_values().collect();
     let kept = kept(&places, file);
     let is_kept = |edit: &Edit| kept.contains(&edit.span);

@@ -65,18 +65,13 @@ impl Checked {
     fn facts(&self) -> Vec<Entry> {
         let configuration = match &self.configuration {
             Some(name) => name.as_str(),
-            None if self.faulty => {
-                "invalid and ignored (see the errors on stderr)"
-            }
+            None if self.faulty => "invalid and ignored (see the errors on stderr)",
             None => "none (create one with `cpcap init`)",
         };
         let mut files = self.files.to_string();
         for (number, what) in [
             (self.unreadable, "partly unreadable"),
-            (
-                self.templates,
-                "templated and only partly checked",
-            ),
+            (self.templates, "templated and only partly checked"),
         ] {
             if number > 0 {
                 files += &format!(", {number} of them {what}");
@@ -124,7 +119,11 @@ impl Checked {
         );
         let mut table = Table::new(["Feature", "Requires", "Found"], Widths::Within);
         for [feature, needs, here] in [
-            ["diagnostics and quick fixes", "a Gardener manifest", &answered],
+            [
+                "diagnostics and quick fixes",
+                "a Gardener manifest",
+                &answered,
+            ],
             [
                 "CloudProfile hover and completion",
                 "a CloudProfile",

@@ -139,19 +139,24 @@ fn opening(field: &Field, column: usize) -> String {
     }
 }
 
-fn snippet_item(Snippet { label, text, plain }: Snippet, with_placeholders: bool, complete: impl Fn(&str, String) -> CompletionItem) -> CompletionItem {
-                let format = if with_placeholders {
-                    (
-                        InsertTextFormat::SNIPPET,
-                        InsertTextMode::ADJUST_INDENTATION,
-                    )
-                } else {
-                    (InsertTextFormat::PLAIN_TEXT, InsertTextMode::AS_IS)
-                };
-                CompletionItem {
-                    kind: Some(CompletionItemKind::SNIPPET),
-                    sort_text: Some("0".to_owned()),
-                    insert_text_format: Some(format.0),
-                    insert_text_mode: Some(format.1),
-                    ..complete(label, if with_placeholders { text } else { plain })
-                }}
+fn snippet_item(
+    Snippet { label, text, plain }: Snippet,
+    with_placeholders: bool,
+    complete: impl Fn(&str, String) -> CompletionItem,
+) -> CompletionItem {
+    let format = if with_placeholders {
+        (
+            InsertTextFormat::SNIPPET,
+            InsertTextMode::ADJUST_INDENTATION,
+        )
+    } else {
+        (InsertTextFormat::PLAIN_TEXT, InsertTextMode::AS_IS)
+    };
+    CompletionItem {
+        kind: Some(CompletionItemKind::SNIPPET),
+        sort_text: Some("0".to_owned()),
+        insert_text_format: Some(format.0),
+        insert_text_mode: Some(format.1),
+        ..complete(label, if with_placeholders { text } else { plain })
+    }
+}

@@ -17,7 +17,8 @@ const SHOWN: usize = 4;
 /// list's key.
 pub(super) fn told<'v>(view: &View<'v>, item: &'v Item<'v>, levels: &[Level]) -> Option<String> {
     let tree = &item.document.tree;
-    let named = |level: &Level, name: &str| level.field.is_some_and(|known| known.field.name == name);
+    let named =
+        |level: &Level, name: &str| level.field.is_some_and(|known| known.field.name == name);
     let list = levels
         .iter()
         .rposition(|level| named(level, "capabilityFlavors"))?;

@@ -7,7 +7,6 @@ use super::blocks::{LOOK, block};
 use super::fields::levels;
 use super::mentions::{Mention, Thing, key, mentions};
 use super::{View, flavors, pools};
-use crate::check::lint::describe_uncertainty;
 use crate::analysis::landscape::Item;
 use crate::analysis::messages;
 use crate::analysis::resolution::usable::Usable;
@@ -16,6 +15,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::schema::{Field, Shape, Type};
 use crate::base::model::shoot::Shoot;
 use crate::base::source::Span;
+use crate::check::lint::describe_uncertainty;
 use crate::gardener::matching::{Matcher, NamePattern, Query, VersionPattern};
 use crate::output::markdown::escape;
 use crate::output::schemas;
@@ -50,13 +50,17 @@ fn told_at<'v>(view: &View<'v>, item: &'v Item<'v>, byte: u32) -> Option<(String
         return Some((all.join("\n\n"), known.key));
     }
     let pool = pools::pool(item, &levels);
-    let mention = mentions(item).into_iter().find(|mention| is_here(&mention.span));
+    let mention = mentions(item)
+        .into_iter()
+        .find(|mention| is_here(&mention.span));
     let span = mention.as_ref().map(|mention| mention.span).or_else(|| {
         let (_, map) = pool?;
         pools::name(item, map).filter(is_here)
     })?;
-    if let Err(reason) = view.snapshot.require_unambiguous(item) { return Some((escape(&describe_uncertainty(&reason, view.sources)), span)); }
-let thing = mention.as_ref().map(|mention| mention.thing);
+    if let Err(reason) = view.snapshot.require_unambiguous(item) {
+        return Some((escape(&describe_uncertainty(&reason, view.sources)), span));
+    }
+    let thing = mention.as_ref().map(|mention| mention.thing);
     let of_pool = || {
         let (at, _) = pool.filter(|_| thing.is_none_or(is_of_pool))?;
         of_pool(view, item, at, thing.is_none())
@@ -260,7 +264,9 @@ fn matched<T>(
     let about = (&matcher, catalog.as_ref());
     let file = view.sources.get(profile.item.file).name();
     let profile = (profile, &written);
-    Some(render(ProfileView::new(profile, about, named, asking, file)))
+    Some(render(ProfileView::new(
+        profile, about, named, asking, file,
+    )))
 }
 
 /// Describes a capability and, given a value, the machine types that support it.
@@ -281,7 +287,9 @@ fn vocabulary(profile: &CloudProfile<'_>, name: &str, value: Option<&str>) -> Op
         return Some(text);
     };
     let has = |capabilities: &crate::base::model::cloudprofile::Capabilities<'_>| {
-        let own = capabilities.iter().find(|capability| *capability.name == name);
+        let own = capabilities
+            .iter()
+            .find(|capability| *capability.name == name);
         own.is_none_or(|own| own.values.iter().any(|supported| supported.value == value))
     };
     let types: Vec<&str> = profile

@@ -15,7 +15,11 @@ pub fn lenses(view: &View<'_>) -> Vec<CodeLens> {
     let uses = view.uses();
     let mut found = Vec::new();
     for item in &view.items {
-        let Some(profile) = uses.profiles.iter().find(|profile| std::ptr::eq(profile.item, *item)) else {
+        let Some(profile) = uses
+            .profiles
+            .iter()
+            .find(|profile| std::ptr::eq(profile.item, *item))
+        else {
             continue;
         };
         let counts: BTreeMap<_, usize> = profile

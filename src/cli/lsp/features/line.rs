@@ -281,7 +281,8 @@ fn in_list<'t>(
         return None;
     }
     let at = levels.iter().rposition(|level| {
-        let is_texts = matches!(level.shape, Some(Shape::List(element)) if matches!(element, Shape::String));
+        let is_texts =
+            matches!(level.shape, Some(Shape::List(element)) if matches!(element, Shape::String));
         let key = level.key.map(|key| column_of(tree.span(key).start, file));
         is_texts && key.is_some_and(|column| column <= line.dash)
     })?;

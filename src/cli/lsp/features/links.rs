@@ -18,7 +18,10 @@ use crate::check::suppress::Silences;
 pub fn links(view: &View<'_>, names: &dyn Names) -> Vec<DocumentLink> {
     let mut found: Vec<(Span, DocumentLink)> = Vec::new();
     for item in &view.items {
-        for mention in mentions(item).into_iter().filter(|mention| !mention.defines) {
+        for mention in mentions(item)
+            .into_iter()
+            .filter(|mention| !mention.defines)
+        {
             let target = target(view, item, &mention, names);
             found.extend(target.map(|target| (mention.span, link(view, mention.span, target))));
         }
@@ -69,8 +72,9 @@ fn target<'v>(
         return None;
     };
     let mut definers = view.definers(item).into_iter();
-    let profile =
-        definers.find(|profile| !std::ptr::eq(*profile, item) && *profile.object.meta.name.value == *name)?;
+    let profile = definers.find(|profile| {
+        !std::ptr::eq(*profile, item) && *profile.object.meta.name.value == *name
+    })?;
     let line = profile
         .source
         .position(profile.object.meta.name.span.start)

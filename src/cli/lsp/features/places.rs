@@ -13,7 +13,8 @@ impl<'v> View<'v> {
     pub(super) fn mention_at(&self, byte: u32) -> Option<(Mention<'v>, &'v Item<'v>)> {
         self.items.iter().find_map(|item| {
             let mut all = mentions(item).into_iter();
-            let mention = all.find(|mention| mention.span.start <= byte && byte <= mention.span.end)?;
+            let mention =
+                all.find(|mention| mention.span.start <= byte && byte <= mention.span.end)?;
             Some((mention, *item))
         })
     }
@@ -90,7 +91,11 @@ pub fn highlights(view: &View<'_>, byte: u32) -> Vec<Range> {
     let uses = view.uses();
     let thing = mention.meant(item, &uses);
     let all = view.items.iter();
-    let all = all.flat_map(|item| mentions(item).into_iter().map(move |mention| (*item, mention)));
+    let all = all.flat_map(|item| {
+        mentions(item)
+            .into_iter()
+            .map(move |mention| (*item, mention))
+    });
     all.filter(|(item, mention)| mention.meant(item, &uses) == thing)
         .map(|(_, mention)| view.positions.range(mention.span))
         .collect()

@@ -10,7 +10,11 @@ use crate::ops::resolve::{ShootView, resolve_one};
 
 /// The index and node of the enclosing worker pool.
 pub(super) fn pool(item: &Item<'_>, levels: &[Level]) -> Option<(usize, NodeId)> {
-    let is_list = |level: &Level| level.field.is_some_and(|known| known.field.name == "workers");
+    let is_list = |level: &Level| {
+        level
+            .field
+            .is_some_and(|known| known.field.name == "workers")
+    };
     let at = levels.iter().position(is_list)?;
     let pool = levels.get(at + 1)?.node;
     let items = item.document.tree.items(levels[at].node);

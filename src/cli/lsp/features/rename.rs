@@ -1,7 +1,7 @@
 //! Renames a profile entry and all references to it.
 
-use std::fmt;
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 
 use lsp_types::{Range, TextEdit, WorkspaceEdit};
 
@@ -19,18 +19,36 @@ use crate::edit::in_quotes_of;
 
 /// Why a symbol cannot be renamed.
 #[derive(Debug)]
-pub enum RenameError { NoSymbol, ObjectName, EmptyName, AmbiguousProfile(String), Duplicate { profile: String, name: String }, UsedInContext(String), Alias, SideEffect(String), Rejected(String) }
+pub enum RenameError {
+    NoSymbol,
+    ObjectName,
+    EmptyName,
+    AmbiguousProfile(String),
+    Duplicate { profile: String, name: String },
+    UsedInContext(String),
+    Alias,
+    SideEffect(String),
+    Rejected(String),
+}
 
-impl fmt::Display for RenameError { fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result { match self {
-Self::NoSymbol => f.write_str("there is nothing to rename here"),
-Self::ObjectName => f.write_str("`metadata.name` is immutable"),
-Self::EmptyName => f.write_str("the new name must not be empty"),
-Self::AmbiguousProfile(reason) => f.write_str(reason),
-Self::Duplicate { profile, name } => write!(f, "{profile} already defines {name}"),
-Self::UsedInContext(file) => write!(f, "the name is also used in the read-only context file {file}"),
-Self::Alias => f.write_str("cannot rename a value that is shared through a YAML alias"),
-Self::SideEffect(file) => write!(f, "the rename would have side effects in {file}"),
-Self::Rejected(error) => write!(f, "the API server would reject the rename: {error}"), } } }
+impl fmt::Display for RenameError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoSymbol => f.write_str("there is nothing to rename here"),
+            Self::ObjectName => f.write_str("`metadata.name` is immutable"),
+            Self::EmptyName => f.write_str("the new name must not be empty"),
+            Self::AmbiguousProfile(reason) => f.write_str(reason),
+            Self::Duplicate { profile, name } => write!(f, "{profile} already defines {name}"),
+            Self::UsedInContext(file) => write!(
+                f,
+                "the name is also used in the read-only context file {file}"
+            ),
+            Self::Alias => f.write_str("cannot rename a value that is shared through a YAML alias"),
+            Self::SideEffect(file) => write!(f, "the rename would have side effects in {file}"),
+            Self::Rejected(error) => write!(f, "the API server would reject the rename: {error}"),
+        }
+    }
+}
 
 impl std::error::Error for RenameError {}
 
@@ -56,20 +74,24 @@ pub fn rename(
     new: &str,
     names: &dyn Names,
 ) -> Result<WorkspaceEdit, RenameError> {
-    let (mention, item) = view
-        .mention_at(byte)
-        .ok_or(RenameError::NoSymbol)?;
+    let (mention, item) = view.mention_at(byte).ok_or(RenameError::NoSymbol)?;
     let (thing, definers) = (mention.thing, view.definers(item));
     if matches!(thing, Thing::Profile(_)) {
-        return Err(
-            RenameError::ObjectName
-        );
+        return Err(RenameError::ObjectName);
     }
     if new.trim().is_empty() {
         return Err(RenameError::EmptyName);
     }
     let ties = view.snapshot.ties();
-if let Some(tie) = ties.of_user(item).or_else(|| definers.iter().find_map(|profile| ties.of(profile))) { return Err(RenameError::AmbiguousProfile(messages::tied(tie, view.sources))); }
+    if let Some(tie) = ties
+        .of_user(item)
+        .or_else(|| definers.iter().find_map(|profile| ties.of(profile)))
+    {
+        return Err(RenameError::AmbiguousProfile(messages::tied(
+            tie,
+            view.sources,
+        )));
+    }
     if new == thing.name() {
         return Ok(WorkspaceEdit::default());
     }
@@ -78,13 +100,17 @@ if let Some(tie) = ties.of_user(item).or_else(|| definers.iter().find_map(|profi
     // The edits in the defining profiles, which are applied to the cluster first.
     let mut first = Edits::new();
     for item in view.all() {
-        let is_definer = |object: &Item<'_>| definers.iter().any(|known| std::ptr::eq(*known, object));
+        let is_definer =
+            |object: &Item<'_>| definers.iter().any(|known| std::ptr::eq(*known, object));
         if !view.definers(item).into_iter().any(is_definer) {
             continue;
         }
         for mention in mentions(item) {
             if mention.thing == wanted && mention.defines {
-                return Err(RenameError::Duplicate { profile: messages::object(item), name: messages::quoted(new) });
+                return Err(RenameError::Duplicate {
+                    profile: messages::object(item),
+                    name: messages::quoted(new),
+                });
             }
             if mention.thing == thing {
                 let written = item.text.get(mention.span.range()).unwrap_or_default();
@@ -102,7 +128,9 @@ if let Some(tie) = ties.of_user(item).or_else(|| definers.iter().find_map(|profi
     if let Some(file) = around.iter().find(|file| edits.contains_key(&file.file)) {
         return Err(RenameError::UsedInContext(file.source.name().to_owned()));
     }
-    let documents = definers.iter().map(|definer| (definer.file, definer.document.index));
+    let documents = definers
+        .iter()
+        .map(|definer| (definer.file, definer.document.index));
     check(view, [&first, &edits], (thing, new), &documents.collect())?;
     let text_edits = |(file, edits): (&FileId, &Vec<Edit>)| {
         let positions = Positions::new(view.sources.get(*file), view.encoding);
@@ -137,7 +165,7 @@ fn check(
         }
         Some(changed)
     };
-    
+
     let first = step(first).ok_or(RenameError::Alias)?;
     let all = step(all).ok_or(RenameError::Alias)?;
     let old_file = |file: &FileId| view.files.iter().find(|parsed| parsed.file == *file);

@@ -217,7 +217,10 @@ impl Copy<'_, '_> {
                 Some(Part::List(regions?, self.is_flow(node)))
             }
             Kind::Sequence(items) => {
-                let all: Option<Vec<Part>> = items.iter().map(|element| self.value(name, *element)).collect();
+                let all: Option<Vec<Part>> = items
+                    .iter()
+                    .map(|element| self.value(name, *element))
+                    .collect();
                 Some(Part::List(all?, self.is_flow(node)))
             }
             Kind::Alias(_) => None,
@@ -271,7 +274,8 @@ impl Copy<'_, '_> {
                 self.map(node, pairs.iter().copied(), |_, value| self.kept(value))
             }
             Kind::Sequence(items) => {
-                let all: Option<Vec<Part>> = items.iter().map(|element| self.kept(*element)).collect();
+                let all: Option<Vec<Part>> =
+                    items.iter().map(|element| self.kept(*element)).collect();
                 Some(Part::List(all?, self.is_flow(node)))
             }
             Kind::Scalar { .. } => self.written(node).map(Part::Text),

@@ -72,7 +72,10 @@ pub(super) fn values<'v>(
             ["spec", "region"] => names(spec.regions.iter().map(|region| *region.name)),
             [.., "workers", "zones"] => {
                 let region = text(item, item.object.node, &["spec", "region"]);
-                let regions = spec.regions.iter().filter(|entry| Some(*entry.name) == region);
+                let regions = spec
+                    .regions
+                    .iter()
+                    .filter(|entry| Some(*entry.name) == region);
                 names(regions.flat_map(|entry| entry.zones.iter().map(|zone| *zone.name)))
             }
             [.., "volume", "type"] => names(
@@ -127,7 +130,8 @@ fn machine_types(spec: &CloudProfile<'_>) -> Vec<Named> {
         .filter(|machine| *machine.usable != Some(false));
     usable
         .map(|machine| {
-            let text = |amount: Option<&crate::base::model::quantity::Quantity>| { amount.map_or_else(String::new, ToString::to_string)
+            let text = |amount: Option<&crate::base::model::quantity::Quantity>| {
+                amount.map_or_else(String::new, ToString::to_string)
             };
             let detail = format!(
                 "cpu {}, memory {}",
@@ -163,7 +167,11 @@ fn versions<'v>(
         return Vec::new();
     };
     let (tree, mut levels) = (&item.document.tree, place.around.iter());
-    let machine = levels.find(|level| level.field.is_some_and(|known| known.field.name == "machine"));
+    let machine = levels.find(|level| {
+        level
+            .field
+            .is_some_and(|known| known.field.name == "machine")
+    });
     let Some(machine) = machine.map(|level| level.node) else {
         return Vec::new();
     };
@@ -213,8 +221,8 @@ fn text<'t>(item: &'t Item<'_>, map: crate::base::yaml::NodeId, path: &[&str]) -
 fn is_capabilities(place: &Place<'_>) -> bool {
     matches!(place.shape, Some(Shape::Map(_)))
         && place.around.iter().rev().take(2).any(|level| {
-            level
-                .field
-                .is_some_and(|known| matches!(known.field.name, "capabilities" | "capabilityFlavors"))
+            level.field.is_some_and(|known| {
+                matches!(known.field.name, "capabilities" | "capabilityFlavors")
+            })
         })
 }

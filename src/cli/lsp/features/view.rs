@@ -1,10 +1,10 @@
 //! The analysis of an open document and its workspace folder, built for each request.
 
 use super::{Encoding, Positions};
-use crate::analysis::{Manifests, Snapshot};
 use crate::analysis::landscape::{Body, Input, Item, Landscape, ReadFile, read};
 use crate::analysis::resolution::usable::Usable;
-use crate::analysis::uses::{Uses};
+use crate::analysis::uses::Uses;
+use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::{FileId, Sources};
@@ -42,13 +42,14 @@ pub fn view<T>(
     let files = read(sources, &inputs.concat());
     let (own, context) = files.split_at(inputs[0].len());
     let manifests = Manifests::with_preview(own, context, settings.preview);
-let snapshot = manifests.snapshot(sources, &settings.provider_rules);
+    let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let view = View {
         file: files.iter().find(|read| read.file == file)?,
         files: &files,
         own: inputs[0].len(),
         positions: Positions::new(sources.get(file), encoding),
-        items: snapshot.input
+        items: snapshot
+            .input
             .all()
             .into_iter()
             .filter(|item| item.file == file)
@@ -76,16 +77,18 @@ impl<'v> View<'v> {
         query: impl FnOnce(&Usable<'v>) -> T,
     ) -> Option<T> {
         if matches!(item.body, Body::Shoot(_)) {
-            return self.snapshot.profile_for(item).ok().map(query); }
-self.snapshot.require_unambiguous(item).ok()?;
-// The snapshot's copy has preview capabilities, which must not be suggested in a profile.
+            return self.snapshot.profile_for(item).ok().map(query);
+        }
+        self.snapshot.require_unambiguous(item).ok()?;
+        // The snapshot's copy has preview capabilities, which must not be suggested in a profile.
         let usable = Usable::new(item, self.snapshot.parents(), self.sources)?.ok()?;
         Some(query(&usable))
     }
 
     /// The users of all profile entries, as in `cpcap uses`.
     pub(super) fn uses(&self) -> Uses<'v> {
-        self.snapshot.uses(self.settings.now) }
+        self.snapshot.uses(self.settings.now)
+    }
 
     /// A profile's merged spec before defaulting.
     pub(super) fn written<'p>(&'p self, profile: &Usable<'p>) -> CloudProfile<'p> {
@@ -94,6 +97,8 @@ self.snapshot.require_unambiguous(item).ok()?;
 
     /// All objects of the folder and its context.
     pub(super) fn all(&self) -> impl Iterator<Item = &'v Item<'v>> {
-        [self.snapshot.input, self.snapshot.context].into_iter().flat_map(Landscape::all)
+        [self.snapshot.input, self.snapshot.context]
+            .into_iter()
+            .flat_map(Landscape::all)
     }
 }

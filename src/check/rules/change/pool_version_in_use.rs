@@ -1,0 +1,36 @@
+use crate::analysis::uses::in_use::What;
+use crate::base::model::path::FieldPath;
+use crate::check::rules::change::users;
+use crate::check::rules::{ReferencesView, Report, Reporter, messages};
+
+rule!(
+    "change/pool-version-in-use",
+    Change,
+    Warning,
+    References(check),
+    "An update removes a Kubernetes version that a worker pool is pinned to."
+);
+
+fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
+    for pools in users::grouped(view.pinned_pools) {
+        let Some(What::KubernetesVersion(version)) = pools.first().map(|pool| &pool.what) else {
+            continue;
+        };
+        let is_certain = pools.iter().all(|pool| pool.written.is_none());
+        let message = format!(
+            "Kubernetes version {} is removed but {} by {}; the API server does not check worker \
+             pool versions",
+            messages::quoted(version),
+            if is_certain {
+                "still used"
+            } else {
+                "may still be used"
+            },
+            users::named(&pools)
+        );
+        let field = FieldPath::from("spec.kubernetes.versions");
+        reporter.report(Report::new(view.profile.kubernetes_versions.span, field, message).help(
+            "set an `expirationDate` now, and remove the version once the pools have been upgraded",
+        ));
+    }
+}
