@@ -8,8 +8,31 @@ pub struct Deployment {
     pub apply_mode: ApplyMode,
     /// Whether every manifest describes an object that already exists.
     pub objects_exist: bool,
+    /// The Kubernetes minor version (the `x` of `1.x`) that Shoots are to be upgraded to.
+    pub target_kubernetes: Option<u64>,
+    /// Whether the Gardener feature gate `DisableNginxIngressInShoot` is on.
+    pub disable_nginx_ingress: bool,
+    /// Whether the Gardener feature gate `LiveControlPlaneMigration` is on.
+    pub live_migration: bool,
     /// The numbers of the context files (`FileId.0`) that hold exports of the stored objects.
     pub stored_files: Vec<u32>,
+}
+
+/// The Gardener feature gates that [`Deployment`] holds. Both are off by default.
+pub const SHOOT_GATES: [&str; 2] = ["DisableNginxIngressInShoot", "LiveControlPlaneMigration"];
+
+impl Deployment {
+    /// Sets one of the [`SHOOT_GATES`]. Other names are ignored.
+    pub fn set_gate(&mut self, name: &str, enabled: bool) {
+        let values = [&mut self.disable_nginx_ingress, &mut self.live_migration];
+        for (_, value) in SHOOT_GATES
+            .into_iter()
+            .zip(values)
+            .filter(|(gate, _)| *gate == name)
+        {
+            *value = enabled;
+        }
+    }
 }
 
 /// How manifests are sent to the API server.

@@ -340,6 +340,24 @@ impl<'t> Cursor<'t> {
         }
     }
 
+    /// Moves to an item of this list.
+    pub(crate) fn item(self, node: NodeId) -> Self {
+        Self {
+            node: Some(node),
+            at: self.mark(head(self.tree, node)),
+            ..self
+        }
+    }
+
+    /// Moves to an entry of this map.
+    pub(crate) fn entry(self, key: NodeId, value: NodeId) -> Self {
+        Self {
+            node: Some(value),
+            at: self.mark(self.tree.span(key)),
+            ..self
+        }
+    }
+
     fn mark(self, span: Span) -> Span {
         if self.elsewhere {
             span.elsewhere()

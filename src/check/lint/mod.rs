@@ -8,6 +8,7 @@ mod provider;
 mod reading;
 mod references;
 mod shoot;
+mod shoot_validation;
 mod sink;
 mod stages;
 mod uncertainty;
@@ -501,7 +502,8 @@ fn object<'a>(
         Body::Shoot(_) => {
             if let Some(written) = item.shoot() {
                 is_complete = run.shoots.knows(item, &written);
-                found.append(&mut shoot::judge(item, &written, old, run.shoots, settings));
+                let input = (run.sources.deployment(), &refused);
+                shoot::judge(item, &written, old, run.shoots, settings, input, &mut found);
             }
         }
     }

@@ -3,11 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
+use super::shoot_validation::{add_violations, is_stored};
 use crate::analysis::landscape::Item;
+use crate::analysis::landscape::refused::Refused;
 use crate::analysis::resolution::referred::{Matchers, Referred};
 use crate::analysis::resolution::tied::Ties;
 use crate::analysis::resolution::usable::{DECISIVE, NAMING, Usable};
-use crate::base::config::{Operation, Settings};
+use crate::base::config::{Deployment, Operation, Settings};
 use crate::base::finding::{Finding, Stage};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
@@ -134,17 +136,20 @@ pub(super) fn judge<'a>(
     old: Option<&'a Item<'a>>,
     profiles: Profiles<'a>,
     settings: &'a Settings,
-) -> Vec<Finding> {
+    (deployment, undecodable): (&Deployment, &Refused),
+    found: &mut Vec<Finding>,
+) {
     // Fields that look missing may follow the syntax error.
     if item.document.incomplete {
-        return Vec::new();
+        return;
     }
     let before = old.and_then(|item| Some((item, item.shoot()?)));
     let stored = before.as_ref().map(|(item, shoot)| (*item, shoot));
     let create = settings.operation == Operation::Create;
-    // A Shoot that is being deleted already exists, so treat it as unchanged.
     let is_going = item.object.meta.is_deleted();
-    let stored = stored.or_else(|| (is_going && !create).then_some((item, written)));
+    // Treat a Shoot that already exists as unchanged.
+    let stored =
+        stored.or_else(|| (!create && is_stored(item, deployment)).then_some((item, written)));
     let profile = profiles.of(item, written);
     let request = Request {
         profile: known(profile),
@@ -201,10 +206,13 @@ pub(super) fn judge<'a>(
         maintenance: maintained.map(Plans::maintenance),
         planned,
     };
-    let mut found = worded(&view);
+    found.append(&mut worded(&view));
+    if settings.choice.selects("shoot/upgrade-blocker", item.file) {
+        add_violations(&view, undecodable, deployment, found);
+    }
     for rule in OF_SHOOTS.iter() {
         if let Check::Shoot(check) = rule.check {
-            check(&view, &mut rule.reporter_of(item, &mut found));
+            check(&view, &mut rule.reporter_of(item, found));
         }
     }
     if let Profile::Unread {
@@ -245,7 +253,6 @@ pub(super) fn judge<'a>(
                 .filter(|finding| !said.contains(&(finding.field.clone(), finding.error_type))),
         );
     }
-    found
 }
 
 /// Converts a Shoot's validation errors into findings, stage by stage.

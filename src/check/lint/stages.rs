@@ -4,7 +4,7 @@
 use crate::base::finding::{Finding, Severity, Stage};
 
 /// Appends an object's findings to `out`, marking those after the first failing stage. Decoding and
-/// metadata errors defer nothing: recorded responses list them together with other errors.
+/// profile metadata errors defer nothing: recorded responses list them with other errors.
 pub(super) fn put_off(found: Vec<Finding>, out: &mut Vec<Finding>) {
     let failing_stage = |finding: &Finding| -> Option<Stage> {
         finding
@@ -12,7 +12,8 @@ pub(super) fn put_off(found: Vec<Finding>, out: &mut Vec<Finding>) {
             .filter(|_| finding.severity == Severity::Error && !finding.afterwards)
     };
     let defers = |finding: &&Finding| {
-        finding.stage != Some(Stage::Decoding) && finding.field.after(["metadata"]).is_none()
+        finding.stage != Some(Stage::Decoding)
+            && (finding.field.after(["metadata"]).is_none() || finding.subject.kind() == "Shoot")
     };
     let first = found.iter().filter(defers).filter_map(failing_stage).min();
     out.extend(found.into_iter().map(|finding| {

@@ -32,10 +32,10 @@ mod ironcore_metal;
 mod kubevirt;
 mod local;
 mod metal;
-mod openstack;
+pub(super) mod openstack;
 mod regional;
 #[rustfmt::skip]
-mod schema;
+pub(super) mod schema;
 mod stackit;
 mod unversed;
 mod vsphere;

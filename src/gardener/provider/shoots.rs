@@ -126,6 +126,25 @@ impl<'t> Faults<'t> {
         });
     }
 
+    /// Records an error outside the worker pools.
+    pub(super) fn config_error(
+        &mut self,
+        error: ErrorType,
+        path: &Path<'_>,
+        value: Spanned<&'t str>,
+        what: What<'t>,
+    ) {
+        let Spanned { value, span } = value;
+        self.found.push(Fault {
+            field: path.into(),
+            span,
+            error: Some(error),
+            value,
+            worker: None,
+            what,
+        });
+    }
+
     #[must_use]
     pub fn into_found(self) -> Vec<Fault<'t>> {
         self.found

@@ -16,6 +16,7 @@ mod pool;
 mod reference;
 mod request;
 mod statics;
+pub mod validation;
 mod webhook;
 
 pub use admission::least_nodes;

@@ -161,6 +161,11 @@ impl<'a> Offer<'a> {
         &self.active
     }
 
+    /// Whether any image version has a `kubeletVersionConstraint`.
+    pub(super) fn has_constraints(&self) -> bool {
+        !self.constraints.is_empty()
+    }
+
     /// The constraint of an image version: none where it has none, and an inner none where that
     /// does not parse.
     #[must_use]

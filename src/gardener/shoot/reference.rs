@@ -2,9 +2,9 @@
 //! stored (`docs/gardener/shoot.md#which-profile`).
 
 use crate::base::finding::ErrorType::{Forbidden, Required};
-use crate::base::model::constraint::Operator;
+
 use crate::base::model::cursor::Spanned;
-use crate::base::model::normalised::cmp_normalised;
+use crate::base::model::normalised;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{ProfileReference, Shoot};
 use crate::gardener::shoot::fault::{Faults, Reason, ReferenceFault};
@@ -44,12 +44,11 @@ pub(super) fn check<'a>(shoot: &Shoot<'a>, create: bool, faults: &mut Faults<'a>
 
 /// Keeps the two fields in step, as storing a Shoot does. `old`: the stored object.
 pub(super) fn store<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'a>>) {
-    let below = |version: &str| {
-        cmp_normalised(*shoot.kubernetes_version, Operator::Less, version).unwrap_or(true)
-    };
+    let release = major_minor(shoot);
+    let below = |minor: u64| release.is_none_or(|release| release < (1, minor));
     let by_name = shoot.cloud_profile_name;
     let name = by_name.filter(|name| !name.is_empty());
-    if below("1.34.0") {
+    if below(34) {
         if let (None, Some(name)) = (shoot.cloud_profile, name) {
             let at = by_name.span;
             shoot.cloud_profile = Some(ProfileReference {
@@ -63,7 +62,7 @@ pub(super) fn store<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'a>>) {
         };
         if !is_cloud_profile(&profile) {
             shoot.cloud_profile_name.value = None;
-        } else if below("1.33.0") || by_name.is_some_and(|name| name != *profile.name) {
+        } else if below(33) || by_name.is_some_and(|name| name != *profile.name) {
             shoot.cloud_profile_name = Spanned::new(Some(*profile.name), by_name.span);
         }
     } else if by_name.is_some() && old.is_some_and(|old| *old.cloud_profile_name == *by_name) {
@@ -79,8 +78,7 @@ pub(super) fn store<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'a>>) {
 /// The faults of static validation for the stored reference, twice on update.
 pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, faults: &mut Faults<'a>) {
     let spec = Path::new("spec");
-    let retired =
-        cmp_normalised(*shoot.kubernetes_version, Operator::GreaterEqual, "1.34.0") == Some(true);
+    let retired = shoot.cloud_profile_name.is_some() && major_minor(shoot) >= Some((1, 34));
     let by_name = shoot
         .cloud_profile_name
         .value
@@ -88,7 +86,7 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, faults: &mut Faults<
         .map(|name| Spanned::new(name, shoot.cloud_profile_name.span));
     for _ in 0..=usize::from(update) {
         if shoot
-            .cloud_profile
+            .profile()
             .is_none_or(|profile| profile.name.is_empty())
         {
             let at = shoot
@@ -96,9 +94,7 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, faults: &mut Faults<
                 .map_or(by_name.map_or(shoot.at, |name| name.span), |profile| {
                     profile.at
                 });
-            let reason = Reason::NoProfile {
-                retired: by_name.is_some(),
-            };
+            let reason = Reason::NoProfile { retired: false };
             faults.at(
                 Required,
                 &spec.field("cloudProfile").field("name"),
@@ -119,4 +115,8 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, faults: &mut Faults<
 
 fn is_cloud_profile(reference: &ProfileReference<'_>) -> bool {
     matches!(*reference.kind, "" | CLOUD_PROFILE)
+}
+
+fn major_minor(shoot: &Shoot<'_>) -> Option<(u64, u64)> {
+    normalised::number(*shoot.kubernetes_version).map(|version| (version.major, version.minor))
 }

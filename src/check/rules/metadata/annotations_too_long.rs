@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::metadata::{is_judged, repeat};
+use crate::check::rules::metadata::repeat;
 use crate::check::rules::{ObjectView, Report, Reporter};
 
 rule!(
@@ -20,7 +20,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let annotations = &view.item.object.meta.more().annotations;
     let size = |(key, value): &(Spanned<&str>, Spanned<&str>)| key.len() + value.len();
     let total: usize = annotations.iter().map(size).sum();
-    if !is_judged(view) || total <= MOST {
+    if total <= MOST {
         return;
     }
     let mut report = Report::new(

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::annotation_key_faults;
-use crate::check::rules::metadata::{KEY_HELP, is_judged, repeat};
+use crate::check::rules::metadata::{KEY_HELP, repeat};
 use crate::check::rules::{ObjectView, Report, Reporter};
 
 rule!(
@@ -13,9 +13,6 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    if !is_judged(view) {
-        return;
-    }
     for (key, _) in view.item.object.meta.more().annotations.iter() {
         for fault in annotation_key_faults(key.value) {
             let report = Report::new(

@@ -1,6 +1,5 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::qualified_name_faults;
-use crate::check::rules::metadata::is_judged;
 use crate::check::rules::{ObjectView, Report, Reporter};
 
 rule!(
@@ -13,9 +12,6 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    if !is_judged(view) {
-        return;
-    }
     for finalizer in view.item.object.meta.more().finalizers.iter() {
         for fault in qualified_name_faults(finalizer.value) {
             let message = if finalizer.value.is_empty() {

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::{label_value_faults, qualified_name_faults};
-use crate::check::rules::metadata::{KEY_HELP, is_judged, repeat};
+use crate::check::rules::metadata::{KEY_HELP, repeat};
 use crate::check::rules::{ObjectView, Report, Reporter};
 
 rule!(
@@ -13,9 +13,6 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    if !is_judged(view) {
-        return;
-    }
     for (key, value) in view.item.object.meta.more().labels.iter() {
         for fault in qualified_name_faults(key.value) {
             let report = Report::new(

@@ -1,6 +1,5 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::label_faults;
-use crate::check::rules::metadata::is_judged;
 use crate::check::rules::{ObjectView, Report, Reporter, literal};
 
 rule!(
@@ -14,7 +13,7 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let namespace = view.item.object.meta.namespace;
-    if !is_judged(view) || !view.item.object.kind.namespaced() || namespace.is_empty() {
+    if !view.item.object.kind.namespaced() || namespace.is_empty() {
         return;
     }
     for fault in label_faults(*namespace) {

@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
 use crate::base::source::Span;
-use crate::check::rules::metadata::{is_judged, repeat};
+use crate::check::rules::metadata::repeat;
 use crate::check::rules::{ObjectView, Report, Reporter};
 
 rule!(
@@ -17,9 +17,6 @@ rule!(
 const PATH: Path<'static> = Path::new("metadata");
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    if !is_judged(view) {
-        return;
-    }
     let owners = PATH.field("ownerReferences");
     let mut controller: Option<Span> = None;
     for owner in view.item.object.meta.more().owner_references.iter() {

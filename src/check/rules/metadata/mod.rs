@@ -36,15 +36,14 @@ pub static RULES: &[&Rule] = &[
 const KEY_HELP: &str = "write `name` or `prefix/name`: a name of at most 63 letters, digits, `-`, \
     `_` and `.` with a letter or digit at both ends. The prefix is a lower-case DNS subdomain";
 
-/// Whether the metadata of an object are judged. Of a Shoot, cpcap judges only what depends on its
-/// profile.
+/// Whether the generic rules for the name and a missing namespace apply. Shoots have their own.
 fn is_judged(view: &ObjectView<'_>) -> bool {
     view.item.object.kind != ObjectKind::Shoot
 }
 
 /// Reports what the server checks once more on an update, and then reports twice.
 fn repeat(view: &ObjectView<'_>, reporter: &mut Reporter<'_>, report: Report) {
-    if view.old.is_some() && view.settings.operation == Operation::Update {
+    if is_judged(view) && view.old.is_some() && view.settings.operation == Operation::Update {
         reporter.report(report.clone());
     }
     reporter.report(report);

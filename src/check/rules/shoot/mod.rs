@@ -5,49 +5,65 @@ mod images;
 mod maintained;
 pub(super) mod versions;
 pub mod view;
+pub mod violations;
 
 mod ambiguous_profile;
 pub(super) mod bad_node_count;
 pub(super) mod bad_profile_reference;
 pub(super) mod bad_rollout_budget;
+mod blocked_update;
+mod conflicting_settings;
 mod contradicting_profile_name;
 mod deprecated_default_image;
+mod deprecated_setting;
 pub(super) mod disabled_in_place_updates;
 pub(super) mod duplicate_name;
+mod duplicate_value;
 mod failing_maintenance;
 mod filtered_version_in_use;
 pub(super) mod forbidden_profile_move;
+mod forbidden_setting;
 pub(super) mod immutable_field;
 pub(super) mod inactive_kubernetes_version;
 pub(super) mod incompatible_machine_image;
 mod inferred_architecture;
 pub(super) mod internal_provider_config;
+mod invalid_network_range;
+mod invalid_operation;
+mod invalid_provider_config;
 pub(super) mod kubernetes_skew;
 pub(super) mod kubernetes_version_step;
 pub(super) mod lowered_image_version;
 mod maintained_onto_deprecated;
 pub(super) mod malformed_ca_bundle;
+mod malformed_kubernetes_version;
 pub(super) mod malformed_label;
 pub(super) mod malformed_name;
 pub(super) mod malformed_sysctl;
+mod malformed_value;
 pub(super) mod malformed_volume;
 pub(super) mod missing_profile;
 pub(super) mod missing_value;
+mod name_too_long;
 pub(super) mod no_artifact;
 pub(super) mod no_default_image;
 pub(super) mod no_room_for_system_components;
 pub(super) mod node_limit_exceeded;
 pub(super) mod other_provider_type;
+mod overdue_rotation;
 pub(super) mod pinned_control_plane_zones;
 pub(super) mod repeated_zone;
 mod replaced_version;
 pub(super) mod retired_profile_name;
 pub(super) mod setting_out_of_range;
+mod too_many_volumes;
 pub(super) mod too_much_reserved;
+mod unavailable_in_version;
 pub(super) mod unfit_image_version;
 pub(super) mod unfit_machine_type;
 pub(super) mod unfit_volume_type;
 pub(super) mod unknown_access_restriction;
+mod unknown_feature;
 pub(super) mod unknown_image_version;
 pub(super) mod unknown_kubernetes_version;
 pub(super) mod unknown_machine_type;
@@ -59,9 +75,11 @@ pub(super) mod unmet_kubelet_constraint;
 pub(super) mod unresolvable_kubernetes_version;
 pub(super) mod unsupported_cri;
 pub(super) mod unsupported_value;
+mod upgrade_blocker;
 pub(super) mod volume_too_small;
 pub(super) mod workerless_setting;
 pub(super) mod workers_come_or_go;
+mod zone_without_subnet;
 
 use crate::check::rules::{Role, Rule};
 
@@ -117,6 +135,23 @@ pub static RULES: &[&Rule] = &[
     &unknown_zone::RULE,
     &repeated_zone::RULE,
     &no_artifact::RULE,
+    &malformed_value::RULE,
+    &malformed_kubernetes_version::RULE,
+    &name_too_long::RULE,
+    &duplicate_value::RULE,
+    &forbidden_setting::RULE,
+    &conflicting_settings::RULE,
+    &unavailable_in_version::RULE,
+    &unknown_feature::RULE,
+    &invalid_network_range::RULE,
+    &zone_without_subnet::RULE,
+    &too_many_volumes::RULE,
+    &invalid_provider_config::RULE,
+    &invalid_operation::RULE,
+    &blocked_update::RULE,
+    &deprecated_setting::RULE,
+    &overdue_rotation::RULE,
+    &upgrade_blocker::RULE,
     &inferred_architecture::RULE,
     &deprecated_default_image::RULE,
     &replaced_version::RULE,
@@ -130,6 +165,7 @@ pub(super) static ROLES: &[(Role, &[&Rule])] = &[
     (
         Role::Update,
         &[
+            &blocked_update::RULE,
             &immutable_field::RULE,
             &workers_come_or_go::RULE,
             &kubernetes_version_step::RULE,

@@ -252,7 +252,7 @@ fn class_text<'t>(
 
 /// A UUID as the server reads it: plain, as a URN, in braces (which it does not look at), or
 /// without dashes.
-fn is_uuid(text: &str) -> bool {
+pub(crate) fn is_uuid(text: &str) -> bool {
     let text = text.as_bytes();
     let dashed = |text: &[u8]| {
         text.iter().enumerate().all(|(at, byte)| match at {

@@ -6,6 +6,8 @@ mod constraints;
 mod settings;
 mod shoots;
 
+pub(crate) use constraints::is_uuid;
+
 use std::collections::BTreeMap;
 
 use crate::base::finding::Severity;

@@ -59,7 +59,7 @@ fn decoded<'t>(config: Option<&ProviderConfig<'t>>, kind: &str) -> Option<Cursor
 /// A field, unless an update leaves it as it was.
 fn changed<'t>(of: Cursor<'t>, old: Option<Cursor<'t>>, field: &str) -> Option<Cursor<'t>> {
     let value = of.field(field);
-    (value.is_set() && !old.is_some_and(|old| old.field(field).same_as(value))).then_some(value)
+    (!old.is_some_and(|old| old.field(field).same_as(value))).then_some(value)
 }
 
 /// Whether an entry is for a region: one that names none is for all.
@@ -89,18 +89,12 @@ fn is_pattern(name: &str) -> bool {
 
 type Change<'t> = (Cursor<'t>, Option<Cursor<'t>>);
 
-fn floating_pool<'t>(
+/// Returns the error for a floating pool that the profile offers to no domain in the region.
+fn unoffered_pool<'t>(
     request: &Request<'_, 't>,
-    (config, old): Change<'t>,
+    name: Spanned<&str>,
     constraints: Cursor<'t>,
-    faults: &mut Faults<'t>,
-) {
-    let Some(name) = changed(config, old, "floatingPoolName")
-        .map(Cursor::string)
-        .filter(|name| !name.is_empty())
-    else {
-        return;
-    };
+) -> Option<What<'t>> {
     let pools = pools(constraints, *request.shoot.region);
     let matches = |pool: &Cursor<'t>| {
         let of_pool = pool.field("name").string();
@@ -108,7 +102,7 @@ fn floating_pool<'t>(
     };
     let none_at_all = constraints.field("floatingPools").list(|_| ()).is_empty();
     if none_at_all || is_pattern(*name) || pools.iter().any(matches) {
-        return;
+        return None;
     }
     let allowed = pools
         .iter()
@@ -120,8 +114,23 @@ fn floating_pool<'t>(
         in_region: true,
         at: pools.span,
     };
-    faults.refuse(
-        None,
+    Some(what)
+}
+
+fn floating_pool<'t>(
+    request: &Request<'_, 't>,
+    (config, old): Change<'t>,
+    constraints: Cursor<'t>,
+    faults: &mut Faults<'t>,
+) {
+    let Some(name) = changed(config, old, "floatingPoolName").map(Cursor::string) else {
+        return;
+    };
+    let Some(what) = unoffered_pool(request, name, constraints) else {
+        return;
+    };
+    faults.config_error(
+        ErrorType::NotSupported,
         &shoots::PROVIDER
             .field("infrastructureConfig")
             .field("floatingPoolName"),
@@ -136,18 +145,24 @@ fn load_balancer_provider<'t>(
     constraints: Cursor<'t>,
     faults: &mut Faults<'t>,
 ) {
-    let Some(name) = changed(config, old, "loadBalancerProvider")
-        .map(Cursor::string)
-        .filter(|name| !name.is_empty())
-    else {
+    let Some(name) = changed(config, old, "loadBalancerProvider").map(Cursor::string) else {
         return;
     };
     let providers = constraints
         .field("loadBalancerProviders")
         .list(|provider| provider);
+    // Providers for the Shoot's region replace those without a region.
+    let in_region =
+        |provider: &Cursor<'_>, region: &str| *provider.field("region").string() == region;
+    let region = *request.shoot.region;
+    let region = if providers.iter().any(|provider| in_region(provider, region)) {
+        region
+    } else {
+        ""
+    };
     let here = providers
         .iter()
-        .filter(|provider| is_for(**provider, *request.shoot.region));
+        .filter(|provider| in_region(provider, region));
     let allowed: Vec<&str> = here
         .map(|provider| *provider.field("name").string())
         .collect();
@@ -160,8 +175,8 @@ fn load_balancer_provider<'t>(
         in_region: true,
         at: providers.span,
     };
-    faults.refuse(
-        None,
+    faults.config_error(
+        ErrorType::NotSupported,
         &shoots::PROVIDER
             .field("controlPlaneConfig")
             .field("loadBalancerProvider"),
@@ -179,6 +194,19 @@ fn load_balancer_classes<'t>(
     let Some(classes) = changed(config, old, "loadBalancerClasses") else {
         return;
     };
+    if let Some(infrastructure) = &request.shoot.provider.infrastructure_config
+        && !classes.list(|_| ()).is_empty()
+    {
+        let name = infrastructure.whole.field("floatingPoolName").string();
+        if let Some(what) = unoffered_pool(request, name, constraints) {
+            return faults.config_error(
+                ErrorType::Invalid,
+                &Path::new("floatingPoolName"),
+                name,
+                what,
+            );
+        }
+    }
     let pools = pools(constraints, *request.shoot.region);
     let known: Vec<Cursor<'_>> = pools
         .iter()

@@ -33,9 +33,7 @@ pub(super) struct Context<'o, 'a> {
 
 pub(super) fn validate<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'a>) {
     let spec = Path::new("spec");
-    if context.filled || shoot.profile().is_none() {
-        reference::validate(shoot, context.old.is_some(), faults);
-    }
+    reference::validate(shoot, context.old.is_some(), faults);
     if shoot.region.is_empty() {
         faults.at(
             Required,

@@ -1,0 +1,180 @@
+//! Converts the violations of a Shoot into findings.
+
+use super::{
+    blocked_update, conflicting_settings, deprecated_setting, duplicate_value, forbidden_setting,
+    immutable_field, invalid_network_range, invalid_operation, invalid_provider_config,
+    malformed_kubernetes_version, malformed_name, malformed_value, missing_value, name_too_long,
+    overdue_rotation, setting_out_of_range, too_many_volumes, unavailable_in_version,
+    unknown_feature, unknown_zone, unsupported_value, upgrade_blocker, workerless_setting,
+    zone_without_subnet,
+};
+use crate::analysis::landscape::Item;
+use crate::base::finding::{Edit, ErrorType, Finding, Origin, Severity, Stage};
+use crate::base::model::cursor::Spanned;
+use crate::base::source::Place;
+use crate::check::rules::{Report, Rule, edit, rewrite};
+use crate::gardener::shoot::validation::{Remedy, ValidationPhase, Violation, ViolationKind};
+
+fn rule_for(kind: ViolationKind) -> &'static Rule {
+    match kind {
+        ViolationKind::Missing => &missing_value::RULE,
+        ViolationKind::Malformed => &malformed_value::RULE,
+        ViolationKind::MalformedName => &malformed_name::RULE,
+        ViolationKind::MalformedVersion => &malformed_kubernetes_version::RULE,
+        ViolationKind::NameTooLong => &name_too_long::RULE,
+        ViolationKind::Unsupported => &unsupported_value::RULE,
+        ViolationKind::OutOfRange => &setting_out_of_range::RULE,
+        ViolationKind::Duplicate => &duplicate_value::RULE,
+        ViolationKind::TooManyVolumes => &too_many_volumes::RULE,
+        ViolationKind::Disallowed => &forbidden_setting::RULE,
+        ViolationKind::Conflict => &conflicting_settings::RULE,
+        ViolationKind::Workerless => &workerless_setting::RULE,
+        ViolationKind::UnavailableInVersion => &unavailable_in_version::RULE,
+        ViolationKind::UnknownFeature => &unknown_feature::RULE,
+        ViolationKind::Network => &invalid_network_range::RULE,
+        ViolationKind::UnknownZone => &unknown_zone::RULE,
+        ViolationKind::ZoneWithoutSubnet => &zone_without_subnet::RULE,
+        ViolationKind::UndecodableConfig => &invalid_provider_config::RULE,
+        ViolationKind::Operation => &invalid_operation::RULE,
+        ViolationKind::Immutable => &immutable_field::RULE,
+        ViolationKind::BlockedUpdate => &blocked_update::RULE,
+        ViolationKind::Deprecated => &deprecated_setting::RULE,
+        ViolationKind::OverdueRotation => &overdue_rotation::RULE,
+        ViolationKind::UpgradeBlocker => &upgrade_blocker::RULE,
+    }
+}
+
+/// The API server's name for the error type of a finding.
+///
+/// [`ErrorType`] is a released, exhaustive enum that lacks two of the server's types. The two
+/// rules that report them store the closest variant.
+#[must_use]
+pub fn error_type_name(rule: &str, error_type: Option<ErrorType>) -> Option<&'static str> {
+    if rule == too_many_volumes::RULE.name {
+        Some("FieldValueTooMany")
+    } else if rule == malformed_kubernetes_version::RULE.name {
+        Some("InternalError")
+    } else {
+        error_type.map(ErrorType::as_str)
+    }
+}
+
+/// Appends the finding for a violation. Upgrade blockers are errors if the user chose the target.
+pub(crate) fn report_violation(
+    violation: &Violation,
+    item: &Item<'_>,
+    old: Option<&Item<'_>>,
+    has_upgrade_target: bool,
+    findings: &mut Vec<Finding>,
+) {
+    let report = Report::new(violation.span, &violation.reported_path, &violation.message);
+    let mut report = match violation.phase {
+        ValidationPhase::Static => report.origin(Origin::Static),
+        ValidationPhase::Admission => report.origin(Origin::Admission),
+        ValidationPhase::ProviderMutation | ValidationPhase::ProviderValidation => {
+            report.origin(Origin::Provider)
+        }
+        ValidationPhase::Warning => report
+            .origin(Origin::Documented)
+            .severity(Severity::Warning),
+        ValidationPhase::Upgrade if has_upgrade_target => report.severity(Severity::Error),
+        ValidationPhase::Upgrade => report,
+    };
+    if let Some(related) = violation.related {
+        let file = old
+            .filter(|_| related.in_old_shoot)
+            .map_or(item.file, |old| old.file);
+        report = report.also_in(
+            Place {
+                file,
+                span: related.span,
+            },
+            related.label,
+        );
+    }
+    if let Some(Remedy::ReplaceValue(value)) = violation.remedy {
+        let written = Spanned::new(
+            violation.value.as_deref().unwrap_or_default(),
+            violation.span,
+        );
+        report = edit::write_instead(report, item.text, written, Some(value));
+    } else if let Some((title, edits)) = edit_field(violation, item) {
+        // A suggested spelling is a guess, and most removals change how the cluster behaves.
+        let needs_review = violation.remedy == Some(Remedy::Remove)
+            || violation.kind == ViolationKind::UndecodableConfig;
+        report = if needs_review {
+            report.unsafe_fix(title, edits)
+        } else {
+            report.safe_fix(title, edits)
+        };
+    }
+    rule_for(violation.kind)
+        .reporter_of(item, findings)
+        .report(report);
+    if let Some(finding) = findings.last_mut() {
+        finding.error_type = violation.error_type;
+        finding.value.clone_from(&violation.value);
+        finding.help.clone_from(&violation.help);
+        finding.afterwards = violation.deferred;
+        if violation.phase == ValidationPhase::ProviderMutation {
+            finding.stage = Some(Stage::Mutation);
+        }
+    }
+}
+
+/// Returns the title and edits of a fix that removes or replaces a field.
+fn edit_field(violation: &Violation, item: &Item<'_>) -> Option<(String, Vec<Edit>)> {
+    let (remedy, path) = (violation.remedy?, &violation.manifest_path);
+    let (tree, text) = (&item.document.tree, item.text);
+    // Editing through an alias would also change its other uses.
+    let map = path
+        .parent()?
+        .steps()
+        .iter()
+        .try_fold(item.object.node, |node, step| {
+            step.node(tree, node)
+                .filter(|child| tree.target(*child) == *child)
+        })?;
+    let name = path.last_name();
+    let entry = tree.get(map, name)?;
+    let remove = || {
+        Some((
+            format!("remove `{name}`"),
+            vec![rewrite::remove(tree, text, map, entry.key, entry.value)?],
+        ))
+    };
+    let (key, fields): (_, &[(&str, &str)]) = match remedy {
+        Remedy::Remove | Remedy::RemoveUnused => return remove(),
+        Remedy::ReplaceValue(_) => return None,
+        Remedy::RenameKey(key) => (key, &[]),
+        Remedy::UseProfileReference => ("cloudProfile", &[("kind", "CloudProfile")]),
+        Remedy::UseCredentialsReference => (
+            "credentialsRef",
+            &[("apiVersion", "v1"), ("kind", "Secret")],
+        ),
+    };
+    if let Some(successor) = tree.get(map, key) {
+        let successor = tree.get(successor.value, "name").unwrap_or(successor);
+        return remove().filter(|_| tree.to_json(successor.value) == tree.to_json(entry.value));
+    }
+    let mut edits = vec![rewrite::rename(tree, text, entry.key, key)?];
+    if !fields.is_empty() {
+        let written = tree.raw(entry.value, text);
+        let value = violation
+            .value
+            .as_deref()
+            .filter(|value| written.trim_matches(['"', '\'']) == *value)?;
+        edit::written(value)?;
+        let quote = if item.document.json { "\"" } else { "" };
+        let fields: Vec<_> = fields
+            .iter()
+            .map(|(key, value)| format!("{quote}{key}{quote}: {quote}{value}{quote}"))
+            .collect();
+        let text = format!("{{{}, {quote}name{quote}: {written}}}", fields.join(", "));
+        edits.push(Edit {
+            span: tree.span(entry.value),
+            text,
+        });
+    }
+    Some((format!("replace `{name}` with `{key}`"), edits))
+}

@@ -1,0 +1,185 @@
+//! `spec.dns`, including the values that admission fills in before validation.
+
+use std::collections::HashMap;
+
+use super::context::{ShootSections, ValidationContext};
+use super::field::ShootField;
+use super::formats::DNS_SUBDOMAIN;
+use super::references::{
+    CREDENTIALS_KINDS, ReferenceKind, SECRET, reference_kind, validate_reference,
+};
+use super::violation::ViolationKind::{Conflict, Immutable};
+use crate::base::finding::ErrorType::Invalid;
+
+const UNMANAGED: Option<&str> = Some("unmanaged");
+
+/// A DNS provider after defaulting.
+struct DnsProvider<'a> {
+    field: ShootField<'a>,
+    provider_type: Option<&'a str>,
+    credentials: Option<(ReferenceKind<'a>, &'a str)>,
+    is_primary: bool,
+}
+
+fn default_providers<'a>(
+    shoot: &ShootSections<'a>,
+    old_primary: Option<&DnsProvider<'a>>,
+    has_custom_domain: bool,
+) -> Vec<DnsProvider<'a>> {
+    let read = |field: ShootField<'a>| DnsProvider {
+        field,
+        provider_type: field.get("type").optional_text(),
+        credentials: field
+            .find("credentialsRef")
+            .map(|reference| (reference_kind(reference), reference.get("name").text())),
+        is_primary: field.get("primary").is_true(),
+    };
+    let mut providers: Vec<_> = shoot.spec.get("dns.providers").items().map(read).collect();
+    if !providers.iter().any(|provider| provider.is_primary) {
+        let previous = old_primary.and_then(|old| {
+            providers.iter().position(|new| {
+                new.provider_type == old.provider_type && new.credentials == old.credentials
+            })
+        });
+        if let Some(provider) = previous
+            .or(has_custom_domain.then_some(0))
+            .and_then(|index| providers.get_mut(index))
+        {
+            provider.is_primary = true;
+        }
+    }
+    for provider in providers.iter_mut().filter(|_| !shoot.version.at_least(35)) {
+        let secret = provider.field.get("secretName").optional_text();
+        provider.credentials = provider.credentials.or(secret.map(|name| (SECRET, name)));
+    }
+    providers
+}
+
+fn old_primary<'a>(context: &ValidationContext<'a, '_>) -> Option<DnsProvider<'a>> {
+    let old = context.old.as_ref()?;
+    let has_custom_domain = old.spec.has("seedName") && old.spec.has("dns.domain");
+    default_providers(old, None, has_custom_domain)
+        .into_iter()
+        .find(|provider| provider.is_primary)
+}
+
+fn new_providers<'a>(context: &ValidationContext<'a, '_>) -> Vec<DnsProvider<'a>> {
+    let has_custom_domain = context.is_scheduled() && context.seed_default("dns.domain").is_set();
+    default_providers(
+        &context.new,
+        old_primary(context).as_ref(),
+        has_custom_domain,
+    )
+}
+
+pub(super) fn validate_dns(context: &ValidationContext<'_, '_>) {
+    let Some(dns) = context.new.spec.find("dns") else {
+        return;
+    };
+    context
+        .collector
+        .isolate(|| dns.find("domain").map(|domain| DNS_SUBDOMAIN.check(domain)));
+    let providers = new_providers(context);
+    let mut seen = HashMap::new();
+    let mut has_primary = false;
+    for provider in &providers {
+        let field = provider.field;
+        let reference = field.get("credentialsRef");
+        validate_credentials(provider, &context.new);
+        if let Some(identity) = provider.provider_type.zip(provider.credentials)
+            && let Some(first) = seen.insert(identity, field)
+        {
+            field.duplicate_of(first).error_type(Invalid);
+        } else if provider.is_primary && std::mem::replace(&mut has_primary, true) {
+            field
+                .get("primary")
+                .forbidden(Conflict, "can be true for only one DNS provider");
+        } else if provider.credentials.is_none() {
+            if !provider.is_primary {
+                reference.required("is required for a DNS provider that is not primary");
+            }
+        } else if provider.provider_type == UNMANAGED {
+            field
+                .invalid(Conflict, "is `unmanaged` and must not have credentials")
+                .reported_as(reference);
+        } else if provider.provider_type.is_none() {
+            field
+                .get("type")
+                .required("is required for a DNS provider with credentials");
+        }
+    }
+    let primary_type = providers
+        .iter()
+        .find(|provider| provider.is_primary)
+        .and_then(|provider| provider.provider_type);
+    if primary_type.is_some()
+        && primary_type != UNMANAGED
+        && !context.seed_default("dns.domain").is_set()
+        && !context.is_scheduled()
+    {
+        dns.get("domain")
+            .required("is required when there is a primary DNS provider");
+    }
+}
+
+fn validate_credentials(provider: &DnsProvider<'_>, shoot: &ShootSections<'_>) {
+    let Some((kind, name)) = provider.credentials else {
+        return;
+    };
+    let (secret, reference) = (
+        provider.field.get("secretName"),
+        provider.field.get("credentialsRef"),
+    );
+    let reference_name = reference.get("name");
+    if !reference.is_set() {
+        // The server copies `secretName` into a reference and validates that.
+        DNS_SUBDOMAIN.check(secret).reported_as(reference_name);
+        if name.is_empty() {
+            secret
+                .required("must not be empty")
+                .reported_as(reference_name);
+        }
+        return;
+    }
+    validate_reference(reference, CREDENTIALS_KINDS);
+    DNS_SUBDOMAIN.check(reference_name);
+    let expected = if kind == SECRET { name } else { "" };
+    if secret.is_set() && secret.text() != expected && !shoot.version.at_least(35) {
+        secret
+            .forbidden(
+                Conflict,
+                "must refer to the same Secret as `credentialsRef`",
+            )
+            .help("remove `secretName`");
+    }
+}
+
+pub(super) fn validate_dns_update(context: &ValidationContext<'_, '_>) {
+    let Some(old) = context.old.as_ref().and_then(|old| old.spec.find("dns")) else {
+        return;
+    };
+    let dns = context.new.spec.get("dns");
+    if !dns.is_set() && !context.is_scheduled() {
+        dns.invalid(Immutable, "cannot be removed")
+            .related(old, "previous value");
+        return;
+    }
+    if let Some(domain) = old.find("domain")
+        && context.seed_default("dns.domain").differs(domain)
+    {
+        dns.get("domain").immutable(domain);
+    }
+    let Some(previous) = old_primary(context).filter(|_| context.is_scheduled()) else {
+        return;
+    };
+    let primary = new_providers(context)
+        .into_iter()
+        .find(|provider| provider.is_primary);
+    if primary.is_none_or(|new| {
+        previous.provider_type.is_some() && new.provider_type != previous.provider_type
+    }) {
+        dns.get("providers")
+            .forbidden(Immutable, "must keep the primary provider and its type")
+            .related(previous.field, "previous primary provider");
+    }
+}

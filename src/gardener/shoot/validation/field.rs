@@ -1,0 +1,547 @@
+//! Navigates a manifest and collects violations.
+//!
+//! A [`ShootField`] remembers how it was reached, so a path is built only when an error is
+//! reported. Reading a field whose value is unknown (a template expression, a value of the wrong
+//! type) suppresses the rest of the current check. Checks therefore need not list their inputs.
+
+use std::cell::{Cell, RefCell};
+use std::collections::HashMap;
+use std::fmt::Display;
+
+use serde_json::Value as Json;
+
+use super::violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
+use crate::base::finding::ErrorType;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::near;
+use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::yaml::{NodeId, Value};
+
+/// Identifies the values of a manifest that could not be read.
+pub trait UnknownValues {
+    /// Whether the value at `path`, or one of its ancestors, is unknown.
+    fn covers(&self, path: &FieldPath) -> bool;
+    /// Whether any part of the value at `path` is unknown.
+    fn touches(&self, path: &FieldPath) -> bool;
+}
+
+#[derive(Clone, Copy)]
+enum TrailStep {
+    /// One or more field names, separated by dots.
+    Names(&'static str),
+    Index(usize),
+    Key(NodeId),
+}
+
+const ROOT: usize = usize::MAX;
+
+/// The state shared by all checks of one Shoot.
+pub(super) struct ViolationCollector<'a> {
+    /// Every step taken so far, with the position of the step before it.
+    trail: RefCell<Vec<(usize, TrailStep)>>,
+    violations: RefCell<Vec<Violation>>,
+    /// The unknown values of the new and the old Shoot.
+    unknown: [Option<&'a dyn UnknownValues>; 2],
+    /// Whether the current check has read an unknown value.
+    uncertain: Cell<bool>,
+    phase: Cell<ValidationPhase>,
+    phase_failed: Cell<bool>,
+    deferred: Cell<bool>,
+}
+
+impl<'a> ViolationCollector<'a> {
+    pub fn new(unknown: [Option<&'a dyn UnknownValues>; 2]) -> Self {
+        Self {
+            trail: RefCell::new(Vec::with_capacity(256)),
+            violations: RefCell::default(),
+            unknown,
+            uncertain: Cell::new(false),
+            phase: Cell::new(ValidationPhase::Static),
+            phase_failed: Cell::new(false),
+            deferred: Cell::new(false),
+        }
+    }
+
+    pub fn root(&'a self, cursor: Cursor<'a>, is_old: bool) -> ShootField<'a> {
+        ShootField {
+            collector: self,
+            cursor,
+            step: ROOT,
+            is_old,
+            is_unknown: false,
+        }
+    }
+
+    pub fn begin(&self, phase: ValidationPhase) {
+        self.phase.set(phase);
+        self.phase_failed.set(false);
+        self.deferred.set(false);
+    }
+
+    /// Marks a point at which the server returns if it has found an error. Returns whether it has.
+    pub fn stop_on_error(&self) -> bool {
+        if self.phase_failed.get() {
+            self.defer_remaining();
+        }
+        self.phase_failed.get()
+    }
+
+    pub fn defer_remaining(&self) {
+        self.deferred.set(true);
+    }
+
+    /// Runs a check whose unknown inputs do not affect the checks after it.
+    pub fn isolate<T>(&self, check: impl FnOnce() -> T) -> T {
+        let uncertain = self.uncertain.get();
+        let result = check();
+        self.uncertain.set(uncertain);
+        result
+    }
+
+    pub fn count(&self) -> usize {
+        self.violations.borrow().len()
+    }
+
+    /// Runs `check`, replacing the prefix `from` of the paths that it reports with `to`.
+    pub fn report_under(&self, from: ShootField<'_>, to: ShootField<'_>, check: impl FnOnce()) {
+        let start = self.count();
+        self.isolate(check);
+        for violation in &mut self.violations.borrow_mut()[start..] {
+            if let Some(rest) = violation.reported_path.below(&from.path()) {
+                violation.reported_path = to.path().join(&FieldPath::of(rest));
+            }
+        }
+    }
+
+    pub fn take(&self) -> Vec<Violation> {
+        self.violations.take()
+    }
+}
+
+/// A field of the new or old Shoot, which may be absent.
+#[derive(Clone, Copy)]
+pub(super) struct ShootField<'a> {
+    pub collector: &'a ViolationCollector<'a>,
+    cursor: Cursor<'a>,
+    step: usize,
+    is_old: bool,
+    is_unknown: bool,
+}
+
+impl<'a> ShootField<'a> {
+    fn child(&self, cursor: Cursor<'a>, step: TrailStep) -> Self {
+        let mut trail = self.collector.trail.borrow_mut();
+        let mut child = Self {
+            cursor,
+            step: trail.len(),
+            ..*self
+        };
+        trail.push((self.step, step));
+        drop(trail);
+        if let Some(unknown) = self.unknown_values() {
+            child.is_unknown = unknown.covers(&child.path());
+        }
+        child
+    }
+
+    fn unknown_values(&self) -> Option<&'a dyn UnknownValues> {
+        self.collector.unknown[usize::from(self.is_old)]
+    }
+
+    /// Follows a dotted path of field names.
+    pub fn get(&self, names: &'static str) -> Self {
+        let (mut cursor, mut rest) = (self.cursor, names);
+        while cursor.node().is_some() && !rest.is_empty() {
+            let (name, tail) = split_path(rest);
+            (cursor, rest) = (cursor.field(name), tail);
+        }
+        self.child(cursor, TrailStep::Names(names))
+    }
+
+    /// Like [`get`](Self::get), but `None` if the field is absent or null.
+    pub fn find(&self, names: &'static str) -> Option<Self> {
+        Some(self.get(names)).filter(Self::is_set)
+    }
+
+    pub fn has(&self, names: &'static str) -> bool {
+        self.get(names).is_set()
+    }
+
+    /// Looks up a map key, which may contain dots.
+    pub fn key(&self, key: &'static str) -> Self {
+        match self
+            .cursor
+            .node()
+            .and_then(|node| self.cursor.tree().get(node, key))
+        {
+            Some(entry) => self.child(
+                self.cursor.entry(entry.key, entry.value),
+                TrailStep::Key(entry.key),
+            ),
+            None => self.child(self.cursor.field(key), TrailStep::Names(key)),
+        }
+    }
+
+    pub fn items(self) -> impl ExactSizeIterator<Item = Self> {
+        let cursor = self.read();
+        let nodes = cursor
+            .node()
+            .map_or(&[][..], |node| cursor.tree().items(node));
+        nodes
+            .iter()
+            .enumerate()
+            .map(move |(index, node)| self.child(cursor.item(*node), TrailStep::Index(index)))
+    }
+
+    pub fn entries(self) -> impl Iterator<Item = (&'a str, Self)> {
+        let cursor = self.read();
+        let tree = cursor.tree();
+        cursor
+            .node()
+            .into_iter()
+            .flat_map(|node| tree.entries(node))
+            .map(move |entry| {
+                let value = cursor.entry(entry.key, entry.value);
+                (
+                    tree.key(entry.key),
+                    self.child(value, TrailStep::Key(entry.key)),
+                )
+            })
+    }
+
+    pub fn texts(self) -> impl Iterator<Item = &'a str> {
+        self.items().map(|item| item.text())
+    }
+
+    /// Returns the value, and records that the current check depends on it.
+    pub fn read(&self) -> Cursor<'a> {
+        if self.is_unknown {
+            self.collector.uncertain.set(true);
+        }
+        self.cursor
+    }
+
+    pub fn is_unknown(&self) -> bool {
+        self.is_unknown
+    }
+
+    /// Whether the value at a path from the root of the same Shoot is unknown.
+    pub fn is_unknown_at(&self, path: &FieldPath) -> bool {
+        self.unknown_values()
+            .is_some_and(|unknown| unknown.covers(path))
+    }
+
+    pub fn is_set(&self) -> bool {
+        self.read().is_set()
+    }
+
+    /// Whether the field is unset, `""`, `[]` or `{}`.
+    pub fn is_empty(&self) -> bool {
+        match self.read().value() {
+            Value::Null => true,
+            Value::String(text) => text.is_empty(),
+            Value::Sequence => self.items().len() == 0,
+            Value::Mapping => self.entries().next().is_none(),
+            _ => false,
+        }
+    }
+
+    pub fn optional_text(&self) -> Option<&'a str> {
+        self.read().optional_string().value
+    }
+
+    pub fn text(&self) -> &'a str {
+        self.optional_text().unwrap_or_default()
+    }
+
+    pub fn integer(&self) -> Option<i64> {
+        self.read().integer().value
+    }
+
+    pub fn is_true(&self) -> bool {
+        self.read().value() == Value::Bool(true)
+    }
+
+    pub fn is_false(&self) -> bool {
+        self.read().value() == Value::Bool(false)
+    }
+
+    pub fn to_json(self) -> Json {
+        if self
+            .unknown_values()
+            .is_some_and(|unknown| unknown.touches(&self.path()))
+        {
+            self.collector.uncertain.set(true);
+        }
+        self.cursor
+            .node()
+            .map_or(Json::Null, |node| self.cursor.tree().to_json(node))
+    }
+
+    /// Compares decoded values, in which an omitted field equals its zero value.
+    pub fn differs(&self, other: ShootField<'_>) -> bool {
+        match (self.read().value(), other.read().value()) {
+            (Value::Null, Value::Null) => false,
+            (Value::String(left), Value::String(right)) => left != right,
+            _ => without_zero_values(self.to_json()) != without_zero_values(other.to_json()),
+        }
+    }
+
+    pub fn path(&self) -> FieldPath {
+        let trail = self.collector.trail.borrow();
+        let steps: Vec<_> =
+            std::iter::successors(trail.get(self.step), |(parent, _)| trail.get(*parent)).collect();
+        steps
+            .iter()
+            .rev()
+            .fold(FieldPath::ROOT, |path, (_, step)| match *step {
+                TrailStep::Names(names) => path.join(&names.into()),
+                TrailStep::Index(index) => path.index(index),
+                TrailStep::Key(key) => path.field(self.cursor.tree().key(key)),
+            })
+    }
+
+    /// The path of a map entry in the `map[key]` notation.
+    pub fn subscript_path(&self, key: &str) -> FieldPath {
+        let path = self.path();
+        path.parent()
+            .unwrap_or_default()
+            .field(&format!("{}[{key}]", path.last_name()))
+    }
+
+    /// The quoted end of the path, which is enough to identify the field in a message.
+    pub fn label(&self) -> String {
+        let path = self.path();
+        let steps = path.steps();
+        let last_name = |steps: &[PathStep]| steps.iter().rposition(|step| step.name().is_some());
+        let mut start = last_name(steps).unwrap_or(0);
+        // Short names such as `type` and `enabled` mean little without their parent.
+        if path.last_name().len() < 8 {
+            start = last_name(&steps[..start]).unwrap_or(start);
+        }
+        format!("`{}`", FieldPath::of(&steps[start..]))
+    }
+
+    /// Records a violation. The message is the field's label followed by `predicate`.
+    pub fn report(
+        &self,
+        kind: ViolationKind,
+        error_type: Option<ErrorType>,
+        predicate: &dyn Display,
+    ) -> ViolationHandle<'a> {
+        let value = self.optional_text();
+        let collector = self.collector;
+        if collector.uncertain.get() {
+            return ViolationHandle(None);
+        }
+        let phase = if kind == ViolationKind::UpgradeBlocker {
+            ValidationPhase::Upgrade
+        } else {
+            collector.phase_failed.set(true);
+            collector.phase.get()
+        };
+        let is_collection = matches!(self.cursor.value(), Value::Mapping | Value::Sequence);
+        collector.violations.borrow_mut().push(Violation {
+            kind,
+            phase,
+            error_type,
+            reported_path: self.path(),
+            manifest_path: self.path(),
+            span: if is_collection {
+                self.cursor.at()
+            } else {
+                self.cursor.span()
+            },
+            value: value.filter(|text| !text.is_empty()).map(str::to_owned),
+            message: format!("{} {predicate}", self.label()),
+            help: None,
+            related: None,
+            remedy: None,
+            deferred: collector.deferred.get() && phase != ValidationPhase::Upgrade,
+        });
+        ViolationHandle(Some(&collector.violations))
+    }
+
+    /// Records a warning, or a rejection that has no field error.
+    pub fn flag(&self, kind: ViolationKind, predicate: impl Display) -> ViolationHandle<'a> {
+        self.report(kind, None, &predicate)
+    }
+
+    pub fn invalid(&self, kind: ViolationKind, predicate: impl Display) -> ViolationHandle<'a> {
+        self.report(kind, Some(ErrorType::Invalid), &predicate)
+    }
+
+    pub fn forbidden(&self, kind: ViolationKind, predicate: impl Display) -> ViolationHandle<'a> {
+        self.report(kind, Some(ErrorType::Forbidden), &predicate)
+    }
+
+    pub fn required(&self, predicate: impl Display) -> ViolationHandle<'a> {
+        self.report(
+            ViolationKind::Missing,
+            Some(ErrorType::Required),
+            &predicate,
+        )
+    }
+
+    pub fn unsupported(&self, predicate: impl Display) -> ViolationHandle<'a> {
+        self.report(
+            ViolationKind::Unsupported,
+            Some(ErrorType::NotSupported),
+            &predicate,
+        )
+    }
+
+    pub fn duplicate_of(&self, first: ShootField<'_>) -> ViolationHandle<'a> {
+        let predicate = format!("duplicates {}", first.label());
+        self.report(
+            ViolationKind::Duplicate,
+            Some(ErrorType::Duplicate),
+            &predicate,
+        )
+        .related(first, "first defined here")
+    }
+
+    pub fn require_one_of(&self, supported: &[&'static str]) -> ViolationHandle<'a> {
+        let text = self.text();
+        if supported.contains(&text) {
+            return ViolationHandle(None);
+        }
+        self.unsupported(format!("does not support the value `{text}`"))
+            .help(format!("supported values: {}", supported.join(", ")))
+            .remedy(near::only(text, supported.iter().copied()).map(Remedy::ReplaceValue))
+    }
+
+    /// Reports the field as changed from `old`.
+    pub fn immutable(&self, old: ShootField<'_>) -> ViolationHandle<'a> {
+        let predicate = match old.optional_text() {
+            Some(text) => format!("is immutable (was `{text}`)"),
+            None if old.is_set() => "is immutable".to_owned(),
+            None => "is immutable (was not set)".to_owned(),
+        };
+        self.invalid(ViolationKind::Immutable, predicate)
+            .related(old, "previous value")
+            .help("revert the change, or create a new Shoot")
+    }
+
+    /// Reports each of the fields below this one that differs from its counterpart below `old`.
+    pub fn require_unchanged(&self, old: ShootField<'_>, paths: &[&'static str]) {
+        for path in paths {
+            let (new, old) = (self.get(path), old.get(path));
+            self.collector
+                .isolate(|| new.differs(old).then(|| new.immutable(old)));
+        }
+    }
+
+    /// Like [`require_unchanged`](Self::require_unchanged), but an unset field may be set.
+    pub fn require_unchanged_once_set(&self, old: ShootField<'_>, paths: &[&'static str]) {
+        for path in paths.iter().filter(|path| old.has(path)) {
+            self.require_unchanged(old, &[path]);
+        }
+    }
+}
+
+/// Splits a dotted path after its first name.
+pub(super) fn split_path(path: &str) -> (&str, &str) {
+    match path.bytes().position(|byte| byte == b'.') {
+        Some(dot) => (&path[..dot], &path[dot + 1..]),
+        None => (path, ""),
+    }
+}
+
+fn without_zero_values(mut value: Json) -> Json {
+    match &mut value {
+        Json::Array(items) if items.is_empty() => return Json::Null,
+        Json::Array(items) => {
+            for item in items {
+                *item = without_zero_values(item.take());
+            }
+        }
+        Json::Object(fields) => fields.retain(|name, field| {
+            *field = without_zero_values(field.take());
+            // Other booleans are pointers in Go, so `false` differs from unset.
+            !(field.is_null() || *field == "" || name == "enabled" && *field == false)
+        }),
+        _ => {}
+    }
+    value
+}
+
+/// Detects repeated values.
+#[derive(Default)]
+pub(super) struct SeenValues<'a>(HashMap<&'a str, ShootField<'a>>);
+
+impl<'a> SeenValues<'a> {
+    /// Records `field` under `key`, and returns the earlier field with that key, if any.
+    pub fn insert(&mut self, key: &'a str, field: ShootField<'a>) -> Option<ShootField<'a>> {
+        let first = *self.0.entry(key).or_insert(field);
+        (first.step != field.step).then_some(first)
+    }
+
+    pub fn require_unique(&mut self, key: &'a str, field: ShootField<'a>) -> ViolationHandle<'a> {
+        self.insert(key, field)
+            .map_or(ViolationHandle(None), |first| field.duplicate_of(first))
+    }
+}
+
+/// Adds details to the violation that was just recorded. Does nothing if there was none.
+#[derive(Clone, Copy, Default)]
+pub(super) struct ViolationHandle<'a>(Option<&'a RefCell<Vec<Violation>>>);
+
+impl ViolationHandle<'_> {
+    pub fn update(self, change: impl FnOnce(&mut Violation)) -> Self {
+        if let Some(violations) = self.0
+            && let Some(violation) = violations.borrow_mut().last_mut()
+        {
+            change(violation);
+        }
+        self
+    }
+
+    pub fn is_reported(self) -> bool {
+        self.0.is_some()
+    }
+
+    pub fn help(self, help: impl Into<String>) -> Self {
+        self.update(|violation| violation.help = Some(help.into()))
+    }
+
+    pub fn error_type(self, error_type: ErrorType) -> Self {
+        self.update(|violation| violation.error_type = Some(error_type))
+    }
+
+    pub fn remedy(self, remedy: Option<Remedy>) -> Self {
+        self.update(|violation| violation.remedy = remedy)
+    }
+
+    /// Sets the path that the server reports instead of the field's own.
+    pub fn reported_as(self, path: impl Into<FieldPath>) -> Self {
+        self.update(|violation| violation.reported_path = path.into())
+    }
+
+    /// Points at the field's key instead of its value.
+    pub fn at_key(self, field: ShootField<'_>) -> Self {
+        self.update(|violation| violation.span = field.cursor.at())
+    }
+
+    pub fn related(self, field: ShootField<'_>, label: &'static str) -> Self {
+        self.update(|violation| {
+            let cursor = field.cursor;
+            let is_scalar = cursor.optional_string().is_some();
+            violation.related = cursor.is_set().then(|| RelatedField {
+                span: if is_scalar {
+                    cursor.span()
+                } else {
+                    cursor.at()
+                },
+                in_old_shoot: field.is_old,
+                label,
+            });
+        })
+    }
+}
+
+impl From<ShootField<'_>> for FieldPath {
+    fn from(field: ShootField<'_>) -> Self {
+        field.path()
+    }
+}

@@ -1,0 +1,117 @@
+//! Validates the parts of a Shoot beyond its profile reference, versions and machines: networking,
+//! DNS, components, annotations, update rules and provider configuration
+//! (`docs/gardener/shoot-validation.md`).
+//!
+//! Checks read the YAML tree directly and skip absent sections. Most are rows of a table.
+
+mod admission;
+mod api_server;
+mod changes;
+mod cidr;
+mod components;
+mod context;
+mod deprecations;
+mod dns;
+mod feature_tables;
+mod features;
+mod field;
+mod formats;
+mod general;
+mod kubelet;
+mod metadata;
+mod networking;
+mod operations;
+mod providers;
+mod references;
+mod rotation;
+mod self_hosted;
+mod table;
+mod update;
+mod version;
+mod violation;
+
+use std::collections::HashSet;
+
+use crate::gardener::shoot::offer::Offer;
+use context::ValidationContext;
+use field::ViolationCollector;
+
+pub use context::{ShootRevision, ValidationRequest};
+pub use feature_tables::NEWEST_KUBERNETES_MINOR;
+pub use field::UnknownValues;
+pub use providers::{ShootConfigType, shoot_config_types};
+pub use violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
+
+/// The violations of a Shoot, and their effect on the profile-related checks.
+#[derive(Debug)]
+pub struct ValidationOutcome {
+    pub violations: Vec<Violation>,
+    /// The spec of a Shoot in deletion changed, so the server skips its other update rules.
+    pub skips_update_rules: bool,
+    /// The provider's webhook returns before it checks images and profile constraints.
+    pub provider_stopped_early: bool,
+}
+
+/// Runs every phase of the request, including those that the server would not reach.
+#[must_use]
+pub fn validate_shoot(
+    request: ValidationRequest<'_>,
+    profile: Option<&Offer<'_>>,
+) -> ValidationOutcome {
+    let collector =
+        ViolationCollector::new([request.new.unknown, request.old.and_then(|old| old.unknown)]);
+    let context = collector.isolate(|| ValidationContext::new(request, profile, &collector));
+    validate_statically(&context);
+    let skips_update_rules = context
+        .old
+        .as_ref()
+        .is_some_and(|old| collector.isolate(|| update::validate_update(&context, old)));
+    collector.begin(ValidationPhase::Warning);
+    context.run(&[
+        deprecations::warn_about_deprecations,
+        rotation::warn_about_rotation,
+        admission::warn_about_name_length,
+        deprecations::check_pool_readiness,
+    ]);
+    admission::validate_admission(&context);
+    let provider_stopped_early = providers::run_webhooks(&context);
+
+    // A value can fail several checks with the same error. The first explanation is enough.
+    let mut violations = collector.take();
+    let mut seen = HashSet::new();
+    violations.retain(|violation| {
+        violation.error_type.is_none()
+            || seen.insert((
+                violation.error_type,
+                violation.span.start,
+                violation.reported_path.clone(),
+            ))
+    });
+    ValidationOutcome {
+        violations,
+        skips_update_rules,
+        provider_stopped_early,
+    }
+}
+
+fn validate_statically(context: &ValidationContext<'_, '_>) {
+    context.run(metadata::CHECKS);
+    context.run(&[deprecations::validate_removed_fields]);
+    context.run(general::CHECKS);
+    context.run(networking::CHECKS);
+    context.run(&[
+        dns::validate_dns,
+        kubelet::validate_pool_kubelets,
+        self_hosted::validate_self_hosted,
+        operations::validate_operations,
+    ]);
+    // The server skips `spec.kubernetes` if there is no version and no profile to supply one.
+    let shoot = context.new.defaulted;
+    if !shoot.kubernetes_version.is_empty() || shoot.profile().is_some() {
+        context.run(&[
+            api_server::validate_api_server,
+            components::validate_components,
+            kubelet::validate_cluster_kubelet,
+        ]);
+    }
+}

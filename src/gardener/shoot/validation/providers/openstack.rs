@@ -1,0 +1,187 @@
+//! The OpenStack webhook. The profile's constraints are checked in `provider::openstack`.
+
+use super::decoding::ProviderConfigs;
+use super::shared::{self, run_checks, worker_range};
+use crate::base::finding::ErrorType::Invalid;
+use crate::gardener::provider::openstack::is_uuid;
+use crate::gardener::shoot::validation::cidr::{Cidr, CidrField, DisjointRanges};
+use crate::gardener::shoot::validation::context::ValidationContext;
+use crate::gardener::shoot::validation::field::ShootField;
+use crate::gardener::shoot::validation::formats::StringFormat;
+use crate::gardener::shoot::validation::table::FieldRequirement::{
+    Custom, Filled, Format, NotEmpty, Number, OneOf, Unique,
+};
+use crate::gardener::shoot::validation::table::ValueBounds::Between;
+use crate::gardener::shoot::validation::table::{CheckRow, check_rows, check_section, row};
+use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Network};
+
+const NAME: StringFormat = StringFormat(
+    "up to 255 characters without braces, square brackets or line breaks",
+    |text| text.chars().count() <= 255 && !text.contains(['{', '}', '[', ']', '\n']),
+);
+const UUID: StringFormat = StringFormat("a UUID", is_uuid);
+const PURPOSES: &[&str] = &["default", "private"];
+
+const INFRASTRUCTURE: &[CheckRow] = &[
+    row(&["floatingPoolName"], Filled(NAME)).even_if_unset(),
+    row(&["floatingPoolSubnetName"], Filled(NAME)),
+    row(&["networks.id"], Format(UUID)),
+    row(&["networks.router.id"], Format(UUID)).even_if_unset(),
+    row(&["networks.subnetPool.id"], NotEmpty),
+    row(&["networks.subnetPool.prefixLength"], NotEmpty).error_type(Invalid),
+    row(
+        &["networks.subnetPool.prefixLength"],
+        Number(Between("1", "32")),
+    ),
+    row(&["networks.ipv6"], Custom(validate_ipv6_ranges)),
+];
+
+const CONTROL_PLANE: &[CheckRow] = &[
+    row(&["loadBalancerProvider"], NotEmpty),
+    row(&["loadBalancerClasses[].name"], Unique).even_if_unset(),
+    row(
+        &["loadBalancerClasses"],
+        Custom(validate_load_balancer_classes),
+    ),
+];
+
+const LOAD_BALANCER_CLASS: &[CheckRow] = &[
+    row(&["purpose"], OneOf(PURPOSES))
+        .error_type(Invalid)
+        .reported_as(""),
+    row(&["name"], Filled(NAME)).even_if_unset(),
+    row(&["floatingSubnetName", "floatingSubnetTags"], Filled(NAME)),
+    row(&["floatingNetworkID", "floatingSubnetID"], Format(UUID)),
+];
+
+pub(super) fn validate(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) -> bool {
+    run_checks(context, configs, &[shared::validate_pool_updates]);
+    let stopped_early = context.collector.stop_on_error();
+    check_section(configs.infrastructure, INFRASTRUCTURE);
+    check_section(configs.control_plane, CONTROL_PLANE);
+    run_checks(
+        context,
+        configs,
+        &[
+            shared::validate_common,
+            shared::require_pool_zones,
+            shared::validate_worker_range,
+            validate_networks,
+            validate_update,
+        ],
+    );
+    stopped_early
+}
+
+fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    let (infrastructure, networks) = (configs.infrastructure, configs.networks);
+    if let Some(router) = networks
+        .find("router")
+        .filter(|_| infrastructure.has("floatingPoolSubnetName"))
+    {
+        router
+            .forbidden(
+                Conflict,
+                "must not be set together with `floatingPoolSubnetName`",
+            )
+            .reported_as(infrastructure.get("router"));
+    }
+    let manila = configs.control_plane.get("storage.csiManila.enabled");
+    if manila.is_true() && !networks.get("shareNetwork.enabled").is_true() {
+        manila.invalid(
+            Conflict,
+            "requires `infrastructureConfig.networks.shareNetwork.enabled`",
+        );
+    }
+    let ipv6 = networks.get("ipv6");
+    if context.new.is_dual_stack() && !ipv6.has("subnetPoolID") && ipv6.get("nodeCIDR").is_empty() {
+        ipv6.required("must set `subnetPoolID` or `nodeCIDR` in a dual-stack Shoot")
+            .reported_as(infrastructure);
+    }
+    let (workers, pool) = (worker_range(networks).field, networks.get("subnetPool"));
+    if workers.is_empty() && !pool.is_set() {
+        workers.required("or `networks.subnetPool` is required");
+    } else if !workers.is_empty() && pool.is_set() {
+        pool.invalid(
+            Conflict,
+            format!("must not be set together with {}", workers.label()),
+        );
+    }
+}
+
+fn validate_ipv6_ranges(ipv6: ShootField<'_>) {
+    let fields = ["nodeCIDR", "podCIDR", "serviceCIDR"].map(|name| ipv6.get(name));
+    if fields.iter().all(ShootField::is_empty) {
+        if !ipv6.has("subnetPoolID") {
+            ipv6.required("must set `subnetPoolID`, or the node, pod and service ranges");
+        }
+        return;
+    }
+    let mut ranges = DisjointRanges::default();
+    for range in fields.map(CidrField::new) {
+        if range.field.is_empty() {
+            range
+                .field
+                .required("is required when any other IPv6 range is set");
+            continue;
+        }
+        range.require_valid();
+        if range.cidr.is_some_and(Cidr::is_ipv4) {
+            range.field.invalid(Network, "must be an IPv6 range");
+        }
+        ranges.insert(&range);
+    }
+}
+
+fn validate_load_balancer_classes(classes: ShootField<'_>) {
+    for class in classes.items() {
+        check_rows(class, LOAD_BALANCER_CLASS);
+        let selectors = [
+            "floatingSubnetID",
+            "floatingSubnetName",
+            "floatingSubnetTags",
+        ];
+        if selectors.iter().filter(|name| class.has(name)).count() > 1 {
+            class.forbidden(
+                Conflict,
+                format!("must set at most one of {}", selectors.join(", ")),
+            );
+        }
+    }
+    for purpose in PURPOSES {
+        let serves = |class: &ShootField<'_>| {
+            class.get("name").text() == *purpose || class.get("purpose").text() == *purpose
+        };
+        if classes.items().filter(serves).count() > 1 {
+            classes.invalid(
+                Conflict,
+                format!("must not have more than one `{purpose}` class"),
+            );
+        }
+    }
+}
+
+fn validate_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    let (new, Some(old)) = (configs.infrastructure, configs.old_infrastructure) else {
+        return;
+    };
+    new.require_unchanged(
+        old,
+        &[
+            "floatingPoolSubnetName",
+            "networks.id",
+            "networks.router",
+            "networks.subnetPool",
+            "networks.ipv6",
+        ],
+    );
+    if old.get("networks.shareNetwork.enabled").is_true() {
+        new.require_unchanged(old, &["networks.shareNetwork"]);
+    }
+    // These are not pointers, so an empty value equals an omitted one.
+    for path in ["floatingPoolName", "networks.workers", "networks.worker"] {
+        if new.get(path).text() != old.get(path).text() {
+            new.get(path).immutable(old.get(path));
+        }
+    }
+}

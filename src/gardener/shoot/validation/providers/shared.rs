@@ -1,0 +1,249 @@
+//! Checks that several provider extensions have in common.
+
+use std::collections::HashSet;
+
+use super::decoding::ProviderConfigs;
+use crate::base::finding::ErrorType::{NotSupported, TooLong};
+use crate::gardener::shoot::validation::cidr::CidrField;
+use crate::gardener::shoot::validation::context::ValidationContext;
+use crate::gardener::shoot::validation::features::validate_feature_gates;
+use crate::gardener::shoot::validation::field::{ShootField, ViolationHandle};
+use crate::gardener::shoot::validation::violation::ViolationKind::{
+    Conflict, Disallowed, Immutable, TooManyVolumes, UnknownZone, ZoneWithoutSubnet,
+};
+
+/// A check of the decoded sections that is independent of the others.
+pub(super) type ProviderCheck = fn(&ValidationContext<'_, '_>, &ProviderConfigs<'_>);
+
+pub(super) fn run_checks(
+    context: &ValidationContext<'_, '_>,
+    configs: &ProviderConfigs<'_>,
+    checks: &[ProviderCheck],
+) {
+    for check in checks {
+        context.collector.isolate(|| check(context, configs));
+    }
+}
+
+/// The node range, IP families and cloud-controller-manager feature gates.
+pub(super) fn validate_common(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+    validate_feature_gates(
+        configs.control_plane.get("cloudControllerManager"),
+        context.new.version,
+    );
+    if context.new.single_ip_family() == Some("IPv6") {
+        if context.request.provider == Some("aws") {
+            return;
+        }
+        context
+            .new
+            .networking
+            .get("ipFamilies")
+            .invalid(Disallowed, "must include IPv4 on this provider");
+    }
+    if !context.nodes.field.is_set() {
+        context
+            .nodes
+            .field
+            .required("is required by the provider")
+            .help("set it to a CIDR that contains the worker subnets");
+    }
+}
+
+pub(super) fn validate_ipv6_overlay(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
+    const OVERLAY: &str = "providerConfig.overlay";
+    if !context.new.has_ip_family("IPv6") {
+        return;
+    }
+    let networking = context.new.networking;
+    let help = "set `networking.providerConfig.overlay.enabled: false`";
+    // The mutator disables the overlay on create, and copies the stored setting on update.
+    match networking
+        .find(OVERLAY)
+        .or_else(|| context.old.as_ref()?.networking.find(OVERLAY))
+    {
+        Some(overlay) if overlay.get("enabled").is_true() => {
+            networking
+                .get(OVERLAY)
+                .get("enabled")
+                .invalid(Conflict, "must be false with IPv6")
+                .help(help);
+        }
+        None if context.status.is_some() => {
+            networking
+                .get("ipFamilies")
+                .invalid(Conflict, "can include IPv6 only without an overlay network")
+                .help(help);
+        }
+        _ => {}
+    }
+}
+
+pub(super) fn require_pool_zones(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
+    for zones in context.new.workers.items().map(|pool| pool.get("zones")) {
+        if zones.is_empty() {
+            zones.required("must list at least one zone on this provider");
+        }
+    }
+}
+
+pub(super) fn require_root_volume(volume: ShootField<'_>) {
+    let required = if volume.is_set() {
+        volume.get("type")
+    } else {
+        volume
+    };
+    if !required.is_set() {
+        required.required("is required by the provider");
+    }
+}
+
+pub(super) fn validate_data_volumes(volumes: ShootField<'_>, limit: usize) {
+    if volumes.items().len() > limit {
+        volumes
+            .invalid(
+                TooManyVolumes,
+                format!("must not have more than {limit} entries"),
+            )
+            .error_type(TooLong);
+    }
+    for volume in volumes.items().filter(|volume| !volume.has("type")) {
+        volume.get("type").required("is required by the provider");
+    }
+}
+
+/// Requires that every zone of every pool is in `configured`.
+pub(super) fn require_subnets(
+    context: &ValidationContext<'_, '_>,
+    configured: &HashSet<&str>,
+    subnets: ShootField<'_>,
+) {
+    for zone in context
+        .new
+        .workers
+        .items()
+        .flat_map(|pool| pool.get("zones").items())
+    {
+        if !configured.contains(zone.text()) {
+            zone.invalid(
+                ZoneWithoutSubnet,
+                format!("is `{}`, which has no subnet", zone.text()),
+            )
+            .related(subnets, "the configured zones")
+            .help("append the zone to `infrastructureConfig.networks.zones`");
+        }
+    }
+}
+
+/// Requires a zone of the Shoot's region. Skipped if the profile or the region is unknown.
+pub(super) fn require_profile_zone<'a>(
+    context: &ValidationContext<'_, '_>,
+    field: ShootField<'a>,
+    name: &str,
+) -> ViolationHandle<'a> {
+    let region = context
+        .profile
+        .and_then(|profile| profile.region(*context.new.defaulted.region));
+    let Some(region) = region.filter(|region| region.zones.iter().all(|zone| *zone.name != name))
+    else {
+        return ViolationHandle::default();
+    };
+    let available: Vec<_> = region
+        .zones
+        .iter()
+        .map(|zone| *zone.name)
+        .take(20)
+        .collect();
+    let help = if available.is_empty() {
+        "the profile lists no zones for this region".to_owned()
+    } else {
+        format!("available zones: {}", available.join(", "))
+    };
+    field
+        .invalid(
+            UnknownZone,
+            format!("is `{name}`, which is not in region `{}`", *region.name),
+        )
+        .error_type(NotSupported)
+        .help(help)
+}
+
+/// Requires that the node range lies inside a network, and the pod and service ranges outside.
+pub(super) fn validate_cluster_ranges(
+    context: &ValidationContext<'_, '_>,
+    network: &CidrField<'_>,
+) {
+    context
+        .nodes
+        .require_within(network)
+        .reported_as("networking.nodes");
+    context
+        .pods
+        .require_disjoint(network)
+        .reported_as("networking.pods");
+    context
+        .services
+        .require_disjoint(network)
+        .reported_as("networking.services");
+}
+
+pub(super) fn validate_subnet(context: &ValidationContext<'_, '_>, subnet: &CidrField<'_>) {
+    subnet.require_valid();
+    subnet.require_disjoint(&context.pods);
+    subnet.require_disjoint(&context.services);
+}
+
+/// `networks.workers`, or the legacy `networks.worker` if only that is set.
+pub(super) fn worker_range(networks: ShootField<'_>) -> CidrField<'_> {
+    let (current, legacy) = (networks.get("workers"), networks.get("worker"));
+    CidrField::new(if current.is_empty() && !legacy.is_empty() {
+        legacy
+    } else {
+        current
+    })
+}
+
+pub(super) fn validate_worker_range(
+    context: &ValidationContext<'_, '_>,
+    configs: &ProviderConfigs<'_>,
+) {
+    for field in ["workers", "worker"].map(|name| configs.networks.get(name)) {
+        if !field.is_empty() {
+            CidrField::new(field).require_valid();
+        }
+    }
+    worker_range(configs.networks).require_within(&context.nodes);
+}
+
+pub(super) fn validate_pool_updates(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
+    let Some(old) = &context.old else { return };
+    let old_pools = old.pools_by_name();
+    for (pool, defaulted) in context.new.pools() {
+        let Some((previous, _)) = old_pools.get(pool.get("name").text()) else {
+            continue;
+        };
+        let (zones, old_zones) = (pool.get("zones"), previous.get("zones"));
+        if !zones
+            .texts()
+            .take(old_zones.items().len())
+            .eq(old_zones.texts())
+        {
+            zones
+                .invalid(
+                    Immutable,
+                    "can only be appended to; zones cannot be removed or reordered",
+                )
+                .related(old_zones, "previous value")
+                .help(
+                    "to leave a zone, replace the worker pool with one that has a different name",
+                );
+        }
+        let volumes = pool.get("dataVolumes");
+        if defaulted.is_in_place() && volumes.differs(previous.get("dataVolumes")) {
+            volumes.invalid(
+                Immutable,
+                "cannot change in a worker pool that is updated in place",
+            );
+        }
+    }
+}

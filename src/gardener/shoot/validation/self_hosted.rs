@@ -1,0 +1,175 @@
+//! Shoots whose control plane runs on one of their own worker pools.
+
+use std::collections::HashSet;
+
+use super::context::{ShootSections, ValidationContext};
+use super::field::ShootField;
+use super::formats::{DNS_LABEL, DNS_SUBDOMAIN};
+use super::references::{CREDENTIALS_KINDS, WORKLOAD_IDENTITY, reference_kind, validate_reference};
+use super::table::FieldRequirement::{Format, NotEmpty};
+use super::table::{CheckRow, check_rows, row};
+use super::violation::ViolationKind::{Conflict, Disallowed, Immutable, OutOfRange};
+use crate::base::model::cursor::IntOrString;
+use crate::base::model::shoot::Worker;
+
+const BACKUP: &[CheckRow] = &[
+    row(&["provider", "credentialsRef.namespace"], NotEmpty),
+    row(
+        &["credentialsRef.name", "credentialsRef.namespace"],
+        Format(DNS_SUBDOMAIN),
+    )
+    .even_if_unset(),
+];
+
+pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
+    let shoot = &context.new;
+    if shoot.control_plane_pool().is_none() {
+        return;
+    }
+    if let Some(hibernation) = shoot.spec.find("hibernation") {
+        hibernation.forbidden(Conflict, "must not be set on a self-hosted Shoot");
+    }
+    if context.is_scheduled() {
+        shoot
+            .spec
+            .get("seedName")
+            .invalid(Conflict, "must not be set on a self-hosted Shoot");
+    }
+    let namespace = shoot.metadata.get("namespace");
+    if !matches!(namespace.text(), "" | "garden") {
+        namespace.invalid(Conflict, "must be `garden` for a self-hosted Shoot");
+    }
+    let mut zones = HashSet::new();
+    for (index, (pool, defaulted)) in shoot
+        .pools()
+        .filter(|(pool, _)| pool.has("controlPlane"))
+        .enumerate()
+    {
+        let control_plane = pool.get("controlPlane");
+        if index == 0 {
+            validate_pool_size(shoot, pool, defaulted);
+        } else {
+            control_plane.invalid(Conflict, "can be set on only one worker pool");
+        }
+        if let Some(backup) = control_plane.find("backup") {
+            validate_backup(shoot, backup);
+        }
+        let exposure = control_plane.get("exposure");
+        if let Some(extension) = exposure.find("extension") {
+            DNS_LABEL
+                .require(extension.find("type").unwrap_or(shoot.provider.get("type")))
+                .reported_as(exposure.get("type"));
+            if exposure.has("dns") {
+                exposure.invalid(Conflict, "must not set both `dns` and `extension`");
+            }
+        }
+        zones.extend(pool.get("zones").texts());
+    }
+    for pool in shoot.workers.items() {
+        let components = pool.get("systemComponents");
+        let is_allowed = !components.is_set() || components.get("allow").is_true();
+        if is_allowed && pool.get("zones").texts().any(|zone| !zones.contains(zone)) {
+            components
+                .invalid(
+                    Conflict,
+                    "can run only in the zones of the control plane pool",
+                )
+                .help("set `systemComponents.allow: false` on this pool");
+        }
+    }
+}
+
+fn validate_pool_size(shoot: &ShootSections<'_>, pool: ShootField<'_>, defaulted: &Worker<'_>) {
+    let availability = shoot.spec.get("controlPlane.highAvailability");
+    let (minimum, maximum) = (pool.get("minimum"), pool.get("maximum"));
+    if minimum.integer() != Some(1) || maximum.integer() != Some(1) {
+        minimum.invalid(
+            OutOfRange,
+            "and `maximum` must both be 1 in the control plane pool",
+        );
+    }
+    let (nodes, condition) = if availability.is_set() {
+        (3, "with")
+    } else {
+        (1, "without")
+    };
+    if maximum.integer() != Some(nodes) {
+        maximum.invalid(
+            OutOfRange,
+            format!("must be {nodes} {condition} high availability"),
+        );
+    }
+    for (name, budget) in [
+        ("maxSurge", *defaulted.max_surge),
+        ("maxUnavailable", *defaulted.max_unavailable),
+    ] {
+        if availability.is_set()
+            && !matches!(budget, Some(IntOrString::Int(1) | IntOrString::String("1")))
+        {
+            pool.get(name).invalid(
+                OutOfRange,
+                "must be 1 in a highly available control plane pool",
+            );
+        }
+    }
+    let zones = pool.get("zones");
+    if availability.get("failureTolerance.type").text() == "zone" && zones.items().len() != 3 {
+        zones.invalid(
+            Conflict,
+            "must list three zones for the failure tolerance `zone`",
+        );
+    }
+}
+
+fn validate_backup(shoot: &ShootSections<'_>, backup: ShootField<'_>) {
+    check_rows(backup, BACKUP);
+    let (region, reference) = (backup.get("region"), backup.get("credentialsRef"));
+    if region.is_empty() && backup.get("provider").text() != shoot.provider.get("type").text() {
+        region.required("is required when the backup uses a different provider");
+    }
+    if !reference.is_set() {
+        reference.required("is required");
+        return;
+    }
+    validate_reference(reference, CREDENTIALS_KINDS);
+    if reference_kind(reference) == WORKLOAD_IDENTITY {
+        reference.forbidden(Disallowed, "must not be a WorkloadIdentity");
+    }
+    let (namespace, expected) = (reference.get("namespace"), shoot.metadata.get("namespace"));
+    if !expected.is_empty() && namespace.text() != expected.text() {
+        namespace.forbidden(Conflict, "must be the namespace of the Shoot");
+    }
+}
+
+pub(super) fn validate_self_hosted_update(context: &ValidationContext<'_, '_>) {
+    let (new, Some(old)) = (&context.new, &context.old) else {
+        return;
+    };
+    let [name, old_name] =
+        [new, old].map(|shoot| Some(shoot.control_plane_pool()?.get("name").text()));
+    if name != old_name {
+        new.workers.forbidden(
+            Immutable,
+            "cannot add, remove or rename the control plane pool",
+        );
+    }
+    if old_name.is_none() {
+        return;
+    }
+    let old_pools = old.pools_by_name();
+    for pool in new.workers.items() {
+        let backup = pool.get("controlPlane.backup");
+        match old_pools
+            .get(pool.get("name").text())
+            .and_then(|(old, _)| old.find("controlPlane.backup"))
+        {
+            Some(previous) if backup.is_set() => {
+                backup.require_unchanged(previous, &["provider", "region"])
+            }
+            Some(previous) => {
+                backup.immutable(previous);
+            }
+            None => {}
+        }
+    }
+}
