@@ -10,6 +10,7 @@ use serde::Serialize;
 use crate::base::model::time::Time;
 use crate::base::sanitize;
 use crate::cli::progress::{ProcessStderr, ProcessStdin, ProcessStdout};
+use crate::output::runner_commands::escape_runner_commands;
 use crate::output::{Document, Look, json};
 
 /// When to use colours.
@@ -122,13 +123,21 @@ impl Io<'_> {
 
     /// Prints an indented line below the previous message on stderr.
     pub(super) fn print_detail(&mut self, text: &str) {
-        drop(writeln!(self.stderr, "  {}", sanitize::line(text)));
+        drop(writeln!(
+            self.stderr,
+            "  {}",
+            escape_runner_commands(sanitize::line(text).into_owned())
+        ));
     }
 
     /// Prints a one-line message to stderr, with control characters escaped.
     pub fn complain(&mut self, text: &str) {
         // There is nowhere to report a failure to write to stderr.
-        drop(writeln!(self.stderr, "cpcap: {}", sanitize::line(text)));
+        drop(writeln!(
+            self.stderr,
+            "cpcap: {}",
+            escape_runner_commands(sanitize::line(text).into_owned())
+        ));
     }
 }
 

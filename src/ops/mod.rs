@@ -10,4 +10,5 @@ pub mod migrate;
 pub mod resolve;
 pub mod retire;
 pub mod risk;
+#[doc(hidden)]
 pub mod table;

@@ -116,7 +116,8 @@ pub struct PoolView<'v> {
     pub version: Value<'v>,
     /// The image version's current classification, if the profile defines the version.
     pub classification: Option<Current<'v>>,
-    /// The selected flavor, if the image version has flavors.
+    /// The preferred flavor, if the image version has flavors. [`ShootView::used_flavor`] also takes
+    /// the region into account.
     pub flavor: Option<&'v Selected>,
     /// The provider's image reference or the lookup error. `None` if it cannot be determined.
     pub artifact: Option<Result<String, Missing>>,

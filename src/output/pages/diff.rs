@@ -129,7 +129,7 @@ fn verdict_banner(report: &ChangeReport) -> Markup {
     let class = match report.status {
         Status::Passed => "yes",
         Status::Risky | Status::Unknown => "mixed",
-        Status::Failed => "wrong",
+        Status::Incomplete | Status::Failed => "wrong",
     };
     html! {
         p.verdict.(class) { b { (report.status.symbol()) } " " (text(&prose(&report.headline))) }

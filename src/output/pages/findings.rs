@@ -107,7 +107,7 @@ fn color(severity: Severity) -> &'static str {
 pub(super) fn kept_back(hidden: Hidden) -> Vec<String> {
     [
         (hidden.silenced, "suppressed"),
-        (hidden.not_shown, "hidden by --level"),
+        (hidden.not_shown, "hidden"),
     ]
     .into_iter()
     .filter(|(some, _)| *some > 0)

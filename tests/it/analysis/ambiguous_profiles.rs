@@ -231,11 +231,8 @@ fn nothing_is_refused_by_one_of_them() {
         for line in lines {
             let ran = dir.run(&line);
             let said = said(&ran);
-            assert!(!said.contains("Refused"), "{line:?}: {said}");
-            assert!(
-                said.contains("not known") || said.contains("Not known"),
-                "{line:?}: {said}"
-            );
+            assert!(!said.contains("Rejected"), "{line:?}: {said}");
+            assert!(said.contains("Unknown:"), "{line:?}: {said}");
         }
     });
 }
@@ -257,7 +254,7 @@ fn nothing_is_refused_by_one_of_the_parents() {
         assert!(!said.contains("removed-in-use"), "{said}");
         let diff = dir.run(&["diff", &old, &new, "--with", "d"]).stdout;
         assert!(
-            !diff.contains("Refused") && diff.contains("Not known"),
+            !diff.contains("Rejected") && diff.contains("Unknown:"),
             "{diff}"
         );
     }

@@ -428,7 +428,7 @@ fn it_is_not_known_which_stays_where_one_cannot_be_taken() {
                 );
                 assert!(!said.contains("directory"), "{line:?}: {said}");
                 assert!(
-                    !said.contains("server admits the Shoot, as"),
+                    !said.contains("The API server would accept"),
                     "{line:?}: {said}"
                 );
                 assert!(!said.contains("--profile-name"), "{line:?}: {said}");

@@ -150,21 +150,22 @@ impl Change {
             let says = |what: &str| said.contains(what);
             match verdict.as_str() {
                 "accepted" => assert!(
-                    (says("would accept it") || says("no change"))
-                        && !says("would refuse")
-                        && !says("not known"),
+                    (says("would accept this change") || says("No changes"))
+                        && !says("Rejected:")
+                        && !says("could not be fully checked"),
                     "{said}"
                 ),
                 "refused" => assert!(
-                    !says("would accept it")
-                        && (says("would refuse it")
+                    !says("would accept this change")
+                        && (says("would reject this change")
                             || says("still in use")
-                            || says("fail on every update")
-                            || says("would refuse all later updates")),
+                            || says("blocks all further updates")),
                     "{said}"
                 ),
                 _ => assert!(
-                    !says("would accept it") && !says("would refuse it") && says("not known"),
+                    !says("would accept this change")
+                        && !says("would reject this change")
+                        && says("could not be fully checked"),
                     "{said}"
                 ),
             }
@@ -631,7 +632,10 @@ fn uses_follow_the_versions_that_the_server_stored() {
         let entries = unused["profiles"][0]["entries"].as_array().unwrap();
         assert!(entries.iter().all(|of| of["name"] != what[1]), "{unused:#}");
         let used = change.plain.run(&["uses", "old"]).stdout;
-        assert!(used.contains(&format!("made of {}", what[0])), "{used}");
+        assert!(
+            used.contains(&format!("resolved from {}", what[0])),
+            "{used}"
+        );
         let csv = change.plain.run(&["uses", "old", "-f", "csv"]).stdout;
         let row = |line: &&str| line.contains(&format!(",{},listed,", what[1]));
         let row = csv.lines().find(row).unwrap();

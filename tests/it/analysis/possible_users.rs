@@ -445,7 +445,7 @@ fn an_object_that_is_not_recognised_may_be_a_user() {
             assert_eq!((said.as_str(), code), ("notKnown", 2), "{text}");
             let human = dir.run(&["diff", old, new, "--with", "p.yaml"]).stdout;
             assert!(
-                !human.contains("(removed)") && !human.contains("(added)"),
+                !human.contains("object removed") && !human.contains("object added"),
                 "{human}"
             );
         }
@@ -671,7 +671,7 @@ fn a_version_that_is_none_may_be_any() {
         let line = [&["diff", "--deny-unchecked", "p.yaml", "n.yaml"], &with[..]].concat();
         let ran = dir.run(&line);
         assert_eq!(ran.exit.code(), 1, "{written}: {}", ran.stdout);
-        assert!(ran.stdout.contains("not known"), "{}", ran.stdout);
+        assert!(ran.stdout.contains("Unknown:"), "{}", ran.stdout);
         let line = [
             &["retire", "-p", "p.yaml"],
             &with[..],

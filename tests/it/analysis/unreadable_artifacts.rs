@@ -64,7 +64,7 @@ fn an_unread_artifact_is_not_missing() {
     assert!(
         run(&dir, "diff p.yaml m.yaml --with s.yaml")
             .stdout
-            .contains("no artifact any more")
+            .contains("provider image is missing")
     );
     for (value, unread) in [
         (
@@ -97,7 +97,7 @@ fn an_unread_artifact_is_not_missing() {
         let ran = run(&dir, "diff --deny-unchecked p.yaml n.yaml --with s.yaml");
         assert_eq!(ran.exit.code(), 1, "{unread}: {}", ran.stdout);
         assert!(
-            ran.stdout.contains("not known") && !ran.stdout.contains("no artifact any more"),
+            ran.stdout.contains("Unknown:") && !ran.stdout.contains("provider image is missing"),
             "{unread}: {}",
             ran.stdout
         );
@@ -140,7 +140,7 @@ fn a_text_of_which_nothing_is_known_may_hold_users() {
         assert!(!ran.stdout.contains("at once"), "{text}: {}", ran.stdout);
         let ran = run(&dir, "uses --unused p.yaml s.yaml x.yaml");
         assert!(
-            !ran.stdout.contains("Not used by"),
+            !ran.stdout.contains("Not used in"),
             "{text}: {}",
             ran.stdout
         );

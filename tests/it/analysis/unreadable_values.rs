@@ -470,7 +470,7 @@ fn commands_answer_nothing_of_what_they_could_not_read() {
                         && !said.contains("there are none")
                         && (!said.contains("Pool") || command.starts_with("resolve"))
                         && !said.contains(" yes")
-                        && !said.contains("The server admits"),
+                        && !said.contains("The API server would accept"),
                     "{command}, {key}: {value}: {said}"
                 );
             }
@@ -481,7 +481,7 @@ fn commands_answer_nothing_of_what_they_could_not_read() {
             let (exit, said) = asked(PROFILE, &with(SHOOT, "workers", value), command);
             assert_eq!(exit, 2, "{command}, {value}: {said}");
             assert!(
-                said.contains("could not read") && !said.contains("The server admits"),
+                said.contains("could not read") && !said.contains("The API server would accept"),
                 "{command}, {value}: {said}"
             );
         }

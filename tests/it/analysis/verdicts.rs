@@ -509,13 +509,11 @@ fn what_nobody_looks_at_is_named() {
         assert_eq!(named, fields, "{report:#}");
         for said in forms(&change, &[]) {
             assert!(
-                said.contains(
-                    "accept it, as far as profiles, versions and worker pools of Shoots decide"
-                ),
+                said.contains("accept this change (Shoot checks that need a cluster were not run)"),
                 "{said}"
             );
             // In the verdict, and with the Shoot.
-            let times = said.to_lowercase().matches("not looked at: spec.").count();
+            let times = said.to_lowercase().matches("not analyzed").count();
             assert_eq!(times, if fields.is_empty() { 0 } else { 2 }, "{said}");
         }
     }
@@ -589,10 +587,13 @@ fn namesakes_are_told_by_their_files() {
     }
     for said in forms(&change, &[]) {
         for name in ["dev", "live"] {
-            let title = format!("CloudProfile aws (new/{name}/profiles/aws.yaml; changed)");
+            let title = format!("CloudProfile aws (new/{name}/profiles/aws.yaml)");
             assert!(said.contains(&title), "{said}");
         }
-        assert!(said.contains("2 worker pools of 2 Shoots"), "{said}");
+        assert!(
+            said.contains("2 Shoots affected (2 worker pools)"),
+            "{said}"
+        );
     }
     // One profile for both landscapes.
     let shared = |profile: &str| -> Files {
@@ -668,18 +669,18 @@ fn the_reason_is_what_happened() {
     for (name, says, not) in [
         (
             "a version goes with all Shoots",
-            "all Shoots of its landscape are removed",
-            "among the files",
+            "the removed Shoots may still exist",
+            "input has no Shoots",
         ),
         (
             "no pairs",
-            "2 objects may each be one of several, and nothing of that is compared",
-            "not everything could be read",
+            "several objects have the same name",
+            "could not be read",
         ),
         (
             "no Shoots in either landscape",
-            "no Shoot of its landscape is among the files",
-            "removed, and may be",
+            "the input has no Shoots for the profile",
+            "may still exist",
         ),
     ] {
         let (_, old, new) = cases.iter().find(|(of, ..)| *of == name).unwrap();
@@ -878,7 +879,7 @@ fn refusals_of_all_later_updates_fail_the_run() {
         assert_eq!(refuses, [refusal], "{name}: {report:#}");
         for said in forms(&change, &args) {
             assert_eq!(
-                said.contains("would refuse all later updates of 1 Shoot as it is now"),
+                said.contains("blocks all further updates of 1 Shoot"),
                 every.is_some(),
                 "{name}: {said}"
             );
@@ -918,7 +919,7 @@ fn users_removed_with_what_they_use_keep_the_verdict_open() {
         }
         for said in forms(&change, &[]) {
             assert_eq!(
-                said.contains("the server accepts it only once that is deleted"),
+                said.contains("Wait for the deletion to finish"),
                 !expected.is_empty(),
                 "{said}"
             );
@@ -938,12 +939,12 @@ fn files_beside_two_landscapes_say_so() {
     }
     for said in forms(&change, &["--with", "with"]) {
         assert!(
-            said.contains("those that refer to this name are nearer to another profile of it"),
+            said.contains("belong to a closer profile with the same name"),
             "{said}"
         );
     }
     for said in forms(&change, &[]) {
-        assert!(said.contains("; --with names them"), "{said}");
+        assert!(said.contains("; pass them with --with"), "{said}");
     }
 }
 
@@ -960,9 +961,9 @@ fn the_effects_on_children_have_words_of_their_own() {
     let side = |profile: &str| dev(profile, &[("dev/shoots/web.yaml", &shoot)]);
     for said in forms(&Change::new(&side(PROFILE), &side(&added())), &[]) {
         assert!(
-            said.contains("gain and lose entries that its NamespacedCloudProfiles take over"),
+            said.contains("maintenance will update Kubernetes version 1.33.1"),
             "{said}"
         );
-        assert!(!said.contains("lists of the parent"), "{said}");
+        assert!(!said.contains("parent profile"), "{said}");
     }
 }

@@ -748,7 +748,7 @@ fn skipped_documents_are_named_in_every_form() {
         );
         assert!(
             ran.stderr
-                .contains("skipped: a.yaml (document 1): no Kubernetes object\n"),
+                .contains("skipped: a.yaml (document 1): not a Kubernetes object\n"),
             "{format}: {}",
             ran.stderr
         );

@@ -78,10 +78,12 @@ fn sarif_is_valid_and_says_everything() {
             listed["help"].get("markdown").and_then(Value::as_str),
             found.contains(rule.name).then_some(rule.docs)
         );
-        assert!(listed["help"]["text"].as_str().unwrap().ends_with(&format!(
-            "`cpcap explain {}` prints the page of this rule.",
-            rule.name
-        )));
+        assert!(
+            listed["help"]["text"]
+                .as_str()
+                .unwrap()
+                .ends_with(&format!("Run `cpcap explain {}` for details.", rule.name))
+        );
         assert_eq!(
             listed.get("helpUri").and_then(Value::as_str),
             cpcap::docs_url(rule.name).as_deref()
@@ -539,8 +541,8 @@ fn equal_findings_of_many_entries_show_once() {
     let human = lint(&[]);
     assert_eq!(human.matches("warning[").count(), 1, "{human}");
     assert!(
-        human.contains("\n  79 more like this, each with help of its own, in lines ")
-            && human.contains("(--max-findings 0\n  shows all)"),
+        human.contains("\n  79 more like this, with different help, in lines ")
+            && human.contains("(--max-findings 0 shows\n  all)"),
         "{human}"
     );
     assert!(
@@ -600,7 +602,7 @@ fn markdown_keeps_the_worst_and_escapes_names() {
         let plain: String = line.split('`').step_by(2).collect();
         assert!(!plain.contains("<b>") && !plain.contains('@'), "{line}");
     }
-    assert!(!few.contains("Left out"), "{few}");
+    assert!(!few.contains("Not shown"), "{few}");
 
     let many = lint(&text(2000));
     assert!(many.len() < 60_000, "{}", many.len());
@@ -611,7 +613,7 @@ fn markdown_keeps_the_worst_and_escapes_names() {
     );
     let last = many.lines().last().unwrap();
     let left_out: usize = last
-        .split("Left out: ")
+        .split("Not shown: ")
         .nth(1)
         .and_then(|rest| rest.split(" error").next())
         .unwrap()

@@ -61,7 +61,9 @@ fn the_complete_example_of_the_guide() {
         ];
         let text = keeps(machine_type, &args);
         assert!(
-            text.contains(&format!("Gardener takes flavor {flavor}: no other fits.")),
+            text.contains(&format!(
+                "Gardener selects flavor {flavor}, the only compatible one."
+            )),
             "{text}"
         );
     }
@@ -94,10 +96,10 @@ fn the_tie_breaking_example_of_the_guide() {
         ],
     );
     assert!(
-        text.contains("storageAccess: flavor 0 lists NVMe, flavor 1 does not and drops out"),
+        text.contains("storageAccess: flavor 0 lists NVMe, flavor 1 does not and is eliminated"),
         "{text}"
     );
-    assert!(text.contains("Gardener takes flavor 0."), "{text}");
+    assert!(text.contains("Gardener selects flavor 0."), "{text}");
 }
 
 /// "To flip the outcome, an operator could either reorder the values or narrow the machine type."
@@ -116,15 +118,16 @@ fn a_reordered_value_or_a_narrowed_machine_type_changes_the_selection() {
     };
     let (reordered, narrowed) = (ask("reordered.yaml"), ask("narrowed.yaml"));
     assert!(
-        reordered.contains("storageAccess: flavor 1 lists SCSI, flavor 0 does not and drops out"),
+        reordered
+            .contains("storageAccess: flavor 1 lists SCSI, flavor 0 does not and is eliminated"),
         "{reordered}"
     );
     assert!(
-        reordered.contains("Gardener takes flavor 1."),
+        reordered.contains("Gardener selects flavor 1."),
         "{reordered}"
     );
     assert!(
-        narrowed.contains("Gardener takes flavor 1: no other fits."),
+        narrowed.contains("Gardener selects flavor 1, the only compatible one."),
         "{narrowed}"
     );
 }
@@ -138,7 +141,7 @@ fn selection_where_the_operator_guide_differs() {
     );
     assert!(text.contains("flavor 1 also lists SCSI"), "{text}");
     assert!(
-        text.contains("The operator guide documents another rule, by which flavor 0 would win"),
+        text.contains("According to the operator guide, flavor 0 would be selected"),
         "{text}"
     );
     keeps(
@@ -219,7 +222,7 @@ fn versions_fold_and_unfold() {
     )
     .stdout;
     assert!(
-        then.contains("deprecated since 2027-01-01, expired from 2027-06-01"),
+        then.contains("deprecated since 2027-01-01, expires 2027-06-01"),
         "{then}"
     );
 }
@@ -235,10 +238,10 @@ fn the_default_image() {
     };
     let says = |text: &str, wanted: &str| assert!(text.contains(wanted), "{wanted}\n{text}");
     let all = ask(&["-m", "m5.large", "-i", "*"]);
-    says(&all, "A pool without image gets gardenlinux 1592.9.0.");
+    says(&all, "A pool without an image gets gardenlinux 1592.9.0.");
     says(
         &all,
-        "image preview-only and no version is refused: only versions in preview fit",
+        "image preview-only and no version is rejected: only preview versions are compatible",
     );
     says(
         &all,
@@ -265,7 +268,7 @@ fn the_default_image() {
     );
     says(
         &ask(&["-m", "m6g.large", "-i", "deprecated-only"]),
-        "is refused: none of its versions fits",
+        "is rejected: the image has no compatible version",
     );
     // A whole version is kept as it is.
     assert!(
@@ -768,11 +771,11 @@ fn artifacts_region_by_region() {
         &["-m", "m7i.large", "-i", "gardenlinux", "-p", AWS],
     );
     assert!(
-        text.contains("an artifact in 5 regions, such as ami ami-30n1 in eu-west-1; --region"),
+        text.contains("available in 5 regions, such as ami-30n1 in eu-west-1; use --region"),
         "{text}"
     );
     assert!(
-        text.contains("1.0.0 in all regions: no artifact: `providerConfig` does not have"),
+        text.contains("1.0.0 in all regions: no provider image: `providerConfig` does not have"),
         "{text}"
     );
     let expanded = keeps(
@@ -791,8 +794,8 @@ fn artifacts_region_by_region() {
     );
     // The preferred flavor where the region has it, the other elsewhere.
     assert!(
-        expanded.contains("3.0.0 in eu-central-1: ami ami-30n2")
-            && expanded.contains("3.0.0 in us-east-1: ami ami-30a3"),
+        expanded.contains("3.0.0 in eu-central-1: ami-30n2")
+            && expanded.contains("3.0.0 in us-east-1: ami-30a3"),
         "{expanded}"
     );
     let one = keeps(
@@ -811,7 +814,7 @@ fn artifacts_region_by_region() {
         ],
     );
     assert!(
-        one.contains("2.1.0 in eu-west-1: ami ami-21g1") && !one.contains("eu-central-1"),
+        one.contains("2.1.0 in eu-west-1: ami-21g1") && !one.contains("eu-central-1"),
         "{one}"
     );
     let global = keeps(
@@ -891,7 +894,7 @@ fn a_version_without_artifact_in_a_region_does_not_fit_there() {
     )
     .stdout;
     assert!(
-        told.contains("m7g.large × gardenlinux: ✗ does not fit in us-east-1: no artifact\n"),
+        told.contains("m7g.large × gardenlinux: ✗ unavailable in us-east-1: no provider image\n"),
         "{told}"
     );
     let told = matched(
@@ -908,7 +911,7 @@ fn a_version_without_artifact_in_a_region_does_not_fit_there() {
         None,
     )
     .stdout;
-    assert!(!told.contains("✗ does not fit in"), "{told}");
+    assert!(!told.contains("✗ unavailable in"), "{told}");
     // A list and its JSON say the same of each version.
     for region in ["eu-west-1", "us-east-1"] {
         let args = ["-m", "m7g.large", "-p", AWS, "-r", region];
@@ -1059,12 +1062,12 @@ fn a_child_has_the_artifacts_of_both() {
     };
     let (code, own) = ask("4.0.0", "us-east-1");
     assert!(
-        code == 0 && own.contains("4.0.0 in us-east-1: ami ami-40a3"),
+        code == 0 && own.contains("4.0.0 in us-east-1: ami-40a3"),
         "{own}"
     );
     let (code, of_parent) = ask("2.1.0", "us-east-1");
     assert!(
-        code == 0 && of_parent.contains("2.1.0 in us-east-1: ami ami-21a3"),
+        code == 0 && of_parent.contains("2.1.0 in us-east-1: ami-21a3"),
         "{of_parent}"
     );
     assert_eq!(ask("4.0.0", "eu-central-1").0, 1);

@@ -55,7 +55,7 @@ fn a_profile_without_the_region_has_nothing_there() {
         let both = &["-p", "aws.yaml", "-p", "asia.yaml", "-r", "us", provider];
         let (_, _, human, quiet) = ask(&dir, &[&["--bastion"][..], both].concat());
         assert!(
-            human.contains("but the profile has no region that was asked for"),
+            human.contains("but the profile has none of the requested regions"),
             "{human}"
         );
         assert!(
@@ -69,7 +69,7 @@ fn a_profile_without_the_region_has_nothing_there() {
         ] {
             let (_, _, human, quiet) = ask(&dir, &[names, both].concat());
             assert!(
-                human.contains("does not fit: the profile has no region that was asked for"),
+                human.contains("unavailable: the profile has none of the requested regions"),
                 "{names:?}: {human}"
             );
             assert!(
@@ -88,18 +88,18 @@ fn a_machine_type_that_no_zone_has_does_not_fit_there() {
             "m5.large",
             &["eu"][..],
             1,
-            "in eu: the machine type is available in no zone there",
+            "in eu: no zone offers the machine type",
         ),
-        ("m5.large", &["us"], 0, "✓ fits"),
+        ("m5.large", &["us"], 0, "✓ compatible"),
         (
             "m5.large",
             &["eu", "us"],
             0,
-            "The machine type is available in no zone of eu.",
+            "The machine type is not available in any zone of eu.",
         ),
-        ("m4.large", &["us"], 0, "✓ fits"),
-        ("m4.large", &["eu"], 0, "✓ fits"),
-        ("m5.large", &[], 0, "✓ fits"),
+        ("m4.large", &["us"], 0, "✓ compatible"),
+        ("m4.large", &["eu"], 0, "✓ compatible"),
+        ("m5.large", &[], 0, "✓ compatible"),
     ] {
         let mut args = vec!["-m", machine, "-i", "gardenlinux", "-p", "asia.yaml"];
         regions

@@ -69,7 +69,7 @@ fn golden_outputs() {
     for wanted in [
         "# child, instead of the parent's; architecture computed",
         "# both: the parent's with the child's expirationDate",
-        "# both: the child's behind the parent's",
+        "# both: the child's appended to the parent's",
         "maxNodesTotal: 200 # child",
     ] {
         assert!(text.contains(wanted), "{wanted}\n{text}");
@@ -198,7 +198,7 @@ fn the_example_of_gep_25() {
     }
     let verbs = keeps("gep-25-verbs", &["verbs", "gep-25.yaml"]);
     assert!(verbs.contains(
-        "GEP-25 spells it modify-spec-machineImages; the server checks modify-spec-machineimages."
+        "GEP-25 spells it modify-spec-machineImages; the API server checks modify-spec-machineimages."
     ));
 }
 
@@ -495,7 +495,7 @@ fn an_empty_object_changes_nothing() {
     let diff = dir
         .run(&["render", "--diff", "--with", "parent.yaml", "child.yaml"])
         .stdout;
-    assert!(diff.ends_with("  = nothing changes\n"), "{diff}");
+    assert!(diff.ends_with("  = no changes\n"), "{diff}");
 }
 
 #[test]

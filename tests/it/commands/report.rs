@@ -62,7 +62,7 @@ fn nothing_that_hides_findings_changes_a_state() {
     let state_of = |name: &str| state(&dir, "site", &format!("CloudProfile {name}"));
     let silenced = state_of("silenced");
     assert!(
-        silenced.starts_with("✗ refused") && silenced.contains("2 silenced"),
+        silenced.starts_with("✗ rejected") && silenced.contains("2 findings suppressed"),
         "{silenced}"
     );
     dir.run(&["lint", "in", "--baseline", "base.json", "--write-baseline"]);
@@ -77,7 +77,7 @@ fn nothing_that_hides_findings_changes_a_state() {
         let ran = run(flags);
         assert_eq!(ran.exit.code(), 0, "{flags:?}: {}", ran.stderr);
         let state = state_of("bad");
-        assert!(state.starts_with("✗ refused"), "{flags:?}: {state}");
+        assert!(state.starts_with("✗ rejected"), "{flags:?}: {state}");
         let own = text(&page(&dir, "site", "bad.html"));
         let index = text(&page(&dir, "site", "index.html"));
         assert!(!own.contains("No findings."), "{flags:?}");
@@ -88,7 +88,7 @@ fn nothing_that_hides_findings_changes_a_state() {
     run(&["--baseline", "base.json", "--level", "warning"]);
     let state = state_of("bad");
     assert!(
-        state.contains("silenced") && state.contains("not shown"),
+        state.contains("suppressed") && state.contains("hidden"),
         "{state}"
     );
 }
@@ -127,7 +127,7 @@ fn what_was_not_judged_whole_is_not_known() {
         let state = state(&dir, "site", name);
         let why = why.replace('`', "");
         assert!(
-            state.starts_with("? not known") && state.contains(&why),
+            state.starts_with("? unknown") && state.contains(&why),
             "{name}: {state}"
         );
         let (file, _) = &states(&dir, "site")[name];
@@ -149,12 +149,12 @@ fn what_was_not_judged_whole_is_not_known() {
     ]);
     let state_off = state(&dir, "off", "CloudProfile whole");
     assert!(
-        state_off.starts_with("? not known") && state_off.contains("--provider-rules is off"),
+        state_off.starts_with("? unknown") && state_off.contains("--provider-rules is off"),
         "{state_off}"
     );
     // Alone, too, it has a row.
     dir.run(&["report", "in/broken.yaml", "-o", "alone"]);
-    assert!(state(&dir, "alone", "CloudProfile broken").starts_with("? not known"));
+    assert!(state(&dir, "alone", "CloudProfile broken").starts_with("? unknown"));
     dir.write("nothing.yaml", "kind: [\n");
     let ran = dir.run(&["report", "nothing.yaml", "-o", "none"]);
     assert!(
@@ -191,7 +191,7 @@ fn findings_belong_to_the_right_one_of_a_list() {
         panic!("{rows:?}");
     };
     assert!(
-        refused.starts_with("✗ refused") && clean.starts_with("✓ clean"),
+        refused.starts_with("✗ rejected") && clean.starts_with("✓ clean"),
         "{rows:?}"
     );
     // The refusal is of the first entry, and stands where its table has the value, too.
@@ -230,8 +230,8 @@ fn calendars_have_the_users_of_each_entry_of_a_list() {
         let found = pattern.find(&ran.stdout);
         text(found.unwrap_or_else(|| panic!("{}", ran.stderr)).as_str())
     };
-    assert!(!calendar(1).contains("1 user"), "{}", calendar(1));
-    assert!(calendar(2).contains("1 user"), "{}", calendar(2));
+    assert!(!calendar(1).contains("1 reference"), "{}", calendar(1));
+    assert!(calendar(2).contains("1 reference"), "{}", calendar(2));
 }
 
 #[test]
@@ -350,10 +350,7 @@ fn a_verdict_that_is_not_known_has_the_sign_of_that() {
     for more in [&[][..], &["--deny-unchecked"]] {
         let ran = dir.run(&[&args[..], more].concat());
         let verdict = text(&verdict.captures(&ran.stdout).unwrap()[1]);
-        assert!(
-            verdict.contains("not known whether the server"),
-            "{verdict}"
-        );
+        assert!(verdict.contains("could not be fully checked"), "{verdict}");
         assert!(verdict.starts_with("? "), "{more:?}: {verdict}");
     }
 }

@@ -154,7 +154,7 @@ fn pools_get_the_artifact_of_their_region() {
         )
     };
     assert!(
-        resolve(&[]).stdout.contains("  1592.1.0  ami ami-1  yes\n"),
+        resolve(&[]).stdout.contains("  1592.1.0  ami-1     yes\n"),
         "{}",
         resolve(&[]).stdout
     );
@@ -435,7 +435,7 @@ fn a_pool_that_was_not_judged_is_not_admitted() {
                 "{name}: {printed}"
             );
             assert_eq!(
-                printed.matches("not known").count(),
+                printed.matches(" unknown").count(),
                 unknown,
                 "{name}: {printed}"
             );

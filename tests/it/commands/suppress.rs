@@ -394,7 +394,7 @@ fn a_baseline_accepts_what_exists_until_it_goes() {
     assert_eq!((accepted.exit.code(), accepted.stdout.as_str()), (0, ""));
     assert_eq!(
         accepted.stderr,
-        "no findings in 1 file, 1 document, 2 silenced\n"
+        "no findings in 1 file, 1 document, 2 suppressed\n"
     );
     // From another directory the same files are meant.
     let below = crate::common::run_in(
@@ -550,7 +550,7 @@ fn a_baseline_among_the_files_is_no_document_of_another_kind() {
     ]);
     assert_eq!(written.exit.code(), 0, "{}", written.stderr);
     for (args, silenced) in [
-        (&["--baseline", "sub/base.json"][..], ", 2 silenced"),
+        (&["--baseline", "sub/base.json"][..], ", 2 suppressed"),
         (&[], ""),
     ] {
         let ran = dir.run(&[&["lint", "--level", "note", "-f", "compact", "sub"], args].concat());

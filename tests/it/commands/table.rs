@@ -342,7 +342,7 @@ fn a_filter_that_matches_nothing_is_said() {
     };
     refused(
         &["--machine-type", "any.lagre"],
-        &["there is no machine type `any.lagre`; did you mean `any.large`?"],
+        &["unknown machine type `any.lagre`; did you mean `any.large`?"],
     );
     refused(
         &["--machine-type", "scsy.*"],
@@ -351,28 +351,28 @@ fn a_filter_that_matches_nothing_is_said() {
     refused(
         &["--machine-type", "x"],
         &[
-            "machine types are `any.large`, `any.xlarge`, `retired.large`, `scsi.large`, \
+            "available machine types: `any.large`, `any.xlarge`, `retired.large`, `scsi.large`, \
              `slow.large`",
         ],
     );
     refused(
         &["--image", "gardenlinx"],
-        &["there is no image `gardenlinx`; did you mean `gardenlinux`?"],
+        &["unknown image `gardenlinx`; did you mean `gardenlinux`?"],
     );
     refused(
         &["--image", "trial", "--version", "3.0.0"],
-        &["there is no version `3.0.0`; versions are `0.1.0`"],
+        &["unknown version `3.0.0`; available versions: `0.1.0`"],
     );
     refused(
         &["--image", "trial", "--classification", "supported"],
         &[
             "nothing to show for CloudProfile `flavors`",
-            "no image version passes --image 'trial' and --classification supported",
+            "no image version matches --image 'trial' and --classification supported",
         ],
     );
     refused(
         &["--machine-type", "retired.*", "--usable"],
-        &["no machine type passes --machine-type 'retired.*' and --usable"],
+        &["no machine type matches --machine-type 'retired.*' and --usable"],
     );
     refused(
         &["--classification", "suported"],
@@ -805,7 +805,7 @@ fn a_table_by_regions_needs_a_provider_part_that_can_be_read() {
     );
     refused(
         &["none.yaml"],
-        "it has no spec.providerConfig to name the artifacts",
+        "it has no spec.providerConfig, which defines the provider images",
     );
     refused(
         &["strange.yaml"],
@@ -822,7 +822,7 @@ fn a_table_by_regions_needs_a_provider_part_that_can_be_read() {
     );
     refused(
         &["gcp.yaml", "--classification", "expired"],
-        "no image version passes --classification expired",
+        "no image version matches --classification expired",
     );
     refused(
         &["gcp.yaml", "--machine-type", "n2*"],

@@ -103,7 +103,11 @@ fn context_is_known_but_not_listed() {
     );
     assert!(ran.stdout.contains("used by 1 Shoot"), "{}", ran.stdout);
     let alone = uses(&["testdata/uses/projects/child.yaml"]);
-    assert!(alone.stdout.contains("used by nobody"), "{}", alone.stdout);
+    assert!(
+        alone.stdout.contains(": not used in the input"),
+        "{}",
+        alone.stdout
+    );
     assert!(
         alone
             .stdout
@@ -146,7 +150,7 @@ fn the_nearest_profile_is_meant() {
     );
 }
 
-/// A Shoot whose NamespacedCloudProfile is not among the files may use what it names of each
+/// A Shoot whose NamespacedCloudProfile is not in the input may use what it names of each
 /// CloudProfile, in every form; one whose CloudProfile is missing uses nothing of another.
 #[test]
 fn a_shoot_of_a_missing_child_may_use_what_it_names() {
@@ -192,7 +196,7 @@ spec:
         let open = entries.iter().filter(|of| of["mayBeUsed"] == true);
         let open: Vec<&str> = open.map(|of| of["name"].as_str().unwrap()).collect();
         assert_eq!(open, expected, "{shoot}");
-        let remark = "may be used by Shoots whose NamespacedCloudProfile is not among the files";
+        let remark = "may be used by Shoots whose NamespacedCloudProfile is not in the input";
         for format in formats("uses") {
             let said = dir.run(&["uses", "-f", &format, "--unused"]).stdout;
             let (mark, lines) = match format.as_str() {
@@ -200,13 +204,13 @@ spec:
                 "csv" => (",true,", expected.len()),
                 "markdown" => (remark, expected.len()),
                 _ => (
-                    "  No known user; may be used by Shoots",
+                    "  Usage unknown: may be used by Shoots",
                     usize::from(!expected.is_empty()),
                 ),
             };
             assert_eq!(said.matches(mark).count(), lines, "{format}: {said}");
             if matches!(format.as_str(), "table" | "markdown") {
-                let whole = said.contains("no user is known for certain");
+                let whole = said.contains("usage cannot be determined");
                 assert_eq!(whole, !expected.is_empty(), "{said}");
             }
         }

@@ -79,7 +79,7 @@ fn files_of_others_are_skipped_and_counted() {
     assert_eq!(ran.exit.code(), 0, "{}{}", ran.stdout, ran.stderr);
     assert!(
         ran.stderr
-            .contains("skipped: web/tsconfig.json (document 0): no Kubernetes object"),
+            .contains("skipped: web/tsconfig.json (document 0): not a Kubernetes object"),
         "{}",
         ran.stderr
     );

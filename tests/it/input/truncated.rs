@@ -231,7 +231,7 @@ fn nothing_is_said_of_a_part_that_is_not_said_of_the_whole() {
                     let mut new: Vec<String> =
                         facts(&ran.stdout).difference(&known).cloned().collect();
                     // That is what is not known.
-                    new.retain(|fact| !fact.ends_with("or that do not say so"));
+                    new.retain(|fact| !fact.ends_with("unreadable or incomplete objects"));
                     if !new.is_empty() || ran.exit.code() == 1 || ran.stderr.is_empty() {
                         wrong.push(format!("{command}, {file}:{at}: {new:#?}\n{}", ran.stderr));
                     }
@@ -293,7 +293,7 @@ fn what_is_asked_and_not_known_has_no_answer() {
         let ran = asked([ARTIFACTS, LISTS], line, command);
         assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
         assert!(
-            ran.stdout.contains("✓ fits") && !ran.stdout.contains("ami"),
+            ran.stdout.contains("✓ compatible") && !ran.stdout.contains("ami"),
             "{}",
             ran.stdout
         );

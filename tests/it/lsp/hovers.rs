@@ -178,8 +178,9 @@ fn a_flavor_behind_a_tie_is_never_selected() {
     let tie = "flavors 0 and 1 cannot be told apart";
     let told = joined(&hovered(&mut client, &uri, text, "- {disk: [slo", false));
     assert!(
-        told.contains(&format!("fits any, but others are preferred: {tie}"))
-            && told.contains("is never selected: selection prefers another flavor"),
+        told.contains(&format!(
+            "compatible with any, but other flavors are preferred: {tie}"
+        )) && told.contains("is never selected: selection prefers another flavor"),
         "{told}"
     );
     let told = joined(&hovered(&mut client, &uri, text, "- {disk: [fas", false));

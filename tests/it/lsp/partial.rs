@@ -16,7 +16,11 @@ fn beginnings_mean_versions_in_full() {
     let texts = [PROFILE, &shoot];
     let dir = Dir::with(&[(NAMES[0], PROFILE), (NAMES[1], &shoot)]);
     let said = dir.run(&["uses", "."]);
-    assert!(said.stdout.contains("made of 1.32"), "{}", said.stdout);
+    assert!(
+        said.stdout.contains("resolved from 1.32"),
+        "{}",
+        said.stdout
+    );
     let mut client = Client::new(dir.path(), &json!({}));
     for (name, text) in NAMES.iter().zip(texts) {
         client.open(&dir.path().join(name), text);

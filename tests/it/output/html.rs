@@ -78,12 +78,14 @@ fn fit(text: &str) -> Value {
     match text.chars().next() {
         Some('✗') => json!({"compatible": false}),
         Some('o') => json!({"compatible": true}),
-        Some('?') => json!({"compatible": true, "ambiguousFlavors": numbers(&text[1..])}),
+        Some('?') => {
+            json!({"compatible": true, "ambiguousFlavors": numbers(&text["? flavors ".len()..])})
+        }
         Some('✓') if text == "✓" => json!({"compatible": true}),
         Some('✓') => {
-            let (flavor, documented) = text["✓".len()..]
+            let (flavor, documented) = text["✓ flavor ".len()..]
                 .split_once('≠')
-                .map_or((&text["✓".len()..], ""), |(flavor, other)| {
+                .map_or((&text["✓ flavor ".len()..], ""), |(flavor, other)| {
                     (flavor, other)
                 });
             let mut fit = json!({"compatible": true, "flavor": flavor.parse::<usize>().unwrap()});
@@ -107,14 +109,18 @@ fn read_back(kind: &str, text: &str) -> Value {
             "✗" => json!({"compatible": false, "selected": "no"}),
             other => json!({"compatible": fit(other)["compatible"], "selected": "no"}),
         },
-        "images" => match text.split(' ').collect::<Vec<_>>()[..] {
-            [version, sign, ref rest @ ..] => {
+        "images" => match text.split_once(' ') {
+            Some((version, rest)) => {
+                let (sign, classification) = rest
+                    .rsplit_once(' ')
+                    .filter(|(_, last)| !last.starts_with(|c: char| c.is_ascii_digit()))
+                    .unwrap_or((rest, "supported"));
                 let mut cell = fit(sign);
                 cell["version"] = json!(version);
-                cell["classification"] = json!(rest.first().unwrap_or(&"supported"));
+                cell["classification"] = json!(classification);
                 cell
             }
-            _ => fit(text),
+            None => fit(text),
         },
         "regions" => match text {
             "✓" => json!("artifact"),
@@ -566,7 +572,7 @@ fn a_large_profile_has_a_small_page() {
     let lengths = ["machineGroups", "versionGroups", "artifacts"]
         .map(|of| reasons[of].as_array().unwrap().len());
     assert_eq!(lengths, [242, 248, 248]);
-    assert_eq!(page.matches("ami ami-0").count(), 62 * 4 * 4 * 20);
+    assert_eq!(page.matches("ami-0").count(), 62 * 4 * 4 * 20);
     let again = dir.run(&["table", "--format", "html", "large.yaml"]);
     assert!(again.stdout == page, "two runs differ");
 }
@@ -606,7 +612,7 @@ fn too_many_pairs_are_left_to_match() {
     let many = page(101, 100);
     assert_eq!(many["documents"].as_array().unwrap().len(), 0);
     let why = many["unexplained"].as_str().unwrap();
-    assert!(why.contains("10100 different pairs"), "{why}");
+    assert!(why.contains("10100 distinct combinations"), "{why}");
 }
 
 /// A page draws only as many versions before and after as it can, and its tables have all.
@@ -654,9 +660,9 @@ fn calendars_of_large_changes_stay_small() {
         .collect();
     assert_eq!(found, [(80, 40, 1), (0, 400, 0), (80, 40, 0)]);
     for (section, said) in sections.iter().zip([
-        "Only the versions that differ: there are too many to draw all.",
-        "There are too many versions that differ to draw them.",
-        "Only the versions that differ",
+        "There are too many versions to draw, so only changed ones are shown.",
+        "There are too many changed versions to draw.",
+        "only changed ones",
     ]) {
         assert!(section.contains(said), "{said}");
     }
@@ -806,7 +812,10 @@ fn a_report_has_a_page_for_each_profile() {
         .into_iter()
         .map(unescaped)
         .collect();
-    let refused: Vec<bool> = states.iter().map(|row| row.contains("✗ refused")).collect();
+    let refused: Vec<bool> = states
+        .iter()
+        .map(|row| row.contains("✗ rejected"))
+        .collect();
     assert_eq!(
         refused,
         [true, true, false, false, false, false, false],

@@ -35,12 +35,12 @@ fn a_page_of_diff_says_what_it_compares() {
     )));
     assert!(
         page.contains(
-            "Compares testdata/diff/old.yaml with testdata/diff/new.yaml . The change is applied at \
-             2027-01-01T00:00:00Z (--against-now)."
+            "Compares testdata/diff/old.yaml with testdata/diff/new.yaml as of \
+             2027-01-01T00:00:00Z (--now)."
         ),
         "{page}"
     );
-    assert!(text(&run(line)).contains("(now)."));
+    assert!(text(&run(line)).contains("(current time)."));
 }
 
 /// A profile with some machine types of a wrong size.
@@ -84,7 +84,7 @@ fn a_report_says_why_it_fails_and_when_it_is_from() {
     let index = std::fs::read_to_string(dir.path().join("site/index.html")).unwrap();
     let index = text(&index);
     assert!(
-        index.contains("life cycles at 2027-01-01T00:00:00Z"),
+        index.contains("classifications as of 2027-01-01T00:00:00Z"),
         "{index}"
     );
     let at = |name: &str| index.find(&format!("CloudProfile {name} ")).unwrap();
@@ -128,7 +128,7 @@ fn shoots_of_a_page_come_worst_first() {
     assert!(ran.stderr.is_empty(), "{}", ran.stderr);
     let page = text(&ran.stdout);
     assert!(
-        page.contains("Of 3 Shoots, the worst first: 1 must move , 2 stay"),
+        page.contains("Maintenance of 3 Shoots: 1 force-updated , 2 unchanged"),
         "{page}"
     );
     let at = |name: &str| page.find(&format!("garden-x/{name} ")).unwrap();

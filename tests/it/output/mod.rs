@@ -5,4 +5,5 @@ pub(crate) mod control_characters;
 pub(crate) mod distinct_rows;
 pub(crate) mod html;
 pub(crate) mod html_metadata;
+mod sarif;
 pub(crate) mod widths;

@@ -297,7 +297,7 @@ fn a_consequence_names_its_cause() {
     assert!(
         printed.matches("╭─[").count() == 1
             && words.join(" ").contains(
-                "which most likely leads to: error[cloudprofile/undetermined-latest-version] \
+                "this probably also causes: error[cloudprofile/undetermined-latest-version] \
                  spec.kubernetes.versions"
             ),
         "{printed}"

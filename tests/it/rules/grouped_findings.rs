@@ -118,7 +118,7 @@ fn of_human(text: &str) -> (Helps, BTreeMap<String, usize>) {
         *helps.entry((rule.clone(), help.clone())).or_default() += 1;
         for line in more {
             let line = line.trim();
-            if let Some(line) = line.strip_prefix("which most likely leads to: ") {
+            if let Some(line) = line.strip_prefix("this probably also causes: ") {
                 *unnamed.entry(rule_of(line).unwrap()).or_insert(0) += 1;
                 continue;
             }
@@ -129,7 +129,7 @@ fn of_human(text: &str) -> (Helps, BTreeMap<String, usize>) {
                 continue;
             };
             let rest = rest.trim_end_matches(" (--max-findings 0 shows all)");
-            if rest.starts_with(", each with help of its own") {
+            if rest.starts_with(", with different help") {
                 *unnamed.entry(rule.clone()).or_insert(0) += number;
                 continue;
             }
@@ -208,7 +208,7 @@ fn what_a_group_says_holds_for_each_finding() {
         for line in human
             .stdout
             .lines()
-            .filter(|line| line.contains("each with help of its own"))
+            .filter(|line| line.contains("with different help"))
         {
             assert!(expected.len() >= NAMED, "{name}: {line}");
         }

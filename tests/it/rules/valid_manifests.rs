@@ -218,7 +218,7 @@ fn a_baseline_and_fixes_are_about_what_is_shown() {
     // An accepted finding below the shown level is not outdated.
     assert_eq!(
         dir.run(&["lint", "--baseline", "base.json"]).stdout,
-        "no findings in 1 file, 1 document, 1 silenced\n"
+        "no findings in 1 file, 1 document, 1 suppressed\n"
     );
 }
 

@@ -6,7 +6,7 @@ mod revisions;
 use std::collections::BTreeSet;
 use std::io;
 
-use crate::analysis::impact::{Impact, Kind};
+use crate::analysis::impact::Kind;
 use crate::analysis::landscape::read;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
@@ -88,7 +88,17 @@ fn report(
     let impacts = diff.objects.iter().flat_map(|object| &object.impacts);
     let denied: BTreeSet<Kind> = impacts
         .filter(|impact| args.deny_impact.iter().any(|denied| denied.covers(impact)))
-        .map(Impact::kind)
+        .map(|impact| match impact.missing() {
+            // A maintenance update to a version without an artifact also matches `noArtifact`.
+            Some(_)
+                if args
+                    .deny_impact
+                    .contains(&args::Denied::One(Kind::NoArtifact)) =>
+            {
+                Kind::NoArtifact
+            }
+            _ => impact.kind(),
+        })
         .collect();
     let verdict = diff.verdict();
     let (end, exit) = if !is_complete || !diff.unreadable.is_empty() {

@@ -339,6 +339,13 @@ fn print(
         failing: deny,
         checkout: checkout.as_ref(),
     };
+    if destinations
+        .iter()
+        .any(|destination| destination.format == Format::Sarif)
+        && let Some(warning) = findings::sarif_truncation_warning(outcome)
+    {
+        io.complain(&warning);
+    }
     // Files come first: they must exist even if the reader of standard output stops.
     let mut written = true;
     for (format, path) in destinations

@@ -19,9 +19,9 @@ use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, progress, settings};
 use crate::ops::maintain::calendar;
+use crate::ops::table::{self, Filters, Kind, Subject};
 use crate::output::findings::summary;
 use crate::output::pages::{self, Entry, Options, ProfilePage, Told};
-use crate::output::views::table::{self, Filters, Kind, Subject};
 
 use args::ReportArgs;
 use validation_gaps::find_gaps;

@@ -12,7 +12,7 @@ use crate::cli::flags::{
 use crate::cli::values::{self, ImageSelector};
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::matching::{NamePattern, VersionPattern};
-use crate::output::views::table::{Filters, Kind};
+use crate::ops::table::{Filters, Kind};
 
 /// Show a compatibility or availability matrix.
 ///

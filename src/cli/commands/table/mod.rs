@@ -11,8 +11,9 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
+use crate::ops::table::{self, Filters, Sheet, Subject};
 use crate::output::pages::{self, ProfilePage, Start};
-use crate::output::views::table::{self, Filters, Look, Sheet, Subject};
+use crate::output::views::table::{self as view, Look};
 
 use args::{MatrixFormat, TableArgs};
 
@@ -165,15 +166,15 @@ fn print<'t>(
     let text = match args.format {
         MatrixFormat::Table => {
             let width = io.look(false).width;
-            let document = table::text(&sheets(tables), Look { width, ascii });
+            let document = view::text(&sheets(tables), Look { width, ascii });
             io.page(document, args.display.quiet, args.display.color)
         }
         MatrixFormat::Markdown => {
-            let document = table::markdown(&sheets(tables), ascii);
+            let document = view::markdown(&sheets(tables), ascii);
             document.quiet(args.display.quiet).markdown()
         }
-        MatrixFormat::Csv => return table::write_csv(&sheets(tables), io.stdout),
-        MatrixFormat::Json => return io.json(&table::json(&sheets(tables), options.now)),
+        MatrixFormat::Csv => return view::write_csv(&sheets(tables), io.stdout),
+        MatrixFormat::Json => return io.json(&view::json(&sheets(tables), options.now)),
         MatrixFormat::Html => {
             let options = pages::Options {
                 kind: options.kind,

@@ -136,8 +136,10 @@ fn remarks(
         fill(version.unwrap_or_default(), at, "version", pool.version);
     }
     if options.flavors {
-        let pools = shoot.workers.iter().zip(&resolved.pools);
-        found.extend(pools.filter_map(|(worker, pool)| flavor(profile, worker, pool)));
+        let pools = shoot.workers.iter().zip(&resolved.pools).enumerate();
+        found.extend(pools.filter_map(|(index, (worker, pool))| {
+            flavor(profile, worker, pool, &resolved.used_flavor(index)?)
+        }));
     }
     found
 }
@@ -152,8 +154,13 @@ fn span_of_image(worker: &Worker<'_>) -> Span {
 }
 
 /// The selected flavor, with its capabilities as the tooltip.
-fn flavor(profile: &Usable<'_>, worker: &Worker<'_>, pool: &PoolView<'_>) -> Option<Remark> {
-    let (label, tooltip) = match pool.flavor? {
+fn flavor(
+    profile: &Usable<'_>,
+    worker: &Worker<'_>,
+    pool: &PoolView<'_>,
+    used: &Selected,
+) -> Option<Remark> {
+    let (label, tooltip) = match used {
         Selected::Nothing => return None,
         Selected::One(one) => {
             let mut images = profile.profile.machine_images.iter();

@@ -11,6 +11,8 @@ pub(crate) enum Status {
     Passed,
     Risky,
     Unknown,
+    /// The result is unknown, and that fails the run.
+    Incomplete,
     Failed,
 }
 
@@ -19,7 +21,7 @@ impl Status {
         match self {
             Self::Passed => "✓",
             Self::Risky => "!",
-            Self::Unknown => "?",
+            Self::Unknown | Self::Incomplete => "?",
             Self::Failed => "✗",
         }
     }

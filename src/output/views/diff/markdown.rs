@@ -22,7 +22,7 @@ impl ChangeReport {
         let icon = match self.status {
             Status::Passed => "✅",
             Status::Risky | Status::Unknown => "⚠️",
-            Status::Failed => "❌",
+            Status::Incomplete | Status::Failed => "❌",
         };
         let mut out = format!(
             "### {icon} {}\n\n**{}**\n",

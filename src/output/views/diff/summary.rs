@@ -18,7 +18,7 @@ pub(super) fn verdict(view: View<'_>, shoots_at_risk: usize) -> (Status, String)
     } else if !view.denied.is_empty() {
         (Status::Failed, "Denied")
     } else if view.end != End::Fine {
-        (Status::Failed, "Unknown")
+        (Status::Incomplete, "Unknown")
     } else if view.verdict == Verdict::NotKnown {
         (Status::Unknown, "Unknown")
     } else if shoots_at_risk > 0 {
@@ -70,7 +70,7 @@ fn accepted(view: View<'_>) -> String {
         .map(|object| object.not_judged.len())
         .sum::<usize>()
     {
-        0 => headline + "; no Shoot in the input is at risk",
+        0 => headline + "; no new risks to the Shoots in the input",
         fields => format!(
             "{headline}; the effect of {} was not analyzed",
             count(fields, "changed field")

@@ -92,6 +92,6 @@ fn status_style(status: Status) -> Style {
     Style::new(match status {
         Status::Passed => Color::Green,
         Status::Risky | Status::Unknown => Color::Yellow,
-        Status::Failed => Color::Red,
+        Status::Incomplete | Status::Failed => Color::Red,
     })
 }

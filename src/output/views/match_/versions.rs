@@ -196,7 +196,7 @@ pub(crate) fn life(version: &ExpirableVersion<'_>, now: Time) -> String {
     }
     for (from, to) in upcoming(version, now) {
         text += &if to == Classification::Expired {
-            format!(", expires {}", crate::analysis::messages::day(from))
+            format!(", expires {}", date(from).trim_end_matches("T23:59:59Z"))
         } else {
             format!(", {} from {}", word(to), date(from))
         };

@@ -7,7 +7,6 @@ mod names;
 mod text;
 mod words;
 
-pub use crate::ops::table::{Filters, Kind, Options, Sheet, Subject, of_profile, unmatched};
 pub use csv::write as write_csv;
 pub use json::{SCHEMA_VERSION, Tables, json};
 pub(crate) use markdown::document as markdown;

@@ -93,13 +93,13 @@ fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
     let told = text(PROFILE, &gone, &with, &[]);
     assert!(
         told.contains(
-            "removed: image version gardenlinux 1877.2.0; used by 22 worker pools that must move first: see the refusals"
+            "1877.2.0 is removed but still in use (old.yaml:20:16) affects: 22 worker pools ("
         ),
         "{told}"
     );
     assert!(
-        told.contains("stays → must move and cannot; used by the same 22 worker pools"),
-        "{told}"
+        !told.contains("maintenance will"),
+        "a rejected removal never reaches maintenance: {told}"
     );
     assert!(
         told.contains(
@@ -112,11 +112,10 @@ fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
         told.contains("still used here, and at 17 more places"),
         "{told}"
     );
-    let end = "impact: 1 impossible, 2 default, 1 maintenance; concerned: 22 worker \
-        pools of 11 Shoots";
+    let end = "1 object changed; 1 error; 11 Shoots affected (22 worker pools)";
     assert!(told.ends_with(end), "{told}");
     assert!(
-        text(PROFILE, &gone, &with, &["--expand"]).contains("garden-shop/s11 (m5)"),
+        text(PROFILE, &gone, &with, &["--expand"]).contains("garden-shop/s11 (pool m5)"),
         "everybody"
     );
 }
@@ -152,8 +151,8 @@ fn a_removed_machine_type_is_one_impact_whatever_image_versions_its_pools_run() 
     let told = text(PROFILE, &gone, &[("shoots.yaml", &all)], &[]);
     assert!(
         told.contains(
-            "removed: machine type m4.large; used by 5 worker pools (garden-shop/s1 (m4), garden-shop/s2 (m4), \
-             garden-shop/s3 (m4), …)"
+            "affects: 5 worker pools (garden-shop/s1 (pool m4), garden-shop/s2 (pool m4), \
+             garden-shop/s3 (pool m4), …)"
         ),
         "{told}"
     );
@@ -217,15 +216,15 @@ fn artifacts_that_follow_another_flavor_are_one_impact() {
     let told = text(&old, &new, &[], &[]);
     assert!(
         told.contains(
-            "with the other flavor, other artifacts: m5.large with 12 image versions (gardenlinux \
-             1.1.0, gardenlinux 1.10.0, gardenlinux 1.11.0, …) in eu, us: ami ami-1-eu-uefi → ami \
+            "provider image changes for m5.large with 12 image versions (gardenlinux \
+             1.1.0, gardenlinux 1.10.0, gardenlinux 1.11.0, …) in eu, us: ami-1-eu-uefi → \
              ami-1-eu-bios (gardenlinux 1.1.0 in eu), …"
         ),
         "{told}"
     );
     assert!(
         text(&old, &new, &[], &["--expand"])
-            .contains("ami ami-12-us-uefi → ami ami-12-us-bios (gardenlinux 1.12.0 in us)")
+            .contains("ami-12-us-uefi → ami-12-us-bios (gardenlinux 1.12.0 in us)")
     );
 }
 
@@ -263,15 +262,15 @@ fn artifacts_of_the_provider_part_are_one_impact_for_each_version() {
     let told = text(&old, &new, &[], &[]);
     assert!(
         told.contains(
-            "other artifacts: m4.large with gardenlinux 1.2.0 in eu, us: ami ami-2-eu-bios → ami \
-             ami-new (eu), ami ami-2-us-bios → ami ami-other (us)"
+            "provider image changes for m4.large with gardenlinux 1.2.0 in eu, us: ami-2-eu-bios → \
+             ami-new (eu), ami-2-us-bios → ami-other (us)"
         ),
         "{told}"
     );
     assert!(
         told.contains(
-            "another artifact: m4.large with gardenlinux 1.3.0 in us: ami \
-        ami-3-us-bios → ami ami-last"
+            "provider image changes for m4.large with gardenlinux 1.3.0 in us: \
+        ami-3-us-bios → ami-last"
         ),
         "{told}"
     );
@@ -424,22 +423,20 @@ fn a_comment_that_is_cut_keeps_the_worst_and_says_what_it_leaves_out() {
     let told = ran.stdout;
     assert!(told.len() < 60_000, "{}", told.len());
     assert!(
-        told.contains("- removed: image version gardenlinux 1592.9.0; used by 7"),
+        told.contains("- image version gardenlinux 1592.9.0 is removed but still in use"),
         "{told}"
     );
-    let last = told.lines().last().unwrap();
+    let last = told.lines().find(|line| line.starts_with('_')).unwrap();
     let left_out: usize = last
-        .split("Left out: ")
-        .nth(1)
-        .unwrap()
-        .split(" added.")
+        .trim_start_matches('_')
+        .split(" more not shown")
         .next()
         .unwrap()
         .parse()
         .unwrap();
     let shown = told
         .lines()
-        .filter(|line| line.contains("- added: "))
+        .filter(|line| line.contains("- added "))
         .count();
     assert_eq!(left_out + shown, 3000, "{last}");
     assert!(shown > 100, "as many as there is room for: {shown}");
@@ -447,23 +444,18 @@ fn a_comment_that_is_cut_keeps_the_worst_and_says_what_it_leaves_out() {
         told.matches("<details>").count(),
         told.matches("</details>").count()
     );
-    // The verdict first, what is refused in a line each, its places folded.
+    // The verdict comes first, then the errors, which are not collapsed.
     let lines: Vec<&str> = told.lines().filter(|line| !line.is_empty()).collect();
     assert!(
         lines[0].starts_with("### ❌")
-            && lines[1].starts_with("Objects: 1 changed; the server would refuse it for 1 reason"),
+            && lines[1].starts_with("**Rejected: the API server would reject this change"),
         "{told}"
     );
     assert!(
-        lines[3].starts_with("- spec.machineImages")
-            && lines[4].starts_with("<details><summary>Where, and what to do"),
+        lines[3] == "#### Errors" && lines[5].starts_with("- ❌ spec.machineImages"),
         "{told}"
     );
-    assert!(
-        told.contains("<summary>CloudProfile aws (changed): ")
-            && told.contains(" of them shown</summary>"),
-        "{told}"
-    );
+    assert!(told.contains("<summary>Changes (3001)</summary>"), "{told}");
 }
 
 #[test]
@@ -487,27 +479,24 @@ fn a_change_of_thousands_of_impacts_shows_the_worst_and_counts_the_rest() {
     assert_eq!(
         lines
             .iter()
-            .filter(|line| line.starts_with("    - "))
+            .filter(|line| line.trim_start().starts_with(['+', '-']))
             .count(),
         100,
         "{told}"
     );
     assert!(
-        told.contains("    - removed: Kubernetes version 1.32.5"),
+        told.contains("    - removed Kubernetes version 1.32.5"),
         "the worst: {told}"
     );
     assert!(
-        told.contains(
-            "\n\nNot shown: 2901 added; 50 objects whole (--max-impacts 100; --max-impacts 0 shows \
-             all)\nObjects: "
-        ),
+        told.contains("\n  2951 more not shown (use --max-impacts 0 to show all)\n"),
         "{told}"
     );
 
     let shown = |args: &[&str]| {
         let told = diff(PROFILE, &new, &[], args).stdout;
         (
-            told.matches("    - added: Kubernetes version").count(),
+            told.matches("    + added Kubernetes version").count(),
             told.contains("ot shown"),
         )
     };
@@ -534,9 +523,9 @@ fn long_lists_of_refusals_are_cut() {
     let (old, new) = (all("eu"), all("us"));
     let with = [("profile.yaml", PROFILE)];
     let told = text(&old, &new, &with, &["--max-impacts", "1"]);
-    assert_eq!(told.matches("error[").count(), 1, "{told}");
+    assert_eq!(told.matches("rule: ").count(), 1, "{told}");
     assert!(
-        told.contains("more not shown (--max-impacts 1; --max-impacts 0 shows all) Shoot"),
+        told.contains("more not shown (use --max-impacts 0 to show all) Risks"),
         "{told}"
     );
     assert!(
@@ -557,15 +546,15 @@ fn pools_count_for_their_own_shoots_only() {
     let [here, elsewhere] = [named("a", "1877.2.0"), named("b", "1592.9.0")];
     let told = |with: &str| text(PROFILE, &new, &[("shoots.yaml", with)], &[]);
     for (with, concerned) in [
-        (here.clone(), "3 worker pools of 3 Shoots"),
+        (here.clone(), "3 Shoots affected (3 worker pools)"),
         (
             format!("{here}{elsewhere}"),
-            "3 worker pools of 3 Shoots, and 3 more Shoots as a whole",
+            "6 Shoots affected (3 worker pools in 3 of them)",
         ),
-        (elsewhere.clone(), "3 Shoots"),
+        (elsewhere.clone(), "3 Shoots affected"),
     ] {
         let told = told(&with);
-        let end = format!("; concerned: {concerned}");
+        let end = format!("; {concerned}");
         assert!(told.ends_with(&end), "{end}: {told}");
     }
     assert_eq!(
@@ -579,7 +568,7 @@ fn pools_count_for_their_own_shoots_only() {
     // Whom an impact concerns is called what it is.
     let told = told(&format!("{here}{elsewhere}"));
     assert!(
-        told.contains("Kubernetes version 1.32.5; used by 6 Shoots that must move first"),
+        told.contains("Kubernetes version 1.32.5 is removed but still in use (old.yaml:10:16) affects: 6 Shoots"),
         "{told}"
     );
 }
@@ -598,10 +587,10 @@ fn pages_say_the_kind_of_an_effect_once() {
         ("new.yaml", &page("{name: a}, {name: c}")),
     ]);
     let page = dir.run(&["diff", "old.yaml", "new.yaml", "--format", "html"]);
-    for kind in ["removed", "added"] {
-        let label = format!("<b class=\"kind\">{kind}</b> ");
+    for (symbol, kind) in [("-", "removed"), ("+", "added")] {
+        let label = format!("<b class=\"kind\">{symbol}</b> {kind} ");
         assert!(page.stdout.contains(&label), "{}", page.stdout);
-        let twice = format!("{label}{kind}:");
+        let twice = format!("{label}{kind}");
         assert!(!page.stdout.contains(&twice), "{}", page.stdout);
     }
 }
@@ -624,7 +613,7 @@ fn what_has_no_readable_name_is_told_so() {
     assert_ne!(new, PROFILE);
     let said = text(PROFILE, &new, &[], &[]);
     assert!(
-        said.contains("added: region without a readable name"),
+        said.contains("added region without a readable name"),
         "{said}"
     );
 }

@@ -128,9 +128,9 @@ fn an_unusable_machine_type_refuses_new_pools_only() {
         "{name: m5.large, usable: false,",
         &[("shoot.yaml", &with)],
     );
-    let line = "machine type m5.large: usable → not usable; used by garden-shop/web (blue), \
-        garden-shop/web (green); pools stay as they are, but new ones, and those that change in \
-        this, are refused";
+    let line = "machine type m5.large: usable → not usable (new.yaml:33:30) effect: existing worker \
+                pools are kept, but creating such a pool or switching to it is rejected affects: \
+                garden-shop/web (pool blue), garden-shop/web (pool green)";
     assert!(told.contains(line), "{told}");
     // No pool has this one.
     let other = self::report("{name: io1,", "{name: io1, usable: false,");
@@ -206,7 +206,7 @@ fn a_larger_minimum_refuses_every_update() {
     let with = shoot();
     let told = text("minSize: 20Gi", "minSize: 100Gi", &[("shoot.yaml", &with)]);
     assert!(
-        told.contains("every update of such a Shoot is refused until the pool changes"),
+        told.contains("every update of these Shoots is rejected until the pool is changed"),
         "{told}"
     );
     // The volumes are large enough for this.
@@ -461,21 +461,20 @@ fn an_artifact_that_is_lost_is_told_with_its_reason_and_a_true_place() {
     let told = told.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
         told.contains(
-            "no artifact any more: m5.large with gardenlinux 1877.2.0 in eu: ami ami-1 → none; "
+            "provider image is missing for m5.large with gardenlinux 1877.2.0 in eu: ami-1 → none "
         ),
         "{told}"
     );
     assert!(
-        told.contains(
-            "the webhook of provider-aws refuses such Shoots; used by garden-shop/web (green)"
-        ),
+        told.contains("the webhook of provider-aws refuses such Shoots")
+            && told.contains("affects: garden-shop/web (pool green)"),
         "{told}"
     );
     // The Shoot cannot be updated any more.
     let ran = diff(&old_lost.0, &old_lost.1, &[("shoot.yaml", &with)], &[]);
     assert_eq!(i32::from(ran.exit.code()), 1, "{told}");
     assert!(
-        told.contains("refuse all later updates of 1 Shoot as it is now"),
+        told.contains("blocks all further updates of 1 Shoot"),
         "{told}"
     );
     // Without users nothing is refused.

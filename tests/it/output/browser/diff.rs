@@ -26,7 +26,7 @@ fn plain(text: &str) -> String {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn refusals_come_first_and_sentences_are_those_of_the_text() {
+fn the_page_has_the_text_report_in_the_same_order() {
     let dir = Dir::new();
     in_tab(|tab| {
         for change in CHANGES {
@@ -35,41 +35,14 @@ fn refusals_come_first_and_sentences_are_those_of_the_text() {
                 &format!("diff {change} --format html --expand"),
             ));
             let headings = tab.eval("[...document.querySelectorAll('h2')].map(h => h.textContent)");
-            assert_eq!(
-                headings,
-                Value::from_iter([
-                    "Verdict",
-                    "Refused by the server",
-                    "Effects",
-                    "Calendar before and after"
-                ])
-            );
-            let said = plain(&tab.text("document.querySelector('main').innerText"));
+            assert_eq!([&headings[0], &headings[1]], ["Verdict", "Errors"]);
+            let page = plain(&tab.text("document.querySelector('main').innerText"));
             let human = answer(change, "human");
-            let (refused, rest) = human.split_once("\n\n").unwrap();
-            let mut parts = 0;
-            for line in refused
-                .lines()
-                .skip(1)
-                .filter(|line| line.contains("[change/"))
-            {
-                assert!(said.contains(&plain(line)), "{line}: {said}");
-                parts += 1;
-            }
-            // A sentence goes on in deeper lines; its places follow it.
-            let rest = rest.replace("\n      ", " ");
-            let (effects, summary) = rest.trim_end().rsplit_once("\n\n").unwrap();
-            for line in effects.lines() {
-                let line = plain(line);
-                let line = line.trim_end_matches(':');
-                // On the page, the kind of an effect is a label without a colon.
-                let labelled = line.replacen(": ", " ", 1);
-                let is_there = said.contains(line) || said.contains(&labelled);
-                assert!(is_there, "{line}: {said}");
-                parts += 1;
-            }
-            assert!(said.contains(&plain(summary)), "{summary}: {said}");
-            assert!(parts > 6, "{human}");
+            let (headline, rest) = human.split_once("\n\n").unwrap();
+            let (sections, totals) = rest.trim_end().rsplit_once("\n\n").unwrap();
+            let expected = plain(&format!("Verdict {headline} {totals} {sections}"));
+            assert!(page.starts_with(&expected), "{expected}\n{page}");
+            assert!(page.contains("Calendar before and after"), "{page}");
         }
     });
 }
@@ -92,8 +65,8 @@ fn pairs_are_those_of_json() {
         let mut found = 0;
         for impact in impacts {
             let word = match impact["kind"].as_str().unwrap() {
-                "flavor" => "another flavor",
-                "artifact" => "another artifact",
+                "flavor" => "flavor changes",
+                "artifact" => "provider image changes",
                 _ => continue,
             };
             for machine in impact["machineTypes"].as_array().unwrap() {
@@ -109,7 +82,10 @@ fn pairs_are_those_of_json() {
                     let cell = cell.unwrap_or_else(|| panic!("{pair}: {cells:?}"));
                     assert!(cell.contains(word), "{cell}");
                     for moved in version["artifacts"].as_array().into_iter().flatten() {
-                        assert!(cell.contains(&text(&moved["after"])), "{cell}");
+                        assert!(
+                            cell.contains(text(&moved["after"]).trim_start_matches("ami ")),
+                            "{cell}"
+                        );
                         found += 1;
                     }
                 }
@@ -233,7 +209,7 @@ fn only_profiles_whose_versions_differ_have_a_calendar() {
             ("types.yaml", &[]),
             (
                 "added.yaml",
-                &["Before: none of these", "After", "other", "+ 1.0.0 added"],
+                &["Before: no versions", "After", "other", "+ 1.0.0 added"],
             ),
             ("old.yaml", &[]),
         ];

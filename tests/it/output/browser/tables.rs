@@ -33,12 +33,12 @@ fn sign(cell: &Value) -> String {
         },
         _ if cell["compatible"] == false => "✗".to_owned(),
         _ if !list("ambiguousFlavors").is_empty() => {
-            format!("?{}", list("ambiguousFlavors").join(","))
+            format!("? flavors {}", list("ambiguousFlavors").join(","))
         }
         _ if cell["flavor"].is_null() => "✓".to_owned(),
-        _ if list("documentedFlavors").is_empty() => format!("✓{}", cell["flavor"]),
+        _ if list("documentedFlavors").is_empty() => format!("✓ flavor {}", cell["flavor"]),
         _ => format!(
-            "✓{}≠{}",
+            "✓ flavor {}≠{}",
             cell["flavor"],
             list("documentedFlavors").join(",")
         ),
