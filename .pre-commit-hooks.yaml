@@ -1,16 +1,16 @@
-# Hooks for https://pre-commit.com; docs/ci.md shows how to use them, and docs/install.md how without Rust.
+# Hooks for https://pre-commit.com. See docs/guide/ci.md.
 - id: cpcap-lint
   name: cpcap lint
-  description: Say what Gardener's API server says of CloudProfiles, NamespacedCloudProfiles and Shoots.
-  entry: cpcap lint
+  description: Validate Gardener CloudProfiles, NamespacedCloudProfiles and Shoots.
+  entry: cpcap lint --skip-unrelated
   language: rust
   types_or: [yaml, json]
-  # Objects refer to each other: one run sees all files.
+  # Objects refer to each other, so one process must see all files.
   require_serial: true
 - id: cpcap-fix
   name: cpcap lint --fix
-  description: Mend what can be mended without a doubt, and say the rest.
-  entry: cpcap lint --fix
+  description: Apply safe fixes to Gardener manifests and report the remaining findings.
+  entry: cpcap lint --skip-unrelated --fix
   language: rust
   types_or: [yaml, json]
   require_serial: true

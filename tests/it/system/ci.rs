@@ -1,4 +1,4 @@
-//! Hooks, the action and `docs/ci.md`: files have what their readers need, and every command line
+//! Hooks, the action and `docs/guide/ci.md`: files have what their readers need, and every command line
 //! of the page is run in a directory with the files that the page shows.
 
 use std::collections::BTreeMap;
@@ -98,45 +98,45 @@ fn text(output: &Output) -> String {
 /// The pages show the printed output.
 #[test]
 fn pages_show_what_is_printed() {
-    for path in ["docs/ci.md"] {
-        let page = if path == "docs/ci.md" {
-            with_inputs(&file(path))
-        } else {
-            file(path)
-        };
-        let dir = directory(&page);
-        let mut out = String::new();
-        let mut lines = page.lines();
-        let mut ran = 0;
-        while let Some(line) = lines.next() {
-            writeln!(out, "{line}").unwrap();
-            if line != "```console" {
-                continue;
-            }
-            for line in lines
-                .by_ref()
-                .take_while(|line| *line != "```")
-                .filter(|line| line.starts_with("$ "))
-            {
-                // An exit code is not to end the line before it is shown.
-                let output = bash(
-                    dir.path(),
-                    &format!("set +e; exec 2>&1; {}", &line[2..]),
-                    &[],
-                );
-                write!(out, "{line}\n{}", text(&output)).unwrap();
-                ran += 1;
-            }
-            writeln!(out, "```").unwrap();
+    let path = "docs/editors.md";
+    let page = file(path);
+    let dir = directory(&page);
+    let mut out = String::new();
+    let mut lines = page.lines();
+    let mut ran = 0;
+    while let Some(line) = lines.next() {
+        writeln!(out, "{line}").unwrap();
+        if line != "```console" {
+            continue;
         }
-        assert!(ran > 0);
-        golden(path, &out);
+        for line in lines
+            .by_ref()
+            .take_while(|line| *line != "```")
+            .filter(|line| line.starts_with("$ "))
+        {
+            // An exit code is not to end the line before it is shown.
+            let output = bash(
+                dir.path(),
+                &format!("set +e; exec 2>&1; {}", &line[2..]),
+                &[],
+            );
+            write!(out, "{line}\n{}", text(&output)).unwrap();
+            ran += 1;
+        }
+        writeln!(out, "```").unwrap();
     }
+    assert!(ran > 0);
+    golden(path, &out);
+}
+
+#[test]
+fn the_guide_lists_the_action_inputs() {
+    golden("docs/guide/ci.md", &with_inputs(&file("docs/guide/ci.md")));
 }
 
 #[test]
 fn other_lines_of_the_page_run() {
-    let page = file("docs/ci.md");
+    let page = file("docs/guide/ci.md");
     let dir = directory(&page);
     assert!(shown(&page).len() >= 5, "{:?}", shown(&page).keys());
     // Every command line in running text.
@@ -152,29 +152,6 @@ fn other_lines_of_the_page_run() {
         ran += 1;
     }
     assert!(ran > 0);
-    // GitLab.
-    let job = &yaml(&shown(&page)[".gitlab-ci.yml"])["cpcap"];
-    let scripts = job["script"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|line| line.as_str().unwrap());
-    for line in scripts.filter(|line| !line.starts_with("cargo install")) {
-        let output = bash(dir.path(), line, &[]);
-        assert_eq!(output.status.code(), Some(1), "{line}: {}", text(&output));
-    }
-    let report = std::fs::read_to_string(
-        dir.path()
-            .join(job["artifacts"]["reports"]["codequality"].as_str().unwrap()),
-    )
-    .unwrap();
-    assert!(
-        !serde_json::from_str::<Value>(&report)
-            .unwrap()
-            .as_array()
-            .unwrap()
-            .is_empty()
-    );
     // Other tools.
     let settings: Value =
         serde_json::from_str(&shown(&file("docs/guide/editors.md"))[".vscode/settings.json"])
@@ -186,7 +163,7 @@ fn other_lines_of_the_page_run() {
 /// pass.
 #[test]
 fn the_git_hook_prevents_a_commit() {
-    let page = file("docs/ci.md");
+    let page = file("docs/guide/ci.md");
     let dir = Dir::new();
     let git = |line: &str| {
         bash(
@@ -222,7 +199,7 @@ fn the_git_hook_prevents_a_commit() {
 /// A repository whose branch makes the profile of the page of one without its mistake, with
 /// programs that record what is posted.
 fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
-    let page = file("docs/ci.md");
+    let page = file("docs/guide/ci.md");
     let dir = Dir::new();
     let binary = Path::new(env!("CARGO_BIN_EXE_cpcap")).parent().unwrap();
     let path = format!(
@@ -245,7 +222,7 @@ fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
         "landscape/profile.yaml",
         profile.replace("suported", "supported"),
     );
-    for program in ["gh", "curl"] {
+    for program in ["gh", "curl", "cargo"] {
         // The first comment cannot be edited: there is none.
         dir.write(
             &format!("bin/{program}"),
@@ -268,73 +245,107 @@ fn run(dir: &Dir, line: &str, env: &[(&str, String)]) -> Output {
     bash(dir.path(), line, &env)
 }
 
-/// The jobs that say what a pull request does: they post it, and end as `diff` does.
 #[test]
-fn the_workflow_posts_the_effects_of_a_pull_request() {
-    let (dir, env) = pull_request();
-    let page = file("docs/ci.md");
-    let posted = || {
-        let text = std::fs::read_to_string(dir.path().join("posted.txt")).unwrap();
-        std::fs::remove_file(dir.path().join("posted.txt")).unwrap();
-        text
-    };
-    let github = yaml(&shown(&page)[".github/workflows/change.yaml"]);
-    let steps = github["jobs"]["cpcap"]["steps"].as_array().unwrap();
-    assert_eq!(steps[0]["with"]["fetch-depth"], 0);
-    let script = steps.iter().find_map(|step| step["run"].as_str()).unwrap();
-    let more = [
-        ("GITHUB_BASE_REF", "main"),
-        ("GITHUB_STEP_SUMMARY", "summary.md"),
-        ("NUMBER", "7"),
-    ];
-    let of_job = [
-        &env[..],
-        &more.map(|(name, value)| (name, value.to_owned())),
-    ]
-    .concat();
-    let ran = run(&dir, script, &of_job);
+fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
+    let (dir, mut env) = pull_request();
+    let read = |name: &str| std::fs::read_to_string(dir.path().join(name)).unwrap();
+    let action = yaml(&file("action.yml"));
+    let main = step(&action, "Run cpcap");
+    let inputs = env_of(
+        &dir,
+        &action,
+        main,
+        &BTreeMap::from([("binary".to_owned(), "cpcap".to_owned())]),
+    );
+    let report = dir.path().join("runner/cpcap.md").display().to_string();
+    env.extend(
+        inputs
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.clone())),
+    );
+    env.extend(
+        [
+            ("GITHUB_BASE_REF", "main"),
+            ("GITHUB_STEP_SUMMARY", "summary.md"),
+            ("NUMBER", "7"),
+            ("REPORT", &report),
+        ]
+        .map(|(name, value)| (name, value.to_owned())),
+    );
+    let script = main["run"].as_str().unwrap();
+    let ran = run(&dir, script, &env);
     assert_eq!(ran.status.code(), Some(1), "{}", text(&ran));
     assert_eq!(
-        posted(),
-        "pr comment 7 --edit-last --body-file comment.md\npr comment 7 --body-file comment.md\n"
+        read("runner/output"),
+        format!("report-file={report}\nexit-code=1\n")
     );
-    for file in ["comment.md", "summary.md"] {
-        let comment = std::fs::read_to_string(dir.path().join(file)).unwrap();
+    for comment in [read(&report), read("summary.md")] {
         assert!(
-            comment.starts_with("### ❌ cpcap diff\n") && comment.contains("suported"),
+            comment.starts_with("### ❌ cpcap check\n") && comment.contains("suported"),
             "{comment}"
         );
     }
-    let gitlab = &yaml(&shown(&page)[".gitlab-ci.yml"])["cpcap-diff"];
-    assert_eq!(gitlab["variables"]["GIT_DEPTH"], "0");
-    let lines = gitlab["script"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|line| line.as_str().unwrap());
-    let script = lines
-        .filter(|line| !line.starts_with("cargo install"))
-        .collect::<Vec<_>>()
-        .join("\n");
-    let more = [
+    let workflow = yaml(&shown(&file("docs/guide/ci.md"))[".github/workflows/change.yaml"]);
+    let steps = &workflow["jobs"]["cpcap"]["steps"];
+    assert_eq!(steps[0]["with"]["fetch-depth"], 0);
+    assert!(
+        run(&dir, steps[2]["run"].as_str().unwrap(), &env)
+            .status
+            .success()
+    );
+    assert_eq!(
+        read("posted.txt"),
+        format!(
+            "pr comment 7 --edit-last --body-file {report}\npr comment 7 --body-file {report}\n"
+        )
+    );
+
+    // The action fetches the history that a default checkout lacks.
+    let clone = "git switch -qc topic; git branch -f main HEAD~1; git clone -q --depth 1 \"file://$PWD\" shallow";
+    let ran = run(&dir, &format!("{clone}; cd shallow\n{script}"), &env);
+    assert!(
+        text(&ran).starts_with("✗ Failed: 1 error\n"),
+        "{}",
+        text(&ran)
+    );
+}
+
+#[test]
+fn the_gitlab_job_checks_a_merge_request_and_posts_the_report() {
+    let (dir, mut env) = pull_request();
+    let read = |name: &str| std::fs::read_to_string(dir.path().join(name)).unwrap();
+    let job = &yaml(&shown(&file("docs/guide/ci.md"))[".gitlab-ci.yml"])["cpcap"];
+    assert_eq!(job["variables"]["GIT_DEPTH"], "0");
+    let variables = [
         ("CI_MERGE_REQUEST_DIFF_BASE_SHA", "origin/main"),
         ("CI_API_V4_URL", "https://git.example/api"),
         ("CI_PROJECT_ID", "3"),
+        ("CI_MERGE_REQUEST_IID", "7"),
+        ("CPCAP_TOKEN", "x"),
     ];
-    let more = more
-        .into_iter()
-        .chain([("CI_MERGE_REQUEST_IID", "7"), ("CPCAP_TOKEN", "x")]);
-    let of_job: Vec<(&str, String)> = env
-        .iter()
-        .cloned()
-        .chain(more.map(|(name, value)| (name, value.to_owned())))
-        .collect();
-    let ran = run(&dir, &script, &of_job);
-    assert_eq!(ran.status.code(), Some(1), "{}", text(&ran));
-    assert!(
-        posted().contains("body@note.md https://git.example/api/projects/3/merge_requests/7/notes")
+    env.extend(variables.map(|(name, value)| (name, value.to_owned())));
+    for (key, exit_code) in [("script", 1), ("after_script", 0)] {
+        let lines: Vec<String> = serde_json::from_value(job[key].clone()).unwrap();
+        let ran = run(&dir, &lines.join("\n"), &env);
+        assert_eq!(ran.status.code(), Some(exit_code), "{}", text(&ran));
+    }
+    assert_eq!(
+        read("posted.txt"),
+        "install --locked --profile dist --git https://git.example/cpcap cpcap\n\
+         -fsS -H PRIVATE-TOKEN:x --data-urlencode body@note.md \
+         https://git.example/api/projects/3/merge_requests/7/notes\n"
     );
-    // The lines for a shell, and that of README.
+    let report: Value = serde_json::from_str(&read(
+        job["artifacts"]["reports"]["codequality"].as_str().unwrap(),
+    ))
+    .unwrap();
+    assert_eq!(report[0]["check_name"], "lifecycle/unknown-classification");
+}
+
+#[test]
+fn documented_shell_commands_fail_on_a_bad_branch() {
+    let (dir, env) = pull_request();
+    let page = file("docs/guide/ci.md");
     let shell = page
         .split("```sh\n")
         .find_map(|block| block.strip_prefix("git fetch origin main\n"))
@@ -380,7 +391,7 @@ fn hooks_have_what_pre_commit_needs() {
         assert!(hook["require_serial"].as_bool().unwrap());
     }
     // As pre-commit calls it: the entry, the arguments, the files.
-    let page = file("docs/ci.md");
+    let page = file("docs/guide/ci.md");
     let dir = directory(&page);
     let config = yaml(&shown(&page)[".pre-commit-config.yaml"]);
     for used in config["repos"][0]["hooks"].as_array().unwrap() {
@@ -402,6 +413,21 @@ fn hooks_have_what_pre_commit_needs() {
         let output = bash(dir.path(), &line, &[]);
         assert_eq!(output.status.code(), Some(1), "{line}: {}", text(&output));
         assert!(text(&output).contains("suported"));
+    }
+    dir.write(
+        ".vscode/settings.json",
+        "{\n  // A comment\n  \"path\": \"${workspaceFolder}\"\n}\n",
+    );
+    dir.write(".cpcap.yaml", "exclude: [landscape/]\n");
+    for hook in hooks {
+        for file in [".vscode/settings.json", "landscape/profile.yaml"] {
+            let output = bash(
+                dir.path(),
+                &format!("{} {file}", hook["entry"].as_str().unwrap()),
+                &[],
+            );
+            assert!(output.status.success(), "{}", text(&output));
+        }
     }
 }
 
@@ -428,6 +454,9 @@ fn env_of(
         "{with:?}"
     );
     let value = |expression: &str| {
+        if expression == "${{ github.action_repository }}" {
+            return "example/cpcap".to_owned();
+        }
         let name = expression
             .strip_prefix("${{ inputs.")
             .and_then(|rest| rest.strip_suffix(" }}"))
@@ -452,6 +481,11 @@ fn env_of(
     env.push((
         "GITHUB_ACTION_PATH".to_owned(),
         "/action of others".to_owned(),
+    ));
+    env.push(("GITHUB_BASE_REF".to_owned(), String::new()));
+    env.push((
+        "GITHUB_SERVER_URL".to_owned(),
+        "https://git.example".to_owned(),
     ));
     env.push(("GITHUB_ACTIONS".to_owned(), "true".to_owned()));
     env
@@ -486,7 +520,7 @@ fn run_step(
 /// Runs the action's main step with the inputs of a workflow. Returns its output for the runner,
 /// too.
 fn act(dir: &Dir, action: &Value, with: &BTreeMap<String, String>) -> (Output, String) {
-    let ran = run_step(dir, action, "Lint", with, None);
+    let ran = run_step(dir, action, "Run cpcap", with, None);
     (
         ran,
         std::fs::read_to_string(dir.path().join("runner/output")).unwrap(),
@@ -531,7 +565,7 @@ fn scripts_of_the_action_are_sound() {
             format!("${{{{ steps.lint.outputs.{name} }}}}")
         );
         assert!(
-            step(&action, "Lint")["run"]
+            step(&action, "Run cpcap")["run"]
                 .as_str()
                 .unwrap()
                 .contains(&format!("{name}=")),
@@ -560,7 +594,7 @@ fn the_action_installs() {
     let action = yaml(&file("action.yml"));
     let install = step(&action, "Install cpcap");
     assert_eq!(install["if"], "${{ inputs.binary == '' }}");
-    let dir = directory(&file("docs/ci.md"));
+    let dir = directory(&file("docs/guide/ci.md"));
     let cargo = format!(
         "#!/bin/bash\nprintf '%s\\n' \"$@\" > arguments\nwhile [ \"$1\" != --root ]; do shift; \
          done\nmkdir -p \"$2/bin\"\nln -sf '{}' \"$2/bin/cpcap\"\n",
@@ -612,6 +646,17 @@ fn the_action_installs() {
         "{}",
         text(&ran)
     );
+    let version = BTreeMap::from([("version".to_owned(), "0.1.0".to_owned())]);
+    assert!(
+        run_step(&dir, &action, "Install cpcap", &version, Some(&tools))
+            .status
+            .success()
+    );
+    let arguments = std::fs::read_to_string(dir.path().join("arguments")).unwrap();
+    assert!(
+        arguments.ends_with("--git\nhttps://git.example/example/cpcap\n--tag\nv0.1.0\ncpcap\n"),
+        "{arguments}"
+    );
     // A failed installation fails the step.
     dir.write("tools/cargo", "#!/bin/bash\nexit 101\n");
     assert_eq!(
@@ -631,7 +676,7 @@ fn the_action_installs() {
 #[test]
 fn the_action_runs() {
     let action = yaml(&file("action.yml"));
-    let dir = directory(&file("docs/ci.md"));
+    let dir = directory(&file("docs/guide/ci.md"));
     let binary = env!("CARGO_BIN_EXE_cpcap").to_owned();
     let with = |pairs: &[(&str, &str)]| {
         let pairs = pairs
@@ -720,7 +765,7 @@ fn the_action_runs() {
     let odd = "a b/$(touch pwned)'\"; touch pwned #.yaml";
     dir.write(
         odd,
-        shown(&file("docs/ci.md"))["landscape/profile.yaml"].clone(),
+        shown(&file("docs/guide/ci.md"))["landscape/profile.yaml"].clone(),
     );
     let (ran, _) = act(
         &dir,
@@ -739,7 +784,7 @@ fn the_action_runs() {
 /// The workflow of the page: its inputs are the action's, and the run does what the page says.
 #[test]
 fn the_workflow_of_the_page_runs() {
-    let page = file("docs/ci.md");
+    let page = file("docs/guide/ci.md");
     let workflow = yaml(&shown(&page)[".github/workflows/landscape.yaml"]);
     let steps = workflow["jobs"]["cpcap"]["steps"].as_array().unwrap();
     let used = steps

@@ -469,7 +469,7 @@ fn the_settings_of_lint_count() {
         missing.exit.code() == 2
             && missing
                 .stderr
-                .contains("there is no nosuchpath in HEAD~1 and HEAD"),
+                .contains("nosuchpath does not exist in HEAD~1 or HEAD"),
         "{}",
         missing.stderr
     );

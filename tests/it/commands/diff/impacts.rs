@@ -862,10 +862,7 @@ fn without_git_it_says_what_is_missing() {
         (Some(2), true),
         "{said}"
     );
-    assert!(
-        said.contains("--git needs the program `git`, which is not in the PATH"),
-        "{said}"
-    );
+    assert!(said.contains("`git` was not found in PATH"), "{said}");
 }
 
 /// The permissions of a profile, and the Shoots that they concern.

@@ -453,7 +453,7 @@ fn both_sides_come_from_git() {
     let missing = dir.run(&["diff", "--git", "gone...topic"]);
     assert_eq!(missing.exit.code(), 2);
     assert!(
-        missing.stderr.contains("there is no revision `gone`"),
+        missing.stderr.contains("unknown revision `gone`"),
         "{}",
         missing.stderr
     );
@@ -535,14 +535,14 @@ fn a_revision_is_compared_with_the_work_tree() {
         missing.exit.code() == 2
             && missing
                 .stderr
-                .contains("there is no nosuchpath in HEAD and the work tree\n"),
+                .contains("nosuchpath does not exist in HEAD or the work tree\n"),
         "{}",
         missing.stderr
     );
     // Two revisions, as git itself takes them.
     for (args, meant) in [
         (["HEAD~1", "HEAD"], "; did you mean `HEAD~1..HEAD`?\n"),
-        (["HEAD~1..HEAD", "HEAD"], "HEAD~1 and HEAD\n"),
+        (["HEAD~1..HEAD", "HEAD"], "HEAD~1 or HEAD\n"),
     ] {
         let ran = dir.run(&[&["diff", "--git"], &args[..]].concat());
         assert_eq!(ran.exit.code(), 2, "{}", ran.stderr);

@@ -1,0 +1,131 @@
+//! Applies the changes in `testdata/check/changes.yaml` to one repository in three layouts.
+
+use std::collections::BTreeSet;
+
+use serde::Deserialize;
+
+use super::{commit, failures, fixture};
+use crate::common::Dir;
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct Change {
+    name: String,
+    landscape: Option<String>,
+    profile: Vec<(String, String)>,
+    shoot: Vec<(String, String)>,
+    fails: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Layout {
+    Plain,
+    Kustomize,
+    Helm,
+}
+
+const HELM_LANDSCAPES: &str = "\
+landscapes:
+- name: canary
+  sources:
+  - helm: {chart: chart, values: [canary/values.yaml]}
+  - path: canary/projects
+- name: live
+  sources:
+  - helm: {chart: chart, values: [live/values.yaml]}
+  - path: live/projects
+";
+
+impl Layout {
+    fn write(self, dir: &Dir, change: &Change) {
+        for (landscape, version) in [("canary", "1.33.4"), ("live", "1.32.9")] {
+            let apply = |mut text: String, edits: &[(String, String)]| {
+                if change.landscape.as_deref().unwrap_or("live") == landscape {
+                    for (from, to) in edits {
+                        assert!(text.contains(from), "{}: {from}", change.name);
+                        text = text.replace(from, to);
+                    }
+                }
+                text
+            };
+            let shoot = apply(
+                fixture("shoot.yaml").replace("1.32.9", version),
+                &change.shoot,
+            );
+            dir.write(&format!("{landscape}/projects/web.yaml"), shoot);
+            self.write_profile(
+                dir,
+                landscape,
+                &apply(fixture("profile.yaml"), &change.profile),
+            );
+        }
+    }
+
+    fn write_profile(self, dir: &Dir, landscape: &str, profile: &str) {
+        match self {
+            Self::Plain => dir.write(&format!("{landscape}/profile.yaml"), profile),
+            Self::Kustomize => {
+                dir.write("base/profile.yaml", fixture("profile.yaml"));
+                dir.write("base/kustomization.yaml", "resources: [profile.yaml]\n");
+                dir.write(&format!("{landscape}/patch.yaml"), profile);
+                dir.write(
+                    &format!("{landscape}/kustomization.yaml"),
+                    "resources: [../base, projects/web.yaml]\npatches: [{path: patch.yaml}]\n",
+                );
+            }
+            Self::Helm => {
+                let (header, spec) = profile.split_once("spec:\n").unwrap();
+                dir.write(".cpcap.yaml", HELM_LANDSCAPES);
+                dir.write(
+                    "chart/Chart.yaml",
+                    "apiVersion: v2\nname: profiles\nversion: 1.0.0\n",
+                );
+                dir.write(
+                    "chart/templates/profile.yaml",
+                    [header, "spec: {{- toYaml .Values.profile | nindent 2 }}\n"].concat(),
+                );
+                dir.write(
+                    &format!("{landscape}/values.yaml"),
+                    format!("profile:\n{spec}"),
+                );
+            }
+        }
+    }
+
+    /// Asserts the verdict of every change, and returns the reasons.
+    fn check_changes(self) -> Vec<(String, BTreeSet<String>)> {
+        let changes: Vec<Change> =
+            serde_json::from_value(crate::system::ci::yaml(&fixture("changes.yaml"))).unwrap();
+        let harmful = changes
+            .iter()
+            .filter(|change| change.fails.is_some())
+            .count();
+        assert!(harmful >= 15 && changes.len() - harmful >= 15);
+        let dir = Dir::new();
+        self.write(&dir, &Change::default());
+        commit(&dir);
+        let check = |change: Change| {
+            self.write(&dir, &change);
+            let reasons = failures(&dir);
+            let is_expected = change
+                .fails
+                .map_or(reasons.is_empty(), |reason| reasons.contains(&reason));
+            assert!(is_expected, "{self:?}: {}: {reasons:?}", change.name);
+            (change.name, reasons)
+        };
+        changes.into_iter().map(check).collect()
+    }
+}
+
+#[test]
+fn good_changes_pass_and_harmful_changes_fail() {
+    Layout::Plain.check_changes();
+}
+
+#[test]
+#[ignore = "requires helm and kustomize"]
+fn all_layouts_get_the_same_verdicts() {
+    let plain = Layout::Plain.check_changes();
+    assert_eq!(Layout::Kustomize.check_changes(), plain);
+    assert_eq!(Layout::Helm.check_changes(), plain);
+}

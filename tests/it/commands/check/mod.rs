@@ -1,0 +1,104 @@
+//! `cpcap check`, landscapes and git. Transcripts that need no renderer are in `testdata/cases/check`.
+
+#[cfg(unix)]
+mod git_trees;
+mod layouts;
+#[cfg(unix)]
+mod renderers;
+
+use std::collections::BTreeSet;
+use std::process::Command;
+
+use serde_json::Value;
+
+use crate::common::{Dir, root};
+
+fn fixture(name: &str) -> String {
+    std::fs::read_to_string(root().join("testdata/check").join(name)).unwrap()
+}
+
+fn git(dir: &Dir, args: &[&str]) {
+    let output = Command::new("git")
+        .args(["-c", "user.name=test", "-c", "user.email=test@example.com"])
+        .args(args)
+        .env("GIT_CONFIG_GLOBAL", "/dev/null")
+        .current_dir(dir.path())
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "git {args:?}: {output:?}");
+}
+
+/// Commits all files to `main`, creating the repository if necessary.
+fn commit(dir: &Dir) {
+    git(dir, &["init", "-q", "-b", "main"]);
+    git(dir, &["add", "-A"]);
+    git(dir, &["commit", "-qm", "Update"]);
+}
+
+/// Runs `cpcap check --base main`, and returns the rules and risks that fail it.
+fn failures(dir: &Dir) -> BTreeSet<String> {
+    let ran = dir.run(&["check", "--base", "main", "--format", "json"]);
+    let report: Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
+    let failing = report["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|finding| finding["fails"] == true);
+    let names: BTreeSet<String> = failing
+        .map(|finding| {
+            finding["risk"]
+                .as_str()
+                .or(finding["rule"].as_str())
+                .unwrap()
+                .to_owned()
+        })
+        .collect();
+    assert_eq!(ran.exit.code(), u8::from(!names.is_empty()));
+    names
+}
+
+#[test]
+fn json_output_matches_its_schema() {
+    let profile = fixture("profile.yaml");
+    let dir = Dir::with(&[
+        ("profile.yaml", &profile),
+        ("shoot.yaml", &fixture("shoot.yaml")),
+    ]);
+    commit(&dir);
+    dir.write("profile.yaml", profile.replace("1.32.9", "1.32.10"));
+    let json = |args: &[&str]| serde_json::from_str::<Value>(&dir.run(args).stdout).unwrap();
+    let report = json(&["check", "-f", "json"]);
+    assert_eq!(report["verdict"], "failed");
+    jsonschema::validate(&json(&["schema", "check"]), &report).unwrap();
+}
+
+#[test]
+fn diff_names_an_unrendered_patch_in_every_format() {
+    let profile = fixture("profile.yaml");
+    let kustomization = "resources: [profile.yaml]\npatches: [{path: versions.yaml}]\n";
+    let dir = Dir::with(&[
+        ("profile.yaml", &profile),
+        ("versions.yaml", &profile),
+        ("kustomization.yaml", kustomization),
+    ]);
+    commit(&dir);
+    dir.write("versions.yaml", profile.replace("1.32.9", "1.32.10"));
+    for format in crate::common::formats("diff") {
+        let ran = dir.run(&["diff", "--git", "HEAD", "--deny-unchecked", "-f", &format]);
+        assert_eq!(ran.exit.code(), 1, "{format}");
+        assert!(
+            ran.stdout
+                .contains("versions.yaml can affect Gardener objects"),
+            "{}",
+            ran.stdout
+        );
+    }
+}
+
+#[test]
+#[ignore = "requires helm and kustomize"]
+fn transcripts_with_real_renderers() {
+    for page in ["helm.md", "kustomize.md"] {
+        crate::common::cases::run_page(&root().join("testdata/check").join(page));
+    }
+}
