@@ -1,5 +1,6 @@
 //! The objects in the input and the references between them.
 
+pub(crate) mod embedded;
 #[allow(missing_docs)]
 pub mod impact;
 pub mod landscape;

@@ -5,8 +5,9 @@
 
 use std::collections::{HashMap, HashSet};
 
+use crate::analysis::embedded::{MANAGED_PROFILE, string_field};
 use crate::base::finding::{Finding, Label};
-use crate::base::source::{FileId, Place, Sources, Span};
+use crate::base::source::{Embedding, FileId, Place, Sources, Span};
 use crate::base::yaml::{self, Document, NodeId, Tree, Turn, Value};
 
 /// A value that occurs more often than this is not traced, which keeps the search linear.
@@ -20,6 +21,8 @@ pub(crate) struct SourceMap<'s> {
     rendered: Option<(FileId, Vec<Document<'s>>)>,
     /// One index for each input list, identified by its address, and each kind of object.
     indexes: HashMap<(usize, String), ScalarIndex<'s>>,
+    /// The parsed files that contain inline manifests.
+    wrappers: HashMap<FileId, Vec<Document<'s>>>,
 }
 
 impl<'s> SourceMap<'s> {
@@ -28,6 +31,7 @@ impl<'s> SourceMap<'s> {
             sources,
             rendered: None,
             indexes: HashMap::new(),
+            wrappers: HashMap::new(),
         }
     }
 
@@ -67,6 +71,22 @@ impl<'s> SourceMap<'s> {
             .iter()
             .rfind(|document| document.span.start <= place.span.start)?
             .tree;
+        match source.embedding {
+            Some(Embedding::Text) => return None,
+            Some(Embedding::Inline(Place { file, span })) => {
+                let text = self.sources.get(file).text();
+                let wrapper = self
+                    .wrappers
+                    .entry(file)
+                    .or_insert_with(|| yaml::read(text));
+                let origin = Place {
+                    file,
+                    span: locate_in_wrapper(tree, place.span, wrapper, span)?,
+                };
+                return self.trace(origin).or(Some(origin));
+            }
+            None => {}
+        }
         let (kind, name) = object_identity(tree)?;
         let scalar = ScalarContext::at(tree, place.span.start)?;
         let index = self
@@ -76,6 +96,50 @@ impl<'s> SourceMap<'s> {
             .or_insert_with(|| ScalarIndex::new(self.sources, inputs, kind))
             .find_origin(name, &scalar)
     }
+}
+
+/// Maps a span in an extracted manifest to the same field of the object at `object` in its wrapper.
+/// A field that the wrapper lacks maps to the nearest enclosing key.
+fn locate_in_wrapper(
+    extracted: &Tree<'_>,
+    span: Span,
+    wrapper: &[Document<'_>],
+    object: Span,
+) -> Option<Span> {
+    let following = wrapper.partition_point(|document| document.span.start <= object.start);
+    let tree = &wrapper.get(following.checked_sub(1)?)?.tree;
+    let mut node = tree.root()?;
+    for turn in tree.way_to(object.start) {
+        if tree.span(node) == object {
+            break;
+        }
+        node = match turn {
+            Turn::Key(key) => tree.get(node, tree.key(key))?.value,
+            Turn::Item(_, item) => item,
+        };
+    }
+    let is_managed = string_field(tree, node, "kind") == Some(MANAGED_PROFILE);
+    let mut nearest_key = tree.span(tree.get(node, "kind")?.key);
+    for (depth, turn) in extracted.way_to(span.start).into_iter().enumerate() {
+        let next = match turn {
+            Turn::Item(index, _) => tree.items(node).get(index).copied(),
+            Turn::Key(key) => {
+                let mut entry = tree.get(node, extracted.key(key));
+                if is_managed && depth == 0 && extracted.key(key) == "spec" {
+                    entry = tree.get(entry?.value, "cloudProfile");
+                }
+                nearest_key = entry.map_or(nearest_key, |entry| tree.span(entry.key));
+                entry
+                    .map(|entry| entry.value)
+                    .filter(|_| extracted.span(key).start != span.start)
+            }
+        };
+        let Some(next) = next else {
+            return Some(nearest_key);
+        };
+        node = next;
+    }
+    Some(tree.span(node))
 }
 
 fn object_identity<'t>(tree: &'t Tree<'_>) -> Option<(&'t str, &'t str)> {

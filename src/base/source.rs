@@ -126,6 +126,7 @@ pub struct Source {
     is_escaped: bool,
     patch_of: Option<String>,
     rendered_from: Option<Arc<[FileId]>>,
+    pub(crate) embedding: Option<Embedding>,
     lines: OnceLock<Vec<u32>>,
     /// The number of characters that begin before each block of bytes: very long lines need their
     /// columns often.
@@ -158,7 +159,26 @@ fn directories(name: &str) -> impl Iterator<Item = &str> {
 /// Bytes of a block of [`Source::characters`].
 const BLOCK: usize = 1024;
 
+/// How a manifest was embedded in the object that it was extracted from.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Embedding {
+    /// As a YAML map at this location.
+    Inline(Place),
+    /// As a string. The surrounding lines may be secret, so findings are not traced back to them.
+    Text,
+}
+
 impl Source {
+    /// Creates the source `NAME#label` for a manifest that was extracted from this one.
+    pub(crate) fn embedded(&self, label: &str, text: String, embedding: Embedding) -> Self {
+        Self {
+            name: format!("{}#{label}", self.name),
+            path: Some(format!("{}#{}", self.path(), label.replace('/', "_"))),
+            embedding: Some(embedding),
+            ..self.with_text(text)
+        }
+    }
+
     /// `file:line:column` of a byte.
     #[must_use]
     pub fn place_of(&self, byte: u32) -> String {
@@ -240,6 +260,7 @@ impl Source {
             is_escaped: self.is_escaped,
             patch_of: self.patch_of.clone(),
             rendered_from: self.rendered_from.clone(),
+            embedding: self.embedding,
             ..Self::default()
         }
     }

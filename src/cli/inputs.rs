@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 use ignore::WalkBuilder;
 use ignore::gitignore::Gitignore;
 
+use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::Input;
 use crate::analysis::messages;
 use crate::base::source::{Source, Sources};
@@ -89,8 +90,19 @@ pub(super) fn collect(
         }
     }
     read_files(files, options, sources, &mut inputs, &mut failures);
+    for wrapper in inputs.clone() {
+        for manifest in extract_manifests(wrapper, sources) {
+            inputs.push(Input {
+                file: sources.add(manifest),
+                fault: None,
+            });
+        }
+    }
     (inputs, failures)
 }
+
+const TERRAFORM_HINT: &str = "Terraform files are not supported; move the manifest to a YAML file, \
+    load it with `file()` or `templatefile()`, and pass that file to cpcap";
 
 fn read_files(
     files: DiscoveredFiles,
@@ -119,6 +131,18 @@ fn read_files(
             continue;
         }
         let searched = root.is_some();
+        if path
+            .extension()
+            .is_some_and(|extension| extension == "tf" || extension == "tofu")
+        {
+            if !options.skip_unrelated {
+                failures.push(Failure {
+                    path: name,
+                    reason: TERRAFORM_HINT.to_owned(),
+                });
+            }
+            continue;
+        }
         let source = |text: String| {
             let source = Source::new(name.clone(), text)
                 .at(full_name(&path))

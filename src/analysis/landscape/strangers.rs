@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use memchr::memmem;
 
+use crate::analysis::landscape::templates::is_structured;
 use crate::base::model::object::{self, GROUP, OTHER_KINDS, ObjectKind, Unit};
 use crate::base::yaml::{Document, ProblemKind};
 
@@ -58,7 +59,7 @@ fn is_ours(text: &str, document: &Document<'_>) -> bool {
         && document
             .tree
             .root()
-            .is_some_and(|root| object::is_map(&document.tree, root));
+            .is_some_and(|root| is_structured(&document.tree, root));
     if names_kind(&text, whole, is_one_of_three) {
         return true;
     }

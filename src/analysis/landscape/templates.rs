@@ -27,7 +27,14 @@ pub(super) fn is_broken(document: &Document<'_>) -> bool {
         || !document
             .tree
             .root()
-            .is_some_and(|root| object::is_map(&document.tree, root))
+            .is_some_and(|root| is_structured(&document.tree, root))
+}
+
+/// Whether a node is a map, or a list of maps such as Ansible tasks.
+pub(super) fn is_structured(tree: &yaml::Tree<'_>, node: yaml::NodeId) -> bool {
+    let items = tree.items(node);
+    object::is_map(tree, node)
+        || !items.is_empty() && items.iter().all(|item| object::is_map(tree, *item))
 }
 
 pub(super) fn marker_in(text: &str, document: &Document<'_>) -> Option<yaml::Template> {

@@ -8,7 +8,7 @@ use crate::base::model::quantity::{Quantity, QuantityError};
 use crate::base::model::schema::{Shape, Type};
 use crate::base::model::time::{Time, TimeError};
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, Tree, Value};
+use crate::base::yaml::{NodeId, Tree, Value, template};
 
 /// A value that strict decoding refuses.
 #[derive(Clone, Debug, PartialEq)]
@@ -164,7 +164,10 @@ impl Walker<'_> {
                 found: found(value),
             }),
         };
-        if let Some(kind) = kind {
+        // The type of a templated or encrypted value is unknown until it is substituted.
+        if let Some(kind) = kind
+            && !matches!(value, Value::String(text) if template(text).is_some())
+        {
             self.problem(kind, node, key, self.tree.span(node), path);
         }
     }
@@ -202,6 +205,11 @@ impl Walker<'_> {
             };
             if let Some(field) = of.field(name).or_else(of_preview) {
                 self.value(entry.value, Some(entry.key), &field.shape, &path);
+            } else if name == "sops"
+                && tree.root() == Some(node)
+                && tree.get(entry.value, "mac").is_some()
+            {
+                // SOPS removes its metadata when it decrypts the file.
             } else {
                 self.unknown += 1;
                 let kind = ShapeKind::UnknownField {

@@ -12,7 +12,7 @@ pub enum Engine {
     Go,
     /// `{% … %}`
     Jinja,
-    /// `${ … }`
+    /// A substituted value: `${NAME}`, `$NAME` or a SOPS `ENC[…]`.
     Shell,
     /// `<% … %>`
     Erb,
@@ -43,9 +43,34 @@ pub struct Template {
 /// Whether a marker of a template may stand in a text, comments included: Helm obeys them there.
 #[must_use]
 pub fn may_be_template(text: &str) -> bool {
-    ["{{", "{%", "${", "<%"]
+    ["{{", "{%", "${", "<%", ENCRYPTED]
         .into_iter()
         .any(|opening| memchr::memmem::find(text.as_bytes(), opening.as_bytes()).is_some())
+        || bare_variable(text).is_some()
+}
+
+/// The start of a value that SOPS has encrypted.
+const ENCRYPTED: &str = "ENC[AES256_GCM,";
+
+fn encrypted_value(line: &str) -> Option<(Engine, usize, usize)> {
+    let start = line.find(ENCRYPTED)?;
+    Some((Engine::Shell, start, start + line[start..].find(']')? + 1))
+}
+
+/// Finds an upper-case `$NAME` that makes up a whole value. Within longer text, such as a script, it
+/// is probably meant literally.
+fn bare_variable(text: &str) -> Option<(Engine, usize, usize)> {
+    memchr::memchr_iter(b'$', text.as_bytes()).find_map(|start| {
+        let after = text[start + 1..]
+            .strip_prefix(|first: char| first.is_ascii_uppercase())?
+            .trim_start_matches(|next| matches!(next, 'A'..='Z' | '0'..='9' | '_'));
+        let padding = [' ', '"', '\''];
+        let previous = text[..start].trim_end_matches(padding).chars().next_back();
+        let next = after.trim_start_matches(padding).chars().next();
+        let is_whole = matches!(previous, None | Some(':' | '-' | '[' | ',' | '\n'))
+            && matches!(next, None | Some(',' | ']' | '}' | '#' | '\r' | '\n'));
+        is_whole.then_some((Engine::Shell, start, text.len() - after.len()))
+    })
 }
 
 /// The first unrendered template marker outside of comments. `{{a: b}: c}` is a flow map in a map,
@@ -63,7 +88,10 @@ pub fn templates(text: &str) -> impl Iterator<Item = Template> {
     lines.into_iter().flatten().filter_map(move |line| {
         let begin = start;
         start += line.len();
-        let (engine, from, to) = marker(&line[..comment(line)])?;
+        let code = &line[..comment(line)];
+        let (engine, from, to) = marker(code)
+            .or_else(|| bare_variable(code))
+            .or_else(|| encrypted_value(code))?;
         Some(Template {
             engine,
             span: Span::new(begin + from, begin + to),

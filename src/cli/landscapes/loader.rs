@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use ignore::gitignore::Gitignore;
 
+use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::Input;
 use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::{LandscapeConfig, ManifestSource, NAME};
@@ -270,7 +271,21 @@ impl<'a> ManifestLoader<'a> {
                 }
             }
         }
+        self.add_embedded(&mut manifests);
         Ok(manifests)
+    }
+
+    /// Appends the manifests that are embedded in other objects.
+    pub fn add_embedded(&mut self, manifests: &mut Vec<Input>) {
+        let mut seen = HashSet::new();
+        for wrapper in manifests.clone() {
+            for source in extract_manifests(wrapper, self.sources) {
+                let input = self.add_generated(source);
+                if seen.insert(input.file) {
+                    manifests.push(input);
+                }
+            }
+        }
     }
 
     fn load_source(
@@ -354,6 +369,7 @@ impl<'a> ManifestLoader<'a> {
             fragments.extend(kustomization.inputs);
         }
         manifests.extend(self.load_plain(tree, directory, &fragments));
+        self.add_embedded(&mut manifests);
         Ok(manifests)
     }
 

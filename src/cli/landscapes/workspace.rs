@@ -248,6 +248,7 @@ impl<'a> Workspace<'a> {
                         .is_blocking |= is_blocking;
                 }
             }
+            loader.add_embedded(inputs);
         }
         manifests.gaps = self.unrendered_files(selected);
         Ok(manifests)

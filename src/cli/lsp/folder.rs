@@ -106,7 +106,7 @@ impl Folder {
     fn fill(&mut self, reader: Reader<'_>, args: &LspArgs, io: &mut Io<'_>) {
         let chosen = &args.settings;
         let paths: &[PathBuf] = if self.searched { &[".".into()] } else { &[] };
-        let (mut inputs, context_inputs, failures) =
+        let (mut inputs, mut context_inputs, failures) =
             reader.read_with(paths, &chosen.context.with, &mut self.sources, io);
         inputs.retain(|input| !is_baseline(self.sources.get(input.file).text()));
         // A folder without manifests is not an error.
@@ -131,6 +131,10 @@ impl Folder {
                 .inspect_err(|error| error.report(io))
                 .ok()
         });
+        // Embedded manifests have no URI of their own, so they only resolve references.
+        context_inputs.extend(
+            inputs.extract_if(.., |input| self.sources.get(input.file).embedding.is_some()),
+        );
         self.on_disk = inputs.iter().map(|input| input.file).collect();
         (self.inputs, self.context_inputs) = (inputs, context_inputs);
         self.found = reader.into_found();
@@ -201,6 +205,13 @@ impl Folder {
     pub fn is_saved(&self, file: FileId) -> bool {
         let mut context_inputs = self.context_inputs.iter();
         self.on_disk.contains(&file) || context_inputs.any(|input| input.file == file)
+    }
+
+    /// Whether manifests were extracted from other files. Only a reload updates them.
+    pub fn has_embedded_manifests(&self) -> bool {
+        self.sources
+            .iter()
+            .any(|(_, source)| source.embedding.is_some())
     }
 
     /// Whether the loaded contents match the file on disk.

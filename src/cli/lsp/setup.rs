@@ -88,7 +88,9 @@ impl Server<'_> {
             // An open buffer takes precedence over the file.
             let is_open = |document: &Open| document.copies.contains(&(at, file));
             let is_open = self.open.values().any(is_open);
-            if !folder.is_saved(file) || !(is_open || folder.is_same(file, &path, self.environment))
+            if folder.has_embedded_manifests()
+                || !folder.is_saved(file)
+                || !(is_open || folder.is_same(file, &path, self.environment))
             {
                 return false;
             }

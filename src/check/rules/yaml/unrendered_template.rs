@@ -1,3 +1,4 @@
+use crate::analysis::embedded::SYNCHRONIZED_IMAGES;
 use crate::analysis::messages::count;
 use crate::base::finding::Severity;
 use crate::base::yaml::Engine;
@@ -21,6 +22,13 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         .text
         .get(template.marker.span.range())
         .unwrap_or_default();
+    if let Some((message, help)) = explain_generated_value(marker).filter(|_| !template.broken) {
+        return reporter.report(
+            Report::new(template.marker.span, "", message)
+                .severity(Severity::Warning)
+                .help(help),
+        );
+    }
     let render = match engine {
         Engine::Go => "lint the rendered template, such as `helm template … | cpcap lint -`",
         Engine::Shell => {
@@ -71,4 +79,18 @@ fn more(number: usize, what: &str) -> String {
             count(number, format!("more {what}"))
         ),
     }
+}
+
+/// The message and help for unknown values that do not come from a template engine.
+fn explain_generated_value(marker: &str) -> Option<(&'static str, &'static str)> {
+    if marker == SYNCHRONIZED_IMAGES {
+        return Some((
+            "the images from `machineImageUpdates` are unknown, so checks that need them were skipped",
+            "to check them, lint the CloudProfile from the cluster",
+        ));
+    }
+    marker.starts_with("ENC[").then_some((
+        "values encrypted with SOPS were not checked",
+        "to check them, run `sops decrypt FILE | cpcap lint -`",
+    ))
 }

@@ -1,0 +1,272 @@
+//! Extracts the Gardener manifests that other objects contain: a ManagedCloudProfile's spec, an
+//! inline object, or YAML text in a Secret or ConfigMap. Each becomes a read-only source of its own,
+//! so that findings never quote the rest of a Secret.
+
+use std::sync::Arc;
+
+use memchr::memmem;
+use serde_json::{Value as Json, json};
+
+use crate::analysis::landscape::Input;
+use crate::base::model::object::{self, API_VERSION, GROUP, ObjectKind, Unit};
+use crate::base::source::{Embedding, Place, Source, Sources, Span};
+use crate::base::yaml::{self, Document, NodeId, Tree, Value};
+
+pub(crate) const MANAGED_PROFILE: &str = "ManagedCloudProfile";
+/// Stands in for the images that a ManagedCloudProfile's controller adds. Like any template
+/// expression, it makes the enclosing list count as incomplete.
+pub(crate) const SYNCHRONIZED_IMAGES: &str = "{{ machineImageUpdates }}";
+/// How many levels of YAML inside strings are parsed.
+const MAX_DEPTH: usize = 3;
+
+/// Returns a source for each manifest that is embedded in `wrapper`.
+pub(crate) fn extract_manifests(wrapper: Input, sources: &mut Sources) -> Vec<Source> {
+    let source = sources.get(wrapper.file);
+    if wrapper.fault.is_some() || source.is_patch_of().is_some() || !may_embed(source.text()) {
+        return Vec::new();
+    }
+    let mut extractor = ManifestExtractor::default();
+    extractor.visit_text(source.text());
+    if extractor.manifests.is_empty() {
+        return Vec::new();
+    }
+    // Findings link to an empty copy of the wrapper, which has nothing to quote.
+    let mut empty = source.with_text("");
+    if empty.rendered_from().is_none_or(<[_]>::is_empty) {
+        let origin = sources.add(empty.with_text(""));
+        empty = empty.rendered(Arc::new([origin]));
+    }
+    let to_source = |manifest: EmbeddedManifest| {
+        let embedding = manifest.span.map_or(Embedding::Text, |span| {
+            Embedding::Inline(Place {
+                file: wrapper.file,
+                span,
+            })
+        });
+        empty.embedded(&manifest.label, manifest.text, embedding)
+    };
+    extractor.manifests.into_iter().map(to_source).collect()
+}
+
+/// A quick test that avoids parsing ordinary manifests twice.
+fn may_embed(text: &str) -> bool {
+    let is_nested = |at: usize| {
+        let before = text[..at].strip_suffix("apiVersion: ");
+        text[at + GROUP.len()..].starts_with("/v")
+            && !before.is_some_and(|before| before.is_empty() || before.ends_with('\n'))
+    };
+    [MANAGED_PROFILE, "Secret", "binaryData"]
+        .iter()
+        .any(|word| text.contains(word))
+        || memmem::find_iter(text.as_bytes(), GROUP).any(is_nested)
+}
+
+struct EmbeddedManifest {
+    /// `Kind/namespace/name`
+    label: String,
+    text: String,
+    /// The location of the object, if it is written as part of the wrapper's own YAML.
+    span: Option<Span>,
+}
+
+#[derive(Default)]
+struct ManifestExtractor {
+    manifests: Vec<EmbeddedManifest>,
+    /// The number of strings that enclose the current node.
+    depth: usize,
+}
+
+impl ManifestExtractor {
+    fn visit_text(&mut self, text: &str) {
+        for document in yaml::read(text) {
+            let tree = &document.tree;
+            let Some(root) = tree.root().filter(|root| object::is_map(tree, *root)) else {
+                continue;
+            };
+            let items = tree.get(root, "items").map(|entry| tree.items(entry.value));
+            let may_be_manifest = |unit: &Unit<'_>| match unit {
+                Unit::Object(_) => true,
+                Unit::Unknown(unknown) => unknown.may_be_ours(),
+                Unit::Foreign(_) | Unit::List(_) => false,
+            };
+            if self.depth > 0
+                && items.is_none()
+                && tree.get(root, "metadata").is_some()
+                && object::units(tree, text).iter().any(may_be_manifest)
+            {
+                let (label, text) = (object_label(tree, root), quotable_text(&document, text));
+                self.manifests.push(EmbeddedManifest {
+                    label,
+                    text,
+                    span: None,
+                });
+            } else if document.readable() {
+                for node in items.unwrap_or(&[root]) {
+                    // The file's own Shoots and profiles are read directly.
+                    let is_read_directly = self.depth == 0 && is_supported(tree, *node);
+                    if string_field(tree, *node, "kind").is_some() && !is_read_directly {
+                        self.visit_node(tree, *node);
+                    }
+                }
+            }
+        }
+    }
+
+    fn visit_node(&mut self, tree: &Tree<'_>, node: NodeId) {
+        // An alias is visited at its anchor.
+        if tree.target(node) != node {
+            return;
+        }
+        match tree.value(node) {
+            Value::String(text) => self.visit_string(text),
+            Value::Sequence => tree
+                .items(node)
+                .iter()
+                .for_each(|item| self.visit_node(tree, *item)),
+            Value::Mapping => self.visit_map(tree, node),
+            _ => {}
+        }
+    }
+
+    fn visit_string(&mut self, text: &str) {
+        if self.depth < MAX_DEPTH && (text.contains(GROUP) || may_embed(text)) {
+            self.depth += 1;
+            self.visit_text(text);
+            self.depth -= 1;
+        }
+    }
+
+    fn visit_map(&mut self, tree: &Tree<'_>, node: NodeId) {
+        let kind = string_field(tree, node, "kind").unwrap_or_default();
+        if kind == MANAGED_PROFILE || is_supported(tree, node) {
+            // Without both fields, this is a reference to an object.
+            if tree
+                .get(node, "metadata")
+                .and(tree.get(node, "spec"))
+                .is_some()
+            {
+                let mut object = tree.to_json(node);
+                if kind == MANAGED_PROFILE {
+                    object = to_cloud_profile(&object);
+                }
+                self.manifests.push(EmbeddedManifest {
+                    label: object_label(tree, node),
+                    text: yaml::write(&object).unwrap_or_else(|_| format!("{object:#}")),
+                    span: (self.depth == 0).then(|| tree.span(node)),
+                });
+            }
+            return;
+        }
+        // These contain patterns and partial objects, which are never applied as they are.
+        if matches!(
+            kind,
+            "Kustomization" | "Component" | "Composition" | "CustomResourceDefinition"
+        ) || kind.ends_with("Policy")
+        {
+            return;
+        }
+        for entry in tree.entries(node) {
+            match (kind, tree.key(entry.key)) {
+                // Annotations and status only repeat what was applied earlier.
+                (_, "metadata" | "status") => {}
+                (_, key) if key == "patch" || key.starts_with("patches") => {}
+                ("Secret", "data") | ("ConfigMap", "binaryData") => {
+                    for text in tree
+                        .entries(entry.value)
+                        .filter_map(|data| decode_base64(tree.value(data.value)))
+                    {
+                        self.visit_string(&text);
+                    }
+                }
+                _ => self.visit_node(tree, entry.value),
+            }
+        }
+    }
+}
+
+fn decode_base64(value: Value<'_>) -> Option<String> {
+    let Value::String(encoded) = value else {
+        return None;
+    };
+    String::from_utf8(yaml::base64(
+        encoded.bytes().filter(|byte| !byte.is_ascii_whitespace()),
+    )?)
+    .ok()
+}
+
+/// The text of an embedded document. If a `---` is missing, the other manifest may be a Secret, so
+/// only the lines that show the mistake are kept.
+fn quotable_text(document: &Document<'_>, text: &str) -> String {
+    let text = text.get(document.span.range()).unwrap_or_default();
+    let headers: Vec<&str> = text
+        .split_inclusive('\n')
+        .filter(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"))
+        .collect();
+    if headers.len() > 2 {
+        headers.concat()
+    } else {
+        text.to_owned()
+    }
+}
+
+/// The CloudProfile that the controller of a ManagedCloudProfile creates.
+fn to_cloud_profile(managed: &Json) -> Json {
+    let mut spec = managed["spec"]["cloudProfile"].clone();
+    let updates = managed["spec"]["machineImageUpdates"].as_array();
+    if updates.is_some_and(|updates| !updates.is_empty()) && spec.is_object() {
+        mark_images_incomplete(&mut spec);
+        match &mut spec["providerConfig"] {
+            config @ Json::Object(_) => mark_images_incomplete(config),
+            config @ Json::Null => *config = json!(SYNCHRONIZED_IMAGES),
+            _ => {}
+        }
+    }
+    json!({"apiVersion": API_VERSION, "kind": "CloudProfile", "metadata": {"name": managed["metadata"]["name"]}, "spec": spec})
+}
+
+/// The controller can add both images and versions of existing images. `owner` is a JSON object.
+fn mark_images_incomplete(owner: &mut Json) {
+    let append_marker = |list: &mut Json| match list {
+        Json::Array(items) => items.push(json!(SYNCHRONIZED_IMAGES)),
+        Json::Null => *list = json!([SYNCHRONIZED_IMAGES]),
+        _ => {}
+    };
+    let images = &mut owner["machineImages"];
+    for image in images
+        .as_array_mut()
+        .into_iter()
+        .flatten()
+        .filter(|image| image.is_object())
+    {
+        append_marker(&mut image["versions"]);
+    }
+    append_marker(images);
+}
+
+fn is_supported(tree: &Tree<'_>, node: NodeId) -> bool {
+    string_field(tree, node, "apiVersion").is_some_and(object::is_of_group)
+        && string_field(tree, node, "kind")
+            .and_then(ObjectKind::from_name)
+            .is_some()
+}
+
+fn object_label(tree: &Tree<'_>, node: NodeId) -> String {
+    let metadata = |name| string_field(tree, tree.get(node, "metadata")?.value, name);
+    let parts = [
+        string_field(tree, node, "kind"),
+        metadata("namespace"),
+        metadata("name"),
+    ];
+    let parts: Vec<&str> = parts.into_iter().flatten().collect();
+    parts.join("/").replace(
+        |character: char| !character.is_alphanumeric() && !"/-".contains(character),
+        "_",
+    )
+}
+
+pub(crate) fn string_field<'t>(tree: &'t Tree<'_>, map: NodeId, name: &str) -> Option<&'t str> {
+    match tree.value(tree.get(map, name)?.value) {
+        Value::String(text) => Some(text),
+        _ => None,
+    }
+}
