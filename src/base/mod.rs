@@ -2,6 +2,7 @@
 
 pub mod config;
 pub mod deployment;
+pub(crate) mod encoding;
 pub mod finding;
 #[allow(missing_docs)]
 pub mod model;

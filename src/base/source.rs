@@ -4,6 +4,7 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
 
+use crate::base::encoding::FileEncoding;
 use crate::base::deployment::Deployment;
 
 /// A half-open range of bytes in one text.
@@ -122,7 +123,8 @@ pub struct Source {
     path: Option<String>,
     root: Option<String>,
     text: String,
-    searched: bool,
+encoding: FileEncoding,
+searched: bool,
     is_escaped: bool,
     patch_of: Option<String>,
     rendered_from: Option<Arc<[FileId]>>,
@@ -232,7 +234,13 @@ impl Source {
         }
     }
 
-    /// Marks the text as rendered from `inputs`, the first of which is the kustomization or chart.
+    /// Records the encoding of the file.
+pub(crate) fn with_encoding(self, encoding: FileEncoding) -> Self { Self { encoding, ..self } }
+
+/// The encoding in which edits must be written.
+pub(crate) fn encoding(&self) -> &FileEncoding { &self.encoding }
+
+/// Marks the text as rendered from `inputs`, the first of which is the kustomization or chart.
     /// A file in which variables were substituted has no inputs.
     #[must_use]
     pub fn rendered(self, inputs: Arc<[FileId]>) -> Self {
@@ -256,7 +264,8 @@ impl Source {
             path: self.path.clone(),
             root: self.root.clone(),
             text: text.into(),
-            searched: self.searched,
+            encoding: self.encoding.clone(),
+searched: self.searched,
             is_escaped: self.is_escaped,
             patch_of: self.patch_of.clone(),
             rendered_from: self.rendered_from.clone(),

@@ -42,7 +42,7 @@ pub(super) fn unwritable(name: &str, path: &Path, error: &io::Error) -> String {
 ///
 /// # Errors
 /// Fails if the file no longer contains `old`, or is not writable.
-pub(super) fn replace(path: &Path, old: &str, new: &str) -> io::Result<()> {
+pub(super) fn replace(path: &Path, old: &[u8], new: &[u8]) -> io::Result<()> {
     // Modify the target of a symlink rather than the link.
     let path = path.canonicalize().map_err(explain_deleted)?;
     let metadata = fs::metadata(&path).map_err(explain_deleted)?;
@@ -57,16 +57,16 @@ pub(super) fn replace(path: &Path, old: &str, new: &str) -> io::Result<()> {
     let mut current = Vec::new();
     let max_length = old.len().max(new.len()) as u64;
     file.take(max_length + 1).read_to_end(&mut current)?;
-    if current == new.as_bytes() {
+    if current == new {
         // Another run has made the same change.
         return Ok(());
     }
-    if current != old.as_bytes() {
+    if current != old {
         return Err(io::Error::other(
             "the file was modified after cpcap read it",
         ));
     }
-    put(&path, new.as_bytes(), Some(&metadata))
+    put(&path, new, Some(&metadata))
 }
 
 /// Explains a "not found" error for a file that was read earlier.

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use owo_colors::{OwoColorize, Style};
 use similar::{Algorithm, TextDiff};
 
+use crate::base::encoding::FileEncoding;
 use crate::analysis::landscape::Input;
 use crate::base::sanitize::{line as on_one_line, text as escaped};
 use crate::base::source::{FileId, Source, Sources};
@@ -137,7 +138,8 @@ pub(super) struct Change {
     name: String,
     is_escaped: bool,
     is_rendered: bool,
-    old: String,
+    encoding: FileEncoding,
+old: String,
     new: String,
     is_stdin: bool,
 }
@@ -148,7 +150,8 @@ impl Change {
             name: source.name().to_owned(),
             is_escaped: source.is_escaped(),
             is_rendered: source.rendered_from().is_some(),
-            old: source.text().to_owned(),
+            encoding: source.encoding().clone(),
+old: source.text().to_owned(),
             new: new.to_owned(),
             is_stdin,
         }
@@ -166,7 +169,7 @@ impl Change {
                 "its name is not UTF-8, and cpcap changes no such file; rename it first",
             ));
         }
-        replace(&cwd.join(&self.name), &self.old, &self.new)
+        replace(&cwd.join(&self.name), &self.encoding.encode(&self.old), &self.encoding.encode(&self.new))
     }
 }
 
@@ -202,7 +205,7 @@ pub(super) fn write(
     }
     if let Some(file) = stdin {
         io.stdout
-            .write_all(done.sources.get(file).text().as_bytes())?;
+            .write_all(&before.get(file).encoding().encode(done.sources.get(file).text()))?;
     }
     Ok(failed.is_empty())
 }
@@ -219,7 +222,7 @@ pub(super) fn hand_out(
     if let Some(color) = show_in {
         show((name, &change.old, &change.new), color, io)?;
     } else if change.is_stdin {
-        io.stdout.write_all(change.new.as_bytes())?;
+        io.stdout.write_all(&change.encoding.encode(&change.new))?;
     } else if let Err(error) = change.make(&io.cwd) {
         return Err(CliError::write(name, error));
     } else if !quiet {

@@ -271,9 +271,7 @@ pub(super) fn add_source(
     source: impl FnOnce(String) -> Source,
     sources: &mut Sources,
 ) -> Input {
-    match yaml::decode_text(bytes) {
-        Ok(text) => Input {
-            file: sources.add(source(text)),
+    match yaml::decode_with_encoding(bytes) { Ok((text, encoding)) => Input { file: sources.add(source(text).with_encoding(encoding)),
             fault: None,
         },
         Err((fault, text)) => Input {

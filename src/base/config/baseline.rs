@@ -149,7 +149,7 @@ fn entry(finding: &Finding, file: &str) -> Entry {
 /// report.
 #[must_use]
 pub fn is_baseline(text: &str) -> bool {
-    if !text.trim_start().starts_with('{') || !text.contains("\"schemaVersion\"") {
+    if !yaml::looks_like_json(text) || !text.contains("\"schemaVersion\"") {
         return false;
     }
     let documents = yaml::read(text);

@@ -9,6 +9,12 @@ use super::tree::{NodeId, Style, Tree};
 use super::{Document, Problem, ProblemKind, merge, number};
 use crate::base::source::Span;
 
+/// Whether kubectl tries to parse `text` as JSON first.
+pub(crate) fn looks_like_json(text: &str) -> bool { skip_preamble(text).starts_with('{') }
+
+/// Skips a byte order mark and leading whitespace.
+fn skip_preamble(text: &str) -> &str { text.strip_prefix('\u{feff}').unwrap_or(text).trim_start() }
+
 /// How a stream that began like JSON ended.
 pub(super) enum End {
     Done,
@@ -22,7 +28,7 @@ pub(super) enum End {
 pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<Document<'s>>) -> End {
     let mut at = 0;
     // The whole text may begin with more than JSON's blanks.
-    let mut first = Some(text.len() - text.trim_start().len());
+    let mut first = Some(text.len() - skip_preamble(text).len());
     loop {
         let start = first.take().unwrap_or_else(|| blanks(text.as_bytes(), at));
         if start == text.len() {

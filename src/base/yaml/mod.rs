@@ -6,6 +6,7 @@ mod alias;
 mod build;
 mod comment;
 mod copy;
+mod decode;
 mod fill;
 mod json;
 mod merge;
@@ -35,7 +36,10 @@ pub use problem::{Problem, ProblemKind};
 pub use resolve::base64;
 pub use send::Sizes;
 pub use template::{Engine, Template, may_be_template, template, templates};
-pub use text::{TextError, decode_text};
+pub use text::TextError;
+pub use decode::decode_text;
+pub(crate) use decode::decode_with_encoding;
+pub(crate) use json::looks_like_json;
 pub use tree::{Anchor, Entry, Kind, Node, NodeId, Style, Tag, Tree, Value};
 pub use view::Entries;
 pub(crate) use view::is_same;
@@ -119,7 +123,7 @@ fn read_with<'s>(
     let mut documents = Vec::new();
     let mut rest = 0;
     let mut json_error = None;
-    if text.trim_start().starts_with('{') {
+    if looks_like_json(text) {
         match json::read(text, &mut documents) {
             json::End::Done => return documents,
             json::End::Separator(at) => rest = at,

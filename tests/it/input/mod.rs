@@ -7,3 +7,4 @@ pub(crate) mod hostile;
 pub(crate) mod markers;
 pub(crate) mod robustness;
 pub(crate) mod truncated;
+pub(crate) mod encodings;

@@ -1,7 +1,6 @@
 use crate::analysis::landscape::{Other, OtherKind};
-use crate::base::finding::Severity;
-use crate::base::model::object::ListFault;
-use crate::base::yaml;
+use crate::base::model::object::{ListFault};
+use crate::base::{yaml};
 use crate::check::rules::{Report, Reporter};
 
 rule!(
@@ -64,9 +63,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         ListFault::Nested => Report::new(
             span,
             "items",
-            "this list is an item of another one: cpcap checked none of its objects",
-        )
-        .severity(Severity::Warning)
+            "kubectl rejects nested Lists; the objects in this one were not validated")
         .help("put its items into the outer list"),
     };
     reporter.report(report);

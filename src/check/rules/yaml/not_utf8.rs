@@ -7,42 +7,23 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A text that is not UTF-8, which kubectl cannot read.",
+    "Invalid character encoding.",
     Part
 );
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in problems(view, &RULE) {
-        let ProblemKind::Encoding(fault) = problem.kind else {
+        let ProblemKind::Encoding(error) = problem.kind else {
             continue;
         };
-        let (message, help) = match fault {
-            TextError::Utf8 { .. } if view.text.contains('\0') => (
-                "the file is not text: it has zero bytes, as programs and archives have; kubectl \
-                 cannot read any object in it"
-                    .to_owned(),
-                "name the YAML or JSON file that you meant, or leave this one out",
-            ),
-            TextError::Utf8 { offset } => (
-                format!(
-                    "the byte at offset {offset} is not UTF-8: kubectl cannot read any object in \
-                     this file"
-                ),
-                "convert the file with `iconv -f ISO-8859-1 -t UTF-8` (or from whatever encoding \
-                 it has), or save it as UTF-8 in the editor",
-            ),
-            TextError::Utf16 { big_endian } => {
-                let order = if big_endian { "big" } else { "little" };
-                (
-                    format!(
-                        "the file is UTF-16 ({order} endian), but kubectl reads only UTF-8: it \
-                         cannot read any object in this file"
-                    ),
-                    "convert the file with `iconv -f UTF-16 -t UTF-8`, or save it as UTF-8 in the \
-                     editor",
-                )
-            }
-        };
-        reporter.report(Report::new(problem.span, "", message).help(help));
+        let convert = "save the file as UTF-8, or convert it with `iconv -f ISO-8859-1 -t UTF-8`";
+let (message, help) = match error {
+TextError::Utf8 { .. } if view.text.contains('\0') => ("the file is not text: it contains NUL bytes", "pass a YAML or JSON file, or exclude this one"),
+TextError::Utf8 { .. } if view.text.starts_with('\u{feff}') => ("invalid UTF-8 in a file with a UTF-8 byte order mark; the file was not validated", "retype the character and save the file as UTF-8"),
+TextError::Utf8 { .. } => ("invalid UTF-8 outside a comment: kubectl would replace it with U+FFFD; the file \
+                 was not validated", convert),
+TextError::Utf16 { .. } => ("the file is UTF-16, but is malformed or has no byte order mark; it was not validated", "save the file as UTF-8"),
+};
+reporter.report(Report::new(problem.span, "", message).help(help));
     }
 }

@@ -42,10 +42,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     }],
                 );
         } else if raw == "\t" {
-            report = report.help(
-                "indent with blanks; tabs are possible only inside a value or before a \
-                    comment",
-            );
+            report = report.help("indent with spaces; a block scalar that starts with a tab needs an indentation \
+                 indicator, as in `|2`");
         } else if raw.starts_with("\\u") {
             report =
                 report.help("write the character itself, or one `\\U` escape with eight digits");
