@@ -11,14 +11,16 @@ _clap_complete_cpcap() {
     if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
         [[ -z $2 && ${COMP_WORDS[COMP_CWORD]} == [=:]* ]] || words[COMP_CWORD]="$2"
     fi
-    COMPREPLY=( $( \
+    local reply
+    reply=$( \
+        _CPCAP_LINE="${COMP_LINE:0:COMP_POINT}" \
         _CLAP_IFS="$IFS" \
         _CLAP_COMPLETE_INDEX="$_CLAP_COMPLETE_INDEX" \
         _CLAP_COMPLETE_COMP_TYPE="$_CLAP_COMPLETE_COMP_TYPE" \
         _CLAP_COMPLETE_SPACE="$_CLAP_COMPLETE_SPACE" \
         CPCAP_COMPLETE="bash" \
         "cpcap" -- "${words[@]}" \
-    ) )
+    ) && read -r -a COMPREPLY <<< "$reply"
     if [[ $? != 0 ]]; then
         unset COMPREPLY
     elif [[ $_CLAP_COMPLETE_SPACE == false ]] && [[ "${COMPREPLY-}" =~ [=/:]$ ]]; then

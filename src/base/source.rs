@@ -4,8 +4,8 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
 
-use crate::base::encoding::FileEncoding;
 use crate::base::deployment::Deployment;
+use crate::base::encoding::FileEncoding;
 
 /// A half-open range of bytes in one text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -123,8 +123,8 @@ pub struct Source {
     path: Option<String>,
     root: Option<String>,
     text: String,
-encoding: FileEncoding,
-searched: bool,
+    encoding: FileEncoding,
+    searched: bool,
     is_escaped: bool,
     patch_of: Option<String>,
     rendered_from: Option<Arc<[FileId]>>,
@@ -235,12 +235,16 @@ impl Source {
     }
 
     /// Records the encoding of the file.
-pub(crate) fn with_encoding(self, encoding: FileEncoding) -> Self { Self { encoding, ..self } }
+    pub(crate) fn with_encoding(self, encoding: FileEncoding) -> Self {
+        Self { encoding, ..self }
+    }
 
-/// The encoding in which edits must be written.
-pub(crate) fn encoding(&self) -> &FileEncoding { &self.encoding }
+    /// The encoding in which edits must be written.
+    pub(crate) fn encoding(&self) -> &FileEncoding {
+        &self.encoding
+    }
 
-/// Marks the text as rendered from `inputs`, the first of which is the kustomization or chart.
+    /// Marks the text as rendered from `inputs`, the first of which is the kustomization or chart.
     /// A file in which variables were substituted has no inputs.
     #[must_use]
     pub fn rendered(self, inputs: Arc<[FileId]>) -> Self {
@@ -265,7 +269,7 @@ pub(crate) fn encoding(&self) -> &FileEncoding { &self.encoding }
             root: self.root.clone(),
             text: text.into(),
             encoding: self.encoding.clone(),
-searched: self.searched,
+            searched: self.searched,
             is_escaped: self.is_escaped,
             patch_of: self.patch_of.clone(),
             rendered_from: self.rendered_from.clone(),

@@ -50,7 +50,7 @@ Exit codes: 0 success, 1 problems found, 2 invalid usage or unreadable input.
 Examples:
   cpcap lint profile.yaml                     # Validate a profile
   cpcap match --machine-type m5.large         # List compatible images
-  cpcap resolve shoot.yaml -p profile.yaml    # Show a Shoot after defaulting
+  cpcap check                                 # Check a change before merging it
   cpcap explain capability/unregistered-name  # Read about a lint rule
   cpcap lint --help                           # Show all options of a command";
 

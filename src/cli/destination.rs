@@ -1,4 +1,4 @@
-//! `--format FORMAT` and `--format FORMAT=FILE`: which forms a run writes, and where to.
+//! Resolves `--format FORMAT[=FILE]` and `--output` into output destinations.
 
 use std::ffi::OsStr;
 use std::marker::PhantomData;
@@ -9,17 +9,17 @@ use clap::error::ErrorKind;
 use clap::{Arg, Command, Error, ValueEnum};
 
 use crate::cli::paths::normal;
-use crate::cli::{CliError, CliResult, inputs};
+use crate::cli::{CliError, CliResult, Io, inputs};
 use crate::output::findings::{Checkout, Format};
 
-/// A form, and the file that it goes to; without one to standard output.
+/// An output format and its file, or `None` for stdout.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Destination<F = Format> {
     pub format: F,
     pub file: Option<PathBuf>,
 }
 
-/// Reads `FORMAT` and `FORMAT=FILE`; help and suggestions are those of the formats.
+/// Parses `FORMAT[=FILE]`, reusing the help and suggestions of [`Format`].
 #[derive(Clone, Debug, Default)]
 pub(super) struct DestinationParser<F = Format>(PhantomData<F>);
 
@@ -42,7 +42,7 @@ impl<F: ValueEnum + Send + Sync + 'static> TypedValueParser for DestinationParse
         match file {
             Some("") => {
                 let message = format!(
-                    "`--format {text}` names no file; expected one such as --format \
+                    "`--format {text}` is missing a file name; for example, use --format \
                      sarif=findings.sarif\n"
                 );
                 Err(Error::raw(ErrorKind::InvalidValue, message).with_cmd(command))
@@ -61,15 +61,11 @@ impl<F: ValueEnum + Send + Sync + 'static> TypedValueParser for DestinationParse
     }
 }
 
-/// The files that a run writes. `output`: the file for the form that names none. `cwd`: the
-/// directory that files are relative to.
-///
-/// # Errors
-/// Why the flags contradict each other.
-pub(super) fn destinations<F: Clone + Default>(
+/// Assigns `output` to the format that has no file. Fails if two formats share a destination.
+pub(super) fn destinations<F: ValueEnum + Default>(
     formats: &[Destination<F>],
     output: Option<PathBuf>,
-    cwd: &Path,
+    io: &mut Io<'_>,
 ) -> CliResult<Vec<Destination<F>>> {
     let mut all = formats.to_vec();
     let without_file = |all: &[Destination<F>]| {
@@ -85,11 +81,19 @@ pub(super) fn destinations<F: Clone + Default>(
     }
     if without_file(&all) > 1 {
         return Err(CliError::usage(
-            "only one form can go to standard output; write the others to files, such as \
+            "only one format can be written to stdout; give the others a file, as in \
             --format sarif=findings.sarif",
         ));
     }
     if let Some(output) = output {
+        // In kubectl, `-o` selects the format.
+        let name = output.to_string_lossy();
+        let is_format = F::from_str(&name, false).is_ok() || name == "table";
+        if is_format || ["yaml", "wide"].contains(&&*name) {
+            let format: &str = if is_format { &name } else { "FORMAT" };
+            io.complain(&format!("warning: `-o {name}` writes to a file named `{name}`; to select the output format, \
+                 use `--format {format}`"));
+        }
         for destination in all
             .iter_mut()
             .filter(|destination| destination.file.is_none())
@@ -97,20 +101,20 @@ pub(super) fn destinations<F: Clone + Default>(
             destination.file = Some(output.clone());
         }
     }
-    for (index, one) in all.iter().enumerate() {
+    for (index, destination) in all.iter().enumerate() {
         let same = |file: &PathBuf, other: &Destination<F>| {
             other
                 .file
                 .as_ref()
-                .is_some_and(|other| is_same(cwd, file, other))
+                .is_some_and(|other| is_same_path(&io.cwd, file, other))
         };
-        if let Some(file) = one
+        if let Some(file) = destination
             .file
             .as_ref()
             .filter(|file| all[..index].iter().any(|other| same(file, other)))
         {
             return Err(CliError::usage(format!(
-                "two forms would go to {}",
+                "two formats would be written to {}",
                 file.display()
             )));
         }
@@ -118,10 +122,10 @@ pub(super) fn destinations<F: Clone + Default>(
     Ok(all)
 }
 
-/// Whether two paths name the same file, which need not exist yet.
-fn is_same(cwd: &Path, a: &Path, b: &Path) -> bool {
-    let full = |path: &Path| normal(&cwd.join(path));
-    full(a) == full(b)
+/// Compares two paths lexically, since the files may not exist yet.
+fn is_same_path(cwd: &Path, a: &Path, b: &Path) -> bool {
+    let absolute = |path: &Path| normal(&cwd.join(path));
+    absolute(a) == absolute(b)
 }
 
 /// Finds the git checkout that contains `cwd`. CI formats name files relative to its root.

@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use owo_colors::{OwoColorize, Style};
 use similar::{Algorithm, TextDiff};
 
-use crate::base::encoding::FileEncoding;
 use crate::analysis::landscape::Input;
+use crate::base::encoding::FileEncoding;
 use crate::base::sanitize::{line as on_one_line, text as escaped};
 use crate::base::source::{FileId, Source, Sources};
 use crate::check::fix::{Fixed, Job, fix};
@@ -139,7 +139,7 @@ pub(super) struct Change {
     is_escaped: bool,
     is_rendered: bool,
     encoding: FileEncoding,
-old: String,
+    old: String,
     new: String,
     is_stdin: bool,
 }
@@ -151,7 +151,7 @@ impl Change {
             is_escaped: source.is_escaped(),
             is_rendered: source.rendered_from().is_some(),
             encoding: source.encoding().clone(),
-old: source.text().to_owned(),
+            old: source.text().to_owned(),
             new: new.to_owned(),
             is_stdin,
         }
@@ -169,7 +169,11 @@ old: source.text().to_owned(),
                 "its name is not UTF-8, and cpcap changes no such file; rename it first",
             ));
         }
-        replace(&cwd.join(&self.name), &self.encoding.encode(&self.old), &self.encoding.encode(&self.new))
+        replace(
+            &cwd.join(&self.name),
+            &self.encoding.encode(&self.old),
+            &self.encoding.encode(&self.new),
+        )
     }
 }
 
@@ -204,8 +208,12 @@ pub(super) fn write(
         });
     }
     if let Some(file) = stdin {
-        io.stdout
-            .write_all(&before.get(file).encoding().encode(done.sources.get(file).text()))?;
+        io.stdout.write_all(
+            &before
+                .get(file)
+                .encoding()
+                .encode(done.sources.get(file).text()),
+        )?;
     }
     Ok(failed.is_empty())
 }

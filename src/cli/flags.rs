@@ -225,10 +225,10 @@ pub(super) struct EditArgs {
 /// Selects how manifests reach the API server.
 #[derive(Clone, Copy, Debug, Default, Args)]
 pub(super) struct ApplyModeArgs {
-    /// How manifests are applied [default: client].
+    /// How manifests are applied.
     ///
     /// `client` is `kubectl apply`, `server` adds `--server-side`, and `server-force` also adds
-    /// `--force-conflicts`. `replace` replaces all changed objects at once.
+    /// `--force-conflicts`. `replace` replaces all changed objects at once. [default: client]
     #[arg(
         long,
         value_enum,

@@ -14,6 +14,8 @@ const MIN_WIDTH: usize = 40;
 const DESCRIPTION_WIDTH: usize = 62;
 /// The number of examples in `-h`.
 const SHORT_EXAMPLES: usize = 2;
+/// With more options than this, `-h` omits the examples to stay within 60 lines.
+const MAX_OPTIONS_WITH_EXAMPLES: usize = 35;
 /// The indentation of an example's first line and of its continuation lines.
 const INDENTS: [&str; 2] = ["  ", "      "];
 const LINE_CONTINUATION: &str = " \\";
@@ -90,9 +92,12 @@ fn shorten(command: Command) -> Command {
         .unwrap_or_default();
     let examples = footer.lines().skip_while(|line| *line != "Examples:");
     let examples: Vec<&str> = examples.take(1 + SHORT_EXAMPLES).collect();
-    command
-        .after_help(examples.join("\n"))
-        .mut_args(shorten_option)
+    let command = if command.get_arguments().count() > MAX_OPTIONS_WITH_EXAMPLES {
+        command.after_help(None::<&'static str>)
+    } else {
+        command.after_help(examples.join("\n"))
+    };
+    command.mut_args(shorten_option)
 }
 
 /// Hides the default value, and lists as many possible values as fit on the line.

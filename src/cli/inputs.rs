@@ -271,7 +271,9 @@ pub(super) fn add_source(
     source: impl FnOnce(String) -> Source,
     sources: &mut Sources,
 ) -> Input {
-    match yaml::decode_with_encoding(bytes) { Ok((text, encoding)) => Input { file: sources.add(source(text).with_encoding(encoding)),
+    match yaml::decode_with_encoding(bytes) {
+        Ok((text, encoding)) => Input {
+            file: sources.add(source(text).with_encoding(encoding)),
             fault: None,
         },
         Err((fault, text)) => Input {

@@ -3,6 +3,7 @@
 //! An existing path always wins. A name is looked up in the positional paths or, if there are none,
 //! below the current directory.
 
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::{Body, Input, Item, Landscape, read};
@@ -20,6 +21,8 @@ pub(super) struct ProfileSelection {
     names: Vec<String>,
     /// The absolute paths of the other values.
     paths: Vec<PathBuf>,
+    /// A selected file that also contains profiles that are not selected.
+    shared_file: Option<String>,
 }
 
 impl ProfileSelection {
@@ -29,6 +32,7 @@ impl ProfileSelection {
             is_context,
             names: Vec::new(),
             paths: Vec::new(),
+            shared_file: None,
         }
     }
 
@@ -54,6 +58,25 @@ impl ProfileSelection {
         self.names.is_empty()
             || self.names.iter().any(|name| has_name(item, name))
             || self.paths.iter().any(contains_file)
+    }
+
+    /// For commands that report on whole files: warns if that includes unselected profiles.
+    pub fn warn_about_shared_file(&self, io: &mut Io<'_>) {
+        if let Some(file) = &self.shared_file {
+            io.complain(&format!(
+                "warning: the other profiles in {file} are included too"
+            ));
+        }
+    }
+
+    /// For commands that edit whole files: fails if that would include unselected profiles.
+    pub fn require_whole_files(&self) -> CliResult<()> {
+        match &self.shared_file {
+            Some(file) => Err(CliError::usage(format!(
+                "{file} also contains other profiles; pass its path to edit all of them"
+            ))),
+            None => Ok(()),
+        }
     }
 
     /// Returns the profile name, if exactly one was given.
@@ -119,7 +142,7 @@ impl ProfileSelection {
 
     /// Turns the primary files that contain no selected profile into context.
     pub fn narrow(
-        &self,
+        &mut self,
         primary: &mut Vec<Input>,
         context: &mut Vec<Input>,
         sources: &Sources,
@@ -134,7 +157,11 @@ impl ProfileSelection {
             find_by_name(&landscape.items, name)?;
         }
         let selected = landscape.items.iter().filter(|item| self.includes(item));
-        let files: std::collections::BTreeSet<_> = selected.map(|item| item.file).collect();
+        let files: HashSet<_> = selected.map(|item| item.file).collect();
+        let unselected = landscape.items.iter().find(|item| {
+            item.body.profile().is_some() && files.contains(&item.file) && !self.includes(item)
+        });
+        self.shared_file = unselected.map(|item| item.source.name().to_owned());
         for input in &all {
             if files.contains(&input.file) {
                 primary.push(*input);

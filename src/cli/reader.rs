@@ -1,5 +1,4 @@
-//! How a command reads its files: by its flags and by the configuration file, whose `with` and
-//! `exclude` hold for all commands alike.
+//! Reads input files, applying the `with` and `exclude` settings of the configuration file.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -17,7 +16,7 @@ use crate::cli::settings::args::GateArgs;
 use crate::cli::settings::{self, Found};
 use crate::cli::{CliError, CliResult, Io};
 
-/// How a command reads its files.
+/// Reads input files according to the flags and the configuration file.
 #[derive(Clone)]
 pub(super) struct Reader<'a> {
     options: &'a InputArgs,
@@ -26,10 +25,7 @@ pub(super) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// Finds and reads the configuration file, if there is one.
-    ///
-    /// # Errors
-    /// When it could not be used; that has been said.
+    /// Loads the configuration file, if there is one.
     pub fn new(options: &'a InputArgs, io: &mut Io<'_>) -> CliResult<Self> {
         let found = settings::find(&options.file, io)?;
         let exclude = settings::exclude(found.as_ref());
@@ -84,22 +80,22 @@ impl<'a> Reader<'a> {
         self.found.as_ref()
     }
 
-    /// The configuration file, for those who keep it.
+    /// Returns the configuration file, consuming the reader.
     pub fn into_found(self) -> Option<Found> {
         self.found
     }
 
-    /// The paths that a search of directories leaves out.
+    /// Returns the patterns that directory searches skip.
     pub fn exclude(&self) -> &Gitignore {
         &self.exclude
     }
 
-    /// The context that the configuration file names, as seen from a directory.
+    /// Returns the `with` paths of the configuration file, relative to `cwd`.
     pub fn with_of_file(&self, cwd: &Path) -> Vec<PathBuf> {
         settings::context(self.found(), cwd)
     }
 
-    /// Reads the files that the user names.
+    /// Reads primary input files.
     pub fn read(
         &self,
         paths: &[PathBuf],
@@ -109,7 +105,7 @@ impl<'a> Reader<'a> {
         inputs::collect(paths, self.options, &self.exclude, sources, io)
     }
 
-    /// Reads files that only give context, which are read even where a search leaves them out.
+    /// Reads context files, to which `exclude` does not apply.
     pub fn context(
         &self,
         paths: &[PathBuf],
@@ -118,51 +114,47 @@ impl<'a> Reader<'a> {
     ) -> (Vec<Input>, Vec<Failure>) {
         let (inputs, mut failures) =
             inputs::collect(paths, self.options, &Gitignore::empty(), sources, io);
-        // Whoever reads it should not look for it on the command line.
+        // Point to the configuration file, since the path is not on the command line.
         for (path, at) in settings::context_at(self.found(), &io.cwd) {
             let path = path.display().to_string();
             for failure in failures.iter_mut().filter(|failure| failure.path == path) {
-                failure.reason += &format!("; `with` names it at {at}");
+                failure.reason += &format!("; listed under `with` at {at}");
             }
         }
         (inputs, failures)
     }
 
-    /// Reads the files that the user names, and those that only give context, by flags and the
-    /// configuration file. A named file is not also context.
+    /// Reads the primary files and the context files. A file that is in both sets is primary.
     pub fn read_with(
         &self,
-        asked: &[PathBuf],
+        primary: &[PathBuf],
         with: &[PathBuf],
         sources: &mut Sources,
         io: &mut Io<'_>,
     ) -> (Vec<Input>, Vec<Input>, Vec<Failure>) {
-        let (asked, mut failures) = self.read(asked, sources, io);
-        let mut around = self.with_of_file(&io.cwd);
-        around.extend(with.iter().cloned());
-        let (mut context, of_context) = self.context(&around, sources, io);
-        failures.extend(of_context);
+        let (primary, mut failures) = self.read(primary, sources, io);
+        let mut context_paths = self.with_of_file(&io.cwd);
+        context_paths.extend(with.iter().cloned());
+        let (mut context, context_failures) = self.context(&context_paths, sources, io);
+        failures.extend(context_failures);
         let cwd = &io.cwd;
-        let real = |input: &Input| {
+        let canonical = |input: &Input| {
             let path = cwd.join(sources.get(input.file).name());
             path.canonicalize().unwrap_or(path)
         };
         if !context.is_empty() {
-            let files: BTreeSet<PathBuf> = asked.iter().map(real).collect();
-            context.retain(|input| !files.contains(&real(input)));
+            let files: BTreeSet<PathBuf> = primary.iter().map(canonical).collect();
+            context.retain(|input| !files.contains(&canonical(input)));
         }
-        (asked, context, failures)
+        (primary, context, failures)
     }
 
-    /// By whose rules `providerConfig`s are judged.
+    /// Returns the provider validation to apply.
     pub fn provider_rules(&self, args: &ProviderArgs) -> ProviderRules {
         settings::provider_rules(args, self.found())
     }
 
-    /// The settings about the server in the configuration file and the flags of a command.
-    ///
-    /// # Errors
-    /// When they contradict each other; that has been said.
+    /// Combines the API server settings of the flags and the configuration file.
     pub fn server(
         &self,
         flags: &GateArgs,

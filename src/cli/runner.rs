@@ -17,7 +17,7 @@ use crate::cli::profile_selection::{ProfileSelection, is_path};
 use crate::cli::reader::Reader;
 use crate::cli::settings::args::{GateArgs, SettingsArgs};
 use crate::cli::values::When;
-use crate::cli::{CliResult, Exit, Io, baseline, fixes, input_errors, settings};
+use crate::cli::{CliError, CliResult, Exit, Io, baseline, fixes, input_errors, memory, settings};
 
 /// The files and settings that a command needs.
 #[derive(Clone, Copy)]
@@ -43,6 +43,8 @@ pub(super) struct InputRequest<'a> {
     pub skip_baseline: bool,
     /// Set if the output is text that can be printed once for each landscape.
     pub per_landscape: bool,
+    /// The estimated bytes of memory that the command needs per byte of input.
+    pub memory_factor: u64,
 }
 
 impl<'a> InputRequest<'a> {
@@ -63,6 +65,7 @@ impl<'a> InputRequest<'a> {
             rules: None,
             skip_baseline: false,
             per_landscape: false,
+            memory_factor: memory::REPORT_FACTOR,
         }
     }
 
@@ -196,7 +199,13 @@ pub(super) fn run_all(
     // the final flush fails too and reports it.
     drop(io.stdout.flush());
     input_errors::of_failures(&inputs.failures, io);
-    result.map(|_| Exit::Failure)
+    match result {
+        // If nothing could be read, a complaint about the input's contents would only distract.
+        Err(CliError::Input(_) | CliError::Operation(_)) if inputs.primary.is_empty() => {
+            Ok(Exit::Failure)
+        }
+        result => result.map(|_| Exit::Failure),
+    }
 }
 
 /// Reads the configuration file and the requested files of each landscape.
@@ -222,6 +231,14 @@ fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Vec<Loaded
             )?]
         }
     };
+    for loaded in &landscapes {
+        let sizes = loaded
+            .all()
+            .into_iter()
+            .map(|input| loaded.sources.get(input.file).text().len() as u64);
+        memory::ensure_available(sizes.sum(), request.memory_factor)
+            .map_err(CliError::operation)?;
+    }
     // A profile name only has to exist in one of the landscapes.
     let mut error = None;
     landscapes.retain_mut(|loaded| {

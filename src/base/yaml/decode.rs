@@ -16,10 +16,13 @@ pub fn decode_text(bytes: Vec<u8>) -> Result<String, (TextError, String)> {
 }
 
 /// Like [`decode_text`], but also returns the encoding in which to write the file back.
-pub(crate) fn decode_with_encoding(bytes: Vec<u8>) -> Result<(String, FileEncoding), (TextError, String)> {
+pub(crate) fn decode_with_encoding(
+    bytes: Vec<u8>,
+) -> Result<(String, FileEncoding), (TextError, String)> {
     let lossy = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     if let Some(big_endian) = detect_utf16(&bytes) {
-        return FileEncoding::decode_utf16(&bytes).ok_or_else(|| (TextError::Utf16 { big_endian }, lossy(&bytes)));
+        return FileEncoding::decode_utf16(&bytes)
+            .ok_or_else(|| (TextError::Utf16 { big_endian }, lossy(&bytes)));
     }
     let error = match String::from_utf8(bytes) {
         Ok(text) => return Ok((text, FileEncoding::Utf8)),
@@ -27,7 +30,10 @@ pub(crate) fn decode_with_encoding(bytes: Vec<u8>) -> Result<(String, FileEncodi
     };
     let bytes = error.as_bytes();
     let may_be_legacy = !bytes.starts_with("\u{feff}".as_bytes()) && !bytes.contains(&0);
-    let Some((text, encoding)) = may_be_legacy.then_some(bytes).and_then(FileEncoding::decode_legacy) else {
+    let Some((text, encoding)) = may_be_legacy
+        .then_some(bytes)
+        .and_then(FileEncoding::decode_legacy)
+    else {
         let offset = error.utf8_error().valid_up_to();
         return Err((TextError::Utf8 { offset }, lossy(bytes)));
     };
@@ -44,7 +50,9 @@ fn find_legacy_byte_outside_comments(text: &str, encoding: &FileEncoding) -> Opt
         .map(|(offset, _)| offset)
         .find(|offset| {
             let next = comments.partition_point(|comment| comment.span.range().end <= *offset);
-            comments.get(next).is_none_or(|comment| !comment.span.range().contains(offset))
+            comments
+                .get(next)
+                .is_none_or(|comment| !comment.span.range().contains(offset))
         })
 }
 
@@ -84,12 +92,8 @@ mod tests {
                 .flat_map(u16::to_be_bytes)
                 .collect::<Vec<_>>()
         };
-        assert_eq!(
-            decode_text(little("\u{feff}a: 1")), Ok("a: 1".to_owned())
-        );
-        assert_eq!(
-            decode_text(big("\u{feff}a: 1")), Ok("a: 1".to_owned())
-        );
+        assert_eq!(decode_text(little("\u{feff}a: 1")), Ok("a: 1".to_owned()));
+        assert_eq!(decode_text(big("\u{feff}a: 1")), Ok("a: 1".to_owned()));
         assert_eq!(
             decode_text(little("a: 1\n")).map_err(|(fault, _)| fault),
             Err(TextError::Utf16 { big_endian: false })

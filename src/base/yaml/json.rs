@@ -10,10 +10,14 @@ use super::{Document, Problem, ProblemKind, merge, number};
 use crate::base::source::Span;
 
 /// Whether kubectl tries to parse `text` as JSON first.
-pub(crate) fn looks_like_json(text: &str) -> bool { skip_preamble(text).starts_with('{') }
+pub(crate) fn looks_like_json(text: &str) -> bool {
+    skip_preamble(text).starts_with('{')
+}
 
 /// Skips a byte order mark and leading whitespace.
-fn skip_preamble(text: &str) -> &str { text.strip_prefix('\u{feff}').unwrap_or(text).trim_start() }
+fn skip_preamble(text: &str) -> &str {
+    text.strip_prefix('\u{feff}').unwrap_or(text).trim_start()
+}
 
 /// How a stream that began like JSON ended.
 pub(super) enum End {

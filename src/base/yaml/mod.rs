@@ -31,15 +31,15 @@ mod tests;
 
 pub use comment::{Comment, all_comments, comments};
 pub use copy::{EditStep, ValueEdit};
+pub use decode::decode_text;
+pub(crate) use decode::decode_with_encoding;
 pub use fill::fill;
+pub(crate) use json::looks_like_json;
 pub use problem::{Problem, ProblemKind};
 pub use resolve::base64;
 pub use send::Sizes;
 pub use template::{Engine, Template, may_be_template, template, templates};
 pub use text::TextError;
-pub use decode::decode_text;
-pub(crate) use decode::decode_with_encoding;
-pub(crate) use json::looks_like_json;
 pub use tree::{Anchor, Entry, Kind, Node, NodeId, Style, Tag, Tree, Value};
 pub use view::Entries;
 pub(crate) use view::is_same;

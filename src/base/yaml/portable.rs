@@ -53,11 +53,19 @@ pub(super) fn scalar(
 /// an indentation indicator, kubectl takes that tab for indentation.
 pub(super) fn leading_tab_in_block(text: &str, header: usize) -> Option<Problem> {
     let (header_line, body) = text.get(header..)?.split_once(['\n', '\r'])?;
-    let indicators = header_line.strip_prefix(['|', '>'])?.trim_start_matches(['+', '-']);
+    let indicators = header_line
+        .strip_prefix(['|', '>'])?
+        .trim_start_matches(['+', '-']);
     let content = body.trim_start_matches([' ', '\n', '\r']);
     let tab = text.len() - content.len();
-    (content.starts_with('\t') && !indicators.starts_with(|c: char| c.is_ascii_digit()))
-        .then(|| unportable("a tab at the start of a block scalar", Span::new(tab, tab + 1)))
+    (content.starts_with('\t') && !indicators.starts_with(|c: char| c.is_ascii_digit())).then(
+        || {
+            unportable(
+                "a tab at the start of a block scalar",
+                Span::new(tab, tab + 1),
+            )
+        },
+    )
 }
 
 /// Escapes that YAML 1.1 does not know.

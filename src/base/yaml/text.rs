@@ -57,4 +57,3 @@ pub(super) fn detect_utf16(bytes: &[u8]) -> Option<bool> {
         None
     }
 }
-

@@ -187,7 +187,12 @@ impl Filters {
                 .iter()
                 .map(|at| *all[*at].version.version())
                 .collect();
-            for pattern in &self.versions {
+            let image = *all[of_image[0]].image.name;
+            for pattern in self
+                .versions
+                .iter()
+                .filter(|pattern| pattern.applies_to(image))
+            {
                 named.extend(pattern.among(&texts).into_iter().map(|at| of_image[at]));
             }
         }
@@ -237,10 +242,7 @@ pub fn unmatched(filters: &Filters, profiles: &[&CloudProfile<'_>]) -> Vec<Strin
         .flat_map(|profile| profile.machine_types.iter().map(|machine| *machine.name))
         .collect();
     let image_names: Vec<&str> = images().map(|image| *image.name).collect();
-    let of_images = images().filter(|image| passes(&filters.images, *image.name));
-    let versions: Vec<&str> = of_images
-        .flat_map(|image| image.versions.iter().map(|version| *version.version()))
-        .collect();
+
     let mut all = Vec::new();
     for (what, patterns, names) in [
         ("machine type", &filters.machine_types, &machine_types),
@@ -251,12 +253,16 @@ pub fn unmatched(filters: &Filters, profiles: &[&CloudProfile<'_>]) -> Vec<Strin
             .filter(|pattern| !names.iter().any(|name| pattern.matches(name)));
         all.extend(unknown.map(|pattern| missing(what, pattern.text(), names)));
     }
-    let unknown = filters
-        .versions
-        .iter()
-        .filter(|pattern| pattern.among(&versions).is_empty());
-    // If no image matches, `versions` is empty and only the image is reported.
-    all.extend(unknown.map(|pattern| missing("version", pattern.text(), &versions)));
+    for pattern in &filters.versions {
+        let versions: Vec<&str> = images()
+            .filter(|image| passes(&filters.images, *image.name) && pattern.applies_to(*image.name))
+            .flat_map(|image| image.versions.iter().map(|version| *version.version()))
+            .collect();
+        // If no image matches, `versions` is empty and only the image is reported.
+        if pattern.among(&versions).is_empty() {
+            all.push(missing("version", pattern.text(), &versions));
+        }
+    }
     all.into_iter().flatten().collect()
 }
 

@@ -804,7 +804,7 @@ fn settings_beyond_what_is_known_are_said() {
     let ran = dir.run(&["lint", "valid.yaml", "--gardener-version", "1.999"]);
     assert!(
         ran.stderr
-            .contains("Gardener 1.999 is newer than this cpcap, which knows versions up to 1."),
+            .contains("Gardener 1.999 is not supported yet; validating against 1."),
         "{}",
         ran.stderr
     );
@@ -968,18 +968,14 @@ fn times_are_days_times_or_spans_from_now() {
     for wrong in ["d", "9q", "99999999999999999999d", "-1d"] {
         let ran = dir.run(&["lint", &format!("--now={wrong}"), "profile.yaml"]);
         assert_eq!(ran.exit.code(), 2, "{wrong}");
-        assert!(
-            ran.stderr.contains("such as 90d, 2w or 12h"),
-            "{}",
-            ran.stderr
-        );
+        assert!(ran.stderr.contains("(90d, 2w, 12h)"), "{}", ran.stderr);
     }
     // The first fault, or only the forms that there are.
     for (wrong, said) in [
         ("2027-02-30", "there is no day 30 in 2027-02"),
         ("2027-02-30T00:00:00Z", "there is no day 30 in 2027-02"),
-        ("yesterday", "'--now <TIME>': expected a day such as"),
-        ("+90d", "'--now <TIME>': expected a day such as"),
+        ("yesterday", "'--now <TIME>': expected a date such as"),
+        ("+90d", "'--now <TIME>': expected a date such as"),
     ] {
         let ran = dir.run(&["lint", &format!("--now={wrong}"), "profile.yaml"]);
         assert_eq!(ran.exit.code(), 2, "{wrong}");

@@ -94,7 +94,7 @@ fn a_misnamed_file_is_said() {
             &[],
         )
     };
-    let said = "cpcap: cpcap does not read ../.cpcap.yml: the configuration file has the name .cpcap.yaml; rename it, or pass it with --config\n";
+    let said = "cpcap: warning: ignoring ../.cpcap.yml; rename it to .cpcap.yaml or pass it with --config\n";
     assert_eq!(lint(&[]).stderr, said);
     assert_eq!(lint(&["--no-config"]).stderr, "");
     assert_eq!(lint(&["--config", "../.cpcap.yml"]).stderr, "");
@@ -364,7 +364,7 @@ fn settings_are_shown_as_json() {
         assert_eq!(tree.to_json(tree.root().unwrap()), printed["settings"]);
         assert_eq!(
             printed.get("file").and_then(Value::as_str),
-            text.contains(".cpcap.yaml,").then_some(".cpcap.yaml")
+            text.contains("from .cpcap.yaml").then_some(".cpcap.yaml")
         );
         // Each named place says something.
         for origin in printed["origins"].as_array().unwrap() {

@@ -384,7 +384,7 @@ fn several_forms_in_one_run() {
         ),
         (
             &["-f", "json=a", "-f", "sarif=a"],
-            "two forms would go to a",
+            "two formats would be written to a",
         ),
         (
             &["-f", "json=profile.yaml"],
@@ -508,7 +508,7 @@ fn forms_are_written_although_one_cannot_be() {
     ]);
     assert_eq!(ran.exit.code(), 2);
     assert!(
-        ran.stderr.contains("two forms would go to"),
+        ran.stderr.contains("two formats would be written to"),
         "{}",
         ran.stderr
     );

@@ -202,7 +202,7 @@ schema/memory-without-unit                 1         warning   1 fixable with --
     let refused = dir.run(&["lint", "--statistics", "-f", "sarif", "."]);
     assert_eq!(
         (refused.exit.code(), &*refused.stderr),
-        (2, "cpcap: --statistics needs the form human or json\n")
+        (2, "cpcap: --statistics requires the human or json format\n")
     );
 }
 

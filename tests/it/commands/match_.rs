@@ -509,7 +509,7 @@ fn a_broken_profile_is_answered_from_what_was_read() {
     assert!(ran.stderr.contains("hopeless.yaml:1:"), "{}", ran.stderr);
     assert!(
         ran.stderr
-            .contains("there is no CloudProfile in hopeless.yaml"),
+            .contains("no CloudProfile found in hopeless.yaml"),
         "{}",
         ran.stderr
     );

@@ -268,7 +268,7 @@ fn what_is_missing_is_said_with_its_reason() {
         let ran = run_in(&at, &[command, &["aws.yaml"]].concat(), "", &[]);
         assert!(
             ran.stderr.contains(
-                "cannot read ../nowhere: no such file or directory; `with` names it at \
+                "cannot read ../nowhere: no such file or directory; listed under `with` at \
                  .cpcap.yaml:3:3"
             ),
             "{command:?}: {}",

@@ -25,11 +25,17 @@ spec:
 ";
 
 fn utf16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
-    format!("\u{feff}{text}").encode_utf16().flat_map(to_bytes).collect()
+    format!("\u{feff}{text}")
+        .encode_utf16()
+        .flat_map(to_bytes)
+        .collect()
 }
 
 fn windows_1252(text: &str) -> Vec<u8> {
-    text.replace('–', "\u{96}").chars().map(|character| u8::try_from(character).unwrap()).collect()
+    text.replace('–', "\u{96}")
+        .chars()
+        .map(|character| u8::try_from(character).unwrap())
+        .collect()
 }
 
 /// Encodes the first line as UTF-8 and the rest as Windows-1252. Both contain `ü`.
@@ -38,7 +44,12 @@ fn mixed(text: &str) -> Vec<u8> {
     [first_line.as_bytes().to_vec(), windows_1252(rest)].concat()
 }
 
-const ENCODERS: [fn(&str) -> Vec<u8>; 4] = [|text| utf16(text, u16::to_le_bytes), |text| utf16(text, u16::to_be_bytes), windows_1252, mixed];
+const ENCODERS: [fn(&str) -> Vec<u8>; 4] = [
+    |text| utf16(text, u16::to_le_bytes),
+    |text| utf16(text, u16::to_be_bytes),
+    windows_1252,
+    mixed,
+];
 
 #[test]
 fn results_match_utf8_and_edits_keep_the_encoding() {
@@ -53,9 +64,16 @@ fn results_match_utf8_and_edits_keep_the_encoding() {
         ] {
             let args: Vec<&str> = command.split(' ').collect();
             let (expected, actual) = (clean.run(&args), encoded.run(&args));
-            assert_eq!((actual.exit.code(), actual.stdout, actual.stderr), (exit_code, expected.stdout, expected.stderr));
+            assert_eq!(
+                (actual.exit.code(), actual.stdout, actual.stderr),
+                (exit_code, expected.stdout, expected.stderr)
+            );
             let text = fs::read_to_string(clean.path().join("p.yaml")).unwrap();
-            assert_eq!(fs::read(encoded.path().join("p.yaml")).unwrap(), encode(&text), "{command}");
+            assert_eq!(
+                fs::read(encoded.path().join("p.yaml")).unwrap(),
+                encode(&text),
+                "{command}"
+            );
         }
     }
 }
@@ -65,7 +83,12 @@ fn fixing_stdin_keeps_the_encoding() {
     for encode in ENCODERS {
         let dir = Dir::new();
         dir.write("p.yaml", encode(PROFILE));
-        let output = Command::new(env!("CARGO_BIN_EXE_cpcap")).args(["lint", "--fix", "-"]).current_dir(dir.path()).stdin(File::open(dir.path().join("p.yaml")).unwrap()).output().unwrap();
+        let output = Command::new(env!("CARGO_BIN_EXE_cpcap"))
+            .args(["lint", "--fix", "-"])
+            .current_dir(dir.path())
+            .stdin(File::open(dir.path().join("p.yaml")).unwrap())
+            .output()
+            .unwrap();
         assert_eq!(output.stdout, encode(&PROFILE.replace("Minor", "minor")));
     }
 }
@@ -77,5 +100,8 @@ fn json_with_a_byte_order_mark_is_still_json_after_a_fix() {
     let json = format!("\u{feff}{:#}\n", tree.to_json(tree.root().unwrap()));
     let dir = Dir::with(&[("p.json", &json)]);
     assert_eq!(dir.run(&["lint", "--fix", "p.json"]).exit.code(), 0);
-    assert_eq!(fs::read_to_string(dir.path().join("p.json")).unwrap(), json.replace("Minor", "minor"));
+    assert_eq!(
+        fs::read_to_string(dir.path().join("p.json")).unwrap(),
+        json.replace("Minor", "minor")
+    );
 }

@@ -90,7 +90,11 @@ fn bytes() {
     says("a: b\0c\n", "yaml/control-character");
     says("a:\n\t- b\n", "yaml/syntax-error");
     says(b"a: \xff\n", "yaml/not-utf8");
-    says_only(b"\xff\xfea\0:\0 \0b\0\n\0", &[]); says(b"a\0:\0 \0b\0\n\0", "yaml/not-utf8"); says(b"\xff\xfea\0:\0 \0b\0\n", "yaml/not-utf8"); says(b"\xef\xbb\xbfa: b # \xfc\n", "yaml/not-utf8"); says(b"# \xfc\na: |\n  # \xfc\n", "yaml/not-utf8");
+    says_only(b"\xff\xfea\0:\0 \0b\0\n\0", &[]);
+    says(b"a\0:\0 \0b\0\n\0", "yaml/not-utf8");
+    says(b"\xff\xfea\0:\0 \0b\0\n", "yaml/not-utf8");
+    says(b"\xef\xbb\xbfa: b # \xfc\n", "yaml/not-utf8");
+    says(b"# \xfc\na: |\n  # \xfc\n", "yaml/not-utf8");
     says("a: \"\\", "yaml/syntax-error");
 }
 

@@ -99,7 +99,8 @@ fn lists_that_are_none_are_reported() {
             (item.to_owned(), "error"),
             ("text".to_owned(), "error"),
             (
-                format!("[{{apiVersion: v1, kind: List, items: [{item}]}}]"), "error",
+                format!("[{{apiVersion: v1, kind: List, items: [{item}]}}]"),
+                "error",
             ),
         ] {
             let dir = Dir::with(&[("x.yaml", &format!("{kind}items: {items}\n"))]);

@@ -2,9 +2,9 @@
 
 pub(crate) mod context_settings;
 pub(crate) mod discovery;
+pub(crate) mod encodings;
 pub(crate) mod fast_parser;
 pub(crate) mod hostile;
 pub(crate) mod markers;
 pub(crate) mod robustness;
 pub(crate) mod truncated;
-pub(crate) mod encodings;

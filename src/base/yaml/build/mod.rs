@@ -319,8 +319,13 @@ impl<'s> Builder<'s> {
             span,
             &mut self.problems,
         );
-        if matches!(style, Style::Literal | Style::Folded) { self.problems.extend(portable::leading_tab_in_block(self.text, span.start as usize)); }
-let plain = style == Style::Plain;
+        if matches!(style, Style::Literal | Style::Folded) {
+            self.problems.extend(portable::leading_tab_in_block(
+                self.text,
+                span.start as usize,
+            ));
+        }
+        let plain = style == Style::Plain;
         if plain && flow && !missing {
             self.wanted.extend(repair::in_flow(
                 &self.bytes()[..self.chunk.end as usize],

@@ -1,6 +1,6 @@
 use crate::analysis::landscape::{Other, OtherKind};
-use crate::base::model::object::{ListFault};
-use crate::base::{yaml};
+use crate::base::model::object::ListFault;
+use crate::base::yaml;
 use crate::check::rules::{Report, Reporter};
 
 rule!(
@@ -63,7 +63,8 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         ListFault::Nested => Report::new(
             span,
             "items",
-            "kubectl rejects nested Lists; the objects in this one were not validated")
+            "kubectl rejects nested Lists; the objects in this one were not validated",
+        )
         .help("put its items into the outer list"),
     };
     reporter.report(report);

@@ -17,13 +17,25 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let convert = "save the file as UTF-8, or convert it with `iconv -f ISO-8859-1 -t UTF-8`";
-let (message, help) = match error {
-TextError::Utf8 { .. } if view.text.contains('\0') => ("the file is not text: it contains NUL bytes", "pass a YAML or JSON file, or exclude this one"),
-TextError::Utf8 { .. } if view.text.starts_with('\u{feff}') => ("invalid UTF-8 in a file with a UTF-8 byte order mark; the file was not validated", "retype the character and save the file as UTF-8"),
-TextError::Utf8 { .. } => ("invalid UTF-8 outside a comment: kubectl would replace it with U+FFFD; the file \
-                 was not validated", convert),
-TextError::Utf16 { .. } => ("the file is UTF-16, but is malformed or has no byte order mark; it was not validated", "save the file as UTF-8"),
-};
-reporter.report(Report::new(problem.span, "", message).help(help));
+        let (message, help) = match error {
+            TextError::Utf8 { .. } if view.text.contains('\0') => (
+                "the file is not text: it contains NUL bytes",
+                "pass a YAML or JSON file, or exclude this one",
+            ),
+            TextError::Utf8 { .. } if view.text.starts_with('\u{feff}') => (
+                "invalid UTF-8 in a file with a UTF-8 byte order mark; the file was not validated",
+                "retype the character and save the file as UTF-8",
+            ),
+            TextError::Utf8 { .. } => (
+                "invalid UTF-8 outside a comment: kubectl would replace it with U+FFFD; the file \
+                 was not validated",
+                convert,
+            ),
+            TextError::Utf16 { .. } => (
+                "the file is UTF-16, but is malformed or has no byte order mark; it was not validated",
+                "save the file as UTF-8",
+            ),
+        };
+        reporter.report(Report::new(problem.span, "", message).help(help));
     }
 }

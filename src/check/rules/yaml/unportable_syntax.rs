@@ -42,8 +42,10 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     }],
                 );
         } else if raw == "\t" {
-            report = report.help("indent with spaces; a block scalar that starts with a tab needs an indentation \
-                 indicator, as in `|2`");
+            report = report.help(
+                "indent with spaces; a block scalar that starts with a tab needs an indentation \
+                 indicator, as in `|2`",
+            );
         } else if raw.starts_with("\\u") {
             report =
                 report.help("write the character itself, or one `\\U` escape with eight digits");

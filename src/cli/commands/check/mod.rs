@@ -23,7 +23,7 @@ use crate::output::views::check::CheckReport;
 use args::{CheckArgs, CheckFormat};
 
 pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
-    let destinations = destinations(&args.format, args.output.clone(), &io.cwd)?;
+    let destinations = destinations(&args.format, args.output.clone(), io)?;
     let (reader, cwd) = (Reader::new(&args.input, io)?, io.cwd.clone());
     let repository = Repository::discover(&cwd)?;
     reject_external_paths(&reader, &repository.root)?;

@@ -71,7 +71,7 @@ pub(in crate::cli) struct DiffArgs {
     pub display: DisplayArgs,
 
     /// Also fail on this kind of impact, or `any`.
-    #[arg(long, value_name = "KIND", value_delimiter = ',', value_parser = kinds, help_heading = "Rules")]
+    #[arg(long, value_name = "KIND", value_delimiter = ',', value_parser = parse_impact_kind, help_heading = "Rules")]
     pub deny_impact: Vec<Denied>,
     /// Also fail if the verdict is unknown.
     ///
@@ -170,7 +170,7 @@ impl Denied {
     }
 }
 
-fn kinds(text: &str) -> Result<Denied, String> {
+fn parse_impact_kind(text: &str) -> Result<Denied, values::ValueError> {
     if text == "any" {
         return Ok(Denied::Any);
     }
@@ -179,16 +179,7 @@ fn kinds(text: &str) -> Result<Denied, String> {
         .into_iter()
         .find(|kind| kind.code() == text)
         .map(Denied::One)
-        .ok_or_else(|| {
-            let near = crate::base::model::near::near(text, known());
-            let hint = near
-                .map(|near| format!("did you mean {near}? "))
-                .unwrap_or_default();
-            format!(
-                "there is no such kind of impact; {hint}there are: any, {}",
-                known().collect::<Vec<_>>().join(", ")
-            )
-        })
+        .ok_or_else(|| values::ValueError::unknown("kind of impact", text, known().chain(["any"])))
 }
 
 /// The output format.

@@ -81,7 +81,7 @@ pub(in crate::cli) struct LintArgs {
     #[arg(long, conflicts_with = "fixing", help_heading = "Rules")]
     pub write_baseline: bool,
 
-    /// Validate as a `create` or an `update`.
+    /// API operation to simulate.
     ///
     /// `create` first drops inactive versions. `update` assumes that every object exists already. By
     /// default, profiles and exported Shoots exist, and other Shoots are new.

@@ -1,4 +1,4 @@
-//! `cpcap lint`: from arguments to findings on a stream.
+//! `cpcap lint`: validates manifests, and prints, fixes or baselines the findings.
 
 pub(in crate::cli) mod args;
 
@@ -10,6 +10,7 @@ use crate::analysis::messages;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
 use crate::base::source::Sources;
+use crate::base::yaml;
 use crate::check::apply::lint_applied;
 use crate::check::fix::Job;
 use crate::check::lint::Outcome;
@@ -19,15 +20,16 @@ use crate::cli::inputs::Failure;
 use crate::cli::landscapes::require_one_landscape;
 use crate::cli::progress;
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::settings::Found;
-use crate::cli::{CliError, CliResult, Exit, Io, baseline, disk, fixes, input_errors, settings};
+use crate::cli::{
+    CliError, CliResult, Exit, Io, baseline, disk, fixes, input_errors, memory, settings,
+};
 use crate::output::findings::{self, Format, Look};
 
 use args::LintArgs;
 
 pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
-    let destinations = destinations(&args.format, args.output.clone(), &io.cwd)?;
-    counts_somewhere(args, &destinations)?;
+    let destinations = destinations(&args.format, args.output.clone(), io)?;
+    validate_statistics_format(args, &destinations)?;
     let request = InputRequest {
         profiles: &args.profile.profiles,
         old: &args.old,
@@ -36,6 +38,7 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
         objects_exist: args.operation == Some(OperationArg::Update),
         now: args.clock.now,
         skip_baseline: args.write_baseline,
+        memory_factor: memory::LINT_FACTOR,
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
     runner::run_all(&request, io, |loaded, io| {
@@ -54,98 +57,109 @@ fn execute(
     }
     let loaded = &landscapes[0];
     let sources = &loaded.sources;
-    let (chosen, found) = (&args.settings, loaded.reader.found());
-    overwrites_nothing(args, found, destinations, &io.cwd)?;
-    let (judged, context, old, stdin) =
-        (&loaded.primary, &loaded.context, &loaded.old, loaded.stdin);
-    let deny = settings::deny(chosen, found);
+    let (rule_args, found) = (&args.settings, loaded.reader.found());
+    reject_overwriting_inputs(args, loaded, destinations, &io.cwd)?;
+    if args.fix {
+        loaded.selection.require_whole_files()?;
+    }
+    loaded.selection.warn_about_shared_file(io);
+
+    let deny = settings::deny(rule_args, found);
     let mut outcome = lint_landscapes(args, landscapes);
     if args.write_baseline {
-        return write_baseline(
-            baseline::path(chosen, found, &io.cwd).as_deref(),
-            &outcome,
-            (
-                &landscapes
-                    .iter()
-                    .flat_map(LoadedInputs::all)
-                    .collect::<Vec<_>>(),
-                sources,
-            ),
-            &loaded.failures,
-            args.display.quiet,
-            io,
-        );
+        return write_baseline(args, landscapes, &outcome, io);
     }
-    let fails = |outcome: &Outcome| {
-        outcome
-            .findings
-            .iter()
-            .any(|finding| finding.severity >= deny)
-    };
     input_errors::of_unread_users(&outcome.unread_users, sources, io);
-    let ambiguous = input_errors::of_rivals(&outcome.ambiguous, sources, io);
-    let mut end = End {
-        failed: ambiguous,
-        found: fails(&outcome),
-    };
-    if args.fix || args.diff {
-        let files = fixes::changeable(judged, old, sources);
-        let job = Job {
-            judged,
-            context,
-            old,
-            files: &files,
-            settings: &lint_settings(args, loaded),
-            with_unsafe: args.unsafe_fixes,
-        };
-        let mut done = fixes::run(sources, outcome, job);
-        if args.diff {
-            end.found |= fixes::diff(
-                sources,
-                &done,
-                io.color(io.stdout_terminal, args.display.color),
-                io,
-            )?;
-            if !args.display.quiet {
-                drop(writeln!(
-                    io.stderr,
-                    "{}",
-                    findings::would_fix(&done.outcome.summary)
-                ));
-            }
-            return Ok(end.exit());
-        }
-        end.failed |= !fixes::write(sources, &mut done, stdin, job, io)?;
-        done.outcome.trace_rendered(&done.sources);
-        end.found = fails(&done.outcome);
-        let stream = if stdin.is_some() {
-            Stream::Error
-        } else {
-            Stream::Output
-        };
-        end.failed |= !print(
+    let is_ambiguous = input_errors::of_rivals(&outcome.ambiguous, sources, io);
+    let exit = if args.fix || args.diff {
+        apply_fixes(args, destinations, loaded, outcome, io)?
+    } else {
+        outcome.trace_rendered(sources);
+        match write_findings(
             args,
             deny,
             destinations,
-            (&done.outcome, &done.sources),
-            stream,
+            (&outcome, sources),
+            FindingsStream::Output,
             io,
-        )?;
-        return Ok(end.exit());
+        ) {
+            Ok(false) => Exit::Failure,
+            Err(error) if error.kind() != io::ErrorKind::BrokenPipe => return Err(error.into()),
+            _ => exit_code(&outcome, deny),
+        }
+    };
+    Ok(if is_ambiguous { Exit::Failure } else { exit })
+}
+
+fn exit_code(outcome: &Outcome, deny: Severity) -> Exit {
+    if outcome
+        .findings
+        .iter()
+        .any(|finding| finding.severity >= deny)
+    {
+        Exit::Findings
+    } else {
+        Exit::Success
     }
-    outcome.trace_rendered(sources);
-    match print(
+}
+
+/// Implements `--fix` and `--diff`.
+fn apply_fixes(
+    args: &LintArgs,
+    destinations: &[Destination],
+    loaded: &LoadedInputs<'_>,
+    outcome: Outcome,
+    io: &mut Io<'_>,
+) -> CliResult {
+    let sources = &loaded.sources;
+    let deny = settings::deny(&args.settings, loaded.reader.found());
+    let job = Job {
+        judged: &loaded.primary,
+        context: &loaded.context,
+        old: &loaded.old,
+        files: &fixes::changeable(&loaded.primary, &loaded.old, sources),
+        settings: &lint_settings(args, loaded),
+        with_unsafe: args.unsafe_fixes,
+    };
+    let exit_without_fixes = exit_code(&outcome, deny);
+    let mut fixed = fixes::run(sources, outcome, job);
+    if args.diff {
+        let color = io.color(io.stdout_terminal, args.display.color);
+        let has_changes = fixes::diff(sources, &fixed, color, io)?;
+        if !args.display.quiet {
+            drop(writeln!(
+                io.stderr,
+                "{}",
+                findings::would_fix(&fixed.outcome.summary)
+            ));
+        }
+        return Ok(if has_changes {
+            Exit::Findings
+        } else {
+            exit_without_fixes
+        });
+    }
+    let written = fixes::write(sources, &mut fixed, loaded.stdin, job, io)?;
+    fixed.outcome.trace_rendered(&fixed.sources);
+    // When fixing stdin, stdout carries the fixed manifest.
+    let stream = if loaded.stdin.is_some() {
+        FindingsStream::Error
+    } else {
+        FindingsStream::Output
+    };
+    let printed = write_findings(
         args,
         deny,
         destinations,
-        (&outcome, sources),
-        Stream::Output,
+        (&fixed.outcome, &fixed.sources),
+        stream,
         io,
-    ) {
-        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => {}
-        printed => end.failed |= !printed?,
-    }
-    Ok(end.exit())
+    )?;
+    Ok(if written && printed {
+        exit_code(&fixed.outcome, deny)
+    } else {
+        Exit::Failure
+    })
 }
 
 fn lint_settings(args: &LintArgs, loaded: &LoadedInputs<'_>) -> Settings {
@@ -173,98 +187,70 @@ fn lint_landscapes(args: &LintArgs, landscapes: &[LoadedInputs<'_>]) -> Outcome 
     merged
 }
 
-struct End {
-    /// Something could not be read or written.
-    failed: bool,
-    /// Something is left that fails a run.
-    found: bool,
-}
-
-impl End {
-    fn exit(&self) -> Exit {
-        match (self.failed, self.found) {
-            (true, _) => Exit::Failure,
-            (_, true) => Exit::Findings,
-            _ => Exit::Success,
-        }
-    }
-}
-
-/// The destination of findings without a file.
+/// The stream for the format that is not written to a file.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Stream {
+enum FindingsStream {
     Output,
     Error,
 }
 
-/// Writes what was found into the baseline. What could not be read is not in it, so then there is
-/// none.
+/// Records the findings in the baseline, unless some input was unreadable.
 fn write_baseline(
-    path: Option<&Path>,
+    args: &LintArgs,
+    landscapes: &[LoadedInputs<'_>],
     outcome: &Outcome,
-    (inputs, sources): (&[Input], &Sources),
-    failures: &[Failure],
-    quiet: bool,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let Some(path) = path else {
-        return Err(CliError::input(
-            "--write-baseline needs a file: name one with --baseline, or set `baseline` in \
-             .cpcap.yaml",
-        ));
-    };
-    if !failures.is_empty() {
+    let loaded = &landscapes[0];
+    let path = baseline::path(&args.settings, loaded.reader.found(), &io.cwd).ok_or_else(|| {
+        CliError::usage("--write-baseline requires --baseline FILE, or `baseline` in .cpcap.yaml")
+    })?;
+    if !loaded.failures.is_empty() {
         return Ok(Exit::Failure);
     }
-    if let Err(error) = baseline::save(path, &outcome.findings, inputs, sources, &io.cwd) {
-        let name = path.display().to_string();
-        return Err(CliError::input(disk::unwritable(
-            &name,
-            &io.cwd.join(path),
-            &error,
-        )));
-    }
-    if !quiet {
-        drop(writeln!(
-            io.stderr,
-            "wrote {} to {}",
-            messages::count(outcome.findings.len(), "finding"),
-            path.display()
-        ));
+    let name = path.display().to_string();
+    let inputs: Vec<Input> = landscapes.iter().flat_map(LoadedInputs::all).collect();
+    baseline::save(&path, &outcome.findings, &inputs, &loaded.sources, &io.cwd).map_err(
+        |error| CliError::operation(disk::unwritable(&name, &io.cwd.join(&path), &error)),
+    )?;
+    if !args.display.quiet {
+        let count = messages::count(outcome.findings.len(), "finding");
+        drop(writeln!(io.stderr, "wrote {count} to {name}"));
     }
     Ok(Exit::Success)
 }
 
-/// Counts of `--statistics` have no place in the other forms.
-fn counts_somewhere(args: &LintArgs, destinations: &[Destination]) -> CliResult<()> {
-    let counts = |of: &Destination| matches!(of.format, Format::Human | Format::Json);
-    if args.statistics && !destinations.iter().all(counts) {
+/// Only the human and JSON formats can show `--statistics`.
+fn validate_statistics_format(args: &LintArgs, destinations: &[Destination]) -> CliResult<()> {
+    let supports_statistics =
+        |destination: &Destination| matches!(destination.format, Format::Human | Format::Json);
+    if args.statistics && !destinations.iter().all(supports_statistics) {
         return Err(CliError::Usage(
-            "--statistics needs the form human or json".to_owned(),
+            "--statistics requires the human or json format".to_owned(),
         ));
     }
     Ok(())
 }
 
-/// Says which file that is read something would be written over.
-fn overwrites_nothing(
+/// Fails if an output file or the new baseline would overwrite an input.
+fn reject_overwriting_inputs(
     args: &LintArgs,
-    found: Option<&Found>,
+    loaded: &LoadedInputs<'_>,
     destinations: &[Destination],
     cwd: &Path,
 ) -> CliResult<()> {
-    let chosen = &args.settings;
-    let baseline = baseline::path(chosen, found, cwd);
+    let (rule_args, found) = (&args.settings, loaded.reader.found());
+    let baseline = baseline::path(rule_args, found, cwd);
     let config = found.map(|found| PathBuf::from(found.name()));
     let read: Vec<&PathBuf> = args
         .paths
         .iter()
         .chain(&args.old)
         .chain(&args.profile.profiles)
-        .chain(&chosen.context.with)
+        .chain(&rule_args.context.with)
         .chain(&config)
         .collect();
-    let accepted = baseline
+    let baseline_output = baseline
         .iter()
         .filter(|_| args.write_baseline)
         .map(|file| (file, "--baseline", None));
@@ -278,15 +264,16 @@ fn overwrites_nothing(
     let files = destinations
         .iter()
         .filter_map(|destination| destination.file.as_ref());
-    for (file, flag, more) in files
+    for (file, flag, extra_input) in files
         .map(|file| (file, flag(file), baseline.as_ref()))
-        .chain(accepted)
+        .chain(baseline_output)
     {
         if read
             .iter()
             .copied()
-            .chain(more)
-            .any(|input| is_same(cwd, input, file))
+            .chain(extra_input)
+            .any(|input| is_same_file(cwd, input, file))
+            || is_loaded_manifest(file, &loaded.sources, cwd)
         {
             return Err(CliError::Usage(format!(
                 "{flag} would overwrite {}, which is an input",
@@ -297,28 +284,44 @@ fn overwrites_nothing(
     Ok(())
 }
 
-/// Whether two paths name the same file that exists.
-fn is_same(cwd: &Path, a: &Path, b: &Path) -> bool {
-    let real = |path: &Path| cwd.join(path).canonicalize().ok();
-    real(a).is_some_and(|a| Some(a) == real(b))
+/// Whether `file` was read as a manifest. A directory search also finds the output of earlier runs,
+/// which contains no Kubernetes objects and may be replaced.
+fn is_loaded_manifest(file: &Path, sources: &Sources, cwd: &Path) -> bool {
+    let has_object = |text: &str| {
+        yaml::read(text).iter().any(|document| {
+            document
+                .tree
+                .root()
+                .is_some_and(|root| document.tree.get(root, "apiVersion").is_some())
+        })
+    };
+    cwd.join(file).is_file()
+        && sources.iter().any(|(_, source)| {
+            is_same_file(cwd, Path::new(source.path()), file) && has_object(source.text())
+        })
 }
 
-/// Writes all forms, and says on standard error which file could not be written. Returns whether
-/// all could.
-fn print(
+/// Whether both paths refer to the same existing file.
+fn is_same_file(cwd: &Path, a: &Path, b: &Path) -> bool {
+    let canonical = |path: &Path| cwd.join(path).canonicalize().ok();
+    canonical(a).is_some_and(|a| Some(a) == canonical(b))
+}
+
+/// Writes the findings in each format. Returns `false` if a file could not be written.
+fn write_findings(
     args: &LintArgs,
     deny: Severity,
     destinations: &[Destination],
     (outcome, sources): (&Outcome, &Sources),
-    stream: Stream,
+    stream: FindingsStream,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
-    let terminal = if stream == Stream::Output {
+    let terminal = if stream == FindingsStream::Output {
         io.stdout_terminal
     } else {
         io.stderr_terminal
     };
-    let (color, color_elsewhere) = (
+    let (color, color_in_files) = (
         io.color(terminal, args.display.color),
         io.color(false, args.display.color),
     );
@@ -346,7 +349,7 @@ fn print(
     {
         io.complain(&warning);
     }
-    // Files come first: they must exist even if the reader of standard output stops.
+    // Write the files first, so that they exist even if stdout is a closed pipe.
     let mut written = true;
     for (format, path) in destinations
         .iter()
@@ -356,7 +359,7 @@ fn print(
             format,
             outcome,
             sources,
-            look(false, color_elsewhere),
+            look(false, color_in_files),
             &io.cwd.join(path),
         ) {
             let name = path.display().to_string();
@@ -364,7 +367,7 @@ fn print(
             written = false;
         }
     }
-    let out: &mut dyn Write = if stream == Stream::Output {
+    let out: &mut dyn Write = if stream == FindingsStream::Output {
         &mut *io.stdout
     } else {
         &mut *io.stderr
@@ -381,7 +384,7 @@ fn print(
             out,
         )?;
     }
-    // In a workflow, findings stand beside the changed lines too, unless the user chose a form.
+    // In GitHub Actions, also annotate the changed lines unless a format was specified.
     if args.format.is_empty()
         && (io.env)("GITHUB_ACTIONS").is_some_and(|value| !value.is_empty() && value != "false")
     {
@@ -389,14 +392,14 @@ fn print(
             Format::Github,
             outcome,
             sources,
-            look(false, color_elsewhere),
+            look(false, color_in_files),
             out,
         )?;
     }
     if args.verbose {
         drop(findings::details(outcome, sources, io.stderr));
     }
-    // Machine formats keep standard output to themselves.
+    // Only the human format includes the summary on stdout.
     if !args.display.quiet
         && destinations
             .iter()

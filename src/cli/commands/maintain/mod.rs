@@ -43,6 +43,7 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {
+        loaded.selection.warn_about_shared_file(io);
         with_snapshot(
             AnalysisCommand::Maintain,
             loaded,

@@ -298,23 +298,30 @@ fn describe_unknown_name(missing: &Missing, query: &Query, matchers: &[Matcher<'
     };
     let mut names: Vec<&str> = Vec::new();
     for matcher in matchers {
-        let is_requested = |version: &&crate::gardener::matching::Version<'_, '_>| {
-            query.images.is_empty()
+        if *what != Thing::Version {
+            names.extend(matcher.names(*what));
+            continue;
+        }
+        for image in matcher.profile().machine_images.iter() {
+            let versions: Vec<&str> = image
+                .versions
+                .iter()
+                .map(|version| *version.version())
+                .collect();
+            let is_requested = query.images.is_empty()
                 || query
                     .images
                     .iter()
-                    .any(|image| image.matches(&version.image.name))
-        };
-        let all = match what {
-            Thing::MachineType | Thing::Image => matcher.names(*what),
-            Thing::Version => matcher
-                .versions()
-                .iter()
-                .filter(is_requested)
-                .map(|version| *version.version.version())
-                .collect(),
-        };
-        names.extend(all);
+                    .any(|pattern| pattern.matches(*image.name));
+            let lacks_version = query.versions.iter().any(|pattern| {
+                pattern.text() == text
+                    && pattern.applies_to(*image.name)
+                    && pattern.among(&versions).is_empty()
+            });
+            if is_requested && lacks_version {
+                names.extend(versions);
+            }
+        }
     }
 
     let lead = if text.contains(['*', '?', '[']) {

@@ -26,6 +26,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
 }
 
 fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult {
+    loaded.selection.require_whole_files()?;
     let sources = &loaded.sources;
     let (inputs, context, settings) = (&loaded.primary, &loaded.context, &loaded.settings);
 

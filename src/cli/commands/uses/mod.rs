@@ -14,7 +14,7 @@ use crate::base::config::Preview;
 use crate::base::model::path::FieldPath;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::{CliResult, Exit, Io};
+use crate::cli::{CliResult, Exit, Io, memory};
 use crate::output::views::uses::{self, View};
 
 use args::{UsesArgs, UsesFormat};
@@ -25,6 +25,7 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
         with: &args.context.with,
         now: args.clock.now,
         per_landscape: args.format == Default::default(),
+        memory_factor: memory::INDEX_FACTOR,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

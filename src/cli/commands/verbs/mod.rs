@@ -9,7 +9,7 @@ use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::{CliResult, Exit, Io, input_errors};
+use crate::cli::{CliResult, Exit, Io, input_errors, memory};
 use crate::gardener::merge;
 use crate::output::json;
 use crate::output::views::verbs::{self as table, Needs, Subject};
@@ -21,6 +21,7 @@ pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> CliResult {
         profiles: &args.profile.profiles,
         old: &args.old,
         per_landscape: args.format == Default::default(),
+        memory_factor: memory::INDEX_FACTOR,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

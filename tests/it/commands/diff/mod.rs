@@ -319,7 +319,7 @@ fn impact_fails_only_where_it_is_denied() {
     assert!(
         diff(PROFILE, &new, &[], &["--deny-impact", "flavour"])
             .stderr
-            .contains("did you mean flavor?")
+            .contains("did you mean `flavor`?")
     );
 }
 

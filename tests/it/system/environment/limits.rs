@@ -279,3 +279,26 @@ fn without_threads_the_answer_is_the_same() {
         "{ran:?}"
     );
 }
+
+#[test]
+fn the_memory_estimate_counts_stdin_and_depends_on_the_command() {
+    let dir = Dir::new();
+    dir.write("a.yaml", "# comment line.\n".repeat(30 << 16));
+    for (limit, args, prefix, required) in [
+        (
+            250_000,
+            "lint -q - < a.yaml",
+            "cannot read standard input: ",
+            240,
+        ),
+        (700_000, "resolve a.yaml", "", 960),
+    ] {
+        let script = format!("ulimit -v {limit}; exec \"$CPCAP\" {args}");
+        let result = said(&mut shell(dir.path(), &script));
+        let expected = format!(
+            "cpcap: {prefix}not enough memory: 30 MiB of input requires about {required} MiB; pass \
+             fewer manifests or raise the memory limit\n"
+        );
+        assert_eq!((result.code, result.stderr), (Some(2), expected));
+    }
+}

@@ -1,0 +1,2 @@
+select: [yml]
+exclude: ['#old']
