@@ -1,7 +1,7 @@
-//! Whether each worker pool gets an artifact of its provider
-//! (`docs/gardener/providers/README.md#what-workers-get` and
-//! `docs/gardener/providers/aws.md#shoots`): what a webhook for Shoots refuses, and what the server
-//! admits although no machine can be created.
+//! Checks that the provider has an image reference for each pool
+//! (`docs/gardener/providers/README.md#what-workers-get`, `docs/gardener/providers/aws.md#shoots`).
+//! Some webhooks reject a pool without one. Otherwise the Shoot is accepted, but its machines
+//! cannot be created.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -16,11 +16,11 @@ use crate::gardener::shoot::judge::Judged;
 use crate::gardener::shoot::request::Stored;
 use crate::gardener::shoot::webhook;
 
-/// The artifacts of a profile, with the answers that were given before: many Shoots ask the same.
+/// Caches the image lookups of a profile, because many Shoots use the same combinations.
 #[derive(Debug)]
 pub struct Artifacts<'o, 'a> {
     catalog: Catalog<'o, 'a>,
-    /// By image, version, region, machine type and architecture.
+    /// Keyed by image, version, region, machine type and architecture.
     answers: Mutex<BTreeMap<[String; 5], Option<NoArtifact>>>,
 }
 
@@ -33,7 +33,7 @@ impl<'o, 'a> Artifacts<'o, 'a> {
         }
     }
 
-    /// Why a pool gets none; nothing where it gets one.
+    /// Returns why the lookup fails, or `None` if it succeeds.
     fn missing(
         &self,
         image: &str,
@@ -42,23 +42,23 @@ impl<'o, 'a> Artifacts<'o, 'a> {
         machine_type: &str,
         architecture: &'a str,
     ) -> Option<NoArtifact> {
-        let question = [image, version, region, machine_type, architecture].map(str::to_owned);
+        let key = [image, version, region, machine_type, architecture].map(str::to_owned);
         let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         let answer = || {
             self.catalog
                 .find(image, version, region, machine_type, architecture)
                 .err()
         };
-        answers.entry(question).or_insert_with(answer).clone()
+        answers.entry(key).or_insert_with(answer).clone()
     }
 }
 
-/// The remarks on the artifacts of a judged Shoot. A pool that admission refuses is left out, and
-/// so are all pools where the profile, the region or the provider is wrong.
+/// Reports pools without an image reference. Skips pools that admission rejects, and the whole
+/// Shoot if its profile, region or provider type is wrong.
 #[must_use]
 pub fn artifacts<'a>(judged: &Judged<'a>, artifacts: &Artifacts<'_, 'a>) -> Vec<Fault<'a>> {
     let mut faults = Faults::default();
-    let Some(said) = webhook::said(judged) else {
+    let Some(rejected_pools) = webhook::said(judged) else {
         return Vec::new();
     };
     let region = *judged.shoot.region;
@@ -66,12 +66,12 @@ pub fn artifacts<'a>(judged: &Judged<'a>, artifacts: &Artifacts<'_, 'a>) -> Vec<
     let spec = Path::new("spec");
     let provider = spec.field("provider");
     let workers = provider.field("workers");
-    for (at, worker) in judged
+    for (index, worker) in judged
         .shoot
         .workers
         .iter()
         .enumerate()
-        .filter(|(at, _)| !said.contains(at))
+        .filter(|(index, _)| !rejected_pools.contains(index))
     {
         let (Some(image), machine_type) = (worker.image, worker.machine_type) else {
             continue;
@@ -92,8 +92,8 @@ pub fn artifacts<'a>(judged: &Judged<'a>, artifacts: &Artifacts<'_, 'a>) -> Vec<
         {
             continue;
         }
-        faults.worker = Some(at);
-        let pool = workers.index(at);
+        faults.worker = Some(index);
+        let pool = workers.index(index);
         let machine = pool.field("machine");
         let (field, value) = if why == NoArtifact::UnknownMachineType {
             ("type", machine_type)
@@ -110,8 +110,7 @@ pub fn artifacts<'a>(judged: &Judged<'a>, artifacts: &Artifacts<'_, 'a>) -> Vec<
     faults.list
 }
 
-/// Whether a pool keeps the image that it had: then the status of its Worker may still name the
-/// artifact.
+/// Whether the image is unchanged, in which case the Worker status may still hold its reference.
 fn is_as_stored(worker: &Worker<'_>, image: WorkerImage<'_>, old: Option<&Stored<'_>>) -> bool {
     let Some(old) = old.and_then(|old| old.worker(*worker.name)) else {
         return false;

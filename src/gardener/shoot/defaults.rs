@@ -1,14 +1,13 @@
-//! The defaults that the server fills in first (`docs/gardener/shoot.md#defaulting-by-the-server`).
+//! API defaulting, the first step of a request (`docs/gardener/shoot.md#defaulting-by-the-server`).
 
 use crate::base::model::cursor::IntOrString;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::shoot::{AutoUpdate, Shoot, UpdateStrategy, Worker, WorkerCri};
 
-/// The only container runtime interface that pools can have.
+/// The only supported container runtime interface.
 pub(super) const CONTAINERD: &str = "containerd";
 
-/// Fills in what the server's defaulting fills in. What it makes stands at the bytes of what holds
-/// it.
+/// Applies the API defaults. A defaulted value gets the span of its parent.
 pub fn default(shoot: &mut Shoot<'_>) {
     let at = shoot.at;
     let has_workers = !shoot.workers.is_empty();
@@ -72,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn maintenance_follows_what_is_given() {
+    fn auto_update_defaults_depend_on_workers() {
         let auto = |spec: &str| {
             with(spec, |shoot| {
                 shoot
@@ -83,7 +82,7 @@ mod tests {
         assert_eq!(
             auto("{}"),
             Some((Some(true), None)),
-            "without workers there are no images to move"
+            "a workerless Shoot has no images to update"
         );
         assert_eq!(
             auto("{provider: {workers: [{name: a}]}}"),
@@ -92,7 +91,7 @@ mod tests {
         assert_eq!(
             auto("{maintenance: {autoUpdate: {}}}"),
             Some((Some(false), None)),
-            "given without it counts as false"
+            "an omitted field of an existing section is false"
         );
         let off = "{maintenance: {autoUpdate: {machineImageVersion: false}}, provider: \
             {workers: [{name: a}]}}";

@@ -1,4 +1,4 @@
-//! The refusals of a Shoot: place, type and reason.
+//! Errors about the profile reference, versions and worker pools of a Shoot.
 
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
@@ -11,56 +11,55 @@ use crate::gardener::matching::DefaultFault;
 use crate::gardener::provider::lookup::NoArtifact;
 use crate::gardener::provider::shoots;
 
-/// Something that the server refuses.
+/// A validation error, with its location and cause.
 #[derive(Clone, Debug)]
 pub struct Fault<'a> {
     /// The path, as the API server prints it.
     pub path: FieldPath,
-    /// The bytes in the Shoot.
+    /// The location in the manifest.
     pub span: Span,
-    /// The error; none where the server refuses the whole object without a field path, or admits
-    /// it.
+    /// `None` for a warning, or for a rejection without a field error.
     pub error: Option<ErrorType>,
     pub value: &'a str,
-    /// The worker pool, by position.
+    /// The index of the worker pool.
     pub worker: Option<usize>,
     pub reason: Reason<'a>,
 }
 
-/// Why the server refuses something.
+/// The cause of an error, grouped by the stage that finds it.
 #[derive(Clone, Debug)]
 pub enum Reason<'a> {
     // The mutator.
-    /// The reference to the profile cannot be followed.
+    /// The profile reference is invalid.
     Reference(ReferenceFault),
-    /// No Kubernetes version can be filled in.
+    /// The Kubernetes version cannot be defaulted.
     NoKubernetesVersion {
-        /// Whether the text is not the beginning of a version.
+        /// Whether the value is not a valid version prefix.
         malformed: bool,
     },
-    /// No machine image can be filled in.
+    /// The machine image cannot be defaulted.
     NoImage(DefaultFault),
 
     // Static validation.
-    /// No reference to a profile.
+    /// There is no profile reference.
     NoProfile {
-        /// There is a `cloudProfileName`, which no longer counts.
+        /// Always false: `cloudProfileName` counts as a reference even where it is forbidden.
         retired: bool,
     },
     Missing(Missing),
-    /// A `cloudProfileName` from Kubernetes 1.34 on.
+    /// `cloudProfileName` is set on Kubernetes 1.34 or later.
     RetiredProfileName,
     Name(NameKind, NameFault),
-    /// A name is longer than this kind may be.
+    /// A name exceeds the given length.
     NameTooLong(NameKind, usize),
-    /// A name stands twice; where it stands first.
+    /// A duplicate name, with the location of the first occurrence.
     Duplicate(Twice, Span),
-    /// A setting that makes sense only with workers.
+    /// A worker setting on a workerless Shoot.
     Workerless(&'static str),
-    /// A word outside a closed list.
+    /// An unsupported value of an enumeration.
     UnknownWord {
         what: Word,
-        /// The words that there are.
+        /// The supported values.
         supported: &'static [&'static str],
     },
     /// An in-place strategy while the feature gate is off.
@@ -77,22 +76,22 @@ pub enum Reason<'a> {
     /// A label's or annotation's key.
     LabelKey(&'static str, NameFault),
     LabelValue(NameFault),
-    /// Annotations of too many bytes.
+    /// The total size of the annotations exceeds the limit.
     AnnotationsTooLong(usize),
     /// A taint key that Gardener sets itself.
     ReservedTaint,
-    /// A Kubernetes version that cannot be read, so that it cannot be compared with this one.
+    /// Two Kubernetes versions cannot be compared because one does not parse.
     UnreadableVersion,
-    /// A pool's Kubernetes version above that of the control plane, or too far below.
+    /// A pool's Kubernetes version is newer than the control plane, or too old for it.
     Skew {
         control_plane: &'a str,
         at: Span,
-        /// Whether the pool is above it.
+        /// Whether the pool is newer.
         above: bool,
     },
     /// A volume's size is not `<number>Gi`.
     VolumeSize,
-    /// `kubeletDataVolumeName` names none of the data volumes.
+    /// `kubeletDataVolumeName` is not one of these data volumes.
     UnknownDataVolume(Vec<&'a str>),
     /// A CA bundle without a certificate.
     CaBundle(CertificateFault),
@@ -101,12 +100,12 @@ pub enum Reason<'a> {
         name: &'static str,
         range: Range,
     },
-    /// A setting for in-place updates on a pool that has none.
+    /// An in-place setting on a pool with rolling updates.
     NeedsInPlace(&'static str),
     Sysctl(SysctlFault),
     /// No pool may run system components.
     NoSystemComponents,
-    /// No pool of a set of zones can have a node in each of its zones.
+    /// None of the pools that share a set of zones is large enough for one node per zone.
     TooFewNodes {
         /// How many zones the last pool of the group lists.
         zones: usize,
@@ -115,29 +114,29 @@ pub enum Reason<'a> {
     },
 
     // Updates.
-    /// A field that may not change.
+    /// An immutable field changed.
     Immutable {
         name: &'static str,
         old: String,
         why: ImmutableWhy,
-        /// Where it stands in the stored object.
+        /// The location of the old value.
         old_at: Span,
     },
-    /// Workers come or go: from some to none, or back.
+    /// The Shoot switches to or from workerless.
     WorkersComeOrGo {
         /// Whether the new object has workers.
         now: bool,
         /// The mutator fails before static validation.
         mutator: bool,
     },
-    /// A Kubernetes version goes down, or up by more than one minor.
+    /// A Kubernetes version is downgraded, or skips a minor version.
     KubernetesStep {
         old: &'a str,
         down: bool,
-        /// The pool follows the control plane.
+        /// The pool inherits the version of the control plane.
         follows: bool,
     },
-    /// The image version of an in-place pool goes down.
+    /// The image of an in-place pool is downgraded.
     ImageStep {
         old: &'a str,
     },
@@ -147,48 +146,49 @@ pub enum Reason<'a> {
     },
 
     // Admission.
-    /// Another profile that the Shoot may not move to.
+    /// The Shoot cannot switch to the new profile.
     Move(MoveFault<'a>),
-    /// A Kubernetes version that the profile does not have, or not any more.
+    /// A Kubernetes version is unknown or inactive.
     KubernetesVersion {
-        /// Its state in the profile and its place there; none where the profile lacks it.
+        /// Its classification and location, if the profile lists it.
         state: Option<(Current<'a>, Span)>,
-        /// The versions that would do.
+        /// The acceptable versions.
         supported: Vec<&'a str>,
-        /// The ones of these that are in preview.
+        /// The acceptable versions that are classified as preview.
         preview: Vec<&'a str>,
-        /// Any version of the profile would do.
+        /// Whether inactive versions are acceptable too.
         any: bool,
     },
-    /// The Kubernetes version of the control plane cannot be read.
+    /// The Kubernetes version of the control plane does not parse.
     UnreadableControlPlane,
-    /// The profile lacks the region; with access restrictions the server reports that twice.
+    /// The region is not in the profile.
     UnknownRegion(Vec<&'a str>),
-    /// The region, which is looked up for access restrictions, is unknown.
+    /// Access restrictions cannot be checked because the region is unknown. This is reported in
+    /// addition to `UnknownRegion`.
     RestrictionsWithoutRegion,
     /// The region does not have the access restriction.
     UnknownRestriction(Vec<&'a str>),
-    /// Control plane zones may not be chosen.
+    /// The profile does not allow pinning control plane zones.
     ZonePinning(Span),
-    /// Another provider than the profile's.
+    /// The provider type differs from that of the profile.
     ProviderType {
         profile: &'a str,
         at: Span,
     },
-    /// A `providerConfig` of the internal version.
+    /// A `providerConfig` uses the internal API version.
     InternalConfig,
-    /// More nodes at least than the profile allows at most.
+    /// The pools' minimum sizes add up to more than `maxNodesTotal`.
     NodeLimit {
         /// The sum of the minimums.
         minimum: i64,
         limit: i64,
-        /// Its bytes in the profile.
+        /// The location of the limit in the profile.
         at: Span,
     },
     /// The profile lacks the machine type.
     UnknownMachineType(Vec<&'a str>),
-    /// The profile does not have the machine type of a pool that stays as it is any more, and
-    /// compares capabilities: the server fails.
+    /// The machine type of an unchanged pool was removed from a profile with capabilities, which
+    /// causes an internal error.
     LostMachineType,
     /// The machine type cannot be used by the pool.
     UnfitMachineType(Vec<MachineTypeCause<'a>>),
@@ -197,36 +197,36 @@ pub enum Reason<'a> {
         image: &'a str,
         /// Whether the profile has the image.
         known: bool,
-        /// The versions of it that would do.
+        /// The usable versions of the image.
         supported: Vec<&'a str>,
     },
     /// The image version cannot be used by the pool.
     UnfitImage {
-        /// The version, by its position in the matcher.
+        /// The index of the image version in the matcher.
         version: usize,
         causes: Vec<ImageCause<'a>>,
     },
-    /// The capabilities of machine type and image version do not fit.
+    /// The capabilities of the machine type and the image version are incompatible.
     IncompatibleImage {
-        /// The machine type, by its position in the matcher.
+        /// The index of the machine type in the matcher.
         machine: usize,
-        /// The version, by its position in the matcher.
+        /// The index of the image version in the matcher.
         version: usize,
     },
     /// The image version does not have the container runtime interface.
     UnsupportedCri {
-        /// The version, by its position in the matcher.
+        /// The index of the image version in the matcher.
         version: usize,
     },
     /// The image version does not have the container runtime.
     UnsupportedRuntime {
-        /// The version, by its position in the matcher.
+        /// The index of the image version in the matcher.
         version: usize,
         cri: &'a str,
     },
     /// The Kubernetes version does not meet the image's constraint.
     KubeletConstraint {
-        /// The version, by its position in the matcher.
+        /// The index of the image version in the matcher.
         version: usize,
         kubelet: &'a str,
         at: Span,
@@ -235,17 +235,17 @@ pub enum Reason<'a> {
     UnknownVolumeType(Vec<&'a str>),
     /// The volume type cannot be used by the pool.
     UnfitVolumeType {
-        /// The place of `usable: false`.
+        /// The location of `usable: false`.
         unusable: Option<Span>,
-        /// The zones that lack it, with the place that lists it as unavailable.
+        /// The zones in which it is unavailable, with their locations in the profile.
         zones: Vec<(&'a str, Span)>,
     },
-    /// The volume is smaller than it may be.
+    /// The volume is below the minimum size.
     VolumeTooSmall {
         least: String,
-        /// Its bytes in the profile.
+        /// The location of the limit in the profile.
         at: Span,
-        /// Whether it is the machine type that asks for it.
+        /// Whether the minimum comes from the machine type rather than the volume type.
         by_machine_type: bool,
     },
     /// The kubelet reserves the whole machine.
@@ -253,9 +253,9 @@ pub enum Reason<'a> {
         /// `cpu` or `memory`.
         what: &'static str,
         reserved: Option<String>,
-        /// The amount that the machine type has.
+        /// The capacity of the machine type.
         machine: String,
-        /// The bytes of that in the profile.
+        /// The location of the limit in the profile.
         at: Span,
     },
     /// The region does not have the zone.
@@ -267,22 +267,22 @@ pub enum Reason<'a> {
     RepeatedZone(Span),
 
     // The provider.
-    /// A pool gets no artifact.
+    /// The provider has no image reference for a pool.
     NoArtifact {
         why: NoArtifact,
-        /// Whether a webhook refuses the Shoot for it; if not, the server admits it.
+        /// Whether the provider's webhook rejects the Shoot for this.
         refused: bool,
     },
-    /// The webhook of the extension refuses something else.
+    /// The provider's webhook rejects a value because of the profile's constraints.
     Webhook(shoots::What<'a>),
 }
 
-/// Why a reference to a profile cannot be followed.
+/// Why a profile reference is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReferenceFault {
     /// Both `cloudProfile` and `cloudProfileName`, on create.
     Both,
-    /// The kind is not one of a profile.
+    /// The kind is neither CloudProfile nor NamespacedCloudProfile.
     Kind,
     NoName,
 }
@@ -303,7 +303,7 @@ pub enum Missing {
     /// `machine.image.version`
     ImageVersion,
     VolumeName,
-    /// A root volume, where there are data volumes.
+    /// The root volume of a pool with data volumes.
     Volume,
     /// The effect of a taint.
     TaintEffect,
@@ -338,10 +338,10 @@ pub enum Word {
     Cri,
 }
 
-/// The fault of `maxSurge` or `maxUnavailable`.
+/// Why `maxSurge` or `maxUnavailable` is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BudgetFault {
-    /// Neither an integer that is not negative nor a percentage.
+    /// Neither a non-negative integer nor a percentage.
     Malformed,
     /// More than 100%.
     TooMuch,
@@ -350,23 +350,23 @@ pub enum BudgetFault {
     BothZero,
 }
 
-/// The range of a number.
+/// The allowed range of a number.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Range {
     NotNegative,
     /// At least -1.
     Priority,
-    /// A number between 0 and 1, both included.
+    /// Between 0 and 1, inclusive.
     Share,
-    /// At most this: the maximum of the pool, or one less.
+    /// Limited by the pool's `maximum`.
     AtMost {
         most: i64,
-        /// The pool may run system components, so one machine must stay.
+        /// Whether one machine is set aside for system components.
         less_one: bool,
     },
 }
 
-/// The fault of a sysctl.
+/// Why a sysctl key is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SysctlFault {
     Malformed,
@@ -376,28 +376,27 @@ pub enum SysctlFault {
     PartTooLong,
 }
 
-/// Why a field may not change.
+/// Why a field is immutable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImmutableWhy {
-    /// Nothing of this kind may ever change.
+    /// The field can never change.
     Always,
-    /// A pool keeps to rolling or to in-place updates.
+    /// A pool cannot switch between rolling and in-place updates.
     Strategy,
-    /// Updates in place keep the nodes, so their parts stay.
+    /// The change would require new nodes, but the pool is updated in place.
     InPlace,
 }
 
-/// Why a Shoot may not move to another profile.
+/// Why a Shoot cannot switch profiles.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MoveFault<'a> {
-    /// The two are not of one family.
+    /// The profiles are not based on the same CloudProfile.
     Family {
         /// The kind of the old profile.
         kind: &'a str,
         old: &'a str,
     },
-    /// The old one is a NamespacedCloudProfile that is not among the files, so its family is
-    /// unknown.
+    /// The old NamespacedCloudProfile is not in the input, so its parent is unknown.
     UnknownFamily { old: &'a str },
     /// The new profile lacks an image version that a pool has.
     Image {
@@ -414,23 +413,23 @@ pub enum MoveFault<'a> {
     VolumeType { pool: &'a str, volume_type: &'a str },
 }
 
-/// Why a pool cannot have a machine type.
+/// Why a pool cannot use a machine type.
 #[derive(Clone, Debug)]
 pub enum MachineTypeCause<'a> {
-    /// Its architecture is another, or cannot be determined.
+    /// Its architecture differs from the pool's, or cannot be determined.
     Architecture {
         pool: &'a str,
         machine_type: Option<&'a str>,
-        /// Where the machine type says so.
+        /// The location of the machine type's architecture.
         at: Span,
     },
-    /// It is not usable, by the field at this place.
+    /// It has `usable: false` at this location.
     Unusable(Span),
-    /// Zones lack it, by the fields at these places.
+    /// The zones in which it is unavailable, with their locations in the profile.
     Zones(Vec<(&'a str, Span)>),
 }
 
-/// Why a pool cannot have an image version.
+/// Why a pool cannot use an image version.
 #[derive(Clone, Debug)]
 pub enum ImageCause<'a> {
     Inactive(Current<'a>),
@@ -440,11 +439,11 @@ pub enum ImageCause<'a> {
     },
     /// It does not support in-place updates.
     InPlace,
-    /// Nodes of this version cannot be updated to it in place.
+    /// The current version does not meet `minVersionForUpdate`.
     MinVersion {
-        /// The version that the pool has.
+        /// The pool's current version.
         current: Option<&'a str>,
-        /// The least version that can be updated.
+        /// The value of `minVersionForUpdate`.
         least: Option<&'a str>,
     },
 }
@@ -452,10 +451,9 @@ pub enum ImageCause<'a> {
 #[derive(Debug, Default)]
 pub(super) struct Faults<'a> {
     pub(super) list: Vec<Fault<'a>>,
-    /// The faults that the server does not report yet, because it ends a part of its judgement
-    /// before.
+    /// Errors that the API server does not reach because it returns early.
     pub(super) later: Vec<Fault<'a>>,
-    /// The pool that is being judged, by position.
+    /// The index of the pool being validated.
     pub(super) worker: Option<usize>,
 }
 
@@ -478,7 +476,7 @@ impl<'a> Faults<'a> {
         });
     }
 
-    /// Judges what stands after a point that ends the server's judgement.
+    /// Runs checks that the API server does not reach, and defers their errors.
     pub(super) fn behind(&mut self, judge: impl FnOnce(&mut Self)) {
         let mut behind = Self {
             worker: self.worker,
@@ -488,14 +486,14 @@ impl<'a> Faults<'a> {
         self.later.append(&mut behind.list);
     }
 
-    /// Everything, in the order in which the server would come to it.
+    /// All errors, with the deferred ones last.
     pub(super) fn into_all(self) -> Vec<Fault<'a>> {
         let mut all = self.list;
         all.extend(self.later);
         all
     }
 
-    /// About something that the server admits.
+    /// Records a problem that the API server accepts.
     pub(super) fn warn(&mut self, path: &Path<'_>, value: Spanned<&'a str>, reason: Reason<'a>) {
         let Spanned { value, span } = value;
         self.list.push(Fault {
@@ -508,12 +506,12 @@ impl<'a> Faults<'a> {
         });
     }
 
-    /// About something that has no text of its own.
+    /// Records an error without a value.
     pub(super) fn at(&mut self, error: ErrorType, path: &Path<'_>, span: Span, reason: Reason<'a>) {
         self.add(error, path, Spanned::new("", span), reason);
     }
 
-    /// A refusal without a field path; the path is where a person should look.
+    /// Records a rejection that has no field error. `path` tells the user where to look.
     pub(super) fn refuse(&mut self, path: &Path<'_>, span: Span, reason: Reason<'a>) {
         self.list.push(Fault {
             path: path.into(),
@@ -526,17 +524,17 @@ impl<'a> Faults<'a> {
     }
 }
 
-/// The reason why the profile does not judge the worker pools.
+/// Why the worker pools were not validated against the profile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unjudged {
     /// The profile is not known.
     Profile,
-    /// The mutator refuses the Shoot.
+    /// The mutator rejects the Shoot.
     Mutator,
-    /// The Shoot may not move to the profile.
+    /// The Shoot cannot switch to the profile.
     Move,
-    /// The profile is of another provider type.
+    /// The profile has a different provider type.
     ProviderType,
-    /// The version of the control plane is none.
+    /// The control plane version is invalid.
     KubernetesVersion,
 }

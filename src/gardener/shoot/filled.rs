@@ -1,4 +1,4 @@
-//! The values that the server fills in for a Shoot, each with its rule.
+//! Lists the defaulted values of a Shoot, and how each was chosen.
 
 use crate::base::model::cursor::IntOrString;
 use crate::base::model::lifecycle::Classification;
@@ -6,10 +6,10 @@ use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::yaml::Step;
 use crate::gardener::shoot::offer::Offer;
 
-/// A value that the server fills in.
+/// A defaulted value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Filled<'a> {
-    /// The worker pool, by position; none for the Shoot as a whole.
+    /// The index of the worker pool, or `None` for a cluster-wide field.
     pub worker: Option<usize>,
     /// The field, from the root of the object.
     pub path: Vec<Step>,
@@ -24,28 +24,28 @@ pub enum FilledValue<'a> {
     Int(i64),
 }
 
-/// By which rule a value was chosen (`docs/gardener/shoot.md#defaulting-by-the-server` and
+/// How a default was chosen (`docs/gardener/shoot.md#defaulting-by-the-server`,
 /// `docs/gardener/shoot.md#defaulting-by-the-mutator`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FillRule {
-    /// It is always this one.
+    /// A constant.
     Fixed,
-    /// The highest supported Kubernetes version that begins as it is written.
+    /// The highest supported Kubernetes version with the given prefix.
     HighestSupported,
     /// The architecture of the machine type.
     OfMachineType,
-    /// The machine type names no architecture.
+    /// The fallback for a machine type without an architecture.
     DefaultArchitecture,
-    /// The first image of the profile with a version that fits.
+    /// The first image in the profile that has a compatible version.
     FirstImage,
-    /// The highest version of the image that fits and begins as it is written.
+    /// The highest compatible image version with the given prefix.
     HighestVersion {
-        /// Nothing better fits than a deprecated one.
+        /// Whether a deprecated version was chosen for lack of an alternative.
         only_deprecated: bool,
     },
 }
 
-/// Everything that the server has filled in. `written`: the Shoot before; `stored`: after.
+/// Lists the differences between a Shoot as `written` and as `stored`.
 #[must_use]
 pub fn filled<'a>(written: &Shoot<'a>, stored: &Shoot<'a>, offer: &Offer<'a>) -> Vec<Filled<'a>> {
     let mut all = Vec::new();

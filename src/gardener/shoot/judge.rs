@@ -1,5 +1,5 @@
-//! The stages of the server, in their order: defaulting, the mutator, storing of the reference,
-//! static validation, admission.
+//! Runs the API server's stages in order: defaulting, mutation, preparation of the profile
+//! reference, static validation and admission.
 
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::shoot::Shoot;
@@ -10,27 +10,26 @@ use crate::gardener::shoot::request::{Known, Request, Stored};
 use crate::gardener::shoot::statics;
 use crate::gardener::shoot::{default, moved, mutate, reference};
 
-/// A Shoot as the server stores it, with the faults that the server reports.
+/// A defaulted Shoot and its errors, by stage.
 #[derive(Debug)]
 pub struct Judged<'a> {
     /// The object after defaulting.
     pub shoot: Shoot<'a>,
-    /// The stored object after its own.
+    /// The old Shoot, after defaulting.
     pub old: Option<Stored<'a>>,
-    /// The faults of the mutator; if there is one, nothing else judges the Shoot.
+    /// Errors of the mutator. Any of them ends the request.
     pub mutation: Vec<Fault<'a>>,
     pub statics: Vec<Fault<'a>>,
-    /// The faults of admission, which the server reports only if static validation finds none.
+    /// Admission errors. The API server reports them only if static validation passes.
     pub admission: Vec<Fault<'a>>,
-    /// The faults that the server would report once those that end its stages early are gone, as
-    /// far as that is known.
+    /// Errors that the API server would report once the earlier ones are fixed.
     pub afterwards: Vec<Fault<'a>>,
-    /// The fault that ends judging before admission reaches the worker pools.
+    /// Why admission stopped before the worker pools, if it did.
     pub unjudged: Option<Unjudged>,
 }
 
 impl<'a> Judged<'a> {
-    /// Judges what the mutator has refused as far as it was filled in.
+    /// Validates a partly defaulted Shoot that the mutator has rejected.
     fn go_on(&mut self, offer: &Offer<'a>, old: Option<&Stored<'a>>, request: Request<'_, 'a>) {
         let mut shoot = self.shoot.clone();
         reference::store(&mut shoot, old.map(|old| &old.shoot));
@@ -67,7 +66,7 @@ impl<'a> Judged<'a> {
         self.keep_new(faults.into_all());
     }
 
-    /// Keeps of what the server would say later what does not follow from what it says before.
+    /// Adds deferred errors, except those that merely follow from an earlier error.
     fn keep_new(&mut self, later: Vec<Fault<'a>>) {
         let unreadable = self
             .mutation
@@ -75,7 +74,7 @@ impl<'a> Judged<'a> {
             .chain(&self.admission)
             .any(is_of_control_plane);
         for fault in later {
-            let of_version = matches!(
+            let is_about_version = matches!(
                 fault.reason,
                 Reason::Skew { .. }
                     | Reason::UnreadableVersion
@@ -83,21 +82,21 @@ impl<'a> Judged<'a> {
                     | Reason::KubernetesStep { .. }
             );
             let known = self.faults().any(|other| follows(&fault, other));
-            if !(of_version && unreadable || known) {
+            if !(is_about_version && unreadable || known) {
                 self.afterwards.push(fault);
             }
         }
     }
 
-    /// Whether the profile has the region, so that artifacts can be looked up in it.
+    /// Whether the region is in the profile, which image lookups require.
     #[must_use]
     pub fn knows_region(&self) -> bool {
         let is_unknown = |fault: &Fault<'_>| matches!(fault.reason, Reason::UnknownRegion(_));
         !self.shoot.region.is_empty() && !self.faults().any(is_unknown)
     }
 
-    /// Keeps the faults that a profile decides of which cpcap could not read everything. `is_read`:
-    /// whether it could read these paths.
+    /// Keeps only the errors that depend on readable parts of the profile. `is_read` tests a list
+    /// of profile paths.
     pub fn keep_parts(&mut self, is_read: impl Fn(&[&'static str]) -> bool) {
         self.statics.clear();
         for faults in [
@@ -121,7 +120,7 @@ impl<'a> Judged<'a> {
     }
 }
 
-/// Judges a Shoot as it was written.
+/// Defaults a Shoot and validates its profile reference, versions and worker pools.
 #[must_use]
 pub fn judge<'a>(written: &Shoot<'a>, request: Request<'_, 'a>) -> Judged<'a> {
     let mut shoot = written.clone();
@@ -136,7 +135,7 @@ pub fn judge<'a>(written: &Shoot<'a>, request: Request<'_, 'a>) -> Judged<'a> {
     {
         lose_workers(&shoot, &mut mutation);
     }
-    // Only from here on anything is filled in.
+    // The mutator applies no defaults after the errors above.
     let offer = if let (Known::Offer(offer), true) = (request.profile, mutation.list.is_empty()) {
         Some(offer)
     } else {
@@ -197,33 +196,33 @@ pub fn judge<'a>(written: &Shoot<'a>, request: Request<'_, 'a>) -> Judged<'a> {
     judged
 }
 
-/// Judges what comes after that which ends admission. By a profile that has none of its machine
-/// types, a Shoot is not judged: it is another's.
+/// Continues past the point where admission stops. A profile with none of the Shoot's machine types
+/// is probably the wrong one, so it is not used.
 fn beyond<'a>(
     shoot: &Shoot<'a>,
     context: admission::Context<'_, 'a>,
     why: Unjudged,
     faults: &mut Faults<'a>,
 ) {
-    let fits = || {
+    let is_plausible_profile = || {
         shoot
             .workers
             .iter()
             .any(|worker| context.offer.machine(*worker.machine_type).is_some())
     };
     match why {
-        Unjudged::Move if fits() => {
+        Unjudged::Move if is_plausible_profile() => {
             if let Err(why) = admission::validate(shoot, context, faults) {
                 beyond(shoot, context, why, faults);
             }
         }
-        Unjudged::ProviderType if fits() => admission::pools(shoot, context, faults),
+        Unjudged::ProviderType if is_plausible_profile() => admission::pools(shoot, context, faults),
         Unjudged::KubernetesVersion => admission::pools(shoot, context, faults),
         Unjudged::Move | Unjudged::ProviderType | Unjudged::Mutator | Unjudged::Profile => {}
     }
 }
 
-/// Whether the version of the control plane is what is refused.
+/// Whether an error is about the control plane version.
 fn is_of_control_plane(fault: &Fault<'_>) -> bool {
     matches!(
         fault.reason,
@@ -231,19 +230,18 @@ fn is_of_control_plane(fault: &Fault<'_>) -> bool {
     ) && fault.worker.is_none()
 }
 
-/// Whether a fault says the same as another, or only follows from it.
+/// Whether `fault` repeats `other` or is caused by it.
 fn follows(fault: &Fault<'_>, other: &Fault<'_>) -> bool {
     let below = |path: &FieldPath| fault.path.below(path).is_some();
     match other.reason {
-        // The pool keeps what was written: an image without a version, or with one that was only
-        // begun.
+        // Defaulting failed, so the image version is still missing or partial.
         Reason::NoImage(_) => below(&other.path.clone().field("machine").field("image")),
         Reason::NoKubernetesVersion { .. } | Reason::UnreadableControlPlane => below(&other.path),
         _ => fault.path == other.path && fault.error == other.error,
     }
 }
 
-/// A Shoot as the server stores it, without judging it.
+/// Defaults a Shoot without validating it.
 #[must_use]
 pub fn stored<'a>(written: &Shoot<'a>, profile: Known<'_, 'a>) -> Stored<'a> {
     let mut shoot = written.clone();
@@ -258,8 +256,8 @@ pub fn stored<'a>(written: &Shoot<'a>, profile: Known<'_, 'a>) -> Stored<'a> {
     Stored::new(shoot, admitted)
 }
 
-/// The mutator cannot cope with a Shoot that loses its workers, unless SSH access is set. Without a
-/// reference to a profile it does nothing.
+/// The mutator crashes when all workers are removed, unless `sshAccess` is set. It does not run at
+/// all without a profile reference.
 fn lose_workers<'a>(shoot: &Shoot<'a>, faults: &mut Faults<'a>) {
     if !shoot.provider.has_ssh_access && shoot.profile().is_some() {
         let spec = Path::new("spec");

@@ -1,6 +1,5 @@
-//! A Shoot as the server stores it, and the server's faults: defaulting, the mutator, static
-//! validation, admission against its profile, and updates (`docs/gardener/shoot.md`). Pure
-//! functions that return values and typed reasons; nothing here finds profiles or prints.
+//! Models how the API server defaults, validates and admits a Shoot (`docs/gardener/shoot.md`). The
+//! caller supplies the profile. [`validation`] covers the fields that do not depend on it.
 
 mod admission;
 mod artifact;

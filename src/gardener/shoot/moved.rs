@@ -1,4 +1,4 @@
-//! Moving a Shoot to another profile (`docs/gardener/changes.md#a-shoot-that-moves`).
+//! Validates a switch to a different profile (`docs/gardener/changes.md#a-shoot-that-moves`).
 
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::Path;
@@ -6,18 +6,18 @@ use crate::base::model::shoot::{ProfileReference, Shoot};
 use crate::gardener::shoot::fault::{Faults, MoveFault, Reason};
 use crate::gardener::shoot::request::Known;
 
-/// The CloudProfile of a reference's family.
+/// The CloudProfile that a reference resolves to, directly or as a parent.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Family<'a> {
-    /// The reference means no profile.
+    /// The reference is invalid.
     None,
     Of(&'a str),
-    /// The reference means a NamespacedCloudProfile that is not among the files.
+    /// The NamespacedCloudProfile is not in the input.
     Unknown,
 }
 
-/// The first reason that refuses the move; admission stops there. Names identify families, so most
-/// moves need no files of the profiles.
+/// Reports the first error, at which admission stops. CloudProfiles are compared by name, so their
+/// manifests are often not needed.
 pub(super) fn check<'a>(
     (shoot, new): (&Shoot<'a>, Known<'_, 'a>),
     (old, old_profile): (&Shoot<'a>, Known<'_, 'a>),
@@ -35,7 +35,7 @@ pub(super) fn check<'a>(
     let path = spec.field("cloudProfile");
     let mut refuse = |fault| faults.refuse(&path, reference.name.span, Reason::Move(fault));
     match (family(&old_reference, old_profile), family(&reference, new)) {
-        // Other rules say that the new profile is not at hand.
+        // A missing profile is reported by other rules.
         (_, Family::Unknown) => return,
         (Family::Unknown, _) if !matches!(new, Known::Offer(_)) => return,
         (Family::Unknown, _) => {

@@ -1,5 +1,4 @@
-//! The values that the mutator fills in from the profile
-//! (`docs/gardener/shoot.md#defaulting-by-the-mutator`).
+//! Defaults that come from the profile (`docs/gardener/shoot.md#defaulting-by-the-mutator`).
 
 use crate::base::finding::ErrorType::Invalid;
 use crate::base::model::cursor::Spanned;
@@ -13,11 +12,11 @@ use crate::gardener::shoot::fault::{Fault, Faults, Reason};
 use crate::gardener::shoot::offer::Offer;
 use crate::gardener::shoot::request::Stored;
 
-/// The architecture of a pool whose machine type has none that can be determined.
+/// Used when the machine type's architecture cannot be determined.
 const DEFAULT_ARCHITECTURE: &str = "amd64";
 
-/// Fills in versions, architectures and images. Any fault refuses the Shoot; what could be filled
-/// in is. Gives back the faults that the server has not come to.
+/// Defaults versions, architectures and images as far as possible. Returns the errors that the API
+/// server does not reach.
 pub(super) fn mutate<'a>(
     shoot: &mut Shoot<'a>,
     old: Option<&Stored<'a>>,
@@ -50,8 +49,7 @@ pub(super) fn mutate<'a>(
     later
 }
 
-/// The server reports only the first version of a pool that it cannot complete, beside that of the
-/// control plane.
+/// Completes Kubernetes versions. The API server reports only the first pool that fails.
 fn kubernetes<'a>(
     shoot: &mut Shoot<'a>,
     offer: &Offer<'a>,
@@ -67,7 +65,7 @@ fn kubernetes<'a>(
     );
     let provider = spec.field("provider");
     let list = provider.field("workers");
-    let mut of_pools = Faults::default();
+    let mut pool_errors = Faults::default();
     for (index, worker) in shoot.workers.value.iter_mut().enumerate() {
         let Some(kubernetes) = worker.kubernetes.as_mut() else {
             continue;
@@ -79,15 +77,15 @@ fn kubernetes<'a>(
         else {
             continue;
         };
-        of_pools.worker = Some(index);
+        pool_errors.worker = Some(index);
         let path = list.index(index);
         let path = path.field("kubernetes");
-        complete_in_place(&mut version, offer, &path.field("version"), &mut of_pools);
+        complete_in_place(&mut version, offer, &path.field("version"), &mut pool_errors);
         kubernetes.version.value = Some(*version);
     }
-    let mut of_pools = of_pools.list.into_iter();
-    faults.list.extend(of_pools.next());
-    of_pools.collect()
+    let mut pool_errors = pool_errors.list.into_iter();
+    faults.list.extend(pool_errors.next());
+    pool_errors.collect()
 }
 
 fn complete_in_place<'a>(
@@ -102,7 +100,7 @@ fn complete_in_place<'a>(
     }
 }
 
-/// The version itself, or the highest supported one that begins so.
+/// Resolves a version prefix to the highest supported version. A full version is kept.
 fn complete<'a>(written: &'a str, offer: &Offer<'a>) -> Result<&'a str, Reason<'a>> {
     if written.split('.').count() == 3 {
         return Ok(written);
@@ -156,7 +154,7 @@ fn image<'a>(
     choose(worker, demand, offer, path, faults);
 }
 
-/// Moves the spans of a stored value to the pool, since the new object has no bytes for it.
+/// Points a retained image at the pool, because the new manifest does not contain it.
 fn moved_to(stored: WorkerImage<'_>, at: crate::base::source::Span) -> WorkerImage<'_> {
     WorkerImage {
         at,

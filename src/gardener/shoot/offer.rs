@@ -1,5 +1,4 @@
-//! The offer of a profile to Shoots at a time: an index of everything that they can name, computed
-//! once for all.
+//! Indexes the entries of a profile once, for all Shoots that use it.
 
 use std::collections::BTreeMap;
 
@@ -13,12 +12,11 @@ use crate::base::source::Span;
 use crate::gardener::capability::Demand;
 use crate::gardener::matching::{Machine, Matcher, Verdict, Version};
 
-/// A profile, as the server uses it, prepared for judging Shoots. Of several things with one name
-/// the first counts.
+/// Lookup tables for an effective profile at a given time. The first of duplicate names wins.
 #[derive(Debug)]
 pub struct Offer<'a> {
     pub matcher: &'a Matcher<'a, 'a>,
-    /// The kind and the names of the profile.
+    /// The kind and name of the profile.
     pub identity: Identity<'a>,
     pub now: Time,
     machines: BTreeMap<&'a str, usize>,
@@ -27,18 +25,18 @@ pub struct Offer<'a> {
     volume_types: BTreeMap<&'a str, usize>,
     regions: BTreeMap<&'a str, usize>,
     kubernetes: BTreeMap<&'a str, usize>,
-    /// The constraints of the image versions that have one: none where it does not parse.
+    /// Kubelet constraints by image version index. `None` if the constraint does not parse.
     constraints: BTreeMap<usize, Option<Constraint>>,
     /// The Kubernetes versions that are active.
     active: Vec<&'a ExpirableVersion<'a>>,
 }
 
-/// The profile that a reference means.
+/// Identifies a profile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Identity<'a> {
     pub kind: ObjectKind,
     pub name: &'a str,
-    /// The CloudProfile of its family: itself, or its parent.
+    /// The name of the CloudProfile, or of the parent of a NamespacedCloudProfile.
     pub family: &'a str,
 }
 
@@ -80,11 +78,11 @@ impl<'a> Offer<'a> {
                 .filter(|version| version.classification_at(now).is_active())
                 .collect(),
         };
-        for (at, version) in versions.iter().enumerate() {
+        for (index, version) in versions.iter().enumerate() {
             if let Some(constraint) = version.version.kubelet_version_constraint.value {
                 offer
                     .constraints
-                    .insert(at, Constraint::parse(constraint).ok());
+                    .insert(index, Constraint::parse(constraint).ok());
             }
         }
         offer
@@ -95,35 +93,35 @@ impl<'a> Offer<'a> {
         self.matcher.profile()
     }
 
-    /// The machine type of that name, by position.
+    /// Returns the index of a machine type.
     #[must_use]
     pub fn machine(&self, name: &str) -> Option<usize> {
         self.machines.get(name).copied()
     }
 
     #[must_use]
-    pub fn machine_at(&self, at: usize) -> &'a Machine<'a, 'a> {
-        &self.matcher.machines()[at]
+    pub fn machine_at(&self, index: usize) -> &'a Machine<'a, 'a> {
+        &self.matcher.machines()[index]
     }
 
-    /// The image of that name, by position.
+    /// Returns the index of an image.
     #[must_use]
     pub fn image(&self, name: &str) -> Option<usize> {
         self.images.get(name).copied()
     }
 
-    /// The image version that reads exactly so, by position in the matcher.
+    /// Returns the matcher's index of an image version, by exact string match.
     #[must_use]
     pub fn version(&self, image: &str, version: &str) -> Option<usize> {
         self.versions.get(&(image, version)).copied()
     }
 
     #[must_use]
-    pub fn version_at(&self, at: usize) -> &'a Version<'a, 'a> {
-        &self.matcher.versions()[at]
+    pub fn version_at(&self, index: usize) -> &'a Version<'a, 'a> {
+        &self.matcher.versions()[index]
     }
 
-    /// The versions of the image of that name, by position in the matcher.
+    /// Returns the matcher's indexes of all versions of an image.
     pub fn versions_of(&self, image: &str) -> impl Iterator<Item = usize> {
         let range = self
             .image(image)
@@ -131,28 +129,28 @@ impl<'a> Offer<'a> {
         range.into_iter()
     }
 
-    /// The volume type of that name.
+    /// Looks up a volume type.
     #[must_use]
     pub fn volume_type(&self, name: &str) -> Option<&'a VolumeType<'a>> {
         self.volume_types
             .get(name)
-            .map(|at| &self.profile().volume_types[*at])
+            .map(|index| &self.profile().volume_types[*index])
     }
 
-    /// The region of that name.
+    /// Looks up a region.
     #[must_use]
     pub fn region(&self, name: &str) -> Option<&'a Region<'a>> {
         self.regions
             .get(name)
-            .map(|at| &self.profile().regions[*at])
+            .map(|index| &self.profile().regions[*index])
     }
 
-    /// The Kubernetes version that reads exactly so.
+    /// Looks up a Kubernetes version by exact string match.
     #[must_use]
     pub fn kubernetes(&self, version: &str) -> Option<&'a ExpirableVersion<'a>> {
         self.kubernetes
             .get(version)
-            .map(|at| &self.profile().kubernetes_versions[*at])
+            .map(|index| &self.profile().kubernetes_versions[*index])
     }
 
     /// The active Kubernetes versions, in the order of the profile.
@@ -166,53 +164,53 @@ impl<'a> Offer<'a> {
         !self.constraints.is_empty()
     }
 
-    /// The constraint of an image version: none where it has none, and an inner none where that
-    /// does not parse.
+    /// The kubelet constraint of an image version. `Some(None)` if it does not parse.
     #[must_use]
     pub fn constraint(&self, version: usize) -> Option<Option<&Constraint>> {
         self.constraints.get(&version).map(Option::as_ref)
     }
 
-    /// The versions of an image that a pool of a stored Shoot could have now, the newest first.
+    /// The versions of an image that a defaulted pool could use now, newest first.
     #[must_use]
     pub fn fitting(&self, shoot: &Shoot<'_>, worker: &Worker<'_>, image: usize) -> Vec<&'a str> {
         let machine = self
             .machine(*worker.machine_type)
-            .map(|at| self.machine_at(at));
+            .map(|index| self.machine_at(index));
         let demand = Demand::of(worker, *shoot.provider.provider_type);
         let kubelet = worker
             .kubernetes_version()
             .unwrap_or(shoot.kubernetes_version);
         let kubelet = version::Version::parse(kubelet.value);
-        let mut fit: Vec<(Option<version::Version<'a>>, &'a str)> = Vec::new();
-        for at in self.matcher.range_of(image) {
-            let of = self.version_at(at);
+        let mut usable: Vec<(Option<version::Version<'a>>, &'a str)> = Vec::new();
+        for index in self.matcher.range_of(image) {
+            let candidate = self.version_at(index);
             let architecture = worker
                 .architecture
-                .is_some_and(|name| of.architectures.contains(&name));
-            let fits = machine.is_none_or(|machine| {
-                self.matcher.verdict_for(machine, of, demand) == Verdict::Fits
+                .is_some_and(|name| candidate.architectures.contains(&name));
+            let is_compatible = machine.is_none_or(|machine| {
+                self.matcher.verdict_for(machine, candidate, demand) == Verdict::Fits
             });
-            let updates = of.version.in_place_updates.as_ref();
+            let updates = candidate.version.in_place_updates.as_ref();
             let in_place = !worker.is_in_place()
                 || updates.is_some_and(|updates| *updates.supported == Some(true));
-            let constraint = self.constraint(at).flatten();
+            let constraint = self.constraint(index).flatten();
             let kubelet = constraint.is_none_or(|constraint| {
                 kubelet
                     .as_ref()
                     .is_none_or(|kubelet| constraint.check(kubelet))
             });
-            let is_active = self.matcher.current(at, self.now).is_active();
-            if architecture && fits && in_place && kubelet && is_active {
-                let name = *of.version.version();
-                fit.push((version::Version::parse(name), name));
+            let is_active = self.matcher.current(index, self.now).is_active();
+            if architecture && is_compatible && in_place && kubelet && is_active {
+                let name = *candidate.version.version();
+                usable.push((version::Version::parse(name), name));
             }
         }
-        fit.sort_by(|a, b| b.0.cmp(&a.0));
-        fit.into_iter().map(|(_, name)| name).collect()
+        usable.sort_by(|a, b| b.0.cmp(&a.0));
+        usable.into_iter().map(|(_, name)| name).collect()
     }
 
-    /// The zones, among some of a region, that lack a machine type, with the places that say so.
+    /// Those of `zones` in which a machine type is unavailable, with their locations in the
+    /// profile.
     pub fn zones_without_machine_type<'z>(
         &self,
         region: Option<&'a Region<'a>>,
@@ -227,7 +225,7 @@ impl<'a> Offer<'a> {
         })
     }
 
-    /// The zones, among some of a region, that lack a volume type, with the places that say so.
+    /// Those of `zones` in which a volume type is unavailable, with their locations in the profile.
     pub fn zones_without_volume_type<'z>(
         &self,
         region: Option<&'a Region<'a>>,
@@ -262,9 +260,7 @@ fn lacking<'a, 'z>(
 }
 
 fn index<K: Ord>(keys: impl Iterator<Item = K>) -> BTreeMap<K, usize> {
-    let mut index = BTreeMap::new();
-    for (at, key) in keys.enumerate() {
-        index.entry(key).or_insert(at);
-    }
-    index
+    let mut indexes = BTreeMap::new();
+for (index, key) in keys.enumerate() { indexes.entry(key).or_insert(index); }
+indexes
 }

@@ -1,5 +1,5 @@
-//! The parts of a profile that a refusal depends on: what is left to say of a Shoot whose profile
-//! cpcap could not read in full.
+//! Maps errors to the profile sections that they depend on, so that a Shoot can still be checked
+//! against a partly unreadable profile.
 
 use crate::base::model::shoot::Shoot;
 use crate::gardener::shoot::fault::Reason;
@@ -11,11 +11,11 @@ const MACHINES: &str = "spec.machineTypes";
 const REGIONS: &str = "spec.regions";
 const VOLUMES: &str = "spec.volumeTypes";
 
-/// What decides which image a pool gets.
+/// The sections that determine a pool's default image.
 pub const OF_IMAGES: &[&str] = &[IMAGES, MACHINES, CAPABILITIES];
 
-/// Takes back what was filled in from parts of a profile that could not be read. `is_read`: whether
-/// it could read these paths.
+/// Reverts the defaults that came from unreadable sections. `is_read` tests a list of profile
+/// paths.
 pub fn take_back<'a>(
     stored: &mut Shoot<'a>,
     written: &Shoot<'a>,
@@ -43,15 +43,15 @@ pub fn take_back<'a>(
 }
 
 impl Reason<'_> {
-    /// The paths of a profile that decide about it; none for what is known without a profile, or
-    /// only with all of it.
+    /// The profile sections that this error depends on. `None` if it needs no profile, or all of
+    /// it.
     #[must_use]
     pub fn parts(&self) -> Option<&'static [&'static str]> {
         Some(match self {
             Self::NoKubernetesVersion { .. }
             | Self::KubernetesVersion { .. }
             | Self::UnreadableControlPlane => &[KUBERNETES],
-            // An image may be filled in.
+            // The image may have been defaulted.
             Self::NoImage(_)
             | Self::UnknownImage { .. }
             | Self::UnfitImage { .. }

@@ -1,6 +1,5 @@
-//! One worker pool of a stored Shoot, judged by itself against any profile: what admission would
-//! say of it as a new one, and on an update that leaves it as it is
-//! (`docs/gardener/shoot.md#admission-of-updates`). Not for the Shoot as a whole.
+//! Validates a single pool of a stored Shoot against any profile, as a new or an unchanged pool
+//! (`docs/gardener/shoot.md#admission-of-updates`). Cluster-wide fields are not checked.
 
 use crate::base::model::quantity::Quantity;
 use crate::base::model::shoot::{Kubelet, Worker, WorkerCri};
@@ -10,7 +9,7 @@ use crate::gardener::shoot::fault::{Fault, Faults};
 use crate::gardener::shoot::offer::Offer;
 use crate::gardener::shoot::request::Stored;
 
-/// A worker pool, with the kubelet settings that count for it.
+/// A worker pool with its effective kubelet settings.
 #[derive(Clone, Copy, Debug)]
 pub struct PoolAlone<'s, 'a> {
     stored: &'s Stored<'a>,
@@ -18,11 +17,11 @@ pub struct PoolAlone<'s, 'a> {
     kubelet: Option<&'s Kubelet>,
 }
 
-/// Everything of a pool that depends on the profile: pools with the same key get the same answers.
+/// A cache key: pools with equal keys get the same admission result.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PoolKey<'a> {
     region: &'a str,
-    /// Of the control plane, and of the pool.
+    /// The control plane version and the pool's own version.
     kubernetes: (&'a str, Option<&'a str>),
     machine_type: &'a str,
     architecture: Option<&'a str>,
@@ -31,15 +30,16 @@ pub struct PoolKey<'a> {
     zones: Vec<&'a str>,
     cri: Option<(&'a str, Vec<&'a str>)>,
     update_strategy: Option<&'a str>,
-    /// The reserved CPUs and memory, where the pool has settings of its own.
+    /// The reserved CPU and memory, if the pool sets `kubernetes`.
     reserved: Option<[Option<Quantity>; 2]>,
-    demand: Demand,
-}
+    /// Whether omitted reservations get the cluster-wide defaults.
+is_cluster_wide: Option<bool>,
+demand: Demand,}
 
 impl<'s, 'a> PoolAlone<'s, 'a> {
-    /// Those of a Shoot, in its order.
+    /// Iterates over the pools of a Shoot.
     pub fn all(stored: &'s Stored<'a>) -> impl Iterator<Item = Self> {
-        // Settings of a pool count for those after it, as in admission.
+        // Admission carries a pool's kubelet settings over to later pools that have none.
         stored
             .shoot
             .workers
@@ -81,14 +81,15 @@ impl<'s, 'a> PoolAlone<'s, 'a> {
             cri: worker.cri.as_ref().map(|cri| (*cri.name, runtimes(cri))),
             update_strategy: *worker.update_strategy,
             reserved: reserved.map(|kubelet| {
-                [&kubelet.reserved_cpu, &kubelet.reserved_memory].map(|of| of.value.clone())
+                [&kubelet.reserved_cpu, &kubelet.reserved_memory].map(|amount| amount.value.clone())
             }),
-            demand: Demand::of(worker, *shoot.provider.provider_type),
+            is_cluster_wide: worker.kubernetes.as_ref().map(|_| self.kubelet.map(std::ptr::from_ref) == shoot.kubelet.as_deref().map(std::ptr::from_ref)),
+demand: Demand::of(worker, *shoot.provider.provider_type),
         }
     }
 
-    /// The faults of admission for the reference. `unchanged`: an update leaves it as it is; else
-    /// it counts as new.
+    /// Returns the admission errors, treating the pool either as `unchanged` by an update or as
+    /// new.
     #[must_use]
     pub fn faults(&self, offer: &Offer<'a>, unchanged: bool) -> Vec<Fault<'a>> {
         let mut faults = Faults::default();

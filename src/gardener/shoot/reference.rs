@@ -1,5 +1,4 @@
-//! The reference of a Shoot to its profile: whether it can be followed, and in which field it is
-//! stored (`docs/gardener/shoot.md#which-profile`).
+//! Validates and normalizes the profile reference (`docs/gardener/shoot.md#which-profile`).
 
 use crate::base::finding::ErrorType::{Forbidden, Required};
 
@@ -9,10 +8,10 @@ use crate::base::model::path::Path;
 use crate::base::model::shoot::{ProfileReference, Shoot};
 use crate::gardener::shoot::fault::{Faults, Reason, ReferenceFault};
 
-/// The kind that `cloudProfile` means where it names none.
+/// The default for `cloudProfile.kind`.
 const CLOUD_PROFILE: &str = "CloudProfile";
 
-/// Whether the mutator can follow the reference. `create`: the object is new.
+/// Reports a reference that the mutator cannot resolve.
 pub(super) fn check<'a>(shoot: &Shoot<'a>, create: bool, faults: &mut Faults<'a>) {
     let spec = Path::new("spec");
     let by_name = shoot.cloud_profile_name;
@@ -42,7 +41,7 @@ pub(super) fn check<'a>(shoot: &Shoot<'a>, create: bool, faults: &mut Faults<'a>
     }
 }
 
-/// Keeps the two fields in step, as storing a Shoot does. `old`: the stored object.
+/// Synchronizes `cloudProfile` and `cloudProfileName`, as the API server does before storing.
 pub(super) fn store<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'a>>) {
     let release = major_minor(shoot);
     let below = |minor: u64| release.is_none_or(|release| release < (1, minor));
@@ -75,7 +74,7 @@ pub(super) fn store<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'a>>) {
     }
 }
 
-/// The faults of static validation for the stored reference, twice on update.
+/// Static validation of the reference. On update, the API server reports each error twice.
 pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, faults: &mut Faults<'a>) {
     let spec = Path::new("spec");
     let retired = shoot.cloud_profile_name.is_some() && major_minor(shoot) >= Some((1, 34));

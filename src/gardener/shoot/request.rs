@@ -1,4 +1,4 @@
-//! A question to the server about a Shoot: its profile, the stored object, and the gates.
+//! The inputs of Shoot admission: the profile, the old object and the feature gates.
 
 use std::collections::BTreeMap;
 
@@ -6,36 +6,36 @@ use crate::base::config::Gates;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::shoot::offer::Offer;
 
-/// The profile that a Shoot refers to, as far as it is known.
+/// The result of resolving a Shoot's profile reference.
 #[derive(Clone, Copy, Debug)]
 pub enum Known<'o, 'a> {
-    /// The Shoot refers to nothing, or to what cannot exist.
+    /// The reference is missing or invalid.
     Nothing,
-    /// The profile is not among the files, or cannot be used.
+    /// The profile is not in the input, or is unusable.
     Absent {
-        /// The CloudProfile of its family, where that is known although it is not a CloudProfile.
+        /// The parent of a NamespacedCloudProfile, if known.
         family: Option<&'a str>,
     },
     Offer(&'o Offer<'a>),
 }
 
-/// The context of a request beside the Shoot.
+/// Everything that admission needs besides the Shoot.
 #[derive(Clone, Copy, Debug)]
 pub struct Request<'o, 'a> {
     /// The profile of the new object.
     pub profile: Known<'o, 'a>,
     /// The stored object as written, and its profile.
     pub old: Option<(&'o Shoot<'a>, Known<'o, 'a>)>,
-    /// Whether the object is certainly new.
+    /// Whether the Shoot is known to be new.
     pub create: bool,
     pub gates: Gates,
 }
 
-/// A stored object after its own defaulting, as on create and by its own profile.
+/// An old Shoot, defaulted as on create against its own profile.
 #[derive(Debug)]
 pub struct Stored<'a> {
     pub shoot: Shoot<'a>,
-    /// Whether the mutator is known to have admitted it. If not, it is taken as far as it got.
+    /// Whether mutation is known to have succeeded. Otherwise the defaults may be incomplete.
     pub admitted: bool,
     by_name: BTreeMap<&'a str, usize>,
 }
@@ -53,7 +53,7 @@ impl<'a> Stored<'a> {
         }
     }
 
-    /// The pool of that name; the first of several, as on the server.
+    /// Looks up a pool by name. The first duplicate wins, as in the API server.
     #[must_use]
     pub fn worker(&self, name: &str) -> Option<&Worker<'a>> {
         self.by_name

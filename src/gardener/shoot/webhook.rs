@@ -1,4 +1,4 @@
-//! The refusals of an extension's webhook for a Shoot that admission lets pass, beside artifacts.
+//! Runs the provider checks that compare a Shoot with the constraints in its profile.
 
 use std::collections::BTreeSet;
 
@@ -9,22 +9,22 @@ use crate::gardener::provider::shoots;
 use crate::gardener::shoot::fault::{Fault, Reason};
 use crate::gardener::shoot::judge::Judged;
 
-/// The profile of a Shoot, as such a webhook sees it.
+/// The profile as a provider webhook sees it.
 #[derive(Clone, Copy, Debug)]
 pub struct Terms<'o, 'a> {
     pub provider: &'static Provider,
     pub profile: &'o CloudProfile<'a>,
     /// Whether it is a NamespacedCloudProfile, merged into its parent.
     pub is_merged: bool,
-    /// `providerConfig` of the CloudProfile, where it can be read.
+    /// The CloudProfile's `providerConfig`, if it is readable.
     pub part: Option<Cursor<'a>>,
 }
 
-/// The faults of the webhook for a judged Shoot. The webhook does not see the Shoot if the profile,
-/// the region or the provider is wrong; a pool that admission refuses is left out.
+/// Returns the webhook's errors. Skips pools that admission rejects, and the whole Shoot if its
+/// profile, region or provider type is wrong.
 #[must_use]
 pub fn webhook<'a>(judged: &Judged<'a>, terms: Terms<'_, 'a>) -> Vec<Fault<'a>> {
-    let (Some(judge), Some(said)) = (terms.provider.shoots, said(judged)) else {
+    let (Some(judge), Some(rejected_pools)) = (terms.provider.shoots, said(judged)) else {
         return Vec::new();
     };
     if judged.shoot.workers.is_empty() {
@@ -51,7 +51,7 @@ pub fn webhook<'a>(judged: &Judged<'a>, terms: Terms<'_, 'a>) -> Vec<Fault<'a>> 
     let found = faults
         .into_found()
         .into_iter()
-        .filter(|fault| fault.worker.is_none_or(|worker| !said.contains(&worker)));
+        .filter(|fault| fault.worker.is_none_or(|worker| !rejected_pools.contains(&worker)));
     let as_fault = |fault: shoots::Fault<'a>| {
         let shoots::Fault {
             field,
@@ -73,7 +73,7 @@ pub fn webhook<'a>(judged: &Judged<'a>, terms: Terms<'_, 'a>) -> Vec<Fault<'a>> 
     found.map(as_fault).collect()
 }
 
-/// The pools that admission has refused; nothing where no webhook looks at the Shoot.
+/// The indexes of the pools that admission rejects, or `None` if the webhook checks are skipped.
 pub(super) fn said(judged: &Judged<'_>) -> Option<BTreeSet<usize>> {
     let ends = |fault: &Fault<'_>| {
         matches!(

@@ -1,5 +1,4 @@
-//! The machine image of a pool: whether the profile has the version, whether it fits, and what it
-//! can run.
+//! Validates a pool's machine image: availability, compatibility and container runtimes.
 
 use crate::base::finding::ErrorType::{Invalid, NotSupported};
 use crate::base::model::constraint::Operator;
@@ -15,7 +14,7 @@ use crate::gardener::shoot::admission::{MOST_LISTED, kubelet_version};
 use crate::gardener::shoot::fault::{Faults, ImageCause, Reason};
 
 impl<'a> Pool<'_, 'a> {
-    /// `path`: that of the machine.
+    /// Validates the image and its capabilities. `path` is that of `machine`.
     pub(super) fn image(self, path: &Path<'_>, faults: &mut Faults<'a>) {
         let Some(image) = self.worker.image else {
             return;
@@ -27,7 +26,7 @@ impl<'a> Pool<'_, 'a> {
         if faults.list.len() > before || offer.matcher.vocabulary().is_empty() {
             return;
         }
-        // A value that the profile no longer has can only be unchanged.
+        // Only an unchanged machine type can be missing from the profile at this point.
         let Some(machine) = offer.machine(*self.worker.machine_type) else {
             return faults.refuse(
                 &at_type,
@@ -55,8 +54,8 @@ impl<'a> Pool<'_, 'a> {
         }
     }
 
-    /// Whether the profile has the image version, and the pool can use it. `certain`: whether the
-    /// architecture is what the pool means.
+    /// Checks that the image version exists and is usable. Architecture mismatches are reported
+    /// only if the pool's architecture is `certain`.
     pub(super) fn image_version(self, path: &Path<'_>, certain: bool, faults: &mut Faults<'a>) {
         let Some(image) = self.worker.image else {
             return;
@@ -73,10 +72,10 @@ impl<'a> Pool<'_, 'a> {
         let version = offer.version(*image.name, *written);
         if !(self.same_architecture() && self.same_image()) {
             let Some(version) = version else {
-                let fit = offer
+                let usable = offer
                     .versions_of(*image.name)
                     .filter(|at| causes(*at).is_empty());
-                let supported = fit
+                let supported = usable
                     .map(|at| *offer.version_at(at).version.version())
                     .take(MOST_LISTED)
                     .collect();
@@ -104,17 +103,17 @@ impl<'a> Pool<'_, 'a> {
         }
     }
 
-    /// The demand of the pool, in the preview of worker capabilities.
+    /// The worker capabilities (a preview feature) that the pool requests.
     fn demand(self) -> Demand {
         Demand::of(self.worker, *self.shoot.provider.provider_type)
     }
 
-    /// Whether the image is that of the stored pool.
+    /// Whether the image is unchanged.
     fn same_image(self) -> bool {
         let same = |old: &Worker<'_>| match (self.worker.image, old.image) {
-            (Some(new), Some(of_old)) => {
-                *new.name == *of_old.name
-                    && *new.version == *of_old.version
+            (Some(new), Some(old_image)) => {
+                *new.name == *old_image.name
+                    && *new.version == *old_image.version
                     && same_config(
                         self.worker.image_config.as_deref(),
                         old.image_config.as_deref(),
@@ -139,7 +138,7 @@ impl<'a> Pool<'_, 'a> {
         });
         let is_not_lower =
             |current: &str| cmp_normalised(name, Operator::Less, current) != Some(true);
-        // Pools that exist may move to an expired version, but to none that is not available yet.
+        // An existing pool may be updated to an expired version, but not to an unavailable one.
         let exempt = state == Classification::Expired && current.is_some_and(is_not_lower);
         if !state.is_active() && !exempt {
             causes.push(ImageCause::Inactive(state));
@@ -168,7 +167,7 @@ impl<'a> Pool<'_, 'a> {
         causes
     }
 
-    /// Checks the container runtimes of the image version; only where machine and image pass.
+    /// Checks container runtimes and the kubelet constraint, once machine type and image are valid.
     pub(super) fn runtime(self, path: &Path<'_>, faults: &mut Faults<'a>) {
         let Some(image) = self.worker.image else {
             return;

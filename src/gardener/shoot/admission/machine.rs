@@ -1,5 +1,4 @@
-//! The machine type of a pool, and with it the order in which machine and image are judged: on the
-//! server the first failing point ends it.
+//! Validates a pool's machine type, then its image. The API server stops at the first error.
 
 use crate::base::finding::ErrorType::{Invalid, NotSupported};
 use crate::base::model::cursor::Spanned;
@@ -10,8 +9,8 @@ use crate::gardener::shoot::fault::{Faults, MachineTypeCause, Reason, Word};
 use crate::gardener::shoot::statics::ARCHITECTURES;
 
 impl<'a> Pool<'_, 'a> {
-    /// Judges machine type and image, and what the image can run. After a point that fails, what
-    /// does not depend on this is judged as well.
+    /// Validates machine type, image and runtimes. After an error, independent checks still run and
+    /// are reported as deferred.
     pub(super) fn machine(self, path: &Path<'_>, faults: &mut Faults<'a>) {
         let before = faults.list.len();
         let machine = path.field("machine");
@@ -55,7 +54,7 @@ impl<'a> Pool<'_, 'a> {
         ARCHITECTURES.contains(&*self.architecture())
     }
 
-    /// Whether the pool may mean another architecture: then its image gets no finding about it.
+    /// Whether the architecture itself may be the mistake, so that the image should not be blamed.
     fn doubts_architecture(self) -> bool {
         let offer = self.context.offer;
         let machine = offer
@@ -65,7 +64,7 @@ impl<'a> Pool<'_, 'a> {
             || machine.is_none_or(|machine| machine.architecture != Some(*self.architecture()))
     }
 
-    /// The pool's architecture. A missing one, because no mutator has run, is not an error.
+    /// The pool's architecture. It is unset only if the mutator did not run, which is not an error.
     pub(super) fn architecture(self) -> Spanned<&'a str> {
         Spanned::new(
             self.worker.architecture.unwrap_or("amd64"),
@@ -91,12 +90,12 @@ impl<'a> Pool<'_, 'a> {
         let machines = self.context.offer.matcher.machines();
         match self.context.offer.machine(*name) {
             None => {
-                let fit = (0..machines.len()).filter(|at| self.machine_type_causes(*at).is_empty());
-                let fit = fit
+                let usable = (0..machines.len()).filter(|at| self.machine_type_causes(*at).is_empty());
+                let usable = usable
                     .map(|at| *machines[at].machine_type.name)
                     .take(MOST_LISTED)
                     .collect();
-                faults.add(NotSupported, &path, name, Reason::UnknownMachineType(fit));
+                faults.add(NotSupported, &path, name, Reason::UnknownMachineType(usable));
             }
             Some(at) => {
                 let causes = self.machine_type_causes(at);

@@ -1,5 +1,4 @@
-//! Admission: what the server says of a Shoot against its profile
-//! (`docs/gardener/shoot.md#admission-against-the-profile`,
+//! Validates a Shoot against its profile (`docs/gardener/shoot.md#admission-against-the-profile`,
 //! `docs/gardener/shoot.md#admission-of-updates`).
 
 mod image;
@@ -19,23 +18,23 @@ use crate::gardener::shoot::fault::{Faults, Reason, Unjudged};
 use crate::gardener::shoot::offer::Offer;
 use crate::gardener::shoot::request::Stored;
 
-/// The objects that the webhook judges a Shoot against.
+/// The objects that admission compares a Shoot with.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Context<'o, 'a> {
     pub offer: &'o Offer<'a>,
-    /// The stored object, after its own defaulting.
+    /// The old Shoot, after defaulting.
     pub old: Option<&'o Stored<'a>>,
 }
 
-/// Maximum number of fitting values in a message: nobody reads more.
+/// The maximum number of alternatives collected for a message.
 const MOST_LISTED: usize = 101;
-/// The version of the API that never leaves the server.
+/// The internal API version, which clients must not use.
 const INTERNAL: &str = "__internal";
 
-/// Judges a Shoot by its profile.
+/// Validates a Shoot against its profile.
 ///
 /// # Errors
-/// What ends it before the worker pools.
+/// Returns the reason if validation stops before the worker pools.
 pub(super) fn validate<'a>(
     shoot: &Shoot<'a>,
     context: Context<'_, 'a>,
@@ -112,12 +111,12 @@ pub(super) fn validate<'a>(
     Ok(())
 }
 
-/// Judges the worker pools of a Shoot, one by one.
+/// Validates each worker pool.
 pub(super) fn pools<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'a>) {
     let spec = Path::new("spec");
     let provider = spec.field("provider");
     let list = provider.field("workers");
-    // The kubelet settings of the last pool that has some, else the Shoot's.
+    // Admission carries a pool's kubelet settings over to later pools that have none.
     let mut kubelet = shoot.kubelet.as_deref();
     for (index, worker) in shoot.workers.iter().enumerate() {
         faults.worker = Some(index);
@@ -139,8 +138,8 @@ pub(super) fn pools<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mu
     faults.worker = None;
 }
 
-/// Judges one worker pool by itself. `unchanged`: on an update that leaves it as it is stored; else
-/// as a new one. `kubelet`: the settings that count for it.
+/// Validates a single pool with its effective kubelet settings, either as `unchanged` by an update
+/// or as new.
 pub(super) fn pool_alone<'a>(
     stored: &Stored<'a>,
     (worker, kubelet): (&Worker<'a>, Option<&Kubelet>),
@@ -181,7 +180,7 @@ fn control_plane<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut F
     }
 }
 
-/// `any`: any version of the profile will do, also an inactive one.
+/// Checks that the profile offers a version. With `any`, inactive versions are accepted too.
 fn kubernetes<'a>(
     version: Spanned<&'a str>,
     any: bool,
@@ -220,7 +219,7 @@ fn region<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'
     let path = spec.field("region");
     let (offer, name) = (context.offer, shoot.region);
     let known = offer.region(*name);
-    // On create static validation alone says that there is none.
+    // On create, an empty region is reported only by static validation.
     if known.is_none()
         && context
             .old
@@ -269,7 +268,7 @@ fn region<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'
     }
 }
 
-/// The parts of a pool that must not be of the internal version, whatever else is wrong.
+/// Rejects the internal API version in a pool's extension configs, regardless of other errors.
 fn pool_configs<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
     internal(
         worker.provider_config.as_deref(),
@@ -327,7 +326,7 @@ fn node_limit<'a>(
     }
 }
 
-/// How many nodes a Shoot has at least.
+/// The sum of the pools' minimum sizes.
 #[must_use]
 pub fn least_nodes(shoot: &Shoot<'_>) -> i64 {
     shoot.workers.iter().fold(0, |sum: i64, worker| {
@@ -335,7 +334,7 @@ pub fn least_nodes(shoot: &Shoot<'_>) -> i64 {
     })
 }
 
-/// The Kubernetes version of a pool: its own, else the control plane's.
+/// The pool's Kubernetes version, which defaults to that of the control plane.
 fn kubelet_version<'a>(shoot: &Shoot<'a>, worker: &Worker<'a>) -> Spanned<&'a str> {
     worker
         .kubernetes_version()

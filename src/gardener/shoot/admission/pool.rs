@@ -1,4 +1,4 @@
-//! One worker pool against the profile, point by point as the server does it.
+//! Validates one worker pool against the profile, in the API server's order.
 
 use std::collections::BTreeMap;
 
@@ -10,14 +10,13 @@ use crate::base::model::shoot::{Kubelet, Shoot, Worker};
 use crate::gardener::shoot::admission::{Context, MOST_LISTED, kubernetes};
 use crate::gardener::shoot::fault::{Faults, Reason};
 
-/// A pool that is judged.
+/// A pool under validation.
 #[derive(Clone, Copy)]
 pub(super) struct Pool<'o, 'a> {
     pub shoot: &'o Shoot<'a>,
     pub worker: &'o Worker<'a>,
     pub old: Option<&'o Worker<'a>>,
-    /// The kubelet settings: the pool's, else those of the last pool before it that has both, else
-    /// the Shoot's.
+    /// The pool's own kubelet settings, or those of the nearest earlier pool, or the cluster's.
     pub kubelet: Option<&'o Kubelet>,
     pub context: Context<'o, 'a>,
 }
@@ -53,7 +52,7 @@ impl<'o, 'a> Pool<'o, 'a> {
         }
     }
 
-    /// Reports at most one fault, as the server does.
+    /// Reports at most one error, like the API server.
     fn volume(self, path: &Path<'_>, faults: &mut Faults<'a>) {
         let Some(volume) = &self.worker.volume else {
             return;
@@ -151,38 +150,40 @@ impl<'o, 'a> Pool<'o, 'a> {
             .map_or(self.worker.at, |kubernetes| kubernetes.at);
         let sides = [
             (
-                "cpu",
+                "cpu", "80m",
                 kubelet.map(|kubelet| &kubelet.reserved_cpu),
                 &machine.cpu,
             ),
             (
-                "memory",
+                "memory", "1Gi",
                 kubelet.map(|kubelet| &kubelet.reserved_memory),
                 &machine.memory,
             ),
         ];
-        for (what, reserved, has) in sides {
-            let quantity = |of: &Spanned<Option<Quantity>>| of.value.clone();
-            let value = reserved.and_then(quantity);
-            let enough = match (&value, &has.value) {
-                (Some(reserved), Some(has)) => reserved < has,
+        // An admission plugin completes the cluster-wide reservations, but not those of a pool.
+let is_cluster_wide = kubelet.map(std::ptr::from_ref) == self.shoot.kubelet.as_deref().map(std::ptr::from_ref);
+for (what, default, reserved, capacity) in sides {
+            let quantity = |amount: &Spanned<Option<Quantity>>| amount.value.clone();
+            let value = reserved.and_then(quantity).or_else(|| Quantity::parse(default).ok().filter(|_| is_cluster_wide));
+            let enough = match (&value, &capacity.value) {
+                (Some(reserved), Some(capacity)) => reserved < capacity,
                 (Some(reserved), None) => reserved.sign() < 0,
-                (None, Some(has)) => has.sign() > 0,
+                (None, Some(capacity)) => capacity.sign() > 0,
                 (None, None) => false,
             };
             if !enough {
-                let machine = has
+                let machine = capacity
                     .value
                     .as_ref()
                     .map_or_else(|| "0".to_owned(), Quantity::to_string);
                 let span = reserved
-                    .filter(|_| value.is_some())
+                    .filter(|reserved| reserved.is_some())
                     .map_or(at, |reserved| reserved.span);
                 let reason = Reason::Reserved {
                     what,
                     reserved: value.map(|value| value.to_string()),
                     machine,
-                    at: has.span,
+                    at: capacity.span,
                 };
                 faults.at(Invalid, &path, span, reason);
             }

@@ -1,4 +1,4 @@
-//! How many machines a pool has, and how many may come and go at once.
+//! Validates a pool's size, `maxSurge` and `maxUnavailable`.
 
 use crate::base::finding::ErrorType::{Forbidden, Invalid};
 use crate::base::model::cursor::{IntOrString, Spanned};
@@ -87,7 +87,7 @@ fn percent(value: IntOrString<'_>) -> Option<u64> {
     let IntOrString::String(text) = value else {
         return None;
     };
-    // More than fits is more than all.
+    // A value that overflows is certainly above 100%.
     digits_before_percent(text).map(|digits| digits.parse().unwrap_or(u64::MAX))
 }
 
@@ -97,7 +97,7 @@ fn is_zero(value: Option<IntOrString<'_>>) -> bool {
         Some(IntOrString::Int(number)) => number == 0,
         Some(IntOrString::String(text)) => match percent(IntOrString::String(text)) {
             Some(percent) => percent == 0,
-            // Text that is a plain number counts as it, any other as nothing.
+            // The API server parses a numeric string, and treats any other string as zero.
             None => text.parse::<i64>().unwrap_or(0) == 0,
         },
     }

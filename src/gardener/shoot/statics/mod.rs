@@ -1,4 +1,4 @@
-//! Static validation: what the server says of a Shoot by itself
+//! Static validation of the profile reference, versions and worker pools
 //! (`docs/gardener/shoot.md#static-validation`).
 
 mod counts;
@@ -20,14 +20,14 @@ use crate::gardener::shoot::fault::{Faults, Missing, NameKind, Reason, Twice};
 use crate::gardener::shoot::reference;
 use crate::gardener::shoot::request::Stored;
 
-/// The context of static validation beside the Shoot.
+/// Everything that static validation needs besides the Shoot.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Context<'o, 'a> {
-    /// The stored object, after its own defaulting.
+    /// The old Shoot, after defaulting.
     pub old: Option<&'o Stored<'a>>,
     pub gates: Gates,
-    /// Whether the mutator has filled in what it can; without the profile the missing values are
-    /// unknown.
+    /// Whether mutation has run. Without the profile, omitted values are unknown rather than
+    /// missing.
     pub filled: bool,
 }
 
@@ -62,11 +62,11 @@ fn provider<'a>(shoot: &Shoot<'a>, faults: &mut Faults<'a>) {
     let spec = Path::new("spec");
     let path = spec.field("provider");
     let provider = &shoot.provider;
-    let of_type = path.field("type");
+    let type_path = path.field("type");
     if provider.provider_type.is_empty() {
         faults.at(
             Required,
-            &of_type,
+            &type_path,
             provider.provider_type.span,
             Reason::Missing(Missing::ProviderType),
         );
@@ -74,7 +74,7 @@ fn provider<'a>(shoot: &Shoot<'a>, faults: &mut Faults<'a>) {
         for fault in label_faults(*provider.provider_type) {
             faults.add(
                 Invalid,
-                &of_type,
+                &type_path,
                 provider.provider_type,
                 Reason::Name(NameKind::ProviderType, fault),
             );

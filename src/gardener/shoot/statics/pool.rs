@@ -1,5 +1,4 @@
-//! One worker pool by itself: its name, machine, Kubernetes version, volumes and container
-//! runtimes.
+//! Static validation of a pool's name, machine, Kubernetes version, volumes and runtimes.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +16,7 @@ use crate::gardener::shoot::defaults::CONTAINERD;
 use crate::gardener::shoot::fault::{Faults, Missing, NameKind, Reason, Twice, Word};
 use crate::gardener::shoot::statics::{Context, counts, settings};
 
-/// The architectures that pools can have.
+/// The supported architectures.
 pub(in crate::gardener::shoot) static ARCHITECTURES: &[&str] = &["amd64", "arm64"];
 static STRATEGIES: [&str; 3] = [
     UpdateStrategy::AutoRolling.as_str(),
@@ -88,7 +87,7 @@ fn machine<'a>(
             reason,
         );
     }
-    // The mutator fills an image in where it can.
+    // An omitted image may still be defaulted from the profile.
     if !context.filled {
         return;
     }
@@ -132,7 +131,7 @@ fn strategy<'a>(
         };
         faults.add(NotSupported, &path, written, reason);
     }
-    // On update only pools that are new matter, and none where the Shoot had no pools at all.
+    // On update, the gate is checked only for new pools, and not if the Shoot was workerless.
     let is_new = context
         .old
         .is_none_or(|old| !old.shoot.workers.is_empty() && old.worker(*worker.name).is_none());
@@ -271,7 +270,7 @@ fn cri<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
             },
         );
     }
-    // The server spells the field so.
+    // The API server reports this path in lowercase.
     let list = path.field("containerruntimes");
     let mut seen = BTreeMap::new();
     for (index, runtime) in cri.container_runtimes.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! Labels, taints, sysctls and the settings of the components that manage machines.
+//! Validates a pool's labels, taints, sysctls, autoscaler and machine controller settings.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use crate::base::model::shoot::{ClusterAutoscaler, MachineControllerManager, Wor
 use crate::gardener::shoot::fault::{Faults, Missing, Range, Reason, SysctlFault, Twice, Word};
 use crate::gardener::shoot::statics::system::may_run_system_components;
 
-/// All keys and values of annotations together, in bytes.
+/// The limit for the total size of annotation keys and values, in bytes.
 const MOST_ANNOTATIONS: usize = 256 << 10;
 /// The taint that Gardener sets while critical components are not ready.
 const RESERVED_TAINT: &str = "node.gardener.cloud/critical-components-not-ready";

@@ -1,4 +1,4 @@
-//! Whether system components find room on the pools.
+//! Checks that the worker pools can host the system components.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,4 @@
-//! The rules of static validation for an update
-//! (`docs/gardener/shoot.md#static-rules-for-updates`).
+//! Static validation of updates (`docs/gardener/shoot.md#static-rules-for-updates`).
 
 use crate::base::finding::ErrorType::{Forbidden, Invalid};
 use crate::base::model::constraint::Operator;
@@ -120,7 +119,7 @@ fn pool<'a>(
     }
 }
 
-/// Checks that a pool keeps what an update in place must not change.
+/// Checks the fields that are immutable under in-place updates.
 fn in_place<'a>(worker: &Worker<'a>, old: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
     let why = ImmutableWhy::InPlace;
     let machine = path.field("machine");
@@ -232,13 +231,13 @@ fn pool_kubernetes<'a>(
     step.judge(&path.field("kubernetes").field("version"), faults);
 }
 
-/// A step from one Kubernetes version to another.
+/// A change of Kubernetes version.
 struct Step<'a> {
     new: Spanned<&'a str>,
     old: &'a str,
-    /// Whether minors may be skipped.
+    /// Whether minor versions may be skipped.
     skip: bool,
-    /// Whether the version is the control plane's.
+    /// Whether the version is inherited from the control plane.
     follows: bool,
 }
 
