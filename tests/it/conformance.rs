@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use crate::common::errors::{compare, server_errors, settings};
 use crate::common::{
     apply, bastion, maintenance, namespaced, provider, reading, recorded, references, selection,
-    shoot, values, versions,
+    shoot, shoot_validation, values, versions,
 };
 
 type Agrees = fn(&Value) -> Result<(), String>;
@@ -35,6 +35,13 @@ const AREAS: &[(&str, &str, Agrees)] = &[
     ("selection", "selection", selection::agrees),
     ("maintenance", "maintenance", maintenance::agrees),
     ("shoot", "shoot", shoot::agrees),
+    ("shoot-whole", "shoot-whole", shoot_validation::agrees),
+    (
+        "shoot-whole-update",
+        "shoot-whole",
+        shoot_validation::agrees,
+    ),
+    ("provider-shoot", "provider-shoot", shoot_validation::agrees),
     ("references", "references", references::agrees),
     ("bastion", "bastion", bastion::agrees),
     ("documents", "real", documents),
@@ -76,6 +83,7 @@ type Area = (String, String, &'static str, Agrees);
 /// The provider of a file whose answers were only added by hand, and may be few.
 fn added_by_hand(file: &str) -> bool {
     file.rsplit("provider-").next() != Some(file)
+        && file != "provider-shoot"
         && PROVIDERS
             .iter()
             .all(|provider| !file.ends_with(&format!("provider-{provider}")))
@@ -103,7 +111,9 @@ fn areas() -> Vec<Area> {
 
 /// All areas of inputs that were changed at random.
 fn mutated_areas() -> Vec<Area> {
-    let has_mutated = |area: &str| area.starts_with("provider") || MUTATED.contains(&area);
+    let has_mutated = |area: &str| {
+        PROVIDER_AREAS.iter().any(|(name, _)| *name == area) || MUTATED.contains(&area)
+    };
     areas()
         .into_iter()
         .filter(|(_, _, area, _)| has_mutated(area))
@@ -233,10 +243,24 @@ fn the_page_counts_the_answers() {
 
 #[test]
 fn all_recorded_answers_agree() {
+    compare_areas(|area| !area.contains("shoot"));
+}
+
+#[test]
+fn recorded_shoot_admission_agrees() {
+    compare_areas(|area| area == "shoot");
+}
+
+#[test]
+fn recorded_shoot_validation_agrees() {
+    compare_areas(|area| area.contains("shoot") && area != "shoot");
+}
+
+fn compare_areas(is_selected: fn(&str) -> bool) {
     let shows_all = recorded::all_cases();
     let mut failed = Vec::new();
     for (name, file, area, agrees) in areas().into_iter().chain(mutated_areas()) {
-        if area == "documents" && recorded::real_files().is_none() {
+        if !is_selected(area) || area == "documents" && recorded::real_files().is_none() {
             continue;
         }
         let by_hand = added_by_hand(&file);

@@ -216,7 +216,9 @@ fn beyond<'a>(
                 beyond(shoot, context, why, faults);
             }
         }
-        Unjudged::ProviderType if is_plausible_profile() => admission::pools(shoot, context, faults),
+        Unjudged::ProviderType if is_plausible_profile() => {
+            admission::pools(shoot, context, faults)
+        }
         Unjudged::KubernetesVersion => admission::pools(shoot, context, faults),
         Unjudged::Move | Unjudged::ProviderType | Unjudged::Mutator | Unjudged::Profile => {}
     }

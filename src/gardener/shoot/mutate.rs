@@ -80,7 +80,12 @@ fn kubernetes<'a>(
         pool_errors.worker = Some(index);
         let path = list.index(index);
         let path = path.field("kubernetes");
-        complete_in_place(&mut version, offer, &path.field("version"), &mut pool_errors);
+        complete_in_place(
+            &mut version,
+            offer,
+            &path.field("version"),
+            &mut pool_errors,
+        );
         kubernetes.version.value = Some(*version);
     }
     let mut pool_errors = pool_errors.list.into_iter();

@@ -261,6 +261,8 @@ fn lacking<'a, 'z>(
 
 fn index<K: Ord>(keys: impl Iterator<Item = K>) -> BTreeMap<K, usize> {
     let mut indexes = BTreeMap::new();
-for (index, key) in keys.enumerate() { indexes.entry(key).or_insert(index); }
-indexes
+    for (index, key) in keys.enumerate() {
+        indexes.entry(key).or_insert(index);
+    }
+    indexes
 }

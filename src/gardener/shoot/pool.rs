@@ -33,8 +33,9 @@ pub struct PoolKey<'a> {
     /// The reserved CPU and memory, if the pool sets `kubernetes`.
     reserved: Option<[Option<Quantity>; 2]>,
     /// Whether omitted reservations get the cluster-wide defaults.
-is_cluster_wide: Option<bool>,
-demand: Demand,}
+    is_cluster_wide: Option<bool>,
+    demand: Demand,
+}
 
 impl<'s, 'a> PoolAlone<'s, 'a> {
     /// Iterates over the pools of a Shoot.
@@ -83,8 +84,11 @@ impl<'s, 'a> PoolAlone<'s, 'a> {
             reserved: reserved.map(|kubelet| {
                 [&kubelet.reserved_cpu, &kubelet.reserved_memory].map(|amount| amount.value.clone())
             }),
-            is_cluster_wide: worker.kubernetes.as_ref().map(|_| self.kubelet.map(std::ptr::from_ref) == shoot.kubelet.as_deref().map(std::ptr::from_ref)),
-demand: Demand::of(worker, *shoot.provider.provider_type),
+            is_cluster_wide: worker.kubernetes.as_ref().map(|_| {
+                self.kubelet.map(std::ptr::from_ref)
+                    == shoot.kubelet.as_deref().map(std::ptr::from_ref)
+            }),
+            demand: Demand::of(worker, *shoot.provider.provider_type),
         }
     }
 

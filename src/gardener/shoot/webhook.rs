@@ -48,10 +48,11 @@ pub fn webhook<'a>(judged: &Judged<'a>, terms: Terms<'_, 'a>) -> Vec<Fault<'a>> 
         },
         &mut faults,
     );
-    let found = faults
-        .into_found()
-        .into_iter()
-        .filter(|fault| fault.worker.is_none_or(|worker| !rejected_pools.contains(&worker)));
+    let found = faults.into_found().into_iter().filter(|fault| {
+        fault
+            .worker
+            .is_none_or(|worker| !rejected_pools.contains(&worker))
+    });
     let as_fault = |fault: shoots::Fault<'a>| {
         let shoots::Fault {
             field,

@@ -6,10 +6,11 @@ use std::io::{self, Write};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::base::finding::{ErrorType, Finding, Fix, Origin, Severity, Subject};
+use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Source, Sources, Span};
 use crate::check::lint::{Fixable, Outcome, Skipped, Summary};
+use crate::check::rules::shoot::violations::error_type_name;
 use crate::output::findings::Look;
 use crate::output::findings::fold::fold;
 use crate::output::findings::statistics::counts;
@@ -108,8 +109,7 @@ struct JsonFinding<'a> {
     field: Option<&'a FieldPath>,
     /// The field error type that the API server would report.
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>")]
-    error_type: Option<ErrorType>,
+    error_type: Option<&'static str>,
     /// Whether the API server reports this only after earlier errors are fixed. Omitted if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schemars(default)]
@@ -288,7 +288,7 @@ fn json_finding<'a>(finding: &'a Finding, sources: &'a Sources) -> JsonFinding<'
         file: source.name(),
         subject: &finding.subject,
         field: (!finding.field.is_root()).then_some(&finding.field),
-        error_type: finding.error_type,
+        error_type: error_type_name(finding.rule, finding.error_type),
         afterwards: finding.afterwards,
         follows: finding.cause.as_ref().map(|cause| JsonFollows {
             rule: cause.rule,

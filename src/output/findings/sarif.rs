@@ -6,10 +6,11 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use crate::base::finding::{ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
+use crate::base::finding::{Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::check::lint::Outcome;
+use crate::check::rules::shoot::violations::error_type_name;
 use crate::check::rules::{self, Rule};
 use crate::output::findings::checkout::has_drive;
 use crate::output::findings::fingerprint::fingerprints;
@@ -219,7 +220,7 @@ struct Properties<'a> {
     #[serde(flatten)]
     subject: &'a Subject,
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
-    error_type: Option<ErrorType>,
+    error_type: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     value: Option<&'a str>,
 }
@@ -404,7 +405,7 @@ fn result<'a>(
         properties: Properties {
             origin: finding.origin,
             subject: &finding.subject,
-            error_type: finding.error_type,
+            error_type: error_type_name(finding.rule, finding.error_type),
             value: finding.value.as_deref(),
         },
     }

@@ -12,6 +12,7 @@ use crate::base::yaml::{NodeId, Tree, Value};
 use crate::gardener::provider::checks::Decoding;
 use crate::gardener::provider::part::{CONFIG_KIND, OTHER_KIND};
 use crate::gardener::provider::{self, Provider};
+use crate::gardener::shoot::validation::shoot_config_types;
 
 const API_VERSION: &str = "core.gardener.cloud/v1beta1";
 /// The name of the schema that covers every kind.
@@ -103,7 +104,13 @@ fn parts() -> impl Iterator<Item = (&'static Provider, &'static str, &'static Ty
             .config
             .map(|api_type| (CONFIG_KIND, api_type))
             .into_iter()
-            .chain(others);
+            .chain(others)
+            .chain(
+                shoot_config_types(provider.name)
+                    .into_iter()
+                    .flatten()
+                    .map(|config| (config.kind, config.schema)),
+            );
         all.map(|(kind, api_type)| (*provider, kind, api_type))
     })
 }
@@ -180,7 +187,32 @@ impl Schema {
         {
             all.extend(self.provider_parts(kind == "CloudProfile"));
         }
+        if kind == "Shoot" {
+            all.extend(self.shoot_configs());
+        }
         Json::Array(all)
+    }
+
+    /// Returns the subschemas that select a Shoot's provider configuration by `provider.type`.
+    fn shoot_configs(&mut self) -> Vec<Json> {
+        let field = |name: &str, schema: Json| json!({"type": "object", "properties": {name: schema}, "required": [name]});
+        let in_provider = |schema: Json| field("spec", field("provider", schema));
+        let mut all = Vec::new();
+        for provider in provider::ALL {
+            let Some(configs) = shoot_config_types(provider.name) else {
+                continue;
+            };
+            let mut sections = json!({});
+            for config in configs {
+                let object = self.object(Owner::Provider(provider), config.schema);
+                sections[config.field] = json!({"anyOf": [object, {"type": "null"}]});
+            }
+            let condition = in_provider(field("type", json!({"const": provider.name})));
+            all.push(
+                json!({"if": condition, "then": in_provider(json!({"properties": sections}))}),
+            );
+        }
+        all
     }
 
     /// Returns one conditional subschema per provider. They are separate from the `spec` type,

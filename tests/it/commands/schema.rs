@@ -60,6 +60,16 @@ fn decoded(item: &Item<'_>, sources: &Sources) -> Decoded {
         Body::Shoot(_) => "Shoot",
     };
     let mut problems = shape::check(tree, item.object.node, root(kind).unwrap());
+    let section = item.cursor().field("spec").field("provider");
+    for config in
+        cpcap::gardener::shoot::validation::shoot_config_types(*section.field("type").string())
+            .into_iter()
+            .flatten()
+    {
+        if let Some(node) = section.field(config.field).node() {
+            problems.extend(shape::check(tree, node, config.schema));
+        }
+    }
     let mut refused = false;
     if let Some(provider) = provider_of(item) {
         let text = sources.get(item.file).text();

@@ -19,6 +19,7 @@ pub mod recorded;
 pub mod references;
 pub mod selection;
 pub mod shoot;
+pub mod shoot_validation;
 pub mod values;
 pub mod versions;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cpcap::config::Operation;
-use cpcap::finding::{Finding, Severity};
+use cpcap::finding::{Finding, Origin, Severity};
 use cpcap::landscape::{Input, Landscape, read};
 use cpcap::lint::lint_among;
 use cpcap::matching::Matcher;
@@ -19,6 +19,22 @@ use cpcap::source::{Source, Sources};
 use serde_json::{Value, json};
 
 use super::errors::settings;
+
+/// Whether this area records the static errors of a field. `shoot-whole` covers the others.
+fn is_recorded_field(path: &FieldPath) -> bool {
+    [
+        "spec.provider",
+        "spec.region",
+        "spec.kubernetes.version",
+        "spec.cloudProfile",
+    ]
+    .iter()
+    .any(|start| path.to_string().starts_with(start))
+}
+
+fn is_unrecorded(finding: &Finding) -> bool {
+    finding.origin == Origin::Static && !is_recorded_field(&finding.field)
+}
 
 pub fn agrees(case: &Value) -> Result<(), String> {
     let mut sources = Sources::default();
@@ -144,16 +160,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         &json!(*judged.shoot.kubernetes_version),
     )?;
     same("workers", &expect["workers"], &workers(&judged.shoot))?;
-    let looked_at = |fault: &&Fault<'_>| {
-        [
-            "spec.provider",
-            "spec.region",
-            "spec.kubernetes.version",
-            "spec.cloudProfile",
-        ]
-        .iter()
-        .any(|start| fault.path.to_string().starts_with(start))
-    };
+    let looked_at = |fault: &&Fault<'_>| is_recorded_field(&fault.path);
     let statics: Vec<Fault<'_>> = judged.statics.iter().filter(looked_at).cloned().collect();
     compare("static", &expect["static"], &statics)?;
     if let Some(wanted) = expect.get("admission") {
@@ -226,10 +233,11 @@ pub fn behind(case: &Value) -> Option<Result<(), String>> {
     };
     let mut of_mutator = 0;
     let mut got = BTreeSet::new();
-    for finding in findings
-        .iter()
-        .filter(|finding| finding.rule.starts_with("shoot/") && finding.severity == Severity::Error)
-    {
+    for finding in findings.iter().filter(|finding| {
+        finding.rule.starts_with("shoot/")
+            && !is_unrecorded(finding)
+            && finding.severity == Severity::Error
+    }) {
         if !finding.afterwards {
             of_mutator +=
                 usize::from(finding.rule == "shoot/no-default-image" && is_new(&finding.field));
@@ -368,7 +376,7 @@ fn said(expect: &Value, findings: &[Finding]) -> Result<(), String> {
                 return Ok(());
             }
             let more: Vec<Value> = more.collect();
-            if statics.is_empty() {
+            if statics.is_empty() && !findings.iter().any(is_unrecorded) {
                 (more, Vec::new())
             } else {
                 (statics, more)
@@ -381,7 +389,8 @@ fn said(expect: &Value, findings: &[Finding]) -> Result<(), String> {
             Vec::new(),
         ),
     };
-    let of_shoot = |finding: &&Finding| finding.rule.starts_with("shoot/");
+    let of_shoot =
+        |finding: &&Finding| finding.rule.starts_with("shoot/") && !is_unrecorded(finding);
     let (late, now): (Vec<&Finding>, Vec<&Finding>) = findings
         .iter()
         .filter(|finding| of_shoot(finding) && finding.error_type.is_some())

@@ -1,3 +1,4 @@
+use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::check::rules::{ProvidedView, Report, Reporter, messages};
 use crate::gardener::provider::pattern;
@@ -7,7 +8,7 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "The name of a floating pool that begins with `~` but is not a regular expression."
+    "Floating pool or subnet pattern that is not a valid regular expression."
 );
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
@@ -17,23 +18,42 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     ) else {
         return;
     };
-    let below = list.iter().fold(part.cursor, |at, name| at.field(name));
-    let names = below.list(|pool| pool.field("name").string());
-    let config = FieldPath::from("spec.providerConfig");
-    let path = list.iter().fold(config, |path, name| path.field(name));
-    for (index, name) in names.iter().enumerate() {
-        let Some(fault) = name.strip_prefix('~').and_then(pattern::fault) else {
-            continue;
-        };
+    let pools = list
+        .iter()
+        .fold(part.cursor, |cursor, name| cursor.field(name));
+    let path = list
+        .iter()
+        .fold(FieldPath::from("spec.providerConfig"), |path, name| {
+            path.field(name)
+        });
+    for (index, pool) in pools.list(|pool| pool).iter().enumerate() {
+        let path = path.clone().index(index);
+        for field in ["name", "defaultFloatingSubnet"] {
+            check_pattern(*pool, &path, field, reporter);
+        }
+        for (index, class) in pool
+            .field("loadBalancerClasses")
+            .list(|class| class)
+            .iter()
+            .enumerate()
+        {
+            let path = path.clone().field("loadBalancerClasses").index(index);
+            check_pattern(*class, &path, "floatingSubnetName", reporter);
+        }
+    }
+}
+
+fn check_pattern(entry: Cursor<'_>, path: &FieldPath, field: &str, reporter: &mut Reporter<'_>) {
+    let text = entry.field(field).string();
+    if let Some(reason) = text.strip_prefix('~').and_then(pattern::fault) {
         let message = format!(
-            "the pattern {} is not a regular expression: {fault}, so no floating pool matches it",
-            messages::quoted(name.value)
+            "pattern {} is not a valid regular expression: {reason}",
+            messages::quoted(text.value)
         );
-        let path = path.clone().index(index).field("name");
         reporter.report(
-            Report::new(name.span, path, message)
-                .value(name.value)
-                .help("write a regular expression in the syntax of Go's RE2"),
+            Report::new(text.span, path.clone().field(field), message)
+                .value(text.value)
+                .help("use Go (RE2) regular expression syntax after `~`"),
         );
     }
 }

@@ -1,5 +1,6 @@
 use std::collections::BTreeSet;
 
+use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::check::rules::provider::{region_setting, unknown_region};
 use crate::check::rules::{ProvidedView, Report, Reporter, messages};
@@ -24,6 +25,9 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     else {
         return;
     };
+    if view.provided.provider.name == "openstack" {
+        check_floating_pools(view, part.cursor, reporter);
+    }
     for list in view.provided.provider.settings.of_regions {
         let holds = list
             .otherwise
@@ -80,5 +84,33 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 .help(help)
                 .also(first.name.span, "a region of the profile"),
         );
+    }
+}
+
+fn check_floating_pools(view: &ProvidedView<'_>, config: Cursor<'_>, reporter: &mut Reporter<'_>) {
+    let pools = config.field("constraints").field("floatingPools");
+    let regions = pools.list(|pool| *pool.field("region").string());
+    let served: BTreeSet<&str> = regions.iter().copied().collect();
+    // The webhook rejects an empty list, and a pool without a region serves all regions.
+    if served.is_empty() || served.contains("") {
+        return;
+    }
+    for region in view.whole.regions.iter().map(|region| region.name) {
+        if !region.is_empty() && !served.contains(*region) {
+            let message = format!(
+                "no floating pool serves region {}, so Shoots with workers cannot be created there",
+                messages::quoted(*region)
+            );
+            reporter.report(
+                Report::new(
+                    pools.at(),
+                    "spec.providerConfig.constraints.floatingPools",
+                    message,
+                )
+                .value(*region)
+                .also(region.span, "the region")
+                .help("add a floating pool for the region, or one without `region`"),
+            );
+        }
     }
 }

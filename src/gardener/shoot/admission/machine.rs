@@ -90,12 +90,18 @@ impl<'a> Pool<'_, 'a> {
         let machines = self.context.offer.matcher.machines();
         match self.context.offer.machine(*name) {
             None => {
-                let usable = (0..machines.len()).filter(|at| self.machine_type_causes(*at).is_empty());
+                let usable =
+                    (0..machines.len()).filter(|at| self.machine_type_causes(*at).is_empty());
                 let usable = usable
                     .map(|at| *machines[at].machine_type.name)
                     .take(MOST_LISTED)
                     .collect();
-                faults.add(NotSupported, &path, name, Reason::UnknownMachineType(usable));
+                faults.add(
+                    NotSupported,
+                    &path,
+                    name,
+                    Reason::UnknownMachineType(usable),
+                );
             }
             Some(at) => {
                 let causes = self.machine_type_causes(at);

@@ -150,21 +150,26 @@ impl<'o, 'a> Pool<'o, 'a> {
             .map_or(self.worker.at, |kubernetes| kubernetes.at);
         let sides = [
             (
-                "cpu", "80m",
+                "cpu",
+                "80m",
                 kubelet.map(|kubelet| &kubelet.reserved_cpu),
                 &machine.cpu,
             ),
             (
-                "memory", "1Gi",
+                "memory",
+                "1Gi",
                 kubelet.map(|kubelet| &kubelet.reserved_memory),
                 &machine.memory,
             ),
         ];
         // An admission plugin completes the cluster-wide reservations, but not those of a pool.
-let is_cluster_wide = kubelet.map(std::ptr::from_ref) == self.shoot.kubelet.as_deref().map(std::ptr::from_ref);
-for (what, default, reserved, capacity) in sides {
+        let is_cluster_wide = kubelet.map(std::ptr::from_ref)
+            == self.shoot.kubelet.as_deref().map(std::ptr::from_ref);
+        for (what, default, reserved, capacity) in sides {
             let quantity = |amount: &Spanned<Option<Quantity>>| amount.value.clone();
-            let value = reserved.and_then(quantity).or_else(|| Quantity::parse(default).ok().filter(|_| is_cluster_wide));
+            let value = reserved
+                .and_then(quantity)
+                .or_else(|| Quantity::parse(default).ok().filter(|_| is_cluster_wide));
             let enough = match (&value, &capacity.value) {
                 (Some(reserved), Some(capacity)) => reserved < capacity,
                 (Some(reserved), None) => reserved.sign() < 0,

@@ -5,11 +5,11 @@ use serde::Serialize;
 
 use crate::analysis::messages::artifacts;
 use crate::analysis::messages::codes::codes;
-use crate::base::finding::ErrorType;
 use crate::base::model::lifecycle::Current;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::yaml::Step;
+use crate::check::rules::shoot::violations::error_type_name;
 use crate::gardener::capability::Selected;
 use crate::gardener::shoot::{FillRule, Filled};
 use crate::ops::resolve::{Admitted, Refusal, ShootView, Value};
@@ -240,7 +240,7 @@ fn refusal<'v>(view: &'v ShootView<'_>, error: &'v Refusal) -> JsonRefusal<'v> {
             .map(|pool| pool.name),
         rule: error.rule,
         field: &error.field,
-        error_type: error.error_type.map(ErrorType::as_str),
+        error_type: error_type_name(error.rule, error.error_type),
         message: &error.message,
     }
 }

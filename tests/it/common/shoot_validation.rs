@@ -1,0 +1,144 @@
+//! Compares `cpcap lint --format json` with the recorded responses for whole Shoots.
+
+use std::cell::RefCell;
+use std::collections::{BTreeSet, HashMap};
+
+use serde_json::Value;
+
+use super::Dir;
+
+thread_local! {
+    /// Parsing a command line takes longer than linting a Shoot, and few of them differ.
+    static COMMANDS: RefCell<HashMap<String, cpcap::cli::Cli>> = RefCell::default();
+}
+
+fn text<'a>(value: &'a Value, key: &str) -> &'a str {
+    value[key].as_str().unwrap_or_default()
+}
+
+fn lint(case: &Value) -> Result<Vec<Value>, String> {
+    let dir = Dir::new();
+    for (name, manifest) in case["input"].as_object().unwrap() {
+        dir.write(&format!("{name}.yaml"), manifest.as_str().unwrap());
+    }
+    let mut command = format!(
+        "lint object.yaml --with=profile.yaml --format=json --now={}",
+        text(case, "now")
+    );
+    command += " --select=shoot,metadata,provider,schema,yaml,shoot/upgrade-blocker";
+    let is_core = case["area"] != "provider-shoot";
+    if is_core {
+        command += " --provider-rules=off";
+    }
+    command += match case["input"].get("old") {
+        None => " --operation=create",
+        Some(_) => " --old=old.yaml",
+    };
+    for (name, enabled) in case["gates"].as_object().into_iter().flatten() {
+        command += &format!(" --feature-gate={name}={enabled}");
+    }
+    let ran = COMMANDS.with_borrow_mut(|commands| {
+        let parse = |command: &String| super::parsed(&command.split(' ').collect::<Vec<_>>());
+        dir.run_parsed(commands.entry(command).or_insert_with_key(parse))
+    });
+    let report: Value = serde_json::from_str(&ran.stdout).map_err(|_| ran.stderr.clone())?;
+    Ok(report["findings"].as_array().unwrap().clone())
+}
+
+/// The type and field of an error. A rejection without a field error is identified by its field.
+fn error_key(error: &Value) -> String {
+    let field = match text(error, "code") {
+        "" => text(error, "field"),
+        "seed-name-removed" | "seed-name-changed" => "spec.seedName",
+        "spec-changed-while-rescheduled" | "spec-changed-during-migration" => "spec",
+        "hibernation-not-possible" => "spec.hibernation.enabled",
+        "managed-issuer-removed" => "metadata.annotations",
+        "managed-issuer-conflict" => "spec.kubernetes.kubeAPIServer.serviceAccountConfig.issuer",
+        "finalizer-removed" => "metadata.finalizers",
+        other => other,
+    };
+    format!("{} {field}", text(error, "type"))
+}
+
+/// The field of the finding that corresponds to a recorded warning.
+fn warning_field(warning: &str) -> String {
+    const ROTATION: &str = "status.credentials.rotation";
+    match warning.split_once('/') {
+        Some(("rotation-due", "all")) => ROTATION.to_owned(),
+        Some(("rotation-due", entry)) => format!("{ROTATION}.{entry}"),
+        Some(("rotation-incomplete", entry)) => {
+            format!("{ROTATION}.{entry}.lastInitiationFinishedTime")
+        }
+        _ => warning.to_owned(),
+    }
+}
+
+/// The server also warns about a DNS `secretName` that it filled in itself. cpcap does not.
+fn is_about_defaulted_secret(case: &Value, warning: &str) -> bool {
+    let index = warning
+        .strip_prefix("spec.dns.providers[")
+        .and_then(|rest| rest.strip_suffix("].secretName"));
+    index.is_some_and(|index| {
+        let documents = cpcap::base::yaml::read(text(&case["input"], "object"));
+        let tree = &documents[0].tree;
+        tree.to_json(tree.root().unwrap())
+            .pointer(&format!("/spec/dns/providers/{index}/secretName"))
+            .is_none()
+    })
+}
+
+fn compare(expected: &BTreeSet<String>, found: &BTreeSet<String>) -> Result<(), String> {
+    if expected == found {
+        return Ok(());
+    }
+    Err(format!(
+        "missing {:?}, unexpected {:?}",
+        expected - found,
+        found - expected
+    ))
+}
+
+pub fn agrees(case: &Value) -> Result<(), String> {
+    let (expect, findings) = (&case["expect"], lint(case)?);
+    let mut rejections = findings.iter().filter(|finding| {
+        finding["severity"] == "error"
+            && finding["afterwards"] != true
+            && matches!(
+                text(finding, "origin"),
+                "decode" | "static" | "admission" | "provider"
+            )
+    });
+    if let Some(reason) = expect.get("refused") {
+        let is_refused = rejections
+            .any(|finding| finding["origin"] == "provider" && finding.get("type").is_none());
+        return is_refused
+            .then_some(())
+            .ok_or(format!("expected a rejection: {reason}"));
+    }
+    let expected = expect["errors"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(error_key)
+        .collect();
+    compare(&expected, &rejections.map(error_key).collect())?;
+    let Some(warnings) = expect["warnings"].as_array() else {
+        return Ok(());
+    };
+    let expected = warnings
+        .iter()
+        .filter_map(Value::as_str)
+        .filter(|warning| !is_about_defaulted_secret(case, warning));
+    let found = findings.iter().filter(|finding| {
+        matches!(
+            text(finding, "rule"),
+            "shoot/deprecated-setting" | "shoot/overdue-rotation"
+        )
+    });
+    compare(
+        &expected.map(warning_field).collect(),
+        &found
+            .map(|finding| text(finding, "field").to_owned())
+            .collect(),
+    )
+}
