@@ -1,5 +1,5 @@
-//! The provider's artifacts of machine types and image versions that both revisions have, by
-//! region.
+//! Compares provider images by region, for the machine types and image versions that both revisions
+//! have.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,15 +13,14 @@ use crate::base::source::{Place, Span};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Catalog, Missing, NoArtifact, Offers};
 
-/// What a machine gets, with its places; or the reason why there is none.
+/// The fields and location of a provider image, or the reason why there is none.
 type Answer<'a> = Result<(Vec<(&'static str, Spanned<&'a str>)>, Span), NoArtifact>;
 
-/// How the artifacts of an image version change for machine types: by region, and where that stands
-/// on both sides.
+/// The provider image changes of one image version, with their old and new locations.
 struct Change<'a> {
     moves: Vec<Moved<'a>>,
     places: (Option<Place>, Option<Place>),
-    /// Why there is none any more; in all of the regions for the same reason.
+    /// Why the provider image is now missing. The reason is the same in all these regions.
     lost: Option<Missing>,
 }
 
@@ -31,17 +30,15 @@ impl Change<'_> {
     }
 }
 
-/// The position of the image version, whether the profile itself brings it, why nothing is left of
-/// it, and the causes.
+/// The machine type group, whether the profile itself defines the version, the reason for a missing
+/// provider image, and the causes.
 type FollowKey = (usize, bool, Option<&'static str>, Vec<Cause>);
 
 #[derive(Default)]
 struct Told<'a> {
-    /// Reports another flavor: all image versions of machine types, by their position, whether the
-    /// profile itself lists the versions, and the causes.
+    /// Changes caused by selecting a different flavor. One impact covers several image versions.
     by_flavor: BTreeMap<FollowKey, Impact<'a>>,
-    /// Reports changes of `providerConfig`: all machine types of an image version for which it
-    /// changes alike.
+    /// Changes of `providerConfig`. One impact covers all machine types that are affected equally.
     by_part: Vec<Impact<'a>>,
 }
 
@@ -75,7 +72,7 @@ pub(super) fn compare<'a>(
     } else {
         vec![""]
     };
-    let mut told = Told::default();
+    let mut collected = Told::default();
     for (&(image, version), at) in &new.versions {
         let Some(at_before) = old.versions.get(&(image, version)) else {
             continue;
@@ -86,7 +83,7 @@ pub(super) fn compare<'a>(
             .map(|(side, at)| version_key(side.matcher.versions()[at].version));
         let own = is_own(new.matcher.versions()[*at].version);
         let version_at = new.place(new.matcher.versions()[*at].version.version().span);
-        // Machine types for which `providerConfig` changes alike.
+        // Groups machine types with the same `providerConfig` change.
         let mut alike: BTreeMap<(Vec<Moved<'a>>, Option<&'static str>, bool), usize> =
             BTreeMap::new();
         for (position, machine) in machines.iter().enumerate() {
@@ -99,7 +96,7 @@ pub(super) fn compare<'a>(
                     .answer(machine, &side.matcher.versions()[at])
                     .compatible
             };
-            // Other impacts report that a version starts or stops to fit.
+            // Compatibility changes are reported separately.
             if !fits(old, a, *at_before) || !fits(new, b, *at) {
                 continue;
             }
@@ -107,7 +104,7 @@ pub(super) fn compare<'a>(
                 answers((old, before), &offered, a, &regions),
                 answers((new, after), &offers, b, &regions),
             );
-            // The artifact follows the flavor where another one wins.
+            // Selecting a different flavor also selects its provider image.
             let mut why = None;
             for change in changed((old, &was), (new, &is), &regions, version_at) {
                 let why = why.get_or_insert_with(|| {
@@ -121,19 +118,19 @@ pub(super) fn compare<'a>(
                 });
                 let key = (change.moves.clone(), change.code(), machine.own);
                 if !why.is_empty() {
-                    told.follows(
+                    collected.follows(
                         (position, own, change.code(), why.clone()),
                         machine,
                         (image, version),
                         change,
                     );
                 } else if let Some(at) = alike.get(&key) {
-                    told.by_part[*at]
+                    collected.by_part[*at]
                         .machine_types
                         .extend(machine.names.iter().copied());
                 } else {
-                    alike.insert(key, told.by_part.len());
-                    told.by_part.push(impact(
+                    alike.insert(key, collected.by_part.len());
+                    collected.by_part.push(impact(
                         vec![Cause::ChangedProviderPart],
                         machine,
                         (image, version),
@@ -143,7 +140,7 @@ pub(super) fn compare<'a>(
             }
         }
     }
-    for mut impact in told.by_flavor.into_values().chain(told.by_part) {
+    for mut impact in collected.by_flavor.into_values().chain(collected.by_part) {
         let concerned: BTreeSet<&str> = impact.moves().iter().map(|moved| moved.region).collect();
         impact.regions = regions
             .iter()
@@ -159,18 +156,18 @@ impl<'a> Told<'a> {
         &mut self,
         key: FollowKey,
         machine: &Machines<'a>,
-        of: (&'a str, &'a str),
+        version: (&'a str, &'a str),
         change: Change<'a>,
     ) {
         match self.by_flavor.entry(key) {
             Entry::Vacant(entry) => {
                 let why = entry.key().3.clone();
-                entry.insert(impact(why, machine, of, change));
+                entry.insert(impact(why, machine, version, change));
             }
             Entry::Occupied(mut entry) => {
                 let impact = entry.get_mut();
                 let image = impact.images.len();
-                impact.images.push(of);
+                impact.images.push(version);
                 let moves = change.moves.into_iter();
                 if let Some(known) = impact.moves_mut() {
                     known.extend(moves.map(|moved| Moved { image, ..moved }));
@@ -183,7 +180,7 @@ impl<'a> Told<'a> {
 fn impact<'a>(
     causes: Vec<Cause>,
     machine: &Machines<'a>,
-    of: (&'a str, &'a str),
+    version: (&'a str, &'a str),
     change: Change<'a>,
 ) -> Impact<'a> {
     let what = match change.lost {
@@ -192,13 +189,13 @@ fn impact<'a>(
     };
     let mut impact = Impact::new(what, causes);
     impact.machine_types.clone_from(&machine.names);
-    impact.images.push(of);
+    impact.images.push(version);
     (impact.old, impact.new) = change.places;
     impact
 }
 
-/// The differences region by region: other artifacts, and the lost ones for each reason. `version`:
-/// where the new revision lists it.
+/// Groups the regional differences into replaced provider images, and missing ones by reason.
+/// `version` is the location of the image version in the new revision.
 fn changed<'a>(
     (old, was): (&Side<'a>, &[Answer<'a>]),
     (new, is): (&Side<'a>, &[Answer<'a>]),
@@ -226,18 +223,19 @@ fn changed<'a>(
                     .zip(new.catalog.as_ref())
                     .map(|(why, catalog)| Missing::new(why, catalog.provider())),
             });
-        let text = |of: &Answer<'a>| of.as_ref().ok().map(|of| name(&of.0));
+        let text = |lookup: &Answer<'a>| lookup.as_ref().ok().map(|lookup| name(&lookup.0));
         change.moves.push(Moved {
             image: 0,
             region,
             before: text(was),
             after: text(is),
         });
-        // The first existing one counts.
-        let place = |side: &Side<'a>, of: &Answer<'a>| {
+        // Keep the first known location.
+        let place = |side: &Side<'a>, lookup: &Answer<'a>| {
             side.place(
-                of.as_ref()
-                    .map_or_else(NoArtifact::place, |of| Some(of.1))?,
+                lookup
+                    .as_ref()
+                    .map_or_else(NoArtifact::place, |lookup| Some(lookup.1))?,
             )
         };
         let at = place(new, is).or(version.filter(|_| lost.is_some()));
@@ -249,7 +247,7 @@ fn changed<'a>(
     changes.into_values().collect()
 }
 
-/// One answer for each region.
+/// Looks up the provider image in each region.
 fn answers<'a>(
     (side, catalog): (&Side<'a>, &Catalog<'a, 'a>),
     offers: &Offers<'_, 'a, 'a, 'a>,
@@ -280,7 +278,7 @@ fn same(a: &Answer<'_>, b: &Answer<'_>) -> bool {
     }
 }
 
-/// The fields that name an artifact, with what they say.
+/// Formats the fields that identify a provider image.
 pub(super) fn name(fields: &[(&'static str, Spanned<&str>)]) -> String {
     fields
         .iter()

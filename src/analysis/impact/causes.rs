@@ -1,5 +1,5 @@
-//! Why a choice among versions comes out otherwise: what differs of the versions that it is about,
-//! and only if that is nothing, of all others that it could have been about.
+//! Explains why a different version is selected. The versions involved are examined first, and the
+//! other candidates only if those are unchanged.
 
 use crate::analysis::impact::side::{answer, listed_by, machine_key, version_key};
 use crate::analysis::impact::{Cause, Side};
@@ -8,7 +8,7 @@ use crate::base::model::lifecycle::Current;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::Strategy;
 
-/// Both revisions, and the time of the choice.
+/// The two revisions of a profile, and the reference time.
 #[derive(Clone, Copy)]
 pub(super) struct Choice<'c, 'a> {
     pub old: &'c Side<'a>,
@@ -18,8 +18,8 @@ pub(super) struct Choice<'c, 'a> {
 }
 
 impl Choice<'_, '_> {
-    /// Reports a Kubernetes version. `concerned`: the one in use, the old choice and the new
-    /// choice.
+    /// The causes of a different Kubernetes update. `concerned` holds the current version and both
+    /// targets.
     pub fn of_kubernetes(self, concerned: &[&str]) -> Vec<Cause> {
         let mut found = Vec::new();
         for name in concerned {
@@ -43,11 +43,11 @@ impl Choice<'_, '_> {
                 (self.state(before) != self.state(after)).then_some(Cause::ChangedDates)
             }
             (None, None) => None,
-            (Some(of), None) | (None, Some(of)) => Some(listed_by(of)),
+            (Some(version), None) | (None, Some(version)) => Some(listed_by(version)),
         }
     }
 
-    /// Reports a version of an image that maintenance chooses. `machine_type`: that of the pool.
+    /// The causes of a different image update for a worker pool with `machine_type`.
     pub fn of_maintenance(
         self,
         image: &str,
@@ -62,7 +62,7 @@ impl Choice<'_, '_> {
         ended(found)
     }
 
-    /// Reports a version of an image for a pool that names none.
+    /// The causes of a different default image version.
     pub fn of_default(
         self,
         image: &str,
@@ -76,7 +76,7 @@ impl Choice<'_, '_> {
         ended(found)
     }
 
-    /// The differences of all versions of an image.
+    /// The causes found in any version of an image.
     fn of_image(self, image: &str, machine_type: Option<&str>, conditions: bool) -> Vec<Cause> {
         let all = self.old.versions.keys().chain(self.new.versions.keys());
         let of_image = all
@@ -99,16 +99,16 @@ impl Choice<'_, '_> {
     }
 
     fn strategy(self, image: &str) -> Vec<Cause> {
-        let of = |side: &Side<'_>| {
+        let strategy_in = |side: &Side<'_>| {
             let found = side
                 .usable
                 .profile
                 .machine_images
                 .iter()
-                .find(|of| *of.name == image);
-            found.map(|of| Strategy::of(of.update_strategy.value))
+                .find(|entry| *entry.name == image);
+            found.map(|entry| Strategy::of(entry.update_strategy.value))
         };
-        match (of(self.old), of(self.new)) {
+        match (strategy_in(self.old), strategy_in(self.new)) {
             (Some(before), Some(after)) if before != after => vec![Cause::ChangedStrategy],
             _ => Vec::new(),
         }
@@ -159,12 +159,12 @@ impl Choice<'_, '_> {
     }
 }
 
-/// The conditions of a version for pools, beside its flavors.
+/// The requirements that an image version places on worker pools, other than capabilities.
 #[derive(PartialEq)]
 pub(super) struct Conditions<'a> {
     kubelet: &'a str,
     cri: Vec<(&'a str, Vec<&'a str>)>,
-    /// Whether it supports updates in place, and from which version on.
+    /// Whether in-place updates are supported, and the minimum version to update from.
     in_place: Option<(Option<bool>, Option<&'a str>)>,
 }
 
@@ -177,11 +177,11 @@ pub(super) fn conditions<'a>(version: &MachineImageVersion<'a>) -> Conditions<'a
     Conditions {
         kubelet: version.kubelet_version_constraint.unwrap_or_default(),
         cri: cri.collect(),
-        in_place: in_place.map(|of| (*of.supported, *of.min_version_for_update)),
+        in_place: in_place.map(|updates| (*updates.supported, *updates.min_version_for_update)),
     }
 }
 
-/// Each once, in the order in which they were found; what is listed where nothing else was.
+/// Removes duplicates, keeping the order. Falls back to a changed list if there is no cause.
 fn ended(mut found: Vec<Cause>) -> Vec<Cause> {
     let mut seen = std::collections::BTreeSet::new();
     found.retain(|cause| seen.insert(*cause));
@@ -191,10 +191,10 @@ fn ended(mut found: Vec<Cause>) -> Vec<Cause> {
     found
 }
 
-/// The possible causes of a changed answer.
+/// The possible causes of a change in compatibility or flavor selection.
 pub(super) fn causes(machine: bool, version: bool, vocabulary: &[Cause]) -> Vec<Cause> {
     let mut causes = vocabulary.to_vec();
-    // A converted profile has flavors and capabilities that it had not: that follows.
+    // In a format conversion, changed flavors and capabilities are effects rather than causes.
     if !matches!(vocabulary, [Cause::FirstMigration | Cause::BackToLegacy]) {
         if version {
             causes.insert(0, Cause::ChangedFlavors);

@@ -1,5 +1,5 @@
-//! The gains and losses of a profile's lists, the classifications of versions now and later, and
-//! the changes of the vocabulary.
+//! Reports added and removed profile entries, and changes to version lifecycles and capability
+//! definitions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::gardener::maintenance::just_after;
 
-/// An entry of a list: its bytes, and what of it depends on time.
+/// The location of a list entry, and its lifecycle if it is a version.
 type Listed<'p, 'a> = (Span, Option<&'p ExpirableVersion<'a>>);
 
 pub(super) fn compare<'a>(
@@ -111,7 +111,7 @@ fn entries<'p, 'a>(
     }
     for region in profile.regions.iter() {
         all.insert((List::Region, ("", *region.name)), (region.name.span, None));
-        // The impact of a region that comes or goes names its zones.
+        // The zones of an added or removed region are not reported separately.
         for zone in region
             .zones
             .iter()
@@ -136,8 +136,8 @@ fn entries<'p, 'a>(
     all
 }
 
-/// The place of the dates of a version: in the own text of a NamespacedCloudProfile that overrides
-/// no more than these.
+/// The location of a version's dates. If a NamespacedCloudProfile overrides only the date, that is
+/// in its own file.
 fn dated_at(version_at: Span, version: &ExpirableVersion<'_>) -> Span {
     let date = &version.expiration_date;
     let own = version_at.is_elsewhere() && date.time().is_some() && !date.span.is_elsewhere();
@@ -150,7 +150,7 @@ fn life(version: &ExpirableVersion<'_>, now: Time) -> String {
     stages(version.classification_at(now), changes)
 }
 
-/// `supported; expired after 2030-01-01T00:00:00Z`
+/// Formats a lifecycle, for example `supported; expired after 2030-01-01T00:00:00Z`.
 pub(crate) fn stages<'t>(
     first: Current<'t>,
     changes: impl IntoIterator<Item = (Time, Current<'t>)>,
@@ -167,7 +167,7 @@ fn vocabulary<'a>(old: &Side<'a>, new: &Side<'a>, causes: &[Cause], found: &mut 
         &old.usable.profile.machine_capabilities,
         &new.usable.profile.machine_capabilities,
     );
-    // Another order is an impact once it is known whom it concerns.
+    // Reordering is reported later, when its effects are known.
     let causes: Vec<Cause> = causes
         .iter()
         .copied()
@@ -178,7 +178,7 @@ fn vocabulary<'a>(old: &Side<'a>, new: &Side<'a>, causes: &[Cause], found: &mut 
     }
     let mut impact = of_vocabulary(old, new, &causes);
     if causes.contains(&Cause::AddedValue) {
-        // A user that leaves out a capability claims its new values, too.
+        // A flavor or machine type that omits a capability supports its new values implicitly.
         let gained: Vec<&str> = after
             .iter()
             .filter(|definition| {
@@ -206,8 +206,8 @@ fn vocabulary<'a>(old: &Side<'a>, new: &Side<'a>, causes: &[Cause], found: &mut 
             .profile
             .machine_types
             .iter()
-            .filter(|of| claims(&of.capabilities));
-        impact.machine_types = types.map(|of| *of.name).collect();
+            .filter(|machine| claims(&machine.capabilities));
+        impact.machine_types = types.map(|machine| *machine.name).collect();
         for image in new.usable.profile.machine_images.iter() {
             for version in image.versions.iter() {
                 if version
@@ -223,7 +223,7 @@ fn vocabulary<'a>(old: &Side<'a>, new: &Side<'a>, causes: &[Cause], found: &mut 
     found.push(impact);
 }
 
-/// Reports another order of the vocabulary, and those whom it affects, if any.
+/// Reports reordered capability definitions, with the affected machine types and images.
 pub(super) fn reordered<'a>(
     old: &Side<'a>,
     new: &Side<'a>,

@@ -1,6 +1,5 @@
-//! The effects of a profile's change on its users, beyond what the server refuses
-//! (`docs/gardener/changes.md#what-a-change-does-beyond`): compared by name, never by position.
-//! Values with causes and places; nothing here prints or judges.
+//! Computes how a change affects Shoots, beyond what the API server rejects
+//! (`docs/gardener/changes.md`). Entries are matched by name, never by position.
 
 mod artifacts;
 mod causes;
@@ -30,58 +29,57 @@ use crate::base::model::time::Time;
 use crate::gardener::maintenance::Fault;
 use crate::gardener::provider::lookup::Missing;
 
-/// What becomes different, with what belongs to that alone; the worst first.
+/// The kind of an impact with its specific details, ordered from most to least severe.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What<'a> {
-    /// Worker pools that nothing can run any more, or that the server refuses from now on.
+    /// Worker pools become invalid.
     Impossible {
         refusal: Option<Refusal>,
-        /// The entry is no longer listed: that is why.
+        /// The cause is the removal of the entry.
         gone: bool,
     },
-    /// An image version that loses the artifact that a machine type got.
+    /// An image version loses its provider image for a machine type.
     NoArtifact(Missing, Vec<Moved<'a>>),
-    /// An image version stops fitting a machine type.
+    /// An image version becomes incompatible with a machine type.
     Incompatible,
-    /// Something is no longer listed.
+    /// An entry is removed.
     Removed,
-    /// Another flavor of an image version is selected.
+    /// A different flavor of an image version is selected.
     Flavor,
-    /// Another artifact of the provider is used; in the order of `images`, each with each machine
-    /// type.
+    /// A different provider image is selected for all listed machine types. Ordered like `images`.
     Artifact(Vec<Moved<'a>>),
-    /// A Shoot that names no version gets another one.
+    /// The default version changes.
     Default,
-    /// A Shoot itself asks for something else, or an entry of the profile has other properties.
+    /// A field of a Shoot or of a profile entry changes.
     Changed,
-    /// Maintenance moves pools to another version, moves them or not, or can do nothing for them;
-    /// and whether there is no artifact for the version that it moves them to.
+    /// The next maintenance window has a different result. Holds the reason if its target has no
+    /// provider image.
     Maintenance(Option<Missing>),
-    /// A version expires, and some pools have no target then.
+    /// A version expires without an upgrade path for some worker pools.
     Stuck(Stuck<'a>),
-    /// A version is classified otherwise, now or later.
+    /// The current or a future classification of a version changes.
     Classification,
-    /// The format of the profile: it gets its first vocabulary, or loses it.
+    /// The profile switches between the legacy and the capability format.
     Format,
     Vocabulary,
-    /// An image version starts to fit a machine type.
+    /// An image version becomes compatible with a machine type.
     Compatible,
-    /// Something is listed that was not.
+    /// An entry is added.
     Added,
 }
 
-/// Pools without a target.
+/// Describes the worker pools that have no upgrade path.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stuck<'a> {
-    /// Why there is no way on.
+    /// Why there is no version to update to.
     pub fault: Fault,
-    /// Only pools that are updated in place get stuck.
+    /// Whether only pools with in-place updates are affected.
     pub in_place: bool,
-    /// Only pools with these Kubernetes versions get stuck; empty: whatever they have.
+    /// The Kubernetes versions of the affected pools. Empty means all.
     pub kubernetes: Vec<&'a str>,
 }
 
-/// The variants of [`What`], the worst first.
+/// The variants of [`What`] without their details, from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
     Impossible,
@@ -103,51 +101,50 @@ pub enum Kind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
-    /// The profile gets its first vocabulary: the server converts it.
+    /// `machineCapabilities` is added, so the API server converts the profile.
     FirstMigration,
-    /// The profile loses its vocabulary.
+    /// `machineCapabilities` is removed.
     BackToLegacy,
-    /// The vocabulary has the same values in another order.
+    /// Capabilities or their values are reordered.
     ReorderedVocabulary,
-    /// The vocabulary lost a value.
+    /// A capability value is removed.
     RemovedValue,
-    /// The vocabulary has a new value.
+    /// A capability value is added.
     AddedValue,
-    /// The flavors of the image version, or its architectures.
+    /// The flavors or architectures of the image version change.
     ChangedFlavors,
-    /// The capabilities of the machine type, or its architecture.
+    /// The capabilities or the architecture of the machine type change.
     ChangedMachineType,
     /// The `providerConfig` changes.
     ChangedProviderPart,
-    /// The entries of the parent of a NamespacedCloudProfile.
+    /// The parent of a NamespacedCloudProfile changes.
     ChangedParent,
     /// A machine type or volume type is no longer usable.
     NotUsable,
-    /// A zone is no longer listed.
+    /// A zone is removed.
     RemovedZone,
     /// A zone no longer offers a machine type or volume type.
     UnavailableInZone,
     MinimumVolumeSize,
-    /// An image version asks for other kubelets.
+    /// The `kubeletVersionConstraint` of an image version changes.
     KubeletConstraint,
-    /// The kubelet reserves all that the machine type has.
+    /// The kubelet's reservations use up the machine type's CPU or memory.
     ReservedResources,
-    /// The listed entries, or their order.
+    /// Entries are added, removed or reordered.
     ChangedLists,
-    /// Other fields of an entry.
+    /// Another field of an entry changes.
     ChangedEntry,
     ChangedDates,
-    /// How an image is updated: its `updateStrategy`.
+    /// The `updateStrategy` of an image changes.
     ChangedStrategy,
-    /// The conditions of an image version for pools beside its flavors: their CRI, their kubelet,
-    /// where updates in place start.
+    /// The CRI, kubelet or in-place update requirements of an image version change.
     ChangedConditions,
     ChangedShoot,
-    /// The profile of the Shoot, for reasons that lie in the profile.
+    /// The Shoot's profile changes.
     ChangedProfile,
 }
 
-/// The lists of a profile whose entries can come and go.
+/// The kind of entry that an impact refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum List {
     /// `kubernetes.versions`
@@ -167,50 +164,50 @@ pub enum List {
     Capability,
     /// The worker pools of a Shoot.
     WorkerPool,
-    /// The profiles that a Shoot can refer to.
+    /// The profile reference of a Shoot.
     Profile,
-    /// The architectures that a worker pool can have.
+    /// The architecture of a worker pool.
     Architecture,
-    /// The automatic updates of maintenance.
+    /// `maintenance.autoUpdate`
     AutoUpdate,
     /// The volumes of a worker pool.
     Volume,
     /// `regions[].accessRestrictions`
     AccessRestriction,
-    /// A setting of the profile as a whole: `controlPlane.allowZonePinning`
+    /// A profile-wide setting, such as `controlPlane.allowZonePinning`.
     Setting,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Refusal {
-    /// New worker pools, and those that change in this; those that there are stay as they are.
+    /// Creating such a worker pool, or switching to it, is rejected. Existing pools are kept.
     NewPools,
-    /// Every update of a Shoot that has such a pool, until the pool changes.
+    /// Every update of the Shoot is rejected until the worker pool is changed.
     EveryUpdate,
-    /// Shoots with such a pool, by a webhook of the extension of the provider.
+    /// The provider extension's webhook rejects Shoots with such a pool.
     Webhook,
-    /// The change itself, of the Shoot that has the pool.
+    /// This change of the Shoot is rejected.
     Change,
 }
 
-/// An artifact of an image version that another takes the place of.
+/// The replacement of a provider image.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Moved<'a> {
-    /// The image version, by position in `Impact::images`.
+    /// An index into `Impact::images`.
     pub image: usize,
-    /// The region; empty where the move holds in every region.
+    /// The region. Empty means all regions.
     pub region: &'a str,
-    /// The old value; none: there was none.
+    /// The old provider image, if there was one.
     pub before: Option<String>,
-    /// The new value; none: there is none.
+    /// The new provider image, if there is one.
     pub after: Option<String>,
 }
 
-/// An entry of a list.
+/// Identifies an entry of a profile or Shoot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Entry<'a> {
     pub list: List,
-    /// The image of a version, the region of a zone or of an access restriction; else empty.
+    /// The image of a version, or the region of a zone or access restriction. Empty otherwise.
     pub of: &'a str,
     pub name: Cow<'a, str>,
 }
@@ -218,31 +215,31 @@ pub struct Entry<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Impact<'a> {
     pub what: What<'a>,
-    /// Why; the first is the most likely.
+    /// The possible causes, most likely first.
     pub causes: Vec<Cause>,
-    /// The entry that came, went or changed.
+    /// The added, removed or modified entry.
     pub entry: Option<Entry<'a>>,
     pub machine_types: Vec<&'a str>,
     pub volume_types: Vec<&'a str>,
-    /// The image versions concerned; each with each machine type. The version is empty where the
-    /// image as a whole is meant.
+    /// The affected image versions, for all listed machine types. An empty version means the whole
+    /// image.
     pub images: Vec<(&'a str, &'a str)>,
-    /// The regions concerned; empty: wherever.
+    /// The affected regions. Empty means all.
     pub regions: Vec<&'a str>,
-    /// The old value; none: nothing.
+    /// The old value, if any.
     pub before: Option<String>,
-    /// The new value; none: nothing.
+    /// The new value, if any.
     pub after: Option<String>,
-    /// Where it stands in the old text.
+    /// The location in the old revision.
     pub old: Option<Place>,
-    /// Where it stands in the new text.
+    /// The location in the new revision.
     pub new: Option<Place>,
-    /// The worker pools concerned, of the Shoots that are known.
+    /// The affected worker pools of the Shoots in the input.
     pub pools: Vec<PoolUse<'a>>,
 }
 
 impl Kind {
-    /// All of them, the worst first.
+    /// All kinds, from most to least severe.
     pub const ALL: [Self; 15] = [
         Self::Impossible,
         Self::NoArtifact,
@@ -267,17 +264,17 @@ impl<'a> Entry<'a> {
         Self::under(list, "", name)
     }
 
-    /// An entry of a list within `of`.
-    pub(crate) fn under(list: List, of: &'a str, name: impl Into<Cow<'a, str>>) -> Self {
+    /// An entry that belongs to the image or region `owner`.
+    pub(crate) fn under(list: List, owner: &'a str, name: impl Into<Cow<'a, str>>) -> Self {
         Self {
             list,
-            of,
+            of: owner,
             name: name.into(),
         }
     }
 }
 
-/// `image version` for a version of an image, `region zone` for a zone.
+/// Prints the name, preceded by the image or region that the entry belongs to.
 impl fmt::Display for Entry<'_> {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         if !self.of.is_empty() {
@@ -305,7 +302,7 @@ impl<'a> Impact<'a> {
         }
     }
 
-    /// The list of the entry.
+    /// The kind of the affected entry.
     #[must_use]
     pub fn list(&self) -> Option<List> {
         self.entry.as_ref().map(|entry| entry.list)
@@ -332,7 +329,7 @@ impl<'a> Impact<'a> {
         }
     }
 
-    /// Why there is no artifact any more, or none for the version that maintenance moves pools to.
+    /// Why the provider image of the current version, or of the maintenance target, is missing.
     #[must_use]
     pub fn missing(&self) -> Option<&Missing> {
         match &self.what {
@@ -341,7 +338,7 @@ impl<'a> Impact<'a> {
         }
     }
 
-    /// What becomes refused.
+    /// Which requests are rejected after the change.
     #[must_use]
     pub fn refusal(&self) -> Option<Refusal> {
         if let What::Impossible { refusal, .. } = self.what {
@@ -350,7 +347,7 @@ impl<'a> Impact<'a> {
         self.missing()?.webhook.map(|_| Refusal::Webhook)
     }
 
-    /// The artifacts that others take the place of.
+    /// The replaced provider images.
     #[must_use]
     pub fn moves(&self) -> &[Moved<'a>] {
         match &self.what {
@@ -374,14 +371,14 @@ impl<'a> Impact<'a> {
         }
     }
 
-    /// Whether it is about an entry that is no longer listed, and makes worker pools impossible.
+    /// Whether worker pools become invalid because an entry is removed.
     #[must_use]
     pub fn is_gone(&self) -> bool {
         matches!(self.what, What::Impossible { gone: true, .. })
     }
 
-    /// Whether the server fails on every update of a Shoot with such a pool, instead of refusing
-    /// it: a machine type goes while it compares capabilities.
+    /// Whether every update of the affected Shoots ends in an internal error. That happens when a
+    /// profile with capabilities lacks their machine type.
     #[must_use]
     pub fn fails_updates(&self) -> bool {
         self.is_gone()
@@ -389,7 +386,7 @@ impl<'a> Impact<'a> {
             && self.list() == Some(List::MachineType)
     }
 
-    /// A profile that is gone although objects refer to it.
+    /// The removal of a profile that is still referenced.
     #[must_use]
     pub fn gone(old: Place, pools: Vec<PoolUse<'a>>) -> Self {
         Self {
@@ -400,8 +397,8 @@ impl<'a> Impact<'a> {
     }
 }
 
-/// The effects of a change of one profile. `users`: the Shoots that refer to it on both sides;
-/// `now`: when it is applied.
+/// Computes the impacts of a profile change applied at `now`. `users` are the Shoots that reference
+/// the profile in both revisions.
 #[must_use]
 pub fn compare<'a>(
     old: &Side<'a>,

@@ -1,5 +1,5 @@
-//! Machine types and image versions of both revisions: whether they fit, which flavor wins, which
-//! default a Shoot gets. Equal ones are compared once.
+//! Compares compatibility, flavor selection and default images. Equivalent machine types and image
+//! versions are grouped and compared once.
 
 use std::collections::BTreeMap;
 
@@ -11,17 +11,17 @@ use crate::base::source::Place;
 use crate::gardener::matching::{self, Wanted, default_image};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
-/// Machine types that are alike in both revisions.
+/// Machine types that are equivalent to each other in both revisions.
 pub(super) struct Machines<'a> {
     pub names: Vec<&'a str>,
     pub old: usize,
     pub new: usize,
     pub changed: bool,
-    /// A NamespacedCloudProfile brings them, not its parent.
+    /// Whether the profile defines them itself, rather than inheriting them.
     pub own: bool,
 }
 
-/// Image versions that are alike in both revisions.
+/// Image versions that are equivalent to each other in both revisions.
 pub(super) struct Versions<'a> {
     pub names: Vec<(&'a str, &'a str)>,
     pub old: usize,
@@ -29,7 +29,7 @@ pub(super) struct Versions<'a> {
     pub changed: bool,
 }
 
-/// Returns the machine types that both have.
+/// Adds the impacts to `found`, and returns the groups of machine types that both revisions have.
 pub(super) fn compare<'a>(
     choice: Choice<'_, 'a>,
     found: &mut Vec<Impact<'a>>,
@@ -41,30 +41,30 @@ pub(super) fn compare<'a>(
         ..
     } = choice;
     let (machines, versions) = (machines(old, new), versions(old, new));
-    let mut told = Told::default();
+    let mut collected = Told::default();
     for machine in &machines {
         for (at, version) in versions.iter().enumerate() {
             if let Some(impact) = pair(old, new, machine, version, vocabulary) {
-                told.add(machine.own, Some(at), impact);
+                collected.add(machine.own, Some(at), impact);
             }
         }
         for impact in defaults(choice, machine) {
-            told.add(machine.own, None, impact);
+            collected.add(machine.own, None, impact);
         }
     }
-    found.extend(told.all);
+    found.extend(collected.all);
     machines
 }
 
-/// A difference that several groups of machine types share, for a group of versions or a default.
+/// Merges impacts that differ only in their machine types.
 #[derive(Default)]
 struct Told<'a> {
     all: Vec<Impact<'a>>,
     by_key: BTreeMap<Key<'a>, usize>,
 }
 
-/// Whether the machine types are the profile's own, the group of versions, the image of a default,
-/// and the impacts so far.
+/// Whether the profile defines the machine types itself, the version group, and the impact's entry,
+/// kind, causes, values and locations.
 type Key<'a> = (
     bool,
     Option<usize>,
@@ -173,7 +173,7 @@ fn versions<'a>(old: &Side<'a>, new: &Side<'a>) -> Vec<Versions<'a>> {
     groups
 }
 
-/// Whether the profile itself brings a version, not its parent.
+/// Whether the profile defines a version itself, rather than inheriting it.
 pub(super) fn is_own(version: &MachineImageVersion<'_>) -> bool {
     !version.version().span.is_elsewhere()
 }
@@ -192,14 +192,14 @@ fn pair<'a>(
     let what = match (fitted, fits) {
         (true, false) => What::Incompatible,
         (false, true) => What::Compatible,
-        // A profile that is converted gets its first flavors: where the same artifact is found by
-        // them, that is no difference.
+        // Getting flavors through a conversion is not a change in itself. Provider images are
+        // compared separately.
         (true, true) if before.is_none() && *vocabulary == [Cause::FirstMigration] => return None,
         (true, true) if before != after => What::Flavor,
         _ => return None,
     };
-    let of = |side: &Side<'a>, at: usize| side.matcher.versions()[at].version;
-    let (was, is) = (of(old, version.old), of(new, version.new));
+    let version_at = |side: &Side<'a>, at: usize| side.matcher.versions()[at].version;
+    let (was, is) = (version_at(old, version.old), version_at(new, version.new));
     let causes = causes(machine.changed, version.changed, vocabulary)
         .into_iter()
         .map(|cause| new.driven(is, cause));
@@ -232,8 +232,7 @@ fn pair<'a>(
     Some(impact)
 }
 
-/// The image and version that a Shoot gets which names no version: of each image, and where it
-/// names no image either.
+/// Compares the default version of each image, and the default image.
 fn defaults<'a>(choice: Choice<'_, 'a>, machine: &Machines<'a>) -> Vec<Impact<'a>> {
     let Choice { old, new, now, .. } = choice;
     let chosen = |side: &Side<'a>, at: usize, image: Option<&str>| {
@@ -272,23 +271,23 @@ fn defaults<'a>(choice: Choice<'_, 'a>, machine: &Machines<'a>) -> Vec<Impact<'a
             chosen(old, machine.old, image),
             chosen(new, machine.new, image),
         );
-        let key = |of: &Option<(&'a str, crate::base::model::cursor::Spanned<&'a str>)>| {
-            of.map(|(image, version)| (image, version.value))
+        let key = |default: &Option<(&'a str, crate::base::model::cursor::Spanned<&'a str>)>| {
+            default.map(|(image, version)| (image, version.value))
         };
         if key(&before) == key(&after) {
             continue;
         }
         let concerned: Vec<(&str, &str)> = key(&before).into_iter().chain(key(&after)).collect();
-        let of = image
+        let image_name = image
             .or_else(|| concerned.first().map(|(image, _)| *image))
             .unwrap_or_default();
-        let causes = choice.of_default(of, machine.names.first().copied(), &concerned);
+        let causes = choice.of_default(image_name, machine.names.first().copied(), &concerned);
         let mut impact = Impact::new(What::Default, causes);
         impact.machine_types.clone_from(&machine.names);
         impact.images = image.map(|name| (name, "")).into_iter().collect();
         impact.entry = image.map(|name| Entry::new(List::MachineImage, name));
-        let text = |of: &Option<(&str, crate::base::model::cursor::Spanned<&str>)>| {
-            of.map(|(image, version)| format!("{image} {}", *version))
+        let text = |default: &Option<(&str, crate::base::model::cursor::Spanned<&str>)>| {
+            default.map(|(image, version)| format!("{image} {}", *version))
         };
         (impact.before, impact.after) = (text(&before), text(&after));
         impact.old = before.and_then(|(_, version)| old.place(version.span));

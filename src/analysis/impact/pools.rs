@@ -1,5 +1,5 @@
-//! Worker pools of known Shoots: those that can no longer run as they are, those that get something
-//! else, and the changes of the next maintenance window. Equal pools are compared once.
+//! Finds the worker pools that a profile change invalidates or affects, and compares their next
+//! maintenance window. Equivalent pools are compared once.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,35 +15,35 @@ use crate::gardener::maintenance::{Cluster, ImageStep, ImagesFault, Outcome, Pla
 use crate::gardener::provider::lookup::Missing;
 use crate::gardener::shoot::{PoolAlone, PoolKey, Stored};
 
-/// A pool that runs a machine type with a version of an image.
+/// A worker pool with a given machine type and image version.
 struct Runs<'a> {
     user: PoolUse<'a>,
-    /// Whether it is updated in place.
+    /// Whether the pool uses in-place updates.
     in_place: bool,
     kubernetes: &'a str,
 }
 
-/// The pools that use something.
+/// Worker pools, indexed by the profile entries they use.
 #[derive(Default)]
 struct Uses<'a> {
-    /// A machine type with a version of an image.
+    /// Keyed by machine type, image and version.
     pairs: BTreeMap<(&'a str, &'a str, &'a str), Vec<Runs<'a>>>,
     volume_types: BTreeMap<&'a str, Vec<PoolUse<'a>>>,
     regions: BTreeMap<&'a str, Vec<PoolUse<'a>>>,
-    /// The key is `region zone`.
+    /// Keyed by region and zone.
     zones: BTreeMap<(&'a str, &'a str), Vec<PoolUse<'a>>>,
-    /// The Shoots of a Kubernetes version, and the pools that have one of their own.
+    /// Shoots, and pools with their own Kubernetes version, keyed by that version.
     kubernetes: BTreeMap<&'a str, Vec<PoolUse<'a>>>,
-    /// The Shoots with an access restriction, by `region restriction`.
+    /// Shoots, keyed by region and access restriction.
     restrictions: BTreeMap<(&'a str, &'a str), Vec<PoolUse<'a>>>,
-    /// The Shoots that choose the zones of their control planes.
+    /// Shoots that pin their control plane zones.
     pinned: Vec<PoolUse<'a>>,
-    /// The Shoots of the provider type that the old revision has and the new one does not.
+    /// Shoots that keep the profile's old provider type.
     mistyped: Vec<PoolUse<'a>>,
 }
 
 impl<'a> Uses<'a> {
-    /// Adds a pool of a Shoot with this Kubernetes version.
+    /// Adds a worker pool. `kubernetes` is the control plane's version.
     fn add(
         &mut self,
         pool: &Pool<'a>,
@@ -81,7 +81,7 @@ impl<'a> Uses<'a> {
 }
 
 pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mut Vec<Impact<'a>>) {
-    // Pools that are alike, and those who have them.
+    // Groups equivalent worker pools.
     let mut alike: BTreeMap<Cluster<'a>, Vec<PoolUse<'a>>> = BTreeMap::new();
     let (mut uses, mut refused) = (Uses::default(), Refused::new(choice));
     for user in users
@@ -110,7 +110,7 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mu
             uses.pinned.push(whole);
         }
         let [was, is] = [choice.old, choice.new].map(|side| *side.usable.profile.provider_type);
-        let stays = |of: &Stored<'a>| *of.shoot.provider.provider_type == was;
+        let stays = |revision: &Stored<'a>| *revision.shoot.provider.provider_type == was;
         if was != is && stays(&stored) && changed.as_ref().is_none_or(stays) {
             uses.mistyped.push(whole);
         }
@@ -176,7 +176,7 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mu
     found.extend(united.done());
 }
 
-/// Machine type, image and version.
+/// The machine type, image and image version of a pool.
 fn runs<'a>(pool: &Pool<'a>) -> (&'a str, (&'a str, &'a str)) {
     (
         pool.machine_type,
@@ -185,7 +185,7 @@ fn runs<'a>(pool: &Pool<'a>) -> (&'a str, (&'a str, &'a str)) {
     )
 }
 
-/// Adds to what was found the pools that run it.
+/// Adds the affected worker pools to each impact.
 fn concerned<'a>(found: &mut [Impact<'a>], uses: &Uses<'a>) {
     let mut by_version: BTreeMap<(&str, &str), Vec<PoolUse<'a>>> = BTreeMap::new();
     let mut by_type: BTreeMap<&str, Vec<PoolUse<'a>>> = BTreeMap::new();
@@ -204,19 +204,19 @@ fn concerned<'a>(found: &mut [Impact<'a>], uses: &Uses<'a>) {
             (Kind::Artifact | Kind::NoArtifact, _) => Some(of_artifacts(impact, uses)),
             (Kind::Incompatible | Kind::Compatible | Kind::Flavor, _)
             | (Kind::Stuck, Some(List::ImageVersion)) => {
-                let pairs = impact.machine_types.iter().flat_map(|of| {
+                let pairs = impact.machine_types.iter().flat_map(|machine| {
                     impact
                         .images
                         .iter()
-                        .map(move |(image, version)| (*of, *image, *version))
+                        .map(move |(image, version)| (*machine, *image, *version))
                 });
-                // Versions get stuck for pools with some Kubernetes versions only, or that are
-                // updated in place.
+                // An upgrade path may be missing only for some Kubernetes versions, or for in-place
+                // updates.
                 let concerns = |runs: &&Runs<'a>| {
-                    impact.stuck().is_none_or(|of| {
-                        (runs.in_place || !of.in_place)
-                            && (of.kubernetes.is_empty()
-                                || of.kubernetes.contains(&runs.kubernetes))
+                    impact.stuck().is_none_or(|stuck| {
+                        (runs.in_place || !stuck.in_place)
+                            && (stuck.kubernetes.is_empty()
+                                || stuck.kubernetes.contains(&runs.kubernetes))
                     })
                 };
                 Some(
@@ -234,7 +234,7 @@ fn concerned<'a>(found: &mut [Impact<'a>], uses: &Uses<'a>) {
             (Kind::Removed | Kind::Classification, Some(List::ImageVersion)) => impact
                 .images
                 .first()
-                .and_then(|of| by_version.get(of))
+                .and_then(|version| by_version.get(version))
                 .cloned(),
             (Kind::Removed | Kind::Changed, Some(List::MachineType)) => by_type.get(name).cloned(),
             (Kind::Removed | Kind::Changed, Some(List::VolumeType)) => {
@@ -261,7 +261,7 @@ fn concerned<'a>(found: &mut [Impact<'a>], uses: &Uses<'a>) {
     }
 }
 
-/// The pools whose artifact is replaced, which depends on their region.
+/// The worker pools in the regions where the provider image changes.
 fn of_artifacts<'a>(impact: &Impact<'a>, uses: &Uses<'a>) -> Vec<PoolUse<'a>> {
     let mut users = Vec::new();
     for moves in impact.moves().chunk_by(|a, b| a.image == b.image) {
@@ -276,7 +276,7 @@ fn of_artifacts<'a>(impact: &Impact<'a>, uses: &Uses<'a>) -> Vec<PoolUse<'a>> {
         let of_types = impact
             .machine_types
             .iter()
-            .filter_map(|of| uses.pairs.get(&(*of, *image, *version)));
+            .filter_map(|machine| uses.pairs.get(&(*machine, *image, *version)));
         users.extend(
             of_types
                 .flatten()
@@ -287,7 +287,7 @@ fn of_artifacts<'a>(impact: &Impact<'a>, uses: &Uses<'a>) -> Vec<PoolUse<'a>> {
     users
 }
 
-/// Pools that could be created before and cannot any more.
+/// Reports pools whose combination of machine type and image version is no longer valid.
 fn impossible<'a>(
     choice: Choice<'_, 'a>,
     pool: &Pool<'a>,
@@ -323,7 +323,7 @@ fn impossible<'a>(
     );
     let listed = after.is_some();
     let gone = !new.machines.contains_key(pool.machine_type);
-    // On every update admission asks about capabilities, for which it needs the machine type
+    // Admission checks capabilities on every update, and needs the machine type to do so
     // (`docs/gardener/shoot.md#admission-of-updates`).
     let asked = !new.matcher.vocabulary().is_empty();
     let fits = after.is_some_and(|(a, b)| {
@@ -332,7 +332,7 @@ fn impossible<'a>(
             .compatible
     });
     let every = asked && (gone || listed && !fits);
-    // The server does not let an image version go that is in use.
+    // Removing an image version that is in use is rejected, so it blocks nothing later.
     let refusal = (listed || gone).then_some(if every {
         Refusal::EveryUpdate
     } else {
@@ -417,7 +417,7 @@ pub(super) fn missing_artifact<'a>(
     artifact.err().filter(Missing::is_certain)
 }
 
-/// The changes of the next window.
+/// Compares the next maintenance window.
 fn maintenance<'a>(
     choice: Choice<'_, 'a>,
     cluster: &Cluster<'a>,
@@ -439,17 +439,18 @@ fn maintenance<'a>(
             .and_then(|step| target(&step.outcome))
     });
     let (was, is) = (image_window(&before), image_window(&after));
-    // Whether there is an artifact where a pool moves to depends on its region.
+    // Whether the target has a provider image depends on the region.
     let mut by_artifact: BTreeMap<Option<&'static str>, Impact<'a>> = BTreeMap::new();
     let mut answers: BTreeMap<&'a str, (Option<Missing>, bool)> = BTreeMap::new();
     for user in users {
-        let (missing, news) = answers.entry(user.region).or_insert_with(|| {
+        let (missing, is_changed) = answers.entry(user.region).or_insert_with(|| {
             let missing = |side, target| missing_artifact(side, pool, target, user.region);
             let misses = missing(choice.new, targets[1]);
-            let news = was != is || misses.is_some() && missing(choice.old, targets[0]).is_none();
-            (misses, news)
+            let is_changed =
+                was != is || misses.is_some() && missing(choice.old, targets[0]).is_none();
+            (misses, is_changed)
         });
-        if !*news {
+        if !*is_changed {
             continue;
         }
         let impact = by_artifact
@@ -467,8 +468,7 @@ fn maintenance<'a>(
                 impact.entry = Some(Entry::under(List::ImageVersion, image.name, image.version));
                 (impact.before, impact.after) = (was.clone(), is.clone());
                 if gone(choice, pool) {
-                    // Whatever the image version, it is the machine type that keeps maintenance
-                    // from choosing.
+                    // The missing machine type breaks maintenance, regardless of the image version.
                     impact.entry = Some(Entry::new(List::MachineType, pool.machine_type));
                     impact.machine_types.push(pool.machine_type);
                     impact.images.push((image.name, image.version));
@@ -524,19 +524,19 @@ fn control_plane<'a>(
     Some(impact)
 }
 
-/// Whether the machine type of a pool is no longer listed.
+/// Whether the change removes the pool's machine type.
 fn gone(choice: Choice<'_, '_>, pool: &Pool<'_>) -> bool {
     choice.old.machines.contains_key(pool.machine_type)
         && !choice.new.machines.contains_key(pool.machine_type)
 }
 
-/// The outcome of a window for the control plane: the version that it moves to, `fails`, or
-/// nothing.
+/// The result of a window for the control plane: the target version, `fails`, or `None` for no
+/// update.
 pub(super) fn kubernetes_window(plan: &Plan<'_>) -> Option<String> {
     outcome(&plan.kubernetes.outcome)
 }
 
-/// The same for the image of the only pool.
+/// The result of a window for the image of a single pool.
 pub(super) fn image_window(images: &Result<Vec<ImageStep<'_>>, ImagesFault>) -> Option<String> {
     match images {
         Ok(steps) => steps.first().and_then(|step| outcome(&step.outcome)),

@@ -1,5 +1,5 @@
-//! The properties of entries of both revisions, beside what fits them: size, usability, where they
-//! are available; and limits.
+//! Compares the properties that do not affect compatibility: sizes, usability, zone availability
+//! and limits.
 
 use std::collections::BTreeSet;
 
@@ -9,10 +9,10 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
 
-/// The name of the setting that says the provider.
+/// The entry name for `spec.type`.
 pub(super) const PROVIDER_TYPE: &str = "type";
 
-/// A property with what it is on both sides.
+/// The old and the new value of a property, with their locations.
 struct Property {
     cause: Cause,
     sides: [(String, Span); 2],
@@ -37,16 +37,16 @@ pub(super) fn compare<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact
         };
         let versions =
             [(old, *before), (new, *at)].map(|(side, at)| side.matcher.versions()[at].version);
-        let constraints = versions.map(|of| of.kubelet_version_constraint);
+        let constraints = versions.map(|entry| entry.kubelet_version_constraint);
         if *constraints[0] != *constraints[1] {
-            let sides = versions.map(|of| {
-                let constraint = of.kubelet_version_constraint;
+            let sides = versions.map(|entry| {
+                let constraint = entry.kubelet_version_constraint;
                 (
                     constraint_text(*constraint),
                     if constraint.is_some() {
                         constraint.span
                     } else {
-                        of.version().span
+                        entry.version().span
                     },
                 )
             });
@@ -68,7 +68,7 @@ pub(super) fn compare<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact
         let Some(before) = old.offer.volume_type(name) else {
             continue;
         };
-        // The first of several with one name counts.
+        // If a name is duplicated, the API server uses the first entry.
         if new
             .offer
             .volume_type(name)
@@ -86,7 +86,7 @@ pub(super) fn compare<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact
             continue;
         };
         for zone in region.zones.iter() {
-            if let Some(zone_before) = before.zones.iter().find(|of| *of.name == *zone.name) {
+            if let Some(zone_before) = before.zones.iter().find(|entry| *entry.name == *zone.name) {
                 availability((old, zone_before), (new, zone), *region.name, found);
             }
         }
@@ -101,22 +101,22 @@ pub(super) fn compare<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact
         let mut impact = Impact::new(What::Changed, vec![Cause::ChangedEntry]);
         impact.entry = Some(Entry::new(List::Limit, "maxNodesTotal"));
         (impact.before, impact.after) = (
-            limits[0].map(|of| of.to_string()),
-            limits[1].map(|of| of.to_string()),
+            limits[0].map(|limit| limit.to_string()),
+            limits[1].map(|limit| limit.to_string()),
         );
         (impact.old, impact.new) = (place(old, limits[0]), place(new, limits[1]));
         found.push(impact);
     }
 }
 
-/// The provider type, which admission asks about on every update of a Shoot
+/// Compares the provider type, which admission checks on every Shoot update
 /// (`docs/gardener/shoot.md#admission-of-updates`).
 fn provider_type<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact<'a>>) {
     let types = [old, new].map(|side| side.usable.profile.provider_type);
     if *types[0] == *types[1] {
         return;
     }
-    let text = |of: Spanned<&'a str>| (!of.is_empty()).then(|| (*of).to_owned());
+    let text = |name: Spanned<&'a str>| (!name.is_empty()).then(|| (*name).to_owned());
     let mut impact = Impact::new(What::Changed, vec![Cause::ChangedEntry]);
     impact.entry = Some(Entry::new(List::Setting, PROVIDER_TYPE));
     (impact.before, impact.after) = (text(types[0]), text(types[1]));
@@ -124,14 +124,16 @@ fn provider_type<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact<'a>>
     found.push(impact);
 }
 
-/// Whether Shoots may choose the zones of their control planes.
+/// Compares `controlPlane.allowZonePinning`.
 fn zone_pinning<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact<'a>>) {
     let settings = [old, new].map(|side| side.usable.profile.allow_zone_pinning);
-    let allowed = settings.map(|of| *of == Some(true));
+    let allowed = settings.map(|setting| *setting == Some(true));
     if allowed[0] == allowed[1] {
         return;
     }
-    let place = |side: &Side<'a>, of: Spanned<Option<bool>>| of.and_then(|_| side.place(of.span));
+    let place = |side: &Side<'a>, setting: Spanned<Option<bool>>| {
+        setting.and_then(|_| side.place(setting.span))
+    };
     let mut impact = Impact::new(What::Changed, vec![Cause::ChangedEntry]);
     impact.entry = Some(Entry::new(List::Setting, "allowZonePinning"));
     (impact.before, impact.after) = (Some(allowed[0].to_string()), Some(allowed[1].to_string()));
@@ -154,7 +156,7 @@ fn changed<'a>(
 
 /// Collects the properties that differ.
 struct Differing {
-    /// The name on both sides, for what is not set.
+    /// The locations of the entry's name, used for properties that are not set.
     names: [Span; 2],
     all: Vec<Property>,
 }
@@ -166,14 +168,14 @@ impl Differing {
         field: &str,
         sides: [Option<&Spanned<Option<Quantity>>>; 2],
     ) {
-        let values = sides.map(|of| of.and_then(|of| of.value.as_ref()));
+        let values = sides.map(|quantity| quantity.and_then(|quantity| quantity.value.as_ref()));
         if values[0] == values[1] {
             return;
         }
         let mut names = self.names.iter();
-        let sides = sides.map(|of| {
+        let sides = sides.map(|quantity| {
             let name = names.next().copied().unwrap_or_default();
-            let set = of.and_then(|of| Some((of.value.as_ref()?, of.span)));
+            let set = quantity.and_then(|quantity| Some((quantity.value.as_ref()?, quantity.span)));
             set.map_or_else(
                 || (format!("no {field}"), name),
                 |(value, at)| (format!("{field} {value}"), at),
@@ -183,15 +185,15 @@ impl Differing {
     }
 
     fn text(&mut self, field: &str, sides: [Option<Spanned<&str>>; 2]) {
-        let texts = sides.map(|of| of.map_or("", |of| *of));
+        let texts = sides.map(|text| text.map_or("", |text| *text));
         if texts[0] != texts[1] {
             let mut names = self.names.iter();
-            let sides = sides.map(|of| {
+            let sides = sides.map(|text| {
                 let name = names.next().copied().unwrap_or_default();
-                let set = of.filter(|of| !of.is_empty());
+                let set = text.filter(|text| !text.is_empty());
                 set.map_or_else(
                     || (format!("no {field}"), name),
-                    |of| (format!("{field} {}", *of), of.span),
+                    |text| (format!("{field} {}", *text), text.span),
                 )
             });
             self.all.push(Property {
@@ -202,7 +204,7 @@ impl Differing {
     }
 
     fn usable(&mut self, sides: [Spanned<Option<bool>>; 2]) {
-        let usable = sides.map(|of| *of != Some(false));
+        let usable = sides.map(|flag| *flag != Some(false));
         if usable[0] != usable[1] {
             let cause = if usable[0] {
                 Cause::NotUsable
@@ -210,11 +212,11 @@ impl Differing {
                 Cause::ChangedEntry
             };
             let mut names = self.names.iter();
-            let sides = sides.map(|of| {
+            let sides = sides.map(|flag| {
                 let name = names.next().copied().unwrap_or_default();
                 (
-                    usable_text(*of != Some(false)).to_owned(),
-                    if of.is_some() { of.span } else { name },
+                    usable_text(*flag != Some(false)).to_owned(),
+                    if flag.is_some() { flag.span } else { name },
                 )
             });
             self.all.push(Property { cause, sides });
@@ -226,7 +228,7 @@ pub(super) fn usable_text(usable: bool) -> &'static str {
     if usable { "usable" } else { "not usable" }
 }
 
-/// The condition of an image version for the kubelets of its pools.
+/// Formats a `kubeletVersionConstraint`.
 pub(super) fn constraint_text(constraint: Option<&str>) -> String {
     constraint.map_or_else(
         || "no kubeletVersionConstraint".to_owned(),
@@ -236,51 +238,59 @@ pub(super) fn constraint_text(constraint: Option<&str>) -> String {
 
 fn machine_type(sides: [&MachineType<'_>; 2]) -> Vec<Property> {
     let mut differing = Differing {
-        names: sides.map(|of| of.name.span),
+        names: sides.map(|machine| machine.name.span),
         all: Vec::new(),
     };
-    differing.usable(sides.map(|of| of.usable));
-    let storage = sides.map(|of| of.storage.as_ref());
+    differing.usable(sides.map(|machine| machine.usable));
+    let storage = sides.map(|machine| machine.storage.as_ref());
     differing.quantity(
         Cause::MinimumVolumeSize,
         "minSize",
-        storage.map(|of| of.map(|of| &of.min_size)),
+        storage.map(|storage| storage.map(|storage| &storage.min_size)),
     );
-    differing.quantity(Cause::ChangedEntry, "cpu", sides.map(|of| Some(&of.cpu)));
-    differing.quantity(Cause::ChangedEntry, "gpu", sides.map(|of| Some(&of.gpu)));
+    differing.quantity(
+        Cause::ChangedEntry,
+        "cpu",
+        sides.map(|machine| Some(&machine.cpu)),
+    );
+    differing.quantity(
+        Cause::ChangedEntry,
+        "gpu",
+        sides.map(|machine| Some(&machine.gpu)),
+    );
     differing.quantity(
         Cause::ChangedEntry,
         "memory",
-        sides.map(|of| Some(&of.memory)),
+        sides.map(|machine| Some(&machine.memory)),
     );
     differing.quantity(
         Cause::ChangedEntry,
         "storage size",
-        storage.map(|of| of.map(|of| &of.size)),
+        storage.map(|storage| storage.map(|storage| &storage.size)),
     );
     differing.text(
         "storage type",
-        storage.map(|of| of.map(|of| of.storage_type)),
+        storage.map(|storage| storage.map(|storage| storage.storage_type)),
     );
     differing.all
 }
 
 fn volume_type(sides: [&VolumeType<'_>; 2]) -> Vec<Property> {
     let mut differing = Differing {
-        names: sides.map(|of| of.name.span),
+        names: sides.map(|volume| volume.name.span),
         all: Vec::new(),
     };
-    differing.usable(sides.map(|of| of.usable));
+    differing.usable(sides.map(|volume| volume.usable));
     differing.quantity(
         Cause::MinimumVolumeSize,
         "minSize",
-        sides.map(|of| Some(&of.min_size)),
+        sides.map(|volume| Some(&volume.min_size)),
     );
-    differing.text("class", sides.map(|of| Some(of.class)));
+    differing.text("class", sides.map(|volume| Some(volume.class)));
     differing.all
 }
 
-/// The machine types and volume types that a zone stops or starts to offer.
+/// Reports machine types and volume types that become available or unavailable in a zone.
 fn availability<'a>(
     (old, before): (&Side<'a>, &Zone<'a>),
     (new, after): (&Side<'a>, &Zone<'a>),

@@ -1,6 +1,6 @@
-//! Worker pools that the server admits by the old revision and refuses by the new one: as new
-//! pools, or on every update of their Shoots. The algebra that judges Shoots answers once for all
-//! equal pools. `pools` reports what no longer fits at all.
+//! Finds worker pools that the old profile admits and the new one rejects, either as new pools or
+//! on every Shoot update. Admission runs once per group of equivalent pools. Incompatible images
+//! are reported by `pools`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,10 +12,10 @@ use crate::analysis::impact::{Cause, Entry, Impact, List, Refusal, Side, What};
 use crate::base::source::{Place, Span};
 use crate::gardener::shoot::{ImageCause, MachineTypeCause, PoolAlone, PoolKey, Reason};
 
-/// The key of a refusal: its cause, its entry, and the type in that.
+/// The cause of a rejection, its entry, and the machine type, volume type or resource within it.
 type Key<'a> = (Cause, Entry<'a>, &'a str);
 
-/// Pools, and what becomes refused of those that are alike.
+/// The new rejections of each group of equivalent worker pools.
 pub(super) struct Refused<'c, 'a> {
     choice: Choice<'c, 'a>,
     by_key: BTreeMap<PoolKey<'a>, Vec<Impact<'a>>>,
@@ -29,7 +29,7 @@ impl<'c, 'a> Refused<'c, 'a> {
         }
     }
 
-    /// Adds a pool of a Shoot as the old revision stores it.
+    /// Adds a worker pool as it is stored before the change.
     pub fn add(&mut self, key: PoolKey<'a>, pool: PoolAlone<'_, 'a>, user: PoolUse<'a>) {
         let choice = self.choice;
         for impact in self
@@ -51,20 +51,22 @@ impl<'c, 'a> Refused<'c, 'a> {
 }
 
 fn judge<'a>(choice: Choice<'_, 'a>, pool: PoolAlone<'_, 'a>, region: &'a str) -> Vec<Impact<'a>> {
-    let pen = Pen {
+    let checker = Pen {
         choice,
         pool,
         region,
     };
-    let every: BTreeMap<Key<'a>, Impact<'a>> = pen.told(choice.new, true).into_iter().collect();
-    let mut all: BTreeMap<Key<'a>, Impact<'a>> = pen.told(choice.new, false).into_iter().collect();
-    // Most pools are admitted: nothing else needs to be known of them.
+    let every: BTreeMap<Key<'a>, Impact<'a>> =
+        checker.rejections(choice.new, true).into_iter().collect();
+    let mut all: BTreeMap<Key<'a>, Impact<'a>> =
+        checker.rejections(choice.new, false).into_iter().collect();
+    // Most pools are still admitted, so the old revision need not be checked.
     if every.is_empty() && all.is_empty() {
         return Vec::new();
     }
     let known: BTreeSet<Key<'a>> = [false, true]
         .into_iter()
-        .flat_map(|unchanged| pen.told(choice.old, unchanged))
+        .flat_map(|unchanged| checker.rejections(choice.old, unchanged))
         .map(|(key, _)| key)
         .collect();
     for (key, impact) in &mut all {
@@ -78,9 +80,8 @@ fn judge<'a>(choice: Choice<'_, 'a>, pool: PoolAlone<'_, 'a>, region: &'a str) -
         refuse(&mut impact, Refusal::EveryUpdate);
         all.entry(key).or_insert(impact);
     }
-    // The old revision refuses new pools in a region that it does not list: for them, none of the
-    // region's zones can go.
-    let had_region = pen.choice.old.offer.region(region).is_some();
+    // If the old profile lacked the region, new pools in its zones were already rejected.
+    let had_region = checker.choice.old.offer.region(region).is_some();
     all.into_iter()
         .filter(|(key, impact)| {
             let stays_refused = !had_region
@@ -105,20 +106,20 @@ struct Pen<'c, 's, 'a> {
 }
 
 impl<'a> Pen<'_, '_, 'a> {
-    /// The refusals of a revision for the pool.
-    fn told(&self, side: &Side<'a>, unchanged: bool) -> Vec<(Key<'a>, Impact<'a>)> {
-        let mut told = Vec::new();
-        // A pool without zones still names its region.
+    /// The rejections of the pool under one revision, as an `unchanged` or as a new pool.
+    fn rejections(&self, side: &Side<'a>, unchanged: bool) -> Vec<(Key<'a>, Impact<'a>)> {
+        let mut rejections = Vec::new();
+        // A pool without zones still depends on its region.
         if !unchanged && !self.region.is_empty() && side.offer.region(self.region).is_none() {
-            told.push(self.gone_region(side));
+            rejections.push(self.gone_region(side));
         }
         for fault in self.pool.faults(&side.offer, unchanged) {
-            self.fault(side, &fault.reason, fault.value, &mut told);
+            self.fault(side, &fault.reason, fault.value, &mut rejections);
         }
-        for (key, impact) in &mut told {
+        for (key, impact) in &mut rejections {
             impact.entry = Some(key.1.clone());
         }
-        told
+        rejections
     }
 
     fn gone_region(&self, side: &Side<'a>) -> (Key<'a>, Impact<'a>) {
@@ -145,7 +146,7 @@ impl<'a> Pen<'_, '_, 'a> {
         side: &Side<'a>,
         reason: &Reason<'a>,
         value: &'a str,
-        told: &mut Vec<(Key<'a>, Impact<'a>)>,
+        rejections: &mut Vec<(Key<'a>, Impact<'a>)>,
     ) {
         let machine_type = *self.pool.worker.machine_type;
         match reason {
@@ -155,7 +156,7 @@ impl<'a> Pen<'_, '_, 'a> {
                         MachineTypeCause::Unusable(at) => {
                             let mut impact = self.unusable(self.machine_type_at(), side.place(*at));
                             impact.machine_types.push(machine_type);
-                            told.push((
+                            rejections.push((
                                 (
                                     Cause::NotUsable,
                                     Entry::new(List::MachineType, machine_type),
@@ -165,7 +166,7 @@ impl<'a> Pen<'_, '_, 'a> {
                             ));
                         }
                         MachineTypeCause::Zones(zones) => {
-                            self.zones(side, zones, machine_type, told, |impact| {
+                            self.zones(side, zones, machine_type, rejections, |impact| {
                                 impact.machine_types.push(machine_type);
                             });
                         }
@@ -177,19 +178,19 @@ impl<'a> Pen<'_, '_, 'a> {
                 if let Some(at) = unusable {
                     let mut impact = self.unusable(self.volume_type_at(value), side.place(*at));
                     impact.volume_types.push(value);
-                    told.push((
+                    rejections.push((
                         (Cause::NotUsable, Entry::new(List::VolumeType, value), ""),
                         impact,
                     ));
                 }
-                self.zones(side, zones, value, told, |impact| {
+                self.zones(side, zones, value, rejections, |impact| {
                     impact.volume_types.push(value);
                 });
             }
             Reason::UnknownVolumeType(_) => {
                 let mut impact = gone(Cause::ChangedLists, (self.volume_type_at(value), None));
                 impact.volume_types.push(value);
-                told.push((
+                rejections.push((
                     (Cause::ChangedLists, Entry::new(List::VolumeType, value), ""),
                     impact,
                 ));
@@ -199,95 +200,130 @@ impl<'a> Pen<'_, '_, 'a> {
                 at,
                 by_machine_type,
             } => {
-                told.push(self.too_small(side, least, *at, *by_machine_type));
+                rejections.push(self.too_small(side, least, *at, *by_machine_type));
             }
             Reason::Reserved {
                 what, machine, at, ..
             } => {
-                let before = self
-                    .choice
-                    .old
-                    .offer
-                    .machine(machine_type)
-                    .map(|at| self.choice.old.offer.machine_at(at).machine_type);
-                let had = before.map(|of| if *what == "cpu" { &of.cpu } else { &of.memory });
-                let had_text = had
-                    .and_then(|of| of.value.as_ref())
-                    .map(|value| format!("{what} {value}"));
-                let places = (
-                    had.and_then(|of| self.choice.old.place(of.span)),
-                    side.place(*at),
-                );
-                let mut impact = impact(
-                    Cause::ReservedResources,
-                    (had_text, Some(format!("{what} {machine}"))),
-                    places,
-                );
-                impact.machine_types.push(machine_type);
-                told.push((
-                    (
-                        Cause::ReservedResources,
-                        Entry::new(List::MachineType, machine_type),
-                        what,
-                    ),
-                    impact,
-                ));
+                self.report_reservation(side, what, machine, *at, rejections);
             }
             Reason::UnknownZone {
                 known_region: true, ..
             } => {
-                let region = |side: &Side<'a>| side.offer.region(self.region);
-                let zone = region(self.choice.old)
-                    .and_then(|region| region.zones.iter().find(|zone| *zone.name == value));
-                let old = zone.and_then(|zone| self.choice.old.place(zone.name.span));
-                let new = region(side).and_then(|region| side.place(region.name.span));
-                let mut impact = gone(Cause::RemovedZone, (old, new));
-                impact.regions.push(self.region);
-                told.push((
-                    (
-                        Cause::RemovedZone,
-                        Entry::under(List::Zone, self.region, value),
-                        "",
-                    ),
-                    impact,
-                ));
+                self.report_removed_zone(side, value, rejections);
             }
             Reason::KubeletConstraint { .. } => {
-                let text = |side: &Side<'a>| {
-                    self.version(side)
-                        .map(|version| constraint_text(*version.kubelet_version_constraint))
-                };
-                let at = |side: &Side<'a>| {
-                    let version = self.version(side)?;
-                    let constraint = version.kubelet_version_constraint;
-                    side.place(if constraint.is_some() {
-                        constraint.span
-                    } else {
-                        version.version().span
-                    })
-                };
-                let texts = (text(self.choice.old), text(side));
-                self.image(
-                    impact(
-                        Cause::KubeletConstraint,
-                        texts,
-                        (at(self.choice.old), at(side)),
-                    ),
-                    told,
-                );
+                self.report_kubelet_constraint(side, rejections);
             }
             Reason::UnsupportedCri { .. } | Reason::UnsupportedRuntime { .. } => {
-                self.conditions(side, format!("runs {value}"), told);
+                self.conditions(side, format!("runs {value}"), rejections);
             }
             Reason::UnfitImage { causes, .. }
                 if causes
                     .iter()
                     .any(|cause| matches!(cause, ImageCause::InPlace)) =>
             {
-                self.conditions(side, "supports updates in place".to_owned(), told);
+                self.conditions(side, "supports in-place updates".to_owned(), rejections);
             }
             _ => {}
         }
+    }
+
+    fn report_reservation(
+        &self,
+        side: &Side<'a>,
+        what: &'a str,
+        machine: &dyn std::fmt::Display,
+        at: Span,
+        rejections: &mut Vec<(Key<'a>, Impact<'a>)>,
+    ) {
+        let machine_type = *self.pool.worker.machine_type;
+        let before = self
+            .choice
+            .old
+            .offer
+            .machine(machine_type)
+            .map(|at| self.choice.old.offer.machine_at(at).machine_type);
+        let had = before.map(|machine| {
+            if what == "cpu" {
+                &machine.cpu
+            } else {
+                &machine.memory
+            }
+        });
+        let had_text = had
+            .and_then(|quantity| quantity.value.as_ref())
+            .map(|value| format!("{what} {value}"));
+        let places = (
+            had.and_then(|quantity| self.choice.old.place(quantity.span)),
+            side.place(at),
+        );
+        let mut impact = impact(
+            Cause::ReservedResources,
+            (had_text, Some(format!("{what} {machine}"))),
+            places,
+        );
+        impact.machine_types.push(machine_type);
+        rejections.push((
+            (
+                Cause::ReservedResources,
+                Entry::new(List::MachineType, machine_type),
+                what,
+            ),
+            impact,
+        ));
+    }
+
+    fn report_removed_zone(
+        &self,
+        side: &Side<'a>,
+        value: &'a str,
+        rejections: &mut Vec<(Key<'a>, Impact<'a>)>,
+    ) {
+        let region = |side: &Side<'a>| side.offer.region(self.region);
+        let zone = region(self.choice.old)
+            .and_then(|region| region.zones.iter().find(|zone| *zone.name == value));
+        let old = zone.and_then(|zone| self.choice.old.place(zone.name.span));
+        let new = region(side).and_then(|region| side.place(region.name.span));
+        let mut impact = gone(Cause::RemovedZone, (old, new));
+        impact.regions.push(self.region);
+        rejections.push((
+            (
+                Cause::RemovedZone,
+                Entry::under(List::Zone, self.region, value),
+                "",
+            ),
+            impact,
+        ));
+    }
+
+    fn report_kubelet_constraint(
+        &self,
+        side: &Side<'a>,
+        rejections: &mut Vec<(Key<'a>, Impact<'a>)>,
+    ) {
+        let text = |side: &Side<'a>| {
+            self.version(side)
+                .map(|version| constraint_text(*version.kubelet_version_constraint))
+        };
+        let at = |side: &Side<'a>| {
+            let version = self.version(side)?;
+            let constraint = version.kubelet_version_constraint;
+            side.place(if constraint.is_some() {
+                constraint.span
+            } else {
+                version.version().span
+            })
+        };
+        let texts = (text(self.choice.old), text(side));
+        self.image(
+            impact(
+                Cause::KubeletConstraint,
+                texts,
+                (at(self.choice.old), at(side)),
+            ),
+            rejections,
+        );
     }
 
     fn unusable(&self, old: Option<Place>, new: Option<Place>) -> Impact<'a> {
@@ -299,8 +335,8 @@ impl<'a> Pen<'_, '_, 'a> {
         &self,
         side: &Side<'a>,
         zones: &[(&'a str, Span)],
-        of: &'a str,
-        told: &mut Vec<(Key<'a>, Impact<'a>)>,
+        type_name: &'a str,
+        rejections: &mut Vec<(Key<'a>, Impact<'a>)>,
         name: impl Fn(&mut Impact<'a>),
     ) {
         let old = self.choice.old;
@@ -308,7 +344,7 @@ impl<'a> Pen<'_, '_, 'a> {
             let known = old
                 .offer
                 .region(self.region)
-                .and_then(|region| region.zones.iter().find(|of| *of.name == *zone));
+                .and_then(|region| region.zones.iter().find(|entry| *entry.name == *zone));
             let places = (
                 known.and_then(|zone| old.place(zone.name.span)),
                 side.place(*at),
@@ -320,11 +356,11 @@ impl<'a> Pen<'_, '_, 'a> {
             );
             impact.regions.push(self.region);
             name(&mut impact);
-            told.push((
+            rejections.push((
                 (
                     Cause::UnavailableInZone,
                     Entry::under(List::Zone, self.region, *zone),
-                    of,
+                    type_name,
                 ),
                 impact,
             ));
@@ -339,7 +375,7 @@ impl<'a> Pen<'_, '_, 'a> {
         by_machine_type: bool,
     ) -> (Key<'a>, Impact<'a>) {
         let (old, machine_type) = (self.choice.old, *self.pool.worker.machine_type);
-        let volume_type = self.pool.worker.volume_type().map_or("", |of| *of);
+        let volume_type = self.pool.worker.volume_type().map_or("", |name| *name);
         let before = if by_machine_type {
             let machine = old
                 .offer
@@ -349,9 +385,11 @@ impl<'a> Pen<'_, '_, 'a> {
                 .and_then(|machine| machine.storage.as_ref())
                 .map(|storage| &storage.min_size)
         } else {
-            old.offer.volume_type(volume_type).map(|of| &of.min_size)
+            old.offer
+                .volume_type(volume_type)
+                .map(|volume| &volume.min_size)
         };
-        let set = before.and_then(|of| Some((of.value.as_ref()?, of.span)));
+        let set = before.and_then(|size| Some((size.value.as_ref()?, size.span)));
         let was = set.map_or_else(
             || "no minSize".to_owned(),
             |(value, _)| format!("minSize {value}"),
@@ -377,8 +415,13 @@ impl<'a> Pen<'_, '_, 'a> {
         ((Cause::MinimumVolumeSize, entry, ""), impact)
     }
 
-    /// The image version no longer does something.
-    fn conditions(&self, side: &Side<'a>, what: String, told: &mut Vec<(Key<'a>, Impact<'a>)>) {
+    /// Reports a feature that the image version no longer supports.
+    fn conditions(
+        &self,
+        side: &Side<'a>,
+        what: String,
+        rejections: &mut Vec<(Key<'a>, Impact<'a>)>,
+    ) {
         let at = |side: &Side<'a>| {
             self.version(side)
                 .and_then(|version| side.place(version.version().span))
@@ -389,11 +432,11 @@ impl<'a> Pen<'_, '_, 'a> {
                 (Some(what), None),
                 (at(self.choice.old), at(side)),
             ),
-            told,
+            rejections,
         );
     }
 
-    fn image(&self, mut impact: Impact<'a>, told: &mut Vec<(Key<'a>, Impact<'a>)>) {
+    fn image(&self, mut impact: Impact<'a>, rejections: &mut Vec<(Key<'a>, Impact<'a>)>) {
         let Some(image) = self.pool.worker.image else {
             return;
         };
@@ -405,7 +448,7 @@ impl<'a> Pen<'_, '_, 'a> {
             .unwrap_or(Cause::ChangedConditions);
         impact.machine_types.push(*self.pool.worker.machine_type);
         impact.images.push((name, version));
-        told.push((
+        rejections.push((
             (cause, Entry::under(List::ImageVersion, name, version), ""),
             impact,
         ));
@@ -434,7 +477,7 @@ impl<'a> Pen<'_, '_, 'a> {
     }
 }
 
-/// An entry that is no longer listed.
+/// An impact for pools that use a removed entry.
 fn gone<'a>(cause: Cause, places: (Option<Place>, Option<Place>)) -> Impact<'a> {
     let mut impact = impact(cause, (None, None), places);
     impact.what = What::Impossible {

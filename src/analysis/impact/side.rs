@@ -16,26 +16,26 @@ use crate::gardener::matching::Matcher;
 use crate::gardener::provider::lookup::{Artifact, Catalog};
 use crate::gardener::shoot::Offer;
 
-/// One revision of a profile.
+/// One revision of a profile, with indexes for lookups by name.
 #[derive(Debug)]
 pub struct Side<'a> {
     pub usable: &'a Usable<'a>,
     pub matcher: &'a Matcher<'a, 'a>,
-    /// Its artifacts, where cpcap knows the provider and can read its part.
+    /// The provider images, if the provider is known and `providerConfig` is readable.
     pub catalog: Option<Catalog<'a, 'a>>,
     pub maintenance: Maintenance<'a, 'a, 'a>,
-    /// The profile that completes Shoots.
+    /// Used to default and admit Shoots.
     pub offer: Offer<'a>,
-    /// The first Kubernetes version of each name.
+    /// Kubernetes versions by name. These indexes keep the first of any duplicates.
     pub(super) kubernetes: BTreeMap<&'a str, &'a ExpirableVersion<'a>>,
-    /// The first machine type of each name, by position.
+    /// Indexes into the matcher's machine types, by name.
     pub(super) machines: BTreeMap<&'a str, usize>,
-    /// The first version of each name of each image, by position.
+    /// Indexes into the matcher's image versions, by image and version.
     pub(super) versions: BTreeMap<(&'a str, &'a str), usize>,
 }
 
 impl<'a> Side<'a> {
-    /// Prepares a profile for a time.
+    /// Prepares a profile for comparison as of `now`.
     #[must_use]
     pub fn new(usable: &'a Usable<'a>, matcher: &'a Matcher<'a, 'a>, now: Time) -> Self {
         let (mut machines, mut versions) = (BTreeMap::new(), BTreeMap::new());
@@ -65,8 +65,8 @@ impl<'a> Side<'a> {
         }
     }
 
-    /// What machines of a type get of an artifact: the fields that name it, and accelerated
-    /// networking where the provider has that.
+    /// The fields that identify a provider image, plus accelerated networking if the machine type
+    /// gets it.
     pub(super) fn gives(
         &self,
         machine_type: &MachineType<'a>,
@@ -82,12 +82,12 @@ impl<'a> Side<'a> {
         fields
     }
 
-    /// The profile or parent that lists an added or removed image version.
+    /// Attributes an added or removed image version to the profile or to its parent.
     pub(super) fn listed_by(&self, version: usize) -> Cause {
         listed_by(&self.matcher.versions()[version].version.expirable)
     }
 
-    /// The flavors that the extension's webhook takes from `providerConfig`: the first that `other`
+    /// If a webhook derives flavors from `providerConfig`, locates the first flavor that `other`
     /// lacks.
     pub(super) fn provided_at(
         &self,
@@ -102,8 +102,7 @@ impl<'a> Side<'a> {
         Some(flavor.capabilities.first()?.name.span)
     }
 
-    /// Why flavors of a version are others: where an extension writes them, its `providerConfig`
-    /// is.
+    /// Attributes changed flavors to `providerConfig` if a webhook derives them from it.
     pub(super) fn driven(&self, version: &MachineImageVersion<'_>, cause: Cause) -> Cause {
         match cause {
             Cause::ChangedFlavors if self.provided_at(version, version).is_some() => {
@@ -113,7 +112,7 @@ impl<'a> Side<'a> {
         }
     }
 
-    /// The place of bytes of the profile: in its own text, or in that of its parent.
+    /// Resolves a span to the file of the profile or of its parent.
     pub(super) fn place(&self, span: Span) -> Option<Place> {
         let file = if span.is_elsewhere() {
             self.usable.parent?.file
@@ -127,7 +126,7 @@ impl<'a> Side<'a> {
     }
 }
 
-/// The profile, or its parent, that lists an added or removed version.
+/// Attributes an added or removed version to the profile or to its parent.
 pub(super) fn listed_by(version: &ExpirableVersion<'_>) -> Cause {
     if version.version.span.is_elsewhere() {
         Cause::ChangedParent
@@ -136,7 +135,7 @@ pub(super) fn listed_by(version: &ExpirableVersion<'_>) -> Cause {
     }
 }
 
-/// Capabilities and their values, as written, with nothing that depends on order.
+/// Capabilities and their values in sorted order.
 pub(super) type FlavorKey<'a> = Vec<(&'a str, Vec<&'a str>)>;
 
 pub(super) fn flavor_key<'a>(capabilities: &Capabilities<'a>) -> FlavorKey<'a> {
@@ -152,7 +151,7 @@ pub(super) fn flavor_key<'a>(capabilities: &Capabilities<'a>) -> FlavorKey<'a> {
     entries
 }
 
-/// The same for people.
+/// Formats capabilities for display.
 pub(super) fn flavor_text(capabilities: &Capabilities<'_>) -> String {
     let entries: Vec<String> = flavor_key(capabilities)
         .into_iter()
@@ -165,7 +164,7 @@ pub(super) fn flavor_text(capabilities: &Capabilities<'_>) -> String {
     }
 }
 
-/// The properties of a machine type that decide what fits it.
+/// The properties of a machine type that determine compatibility.
 pub(super) fn machine_key<'a>(machine_type: &MachineType<'a>) -> (Option<&'a str>, FlavorKey<'a>) {
     (
         *machine_type.architecture,
@@ -173,18 +172,24 @@ pub(super) fn machine_key<'a>(machine_type: &MachineType<'a>) -> (Option<&'a str
     )
 }
 
-/// The properties of a version that decide what it fits: its architectures and flavors.
+/// The properties of an image version that determine compatibility: architectures and flavors.
 pub(super) fn version_key<'a>(
     version: &MachineImageVersion<'a>,
 ) -> (BTreeSet<&'a str>, Vec<FlavorKey<'a>>) {
     let flavors = version.capability_flavors.iter();
     (
-        version.architectures.iter().map(|of| of.value).collect(),
-        flavors.map(|of| flavor_key(&of.capabilities)).collect(),
+        version
+            .architectures
+            .iter()
+            .map(|name| name.value)
+            .collect(),
+        flavors
+            .map(|flavor| flavor_key(&flavor.capabilities))
+            .collect(),
     )
 }
 
-/// The changes of the vocabulary, as causes.
+/// Classifies the changes to `machineCapabilities`.
 pub(super) fn vocabulary_causes(old: &Side<'_>, new: &Side<'_>) -> Vec<Cause> {
     let [before, after] = [old, new].map(|side| &side.usable.profile.machine_capabilities);
     match (before.is_empty(), after.is_empty()) {
@@ -218,7 +223,7 @@ pub(super) fn vocabulary_causes(old: &Side<'_>, new: &Side<'_>) -> Vec<Cause> {
     causes
 }
 
-/// The answer for a worker of a pair: whether the version fits, and the flavor that it gets.
+/// Whether a machine type and an image version are compatible, and which flavor is selected.
 pub(super) fn answer(side: &Side<'_>, machine: usize, version: usize) -> (bool, Option<String>) {
     let (machine, version) = (
         &side.matcher.machines()[machine],

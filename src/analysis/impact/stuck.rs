@@ -1,5 +1,4 @@
-//! Versions that expire without a target for some pools, whether or not a Shoot runs them: the new
-//! ones, and those that are gone.
+//! Reports versions that lose or regain an upgrade path, whether or not a Shoot uses them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,24 +10,24 @@ use crate::base::model::lifecycle::Current;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{Fault, StuckOn};
 
-/// The version (the image of a Kubernetes version is empty), why there is no way on, and whether
-/// only pools that are updated in place have none.
+/// The list, image (empty for Kubernetes) and version, the reason, and whether only in-place pools
+/// are affected.
 type Key<'a> = (List, &'a str, &'a str, Fault, bool);
 
-/// From when on, and for which pools.
+/// When a version runs out of upgrade paths, and for which pools.
 struct Told<'a> {
     date: Option<Time>,
     pools: Vec<Pools<'a>>,
 }
 
-/// Pools by their Kubernetes versions (none: whatever they have) and machine types.
+/// Selects worker pools by Kubernetes version (empty means all) and machine type.
 struct Pools<'a> {
     kubernetes: BTreeSet<&'a str>,
     machines: BTreeSet<&'a str>,
 }
 
 impl<'a> Told<'a> {
-    /// The pools that can have a Kubernetes version.
+    /// The indexes of the selectors that match a Kubernetes version.
     fn with(&self, kubernetes: &str) -> Vec<usize> {
         let has = |pools: &Pools<'_>| {
             pools.kubernetes.is_empty() || pools.kubernetes.contains(kubernetes)
@@ -42,19 +41,18 @@ impl<'a> Told<'a> {
     }
 }
 
-/// Kubernetes versions (none: all), and which of the pools before and after it is about.
+/// Kubernetes versions (empty means all), with the indexes of their old and new pool selectors.
 type Part<'a> = (Vec<&'a str>, [Vec<usize>; 2]);
 
-/// The Kubernetes versions that both revisions have, those together for which the same pools get
-/// stuck.
+/// Groups the Kubernetes versions of both revisions by the pools that have no upgrade path.
 fn parts<'a>(shared: &[&'a str], sides: [Option<&Told<'a>>; 2]) -> Vec<Part<'a>> {
-    let all = |told: Option<&Told<'a>>| {
-        told.map_or_else(Vec::new, |told| (0..told.pools.len()).collect())
+    let all = |dead_ends: Option<&Told<'a>>| {
+        dead_ends.map_or_else(Vec::new, |dead_ends| (0..dead_ends.pools.len()).collect())
     };
     if sides
         .iter()
         .flatten()
-        .flat_map(|told| &told.pools)
+        .flat_map(|dead_ends| &dead_ends.pools)
         .all(|pools| pools.kubernetes.is_empty())
     {
         return vec![(Vec::new(), sides.map(all))];
@@ -62,7 +60,11 @@ fn parts<'a>(shared: &[&'a str], sides: [Option<&Told<'a>>; 2]) -> Vec<Part<'a>>
     let mut parts: BTreeMap<[Vec<usize>; 2], Vec<&'a str>> = BTreeMap::new();
     for name in shared {
         parts
-            .entry(sides.map(|told| told.map_or_else(Vec::new, |told| told.with(name))))
+            .entry(
+                sides.map(|dead_ends| {
+                    dead_ends.map_or_else(Vec::new, |dead_ends| dead_ends.with(name))
+                }),
+            )
             .or_default()
             .push(name);
     }
@@ -78,7 +80,7 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, found: &mut Vec<Impact<'a>>) {
     if unchanged(choice) {
         return;
     }
-    let (before, after) = (told(old, choice.now), told(new, choice.now));
+    let (before, after) = (dead_ends(old, choice.now), dead_ends(new, choice.now));
     let shared: Vec<&'a str> = new
         .kubernetes
         .keys()
@@ -93,16 +95,16 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, found: &mut Vec<Impact<'a>>) {
             listed(old, list, image, version),
             listed(new, list, image, version),
         );
-        // A removed entry has an impact of its own.
+        // Removed versions are reported separately.
         let Some(listed) = listed else { continue };
         let (was, is) = (before.get(key), after.get(key));
         let new_version = listed_before.is_none();
-        // A machine type that came or went says nothing of the version.
+        // Adding or removing a machine type is not a change of this version.
         let in_both = |name: &&'a str| {
             new_version || (old.machines.contains_key(name) && new.machines.contains_key(name))
         };
-        let machines = |of: Option<&Told<'a>>, pools: &[usize]| -> BTreeSet<&'a str> {
-            let pools = pools.iter().filter_map(|at| of?.pools.get(*at));
+        let machines = |dead_end: Option<&Told<'a>>, pools: &[usize]| -> BTreeSet<&'a str> {
+            let pools = pools.iter().filter_map(|at| dead_end?.pools.get(*at));
             pools
                 .flat_map(|pools| pools.machines.iter().copied())
                 .filter(in_both)
@@ -110,10 +112,11 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, found: &mut Vec<Impact<'a>>) {
         };
         for (kubernetes, [pools_before, pools]) in parts(&shared, [was, is]) {
             let (types_before, types) = (machines(was, &pools_before), machines(is, &pools));
-            let date = |of: Option<&Told<'a>>, types: &BTreeSet<&'a str>| {
+            let date = |dead_end: Option<&Told<'a>>, types: &BTreeSet<&'a str>| {
                 let concerns = list == List::KubernetesVersion || !types.is_empty();
-                of.filter(|_| concerns).map(|of| {
-                    of.date
+                dead_end.filter(|_| concerns).map(|dead_end| {
+                    dead_end
+                        .date
                         .map_or_else(|| "now".to_owned(), |date| date.to_string())
                 })
             };
@@ -135,12 +138,12 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, found: &mut Vec<Impact<'a>>) {
             } else if new_version {
                 vec![Cause::ChangedLists]
             } else {
-                // One question stands for all others: there can be many.
-                let of = (list, image, concerned.first().copied());
+                // Finding causes is expensive, so the first machine type represents the rest.
+                let group = (list, image, concerned.first().copied());
                 others
-                    .entry(of)
+                    .entry(group)
                     .or_insert_with(|| match list {
-                        List::ImageVersion => choice.of_maintenance(image, of.2, &[]),
+                        List::ImageVersion => choice.of_maintenance(image, group.2, &[]),
                         _ => choice.of_kubernetes(&[]),
                     })
                     .clone()
@@ -158,7 +161,7 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, found: &mut Vec<Impact<'a>>) {
             impact.entry = Some(Entry::under(list, image, version));
             (impact.before, impact.after) = (date_before, date_after);
             (impact.old, impact.new) = (
-                listed_before.and_then(|of| old.place(of.version.span)),
+                listed_before.and_then(|version| old.place(version.version.span)),
                 new.place(listed.version.span),
             );
             found.push(impact);
@@ -166,8 +169,8 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, found: &mut Vec<Impact<'a>>) {
     }
 }
 
-/// Whether nothing changes that maintenance looks at. That is found out much faster than what gets
-/// stuck.
+/// Whether all inputs of maintenance are unchanged. This is much cheaper than computing upgrade
+/// paths.
 fn unchanged<'a>(choice: Choice<'_, 'a>) -> bool {
     let (old, new) = (choice.old, choice.new);
     let kubernetes = |side: &Side<'a>| -> Vec<(&'a str, Life<'a>)> {
@@ -175,7 +178,7 @@ fn unchanged<'a>(choice: Choice<'_, 'a>) -> bool {
             .profile
             .kubernetes_versions
             .iter()
-            .map(|of| (*of.version, life(of)))
+            .map(|version| (*version.version, life(version)))
             .collect()
     };
     let machines = |side: &Side<'a>, other: &Side<'a>| -> Vec<_> {
@@ -184,11 +187,13 @@ fn unchanged<'a>(choice: Choice<'_, 'a>) -> bool {
             .iter()
             .filter(|(name, _)| other.machines.contains_key(*name));
         let types = in_both.map(|(_, at)| side.matcher.machines()[*at].machine_type);
-        types.map(|of| (of.usable.value, machine_key(of))).collect()
+        types
+            .map(|machine| (machine.usable.value, machine_key(machine)))
+            .collect()
     };
     let images = |side: &Side<'a>| -> Vec<_> {
-        let versions = side.matcher.versions().iter().map(|of| {
-            let (image, version) = (of.image, of.version);
+        let versions = side.matcher.versions().iter().map(|entry| {
+            let (image, version) = (entry.image, entry.version);
             (
                 (*image.name, image.update_strategy.value),
                 *version.version(),
@@ -203,7 +208,7 @@ fn unchanged<'a>(choice: Choice<'_, 'a>) -> bool {
     lists && choice.vocabulary.is_empty() && machines(old, new) == machines(new, old)
 }
 
-/// The version on a side, where that has it.
+/// Looks up a version in one revision.
 fn listed<'a>(
     side: &Side<'a>,
     list: List,
@@ -219,14 +224,14 @@ fn listed<'a>(
     }
 }
 
-/// How a version is classified at first, and what that changes to.
+/// The initial classification of a version, and its later transitions.
 type Life<'t> = (Current<'t>, Vec<(Time, Current<'t>)>);
 
-fn life<'t>(of: &ExpirableVersion<'t>) -> Life<'t> {
-    (of.classification_at(Time::MIN), of.transitions())
+fn life<'t>(version: &ExpirableVersion<'t>) -> Life<'t> {
+    (version.classification_at(Time::MIN), version.transitions())
 }
 
-fn told<'a>(side: &Side<'a>, now: Time) -> BTreeMap<Key<'a>, Told<'a>> {
+fn dead_ends<'a>(side: &Side<'a>, now: Time) -> BTreeMap<Key<'a>, Told<'a>> {
     let mut all: BTreeMap<Key<'a>, Told<'a>> = BTreeMap::new();
     for stuck in side.maintenance.stuck(now, Time::MAX) {
         let (key, pools) = match stuck.on {

@@ -1,13 +1,12 @@
-//! One difference for a reader is one impact: the same thing for the same reason, whichever machine
-//! types, image versions and worker pools it concerns. The parent reports its effects on the Shoots
-//! of its NamespacedCloudProfiles.
+//! Merges impacts with the same effect and cause across machine types, image versions and worker
+//! pools. Effects on the Shoots of a NamespacedCloudProfile are merged into its parent's.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::impact::{Cause, Entry, Impact, Kind, Moved, Refusal, Stuck};
 use crate::base::model::natural::{natural, natural_all};
 
-/// Impacts of the same key are one.
+/// Impacts with equal keys are merged.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Key<'a> {
     kind: Kind,
@@ -21,39 +20,41 @@ struct Key<'a> {
     artifacts: Vec<Moved<'a>>,
 }
 
-fn key<'a>(of: &Impact<'a>) -> Key<'a> {
-    let united = is_united(of);
-    let mut artifacts = of.moves().to_vec();
+fn key<'a>(impact: &Impact<'a>) -> Key<'a> {
+    let united = is_united(impact);
+    let mut artifacts = impact.moves().to_vec();
     artifacts.sort_unstable();
     Key {
-        kind: of.kind(),
-        causes: of.causes.clone(),
-        entry: of.entry.clone(),
-        outcome: (of.before.clone(), of.after.clone()),
-        stuck: of.stuck().cloned(),
-        refusal: (of.refusal(), of.missing().map(|missing| missing.why.code())),
+        kind: impact.kind(),
+        causes: impact.causes.clone(),
+        entry: impact.entry.clone(),
+        outcome: (impact.before.clone(), impact.after.clone()),
+        stuck: impact.stuck().cloned(),
+        refusal: (
+            impact.refusal(),
+            impact.missing().map(|missing| missing.why.code()),
+        ),
         machine_types: if united {
             Vec::new()
         } else {
-            of.machine_types.clone()
+            impact.machine_types.clone()
         },
-        // A removed entry is the cause; a listed one stops fitting version by version.
-        images: if united && of.entry.is_some() {
+        // A removed entry is one impact for all images, whereas incompatibility is per version.
+        images: if united && impact.entry.is_some() {
             Vec::new()
         } else {
-            of.images.clone()
+            impact.images.clone()
         },
         artifacts,
     }
 }
 
-/// Whether each pool has its own answer, and one impact holds all of them.
+/// Whether the impact is computed per worker pool and merged afterwards.
 fn is_united(impact: &Impact<'_>) -> bool {
     matches!(impact.kind(), Kind::Impossible | Kind::Maintenance)
 }
 
-/// Image versions that stop fitting for the same causes, with the same consequence, the same
-/// machine types.
+/// The causes, rejection and machine types by which incompatible image versions are grouped.
 type AlikeKey<'a> = (Vec<Cause>, Option<Refusal>, Vec<&'a str>);
 
 /// Machine types and volume types.
@@ -63,13 +64,13 @@ type Types<'a> = (BTreeSet<&'a str>, BTreeSet<&'a str>);
 pub struct United<'a> {
     all: Vec<Impact<'a>>,
     by_key: BTreeMap<Key<'a>, usize>,
-    /// Whom another order of the vocabulary concerns among the NamespacedCloudProfiles.
+    /// The entries of NamespacedCloudProfiles that reordered capabilities affect.
     machine_types: BTreeSet<&'a str>,
     images: BTreeSet<(&'a str, &'a str)>,
 }
 
 impl<'a> United<'a> {
-    /// Those of a parent, as they are.
+    /// Starts with the impacts of a parent profile.
     #[must_use]
     pub fn of_parent(all: Vec<Impact<'a>>) -> Self {
         let mut by_key = BTreeMap::new();
@@ -83,9 +84,8 @@ impl<'a> United<'a> {
         }
     }
 
-    /// Takes from a NamespacedCloudProfile that stays as it is what its parent does: the worker
-    /// pools that this concerns. `own`: whether an impact concerns what the NamespacedCloudProfile
-    /// brings itself; that stays there.
+    /// Moves the impacts of an unchanged NamespacedCloudProfile to its parent. Those that concern
+    /// its `own` entries remain in `child`.
     pub fn take(&mut self, child: &mut Vec<Impact<'a>>, own: impl Fn(&Impact<'a>) -> bool) {
         for impact in std::mem::take(child) {
             let Some(impact) = self.add_if(impact, is_united) else {
@@ -107,7 +107,8 @@ impl<'a> United<'a> {
         self.add_if(impact, |_| true);
     }
 
-    /// Adds it to one of the same key; or for itself, if it may stand so. Otherwise it comes back.
+    /// Merges an impact into one with the same key, or adds it if `may` allows. Otherwise returns
+    /// it.
     fn add_if(
         &mut self,
         impact: Impact<'a>,
@@ -134,7 +135,7 @@ impl<'a> United<'a> {
         }
     }
 
-    /// All of them, in order.
+    /// Returns the merged impacts in report order.
     #[must_use]
     pub fn done(mut self) -> Vec<Impact<'a>> {
         for impact in &mut self.all {
@@ -151,7 +152,7 @@ impl<'a> United<'a> {
             }
         }
         let mut all: Vec<Impact<'a>> = Vec::with_capacity(self.all.len());
-        // Image versions that stop fitting the same machine types.
+        // Groups image versions that become incompatible with the same machine types.
         let mut alike: BTreeMap<AlikeKey<'a>, usize> = BTreeMap::new();
         for impact in self.all {
             if impact.kind() == Kind::Impossible && impact.entry.is_none() {
@@ -177,7 +178,7 @@ impl<'a> United<'a> {
     }
 }
 
-/// Each machine type and image version once, in the order of their names.
+/// Sorts and deduplicates the names in an impact.
 fn each_once(impact: &mut Impact<'_>) {
     in_order(impact);
     impact.machine_types.dedup();
@@ -190,7 +191,7 @@ fn each_once(impact: &mut Impact<'_>) {
 
 fn in_order(impact: &mut Impact<'_>) {
     impact.machine_types.sort_by(|a, b| natural(a, b));
-    // Artifacts refer to image versions by position.
+    // Provider image changes refer to `images` by index.
     if impact.moves().is_empty() {
         impact
             .images
@@ -198,7 +199,7 @@ fn in_order(impact: &mut Impact<'_>) {
     }
 }
 
-/// Regions of the worker pools concerned come before others.
+/// Lists the regions of affected worker pools first.
 fn in_use_first(impact: &mut Impact<'_>) {
     let used: BTreeSet<&str> = impact.pools.iter().map(|pool| pool.region).collect();
     if impact.regions.len() > 1 && !used.is_empty() {
@@ -209,7 +210,7 @@ fn in_use_first(impact: &mut Impact<'_>) {
     }
 }
 
-/// Merges the removal or change of an entry into the impact that reports what it makes impossible.
+/// Merges the removal of an entry into the impact for the worker pools that it invalidates.
 pub(super) fn tell_once(all: &mut Vec<Impact<'_>>) {
     let mut gone: BTreeMap<Entry<'_>, usize> = BTreeMap::new();
     for (at, impact) in all.iter().enumerate() {
@@ -217,30 +218,31 @@ pub(super) fn tell_once(all: &mut Vec<Impact<'_>>) {
             gone.entry(entry.clone()).or_insert(at);
         }
     }
-    let mut told = BTreeSet::new();
+    let mut reported = BTreeSet::new();
     for at in 0..all.len() {
         let impact = &all[at];
         let known = impact.entry.as_ref().and_then(|entry| gone.get(entry));
         if let (Kind::Removed, Some(known)) = (impact.kind(), known.copied()) {
             let pools = std::mem::take(&mut all[at].pools);
             all[known].pools.extend(pools);
-            told.insert(at);
+            reported.insert(at);
         }
     }
     let mut at = 0..;
-    all.retain(|_| at.next().is_none_or(|at| !told.contains(&at)));
+    all.retain(|_| at.next().is_none_or(|at| !reported.contains(&at)));
     without_told(all);
 }
 
-/// Leaves out changes of an entry where another impact reports what they make impossible.
+/// Drops property changes that an impact on invalidated worker pools already covers.
 fn without_told(all: &mut Vec<Impact<'_>>) {
-    let mut told: BTreeMap<(Entry<'_>, Cause), Types<'_>> = BTreeMap::new();
+    let mut reported: BTreeMap<(Entry<'_>, Cause), Types<'_>> = BTreeMap::new();
     for impact in all
         .iter()
         .filter(|impact| impact.kind() == Kind::Impossible)
     {
         if let (Some(entry), Some(cause)) = (&impact.entry, impact.causes.first()) {
-            let (machine_types, volume_types) = told.entry((entry.clone(), *cause)).or_default();
+            let (machine_types, volume_types) =
+                reported.entry((entry.clone(), *cause)).or_default();
             machine_types.extend(&impact.machine_types);
             volume_types.extend(&impact.volume_types);
         }
@@ -251,17 +253,18 @@ fn without_told(all: &mut Vec<Impact<'_>>) {
         else {
             return true;
         };
-        let Some((machine_types, volume_types)) = told.get(&(entry.clone(), *cause)) else {
+        let Some((machine_types, volume_types)) = reported.get(&(entry.clone(), *cause)) else {
             return true;
         };
-        let covered =
-            |all: &[&str], told: &BTreeSet<&str>| all.iter().all(|name| told.contains(name));
+        let covered = |all: &[&str], reported: &BTreeSet<&str>| {
+            all.iter().all(|name| reported.contains(name))
+        };
         !(covered(&impact.machine_types, machine_types)
             && covered(&impact.volume_types, volume_types))
     });
 }
 
-/// The worst first, then by the names of entries and of those that they concern.
+/// Sorts impacts by severity and entry, and their lists by name.
 pub(super) fn sorted(all: &mut [Impact<'_>]) {
     let by_entry = |a: &Impact<'_>, b: &Impact<'_>| match (&a.entry, &b.entry) {
         (Some(a), Some(b)) => a
@@ -285,7 +288,7 @@ pub(super) fn sorted(all: &mut [Impact<'_>]) {
             )
             .then_with(|| a.at.cmp(&b.at))
         });
-        // Several of its machine types and volume types can concern the same pool.
+        // A pool can be affected through both its machine type and its volume type.
         impact.pools.dedup();
     }
 }

@@ -1,4 +1,4 @@
-//! The users of a profile: Shoots and their worker pools.
+//! The Shoots and worker pools that use a profile.
 
 use crate::analysis::impact::Side;
 use crate::analysis::landscape::Item;
@@ -6,20 +6,21 @@ use crate::base::model::shoot::Shoot;
 use crate::base::source::Place;
 use crate::gardener::shoot::{Known, Stored, stored};
 
-/// A worker pool of a Shoot; without a name, the Shoot as a whole.
+/// A worker pool, or the whole Shoot if `pool` is empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PoolUse<'a> {
     pub namespace: &'a str,
     pub shoot: &'a str,
     pub pool: &'a str,
-    /// The region of the Shoot; empty where that does not matter.
+    /// The Shoot's region. Empty if it is irrelevant.
     pub region: &'a str,
-    /// Where the name of the Shoot stands: two landscapes may have Shoots of one name.
+    /// The location of the Shoot's name, which distinguishes same-named Shoots of different
+    /// landscapes.
     pub at: Place,
 }
 
 impl<'a> PoolUse<'a> {
-    /// A Shoot as a whole.
+    /// Refers to a whole Shoot.
     #[must_use]
     pub fn whole(shoot: &'a Item<'a>) -> Self {
         let region = Shoot::region_of(shoot.cursor());
@@ -34,33 +35,33 @@ impl<'a> PoolUse<'a> {
     }
 }
 
-/// A Shoot that refers to a profile on both sides.
+/// A Shoot that references the same profile in both revisions.
 #[derive(Clone, Copy, Debug)]
 pub struct User<'a> {
-    /// The Shoot on the old side.
+    /// The old revision.
     pub old: &'a Item<'a>,
-    /// The Shoot on the new side.
+    /// The new revision.
     pub new: &'a Item<'a>,
-    /// Whether the Shoot changes itself. Then only pools of both sides are reported here, and the
-    /// rest with the Shoot.
+    /// Whether the Shoot's manifest changes. If so, its added and modified pools are reported with
+    /// the Shoot.
     pub changed: bool,
 }
 
 impl<'a> User<'a> {
-    /// The Shoot on both sides, as the server would store it; on the new one only where it changes.
+    /// Defaults the old revision and, if the Shoot changes, the new one.
     pub(super) fn stored(
         &self,
         old: &Side<'a>,
         new: &Side<'a>,
     ) -> Option<(Stored<'a>, Option<Stored<'a>>)> {
-        let of = |item: &'a Item<'a>, side: &Side<'a>| {
+        let defaulted = |item: &'a Item<'a>, side: &Side<'a>| {
             Some(stored(&item.shoot()?, Known::Offer(&side.offer)))
         };
-        let before = of(self.old, old)?;
+        let before = defaulted(self.old, old)?;
         Some((
             before,
             if self.changed {
-                of(self.new, new)
+                defaulted(self.new, new)
             } else {
                 None
             },

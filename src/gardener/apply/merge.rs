@@ -189,7 +189,7 @@ fn find_repeated_keys<'t>(
     path: &Path<'_>,
     repeated: &mut Vec<RepeatedKey<'t>>,
 ) {
-    object.map(|name, value| {
+    for (name, value) in object.map(|name, value| (name, value)).value {
         let path = path.field(*name);
         if let Some(key) = merge_key(*name) {
             let mut seen = HashMap::new();
@@ -207,5 +207,5 @@ fn find_repeated_keys<'t>(
         } else if matches!(*name, "kubernetes" | "provider") {
             find_repeated_keys(value, &path, repeated);
         }
-    });
+    }
 }

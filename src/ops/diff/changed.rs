@@ -1,61 +1,60 @@
-//! An object of a change, with its effects.
+//! The result of comparing one object.
 
 use crate::analysis::impact::{Impact, Kind, List, PoolUse, Refusal};
 use crate::analysis::landscape::Item;
 use crate::analysis::resolution::usable::Usable;
 use crate::base::model::object::ObjectKind;
 
-/// The state of an object after the change.
+/// How a change affects an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum State {
-    /// Only the new side has it.
+    /// The object is only in the new revision.
     Added,
-    /// Only the old side has it.
+    /// The object is only in the old revision.
     Removed,
-    /// Both have it, and it says something else.
+    /// The object's content differs.
     Changed,
-    /// Only the new side has it, and it is compared with the only object of its kind on the old
-    /// side, which has another name.
+    /// The object is new, and is compared with the only old object of its kind, which has a
+    /// different name.
     Renamed,
-    /// It says the same; what changes is its parent.
+    /// The object is unchanged, but its parent changes.
     Same,
 }
 
-/// An object of a change, with its effects.
+/// An added, removed or modified object, with its impacts.
 #[derive(Debug)]
 pub struct ChangedObject<'a> {
-    /// The object: the new one, or the old one where it is gone.
+    /// The new object, or the old one if it is removed.
     pub item: &'a Item<'a>,
-    /// Whether the object is new, gone, changed or the same.
+    /// How the object changes.
     pub state: State,
-    /// Both revisions as Shoots get them, where it is a profile that both sides have.
+    /// The old and the new effective profile, for a profile that is in both revisions.
     pub profiles: Option<[&'a Usable<'a>; 2]>,
-    /// Another object among the files has its kind and name, so that only its file tells it.
+    /// Whether another object in the input has the same kind and name.
     pub has_namesake: bool,
-    /// The object of another name that it was compared with.
+    /// The old object, if it has a different name.
     pub other: Option<&'a Item<'a>>,
-    /// The users that refer to it although it is removed, or to the object that it was compared
-    /// with.
+    /// The objects that still reference the removed or renamed profile.
     pub lost: Lost<'a>,
-    /// Some of its image versions lack flavors that they must have where it is created.
+    /// Whether some image versions lack the flavors that creating the profile would require.
     pub lacks_flavors: bool,
-    /// The fields of a Shoot that change, and that cpcap does not judge.
+    /// The changed fields whose effect is not analyzed.
     pub not_judged: Vec<String>,
-    /// The effects of the change on those who use the object.
+    /// The effects on Shoots.
     pub impacts: Vec<Impact<'a>>,
 }
 
-/// The users that refer by name to a profile that is gone.
+/// The objects that still reference a removed profile.
 #[derive(Clone, Debug, Default)]
 pub struct Lost<'a> {
-    /// Shoots: as long as there are some, its finalizer keeps it.
+    /// The Shoots. The profile's finalizer blocks its deletion while there are any.
     pub shoots: Vec<&'a Item<'a>>,
     /// NamespacedCloudProfiles, which lose their parent.
     pub children: Vec<&'a Item<'a>>,
 }
 
 impl<'a> Lost<'a> {
-    /// Whether nobody refers to the profile.
+    /// Whether nothing references the profile.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.shoots.is_empty() && self.children.is_empty()
@@ -68,13 +67,12 @@ impl<'a> Lost<'a> {
 }
 
 impl ChangedObject<'_> {
-    /// The worker pools, and Shoots as a whole, whose every later update the server or a webhook
-    /// refuses, and those among them that name a machine type that goes while it compares
-    /// capabilities: there it fails.
+    /// The worker pools and Shoots for which every later update is rejected. The flag is set if
+    /// updates end in an internal error instead, because the machine type is missing.
     pub fn broken(&self) -> impl Iterator<Item = (&PoolUse<'_>, bool)> {
         let breaks = |impact: &&Impact<'_>| match impact.refusal() {
             Some(Refusal::EveryUpdate) => true,
-            // A pool that maintenance moves has its artifact until then.
+            // If only the maintenance target lacks a provider image, updates still work today.
             Some(Refusal::Webhook) => impact.kind() == Kind::NoArtifact,
             Some(Refusal::NewPools | Refusal::Change) | None => false,
         };
@@ -84,7 +82,7 @@ impl ChangedObject<'_> {
         })
     }
 
-    /// Whether the server's answer, or what follows, may depend on who uses the profile.
+    /// Whether the verdict or the impacts may depend on the objects that use this profile.
     pub(super) fn may_concern_users(&self) -> bool {
         let concerns = |impact: &Impact<'_>| match impact.kind() {
             Kind::Impossible
@@ -102,7 +100,7 @@ impl ChangedObject<'_> {
             && (self.state == State::Removed || self.impacts.iter().any(concerns))
     }
 
-    /// Whether it is removed although a Shoot or NamespacedCloudProfile refers to it.
+    /// Whether the profile is removed while it is still referenced.
     #[must_use]
     pub fn is_removed_in_use(&self) -> bool {
         self.state == State::Removed && !self.lost.is_empty()

@@ -1,5 +1,4 @@
-//! NamespacedCloudProfiles that stay as they are while their parent changes: the parent reports its
-//! effects on their Shoots.
+//! Reports the impacts on unchanged NamespacedCloudProfiles together with their changed parent.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,8 +8,8 @@ use crate::analysis::landscape::{Body, Item};
 use crate::base::model::natural::natural_all;
 use crate::ops::diff::{ChangedObject, State};
 
-/// Moves to each changed parent what it does to its children; what concerns their own entries stays
-/// with them, and who has nothing of that is left out.
+/// Moves inherited impacts to the parent. A NamespacedCloudProfile is listed only if impacts remain
+/// on its own entries.
 pub(super) fn unite<'m, 'p>(
     mut views: Vec<ChangedObject<'m>>,
     parent_of: impl Fn(&'m Item<'m>) -> Option<Standing<'p>>,
@@ -50,7 +49,7 @@ pub(super) fn unite<'m, 'p>(
     views
 }
 
-/// The own entries of a NamespacedCloudProfile.
+/// The entries that a NamespacedCloudProfile defines itself.
 #[derive(Default)]
 pub(super) struct Own<'a> {
     types: BTreeSet<&'a str>,
@@ -59,14 +58,14 @@ pub(super) struct Own<'a> {
 }
 
 impl Own<'_> {
-    /// Whether it brings nothing that worker pools run.
+    /// Whether it defines no machine types or images.
     pub fn is_empty(&self) -> bool {
         self.types.is_empty() && self.images.is_empty()
     }
 
-    /// Whether the effects of the parent's change concern that; the parent reports the rest.
+    /// Whether an impact involves one of these entries.
     fn concerns(&self, impact: &Impact<'_>) -> bool {
-        // All kinds, so that a new one is not left out.
+        // No wildcard, so that a new kind has to be classified here.
         let pairs = match impact.kind() {
             Kind::Incompatible
             | Kind::Compatible
@@ -95,7 +94,7 @@ impl Own<'_> {
             && (impact
                 .machine_types
                 .iter()
-                .any(|of| self.types.contains(of))
+                .any(|machine| self.types.contains(machine))
                 || impact.images.iter().any(of_image))
     }
 }
@@ -106,13 +105,19 @@ pub(super) fn own<'a>(item: &'a Item<'a>) -> Own<'a> {
     };
     let images = || child.spec.machine_images.iter();
     Own {
-        types: child.spec.machine_types.iter().map(|of| *of.name).collect(),
-        images: images().map(|of| *of.name).collect(),
+        types: child
+            .spec
+            .machine_types
+            .iter()
+            .map(|machine| *machine.name)
+            .collect(),
+        images: images().map(|image| *image.name).collect(),
         versions: images()
-            .flat_map(|of| {
-                of.versions
+            .flat_map(|image| {
+                image
+                    .versions
                     .iter()
-                    .map(|version| (*of.name, *version.version()))
+                    .map(|version| (*image.name, *version.version()))
             })
             .collect(),
     }

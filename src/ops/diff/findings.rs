@@ -7,15 +7,41 @@ use crate::analysis::landscape::{Item, Landscape, ReadFile};
 use crate::base::config::Settings;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
-use crate::check::apply::{ObjectChange, Simulation, Store, is_rejection, simulate};
+use crate::check::apply::{
+    MaterializedObjects, ObjectChange, Simulation, Store, is_rejection, simulate,
+};
 use crate::check::lint;
 use crate::check::rules::{self, Role};
 use crate::check::suppress::set_anchors;
 use crate::ops::diff::State;
 use crate::ops::diff::objects::Pair;
+use crate::ops::diff::stored_shoots::select_shoots;
+
+/// Returns the findings of applying the change, and the stored and merged Shoots for impact analysis.
+pub(super) fn predict_apply<'a>(
+    pairs: &[Pair<'a>],
+    ambiguous: &[Ambiguous<'a>],
+    exports: &'a [Item<'a>],
+    [old, new, context]: [&'a Landscape<'a>; 3],
+    sources: &'a Sources,
+    settings: &'a Settings,
+) -> (Vec<Finding>, [MaterializedObjects<'a>; 2]) {
+    let mut simulation = apply_change(pairs, ambiguous, exports, [new, context], sources, settings);
+    let findings = collect_findings(&mut simulation, [old, new, context], sources, settings);
+    let is_updated = |id: usize| {
+        pairs
+            .get(id)
+            .is_some_and(|pair| pair.state == State::Changed)
+    };
+    let shoots = select_shoots(&simulation, is_updated);
+    (
+        findings,
+        [simulation.stored(&shoots), simulation.merged(&shoots)],
+    )
+}
 
 /// Simulates the change. The ID of a paired object is its index in `pairs`.
-pub(super) fn apply_change<'a>(
+fn apply_change<'a>(
     pairs: &[Pair<'a>],
     ambiguous: &[Ambiguous<'a>],
     exports: &'a [Item<'a>],
@@ -44,7 +70,7 @@ pub(super) fn apply_change<'a>(
 }
 
 /// Takes the findings out of a simulation, and adds the decoding errors of the applied documents.
-pub(super) fn collect_findings<'a>(
+fn collect_findings<'a>(
     simulation: &mut Simulation<'a>,
     [old, new, context]: [&'a Landscape<'a>; 3],
     sources: &Sources,

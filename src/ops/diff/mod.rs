@@ -1,10 +1,12 @@
-//! The effects of a change of profiles and Shoots, and the server's refusals: the objects of two
-//! revisions in pairs, the impact of each, and the new findings. Reads no files and prints nothing.
+//! Compares two revisions of profiles and Shoots. `objects` pairs them, `findings` applies the
+//! change to the simulated API server (`check::apply`), `open_questions` lists what cannot be
+//! determined, and `verdict` decides the result in [`Diff::verdict`].
 
 mod changed;
 mod families;
 mod findings;
 mod objects;
+mod open_questions;
 mod removed;
 mod rendering;
 mod shadows;
@@ -18,7 +20,7 @@ mod verdict;
 use std::collections::BTreeSet;
 
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::pairing::Ambiguous;
+
 use crate::analysis::landscape::{Landscape, ReadFile};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
@@ -26,53 +28,52 @@ use crate::base::source::{FileId, Sources};
 use crate::check::apply::MaterializedObjects;
 
 pub use changed::{ChangedObject, Lost, State};
-pub use verdict::{Open, Verdict, Why};
+pub use open_questions::{Open, Why};
+pub use verdict::Verdict;
 
 use objects::pairs;
 use shadows::Revision;
 use shoots::OneSide;
 
-/// Two revisions, as texts that were read.
+/// The parsed files of two revisions.
 #[derive(Debug)]
 pub struct Revisions<'s> {
-    /// The texts of all files.
+    /// The contents of all files.
     pub sources: &'s Sources,
     /// The files before the change.
     pub old: Vec<ReadFile<'s>>,
     /// The files after the change.
     pub new: Vec<ReadFile<'s>>,
-    /// The objects that both sides refer to, and that are the same on both.
+    /// Unchanged files that belong to both revisions.
     pub context: Vec<ReadFile<'s>>,
-    /// Whether each side is one file. Then the only objects of a kind on both sides are a pair,
-    /// whatever their names.
+    /// Whether each revision is a single file. If so, the only objects of a kind are paired even if
+    /// their names differ.
     pub are_files: bool,
-    /// The files of both sides that the user asks about; none: all. The rest is context that may
-    /// differ.
+    /// The files to report on, or `None` for all. The others are context, but may differ between
+    /// the revisions.
     pub asked: Option<BTreeSet<FileId>>,
 }
 
-/// The answer of `diff`: what a change does, and what the server refuses of it.
+/// The impacts and rejections of a change.
 #[derive(Debug)]
 pub struct Diff<'a> {
-    /// The objects that change, those that come and go, and those whose parent changes something
-    /// for them.
+    /// The added, removed and modified objects, and those affected by a changed parent.
     pub objects: Vec<ChangedObject<'a>>,
-    /// Whether there is any object on either side, changed or not.
+    /// Whether either revision contains an object, changed or not.
     pub has_objects: bool,
-    /// Documents that cannot be read, so that nothing of them is compared: why.
+    /// One finding for each document that could not be read and was not compared.
     pub unreadable: Vec<Finding>,
-    /// The refusals of the server; first those that others must act on first.
+    /// The API server's rejections. Those that require changing another object come first.
     pub refused: Vec<Finding>,
-    /// The refusals that cpcap could not check.
+    /// The checks that could not be run.
     pub unchecked: Vec<Finding>,
-    /// Further reasons why the verdict is open.
+    /// Other reasons why the verdict is uncertain.
     pub open: Vec<Open>,
-    /// Further findings about the change.
+    /// Warnings and advice, such as the apply order.
     pub notes: Vec<Finding>,
 }
 
-/// Compares two revisions. An answer speaks in the words of both, so it is told while they are
-/// there: `tell` makes of it what is to stay.
+/// Compares two revisions. The result borrows intermediate data, so it is passed to `consume`.
 ///
 /// ```
 /// use cpcap::config::Settings;
@@ -98,16 +99,16 @@ pub struct Diff<'a> {
 ///     asked: None,
 /// };
 /// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
-/// let told = diff(revisions, &settings, |diff| {
+/// let summary = diff(revisions, &settings, |diff| {
 ///     let object = &diff.objects[0];
 ///     (object.state, object.impacts.iter().map(Impact::kind).collect::<Vec<_>>())
 /// });
-/// assert_eq!(told, (State::Changed, vec![Kind::Removed]));
+/// assert_eq!(summary, (State::Changed, vec![Kind::Removed]));
 /// ```
 pub fn diff<T>(
     mut revisions: Revisions<'_>,
     settings: &Settings,
-    tell: impl FnOnce(&Diff<'_>) -> T,
+    consume: impl FnOnce(&Diff<'_>) -> T,
 ) -> T {
     let sources = revisions.sources;
     let stays = unreadable::unchanged(&revisions.old, &revisions.new);
@@ -126,11 +127,11 @@ pub fn diff<T>(
     let [hidden_before, hidden_after, _] =
         [&mut *old, &mut *new, &mut *context].map(|files| unreadable::set_aside(files, &stays));
     let context = &*context;
-    let mut around = Landscape::new(context);
+    let mut shared = Landscape::new(context);
     let mut sides = [&*old, &*new].map(|files| Landscape::new(files));
-    let exports = around.take_exports([&sides[0], &sides[1]], sources);
-    // A compared file is not also context, whatever its directory.
-    let homes = around.give_way(&sides[0], &sides[1]);
+    let exports = shared.take_exports([&sides[0], &sides[1]], sources);
+    // Drop the context's copies of compared objects, in whichever directory they are.
+    let homes = shared.give_way(&sides[0], &sides[1]);
     if !homes.is_empty() {
         drop(sides);
         for read in old.iter_mut().chain(new.iter_mut()) {
@@ -141,30 +142,15 @@ pub fn diff<T>(
     let (old, new, [old_side, new_side]) = (&*old, &*new, sides);
     let whole = hidden_before.is_empty() && hidden_after.is_empty();
     let (mut all, ambiguous) = pairs(&old_side, &new_side, whole && *are_files, is_asked);
-    // An object whose other side is unreadable did not come or go.
+    // An object is not added or removed if it may be in an unreadable document.
     all.retain(|pair| !pair.may_be_hidden(&hidden_before, &hidden_after));
-    let mut simulation = findings::apply_change(
-        &all,
-        &ambiguous,
-        &exports,
-        [&new_side, &around],
-        sources,
-        settings,
-    );
-    let mut found = findings::collect_findings(
-        &mut simulation,
-        [&old_side, &new_side, &around],
-        sources,
-        settings,
-    );
-    let is_updated = |id: usize| all.get(id).is_some_and(|pair| pair.state == State::Changed);
-    let shoots = stored_shoots::select_shoots(&simulation, is_updated);
-    let contents = [simulation.stored(&shoots), simulation.merged(&shoots)];
-    drop(simulation);
+    let revisions = [&old_side, &new_side, &shared];
+    let (mut found, contents) =
+        findings::predict_apply(&all, &ambiguous, &exports, revisions, sources, settings);
     let shoots = contents.each_ref().map(MaterializedObjects::landscape);
     let revision = |files, landscape| Revision {
         files: [files, context],
-        landscapes: [landscape, &around],
+        landscapes: [landscape, &shared],
     };
     found.extend(shadows::new_ones(
         sources,
@@ -174,26 +160,20 @@ pub fn diff<T>(
         settings,
     ));
     let (refused, mut unchecked, notes) = findings::partition_findings(found);
-    let of_asked =
-        |of: &&Ambiguous<'_>| of.old.iter().chain(&of.new).any(|item| is_asked(item.file));
-    let mut open: Vec<Open> = ambiguous
-        .iter()
-        .filter(of_asked)
-        .map(Open::pairing)
-        .collect();
+    let mut open = open_questions::unpaired_objects(&ambiguous, is_asked);
     let has_objects = all.iter().any(|pair| pair.asked) || !open.is_empty();
 
     let landscapes = objects::Landscapes {
         old: &old_side,
         new: &new_side,
-        context: &around,
+        context: &shared,
         stored_shoots: stored_shoots::index_shoots(&shoots),
         snapshots: [&old_side, &new_side]
-            .map(|side| Snapshot::new(side, &around, sources, &settings.provider_rules)),
+            .map(|side| Snapshot::new(side, &shared, sources, &settings.provider_rules)),
         sources,
         settings,
     };
-    open.extend(verdict::open(&all, &landscapes));
+    open.extend(open_questions::open(&all, &landscapes));
     open.extend(unknown::open(&all, &landscapes));
     let jobs = landscapes.jobs(&all);
     let matchers = objects::matchers(&jobs);
@@ -202,16 +182,13 @@ pub fn diff<T>(
         .as_ref()
         .map(|sides| sides.each_ref().map(|side| side.matchers(settings.preview)));
     let sides = referred.as_ref().zip(of_shoots.as_ref());
-    let sides = sides.map(|([a, b], [old, new])| {
-        [
-            OneSide::new(a, old, settings.now),
-            OneSide::new(b, new, settings.now),
-        ]
-    });
+    let now = settings.now;
+    let sides = sides
+        .map(|(profiles, matchers)| [0, 1].map(|i| OneSide::new(profiles[i], &matchers[i], now)));
     let objects = landscapes.compare(&jobs, &matchers, sides.as_ref());
-    // What stays unreadable decides where it may use what changes.
+    // An unchanged unreadable document matters only if it may use something that changes.
     let asks_users =
-        verdict::take_away(&all) || objects.iter().any(ChangedObject::may_concern_users);
+        open_questions::take_away(&all) || objects.iter().any(ChangedObject::may_concern_users);
     unreadable.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
         let may_use = with_users.get(&document);
@@ -222,7 +199,7 @@ pub fn diff<T>(
         .into_iter()
         .partition(|finding| is_context(finding.place.file));
     unchecked.extend::<Vec<Finding>>(of_context);
-    tell(
+    consume(
         &Diff {
             objects,
             has_objects,
@@ -237,7 +214,7 @@ pub fn diff<T>(
 }
 
 impl<'s> Revisions<'s> {
-    /// The texts of both sides and of the context, each once.
+    /// The files of both revisions and the context, without duplicates.
     #[must_use]
     pub fn texts(&self) -> Vec<&ReadFile<'s>> {
         let mut known = BTreeSet::new();

@@ -1,4 +1,4 @@
-//! The objects of both sides in pairs, and the comparison of each profile.
+//! Pairs the objects of two revisions, and computes the impacts of each pair.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,18 +26,18 @@ use crate::ops::diff::stored_shoots::StoredShoots;
 use crate::ops::diff::unanalyzed::unanalyzed_profile_fields;
 use crate::ops::diff::unreadable::Hidden;
 
-/// An object of both sides, or of one.
+/// The old and the new revision of an object. Either may be absent.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pair<'a> {
     pub state: State,
     pub old: Option<&'a Item<'a>>,
     pub new: Option<&'a Item<'a>>,
-    /// It is among what was asked for, and no mere context.
+    /// Whether the user asked about the object, as opposed to supplying it as context.
     pub asked: bool,
 }
 
 impl Pair<'_> {
-    /// Whether one side has it alone only because the other cannot be read.
+    /// Whether the absent revision may be in an unreadable document.
     pub fn may_be_hidden(&self, before: &Hidden, after: &Hidden) -> bool {
         let among = |hidden: &Hidden, item: Option<&Item<'_>>| {
             item.is_some_and(|item| {
@@ -53,9 +53,8 @@ impl Pair<'_> {
     }
 }
 
-/// All objects of both sides, in the order of their names, and those whose pairs are unknown.
-/// `files`: each side is one file; then the only objects of a kind on both sides are a pair,
-/// whatever their names. `asked`: whether the user asks about a file.
+/// Returns the pairs sorted by name, and the objects that cannot be paired. If each revision is a
+/// single file (`files`), the only objects of a kind are paired regardless of their names.
 pub(super) fn pairs<'a>(
     old: &'a Landscape<'a>,
     new: &'a Landscape<'a>,
@@ -63,7 +62,7 @@ pub(super) fn pairs<'a>(
     asked: impl Fn(FileId) -> bool,
 ) -> (Vec<Pair<'a>>, Vec<Ambiguous<'a>>) {
     let Pairing { pairs, ambiguous } = Pairing::new(old, new);
-    let of = |(old, new): (Option<&'a Item<'a>>, Option<&'a Item<'a>>)| {
+    let to_pair = |(old, new): (Option<&'a Item<'a>>, Option<&'a Item<'a>>)| {
         let state = match (old, new) {
             (Some(old), Some(new)) if old.says_the_same(new) => State::Same,
             (Some(_), Some(_)) => State::Changed,
@@ -80,20 +79,20 @@ pub(super) fn pairs<'a>(
                 .any(|item| asked(item.file)),
         }
     };
-    let mut all: Vec<Pair<'a>> = pairs.into_iter().map(of).collect();
+    let mut all: Vec<Pair<'a>> = pairs.into_iter().map(to_pair).collect();
     if files {
         of_other_names(old, new, &mut all);
     }
     (all, ambiguous)
 }
 
-/// Pairs the only objects of a kind where their names differ.
+/// Pairs the only old and new object of a kind if their names differ.
 fn of_other_names<'a>(old: &'a Landscape<'a>, new: &'a Landscape<'a>, all: &mut Vec<Pair<'a>>) {
     for kind in ObjectKind::ALL {
         if let (Some(before), Some(after)) = (old.only(kind), new.only(kind))
             && before.key() != after.key()
         {
-            let is = |of: Option<&Item<'_>>| of.is_some_and(|item| item.object.kind == kind);
+            let is = |item: Option<&Item<'_>>| item.is_some_and(|item| item.object.kind == kind);
             all.retain(|pair| !is(pair.old) && !is(pair.new));
             all.push(Pair {
                 state: State::Renamed,
@@ -120,22 +119,21 @@ pub(super) struct Landscapes<'a> {
     pub settings: &'a Settings,
 }
 
-/// An object to report.
+/// The inputs for comparing one object.
 pub(super) struct Job<'a> {
     pair: Pair<'a>,
     item: &'a Item<'a>,
-    /// The Shoots that refer to it on both sides.
+    /// The Shoots that reference it in both revisions.
     users: Vec<User<'a>>,
     /// The stored and the merged object, for a Shoot whose manifests do not determine them.
     stored_shoot: Option<[&'a Item<'a>; 2]>,
-    /// The users that refer to it, or to the object that it was compared with, although that is
-    /// gone.
+    /// The objects that still reference the removed or renamed profile.
     lost: Lost<'a>,
-    /// Another object of its side has its kind and name.
+    /// Whether another object of the same revision has this kind and name.
     has_namesake: bool,
-    /// Both revisions, where it is a profile that both have.
+    /// The old and the new effective profile.
     profiles: Option<(Usable<'a>, Usable<'a>)>,
-    /// The new profile has image versions without flavors that its vocabulary asks for.
+    /// Whether the new profile omits flavors that its capability definitions require.
     lacks_flavors: bool,
 }
 
@@ -143,7 +141,7 @@ pub(super) struct Job<'a> {
 pub(super) type Matchers<'a> = Option<(Matcher<'a, 'a>, Matcher<'a, 'a>)>;
 
 impl<'a> Landscapes<'a> {
-    /// The objects that change, and those whose parent does.
+    /// Prepares the comparison of each changed object, and of each child of a changed profile.
     pub fn jobs(&self, all: &[Pair<'a>]) -> Vec<Job<'a>> {
         let [old, new] = self.snapshots.each_ref().map(Snapshot::parents);
         let uses = self.snapshots[1].uses_as_written();
@@ -237,17 +235,16 @@ impl<'a> Landscapes<'a> {
                     asked: false,
                 },
             };
-            // An object that changes itself has its own entry; one that adds nothing and has no
-            // Shoots needs none.
-            let tells = !families::own(uses.item).is_empty() || !uses.shoots.is_empty();
-            if pair.state == State::Same && tells {
+            // A changed child is already listed. One without entries or Shoots is unaffected.
+            let is_relevant = !families::own(uses.item).is_empty() || !uses.shoots.is_empty();
+            if pair.state == State::Same && is_relevant {
                 jobs.extend(job(pair));
             }
         }
         jobs
     }
 
-    /// The profiles of the Shoots of both sides, where a Shoot changes itself.
+    /// The profiles that Shoots reference in each revision, or `None` if no Shoot changes.
     pub fn of_shoots(&self, all: &[Pair<'a>]) -> Option<[&Referred<'a>; 2]> {
         let changes =
             |pair: &&Pair<'_>| pair.asked && matches!(pair.state, State::Changed | State::Renamed);
@@ -285,7 +282,7 @@ impl<'a> Landscapes<'a> {
     }
 }
 
-/// The names that several objects have.
+/// The keys shared by several objects.
 fn namesakes<'a>(all: impl Iterator<Item = &'a Item<'a>>) -> BTreeSet<Key<'a>> {
     let (mut known, mut several) = (BTreeSet::new(), BTreeSet::new());
     for item in all {
@@ -296,7 +293,7 @@ fn namesakes<'a>(all: impl Iterator<Item = &'a Item<'a>>) -> BTreeSet<Key<'a>> {
     several
 }
 
-/// The change of one object; none where nothing changes.
+/// Computes the impacts on one object. Returns `None` if it is unchanged and unaffected.
 fn view<'m>(
     job: &'m Job<'m>,
     matchers: &'m Matchers<'m>,
@@ -345,7 +342,7 @@ fn view<'m>(
     })
 }
 
-/// A Shoot that refers to a profile on the new side, if it did on the old side.
+/// Returns a Shoot as a user of its profile, unless it is new or switches profiles.
 fn user<'a>(new: &'a Item<'a>, pair: Option<&&Pair<'a>>) -> Option<User<'a>> {
     let Some(pair) = pair else {
         return Some(User {
@@ -363,7 +360,7 @@ fn user<'a>(new: &'a Item<'a>, pair: Option<&&Pair<'a>>) -> Option<User<'a>> {
     })
 }
 
-/// Prepares both revisions of each.
+/// Builds the matchers for each comparison.
 pub(super) fn matchers<'m>(jobs: &'m [Job<'m>]) -> Vec<Matchers<'m>> {
     let both = |job: &'m Job<'m>| {
         job.profiles
@@ -373,12 +370,12 @@ pub(super) fn matchers<'m>(jobs: &'m [Job<'m>]) -> Vec<Matchers<'m>> {
     jobs.iter().map(both).collect()
 }
 
-/// The users of the old side, and their fate.
+/// The references in the old revision, and what becomes of the referencing objects.
 struct Before<'a> {
     uses: Uses<'a>,
-    /// The new objects by where the old ones stand; none where they are gone.
+    /// Maps each old object to its new revision, or to `None` if it is removed.
     now: BTreeMap<Standing<'a>, Option<&'a Item<'a>>>,
-    /// Where the new objects stand that there were before.
+    /// The objects of the new revision that already existed.
     known: BTreeSet<Standing<'a>>,
 }
 
@@ -396,7 +393,7 @@ impl<'a> Before<'a> {
         Self { uses, now, known }
     }
 
-    /// The users that still refer to an object that is gone, whatever else has its name.
+    /// The objects that still reference a removed profile, even if another profile has its name.
     fn lost(&self, old: &Item<'a>, after: &Uses<'a>) -> Lost<'a> {
         let (kind, meta) = (old.object.kind, &old.object.meta);
         let of_old = self
@@ -417,7 +414,7 @@ impl<'a> Before<'a> {
             None => Some(user),
         };
         let mut all: Vec<&'a Item<'a>> = users.filter_map(stays).collect();
-        // For new users there is no older reference.
+        // New objects had no reference in the old revision, so match them by name.
         let refers = |dangling: &&Dangling<'a>| {
             let same = dangling.kind == kind.as_str()
                 && dangling.name == *meta.name
@@ -444,7 +441,7 @@ impl<'a> Before<'a> {
     }
 }
 
-/// The profile or parent that an object refers to, by kind and name.
+/// The kind and name of an object's profile or parent.
 fn refers_to<'a>(item: &Item<'a>) -> Option<(Option<ObjectKind>, &'a str)> {
     match &item.body {
         Body::Shoot(profile) => profile.map(|reference| (reference.object_kind(), *reference.name)),

@@ -1,5 +1,5 @@
-//! Users that a change removes together with what they use: until they are deleted, the server
-//! refuses that it goes.
+//! Finds objects that are removed together with a profile entry they use. The API server rejects
+//! the profile until they have been deleted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,12 +9,12 @@ use crate::base::source::Place;
 use crate::ops::diff::State;
 use crate::ops::diff::objects::{Landscapes, Pair};
 
-/// The users on the old side that the new one lacks.
+/// The objects that the change removes.
 pub(super) struct Removed<'l, 'a> {
     landscapes: &'l Landscapes<'a>,
-    /// Where they stand; whether the user asks about them does not matter.
+    /// Includes objects that the user did not ask about.
     users: BTreeSet<Standing<'a>>,
-    /// The users of the profiles of the old side; none where nobody is removed.
+    /// The references in the old revision. `None` if nothing is removed.
     uses: Option<Uses<'a>>,
 }
 
@@ -34,7 +34,7 @@ impl<'l, 'a> Removed<'l, 'a> {
         }
     }
 
-    /// The names of those who use what goes from a profile.
+    /// The locations of the removed objects that use an entry which this profile loses.
     pub fn users_of(&self, pair: &Pair<'a>) -> Vec<Place> {
         self.found(pair).unwrap_or_default()
     }
@@ -48,7 +48,7 @@ impl<'l, 'a> Removed<'l, 'a> {
         let found = after.conflicting_uses((old, new), uses, &versions, now);
         let users: BTreeMap<Standing<'a>, Place> = found
             .iter()
-            .map(|of| (of.user.standing(), of.user.name_at()))
+            .map(|usage| (usage.user.standing(), usage.user.name_at()))
             .filter(|(standing, _)| self.users.contains(standing))
             .collect();
         Some(users.into_values().collect())

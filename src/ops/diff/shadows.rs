@@ -1,5 +1,5 @@
-//! Parents that catch up with what a NamespacedCloudProfile brought first: from then on the child's
-//! entry shadows the parent's.
+//! Detects entries added to a parent that a NamespacedCloudProfile already defines, and therefore
+//! shadows.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,12 +18,12 @@ use crate::ops::diff::objects::Pair;
 /// The objects of a revision.
 #[derive(Clone, Copy)]
 pub(super) struct Revision<'r, 'a> {
-    /// Its texts, and those that are the same on both sides.
+    /// The revision's own files, and the context.
     pub files: [&'r [ReadFile<'a>]; 2],
     pub landscapes: [&'r Landscape<'a>; 2],
 }
 
-/// The entries of changed parents that their children shadow now and did not before.
+/// Returns the findings for newly shadowed entries.
 pub(super) fn new_ones(
     sources: &Sources,
     old: Revision<'_, '_>,
@@ -42,8 +42,8 @@ pub(super) fn new_ones(
     if !new.items().any(|item| is_child_of(item, &parents)) {
         return Vec::new();
     }
-    // Compares by the message about the same child, as positions may move. Objects without a pair
-    // are the same on both sides.
+    // Match findings by child and message, because locations may shift. Unpaired objects are the
+    // same in both revisions.
     let partners: BTreeMap<Standing<'_>, Standing<'_>> = all
         .iter()
         .filter_map(|pair| Some((pair.new?.standing(), pair.old?.standing())))
@@ -80,7 +80,7 @@ impl<'a> Revision<'_, 'a> {
             .flat_map(|landscape| &landscape.items)
     }
 
-    /// The entries of some parents that a child shadows, and that child.
+    /// The findings for shadowed entries of `parents`, each with its child.
     fn shadowed(
         &self,
         sources: &Sources,
@@ -92,16 +92,15 @@ impl<'a> Revision<'_, 'a> {
             .filter(|item| is_child_of(item, parents))
             .collect();
         let files: BTreeSet<FileId> = children.iter().map(|item| item.file).collect();
-        // Only these files matter for it.
+        // The rule needs only the CloudProfiles as context.
         let parents: BTreeSet<FileId> = self
             .items()
             .filter(|item| item.object.kind == ObjectKind::CloudProfile)
             .map(|item| item.file)
             .collect();
         let texts = || self.files.iter().flat_map(|files| files.iter());
-        let judged: Vec<&ReadFile<'_>> =
-            texts().filter(|read| files.contains(&read.file)).collect();
-        let around: Vec<&ReadFile<'_>> = texts()
+        let input: Vec<&ReadFile<'_>> = texts().filter(|read| files.contains(&read.file)).collect();
+        let context: Vec<&ReadFile<'_>> = texts()
             .filter(|read| parents.contains(&read.file) && !files.contains(&read.file))
             .collect();
         let only = Layer {
@@ -110,28 +109,28 @@ impl<'a> Revision<'_, 'a> {
                 .collect(),
             ..Layer::default()
         };
-        // Entries that a create would drop are stored already.
+        // Validate as an update, so that expired entries are not dropped.
         let settings = Settings {
             operation: Operation::Update,
             choice: Choice { layers: vec![only] },
             ..settings.clone()
         };
-        let mut meant: BTreeMap<(FileId, usize), Vec<&Item<'a>>> = BTreeMap::new();
+        let mut by_document: BTreeMap<(FileId, usize), Vec<&Item<'a>>> = BTreeMap::new();
         children.iter().for_each(|child| {
-            meant
+            by_document
                 .entry((child.file, child.document.index))
                 .or_default()
                 .push(child);
         });
-        let of = |finding: Finding| {
-            let here = meant.get(&(finding.place.file, finding.subject.document))?;
+        let with_child = |finding: Finding| {
+            let here = by_document.get(&(finding.place.file, finding.subject.document))?;
             let child = here.iter().find(|child| child.is_meant_by(&finding))?;
             (rules::role(finding.rule) == Some(Role::Shadow)).then_some((*child, finding))
         };
-        lint_read(sources, [&judged, &around, &[]], &settings, &mut |_, _| {})
+        lint_read(sources, [&input, &context, &[]], &settings, &mut |_, _| {})
             .findings
             .into_iter()
-            .filter_map(of)
+            .filter_map(with_child)
             .collect()
     }
 }

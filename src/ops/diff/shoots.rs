@@ -1,5 +1,4 @@
-//! The profiles of Shoots that change themselves, on both sides, and what of a change nobody here
-//! looks at.
+//! Compares changed Shoots, and lists the changed fields that are not analyzed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +11,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::gardener::provider;
 
-/// The profiles of one side.
+/// The profiles that the Shoots of one revision reference.
 pub(super) struct OneSide<'m> {
     referred: &'m Referred<'m>,
     sides: BTreeMap<usize, Side<'m>>,
@@ -38,7 +37,7 @@ impl<'m> OneSide<'m> {
     }
 }
 
-/// The effects of a change of a Shoot.
+/// Computes the impacts of a changed Shoot.
 pub(super) fn compare<'m>(
     old: &OneSide<'m>,
     new: &OneSide<'m>,
@@ -48,7 +47,7 @@ pub(super) fn compare<'m>(
     impact::compare_shoots(old.of(items.0), new.of(items.1), now)
 }
 
-/// What of the `spec` of a Shoot is judged, or told; the rest is only decoded.
+/// The fields of a Shoot's `spec` whose effect is analyzed.
 const JUDGED: &[&[&str]] = &[
     &["cloudProfile"],
     &["cloudProfileName"],
@@ -63,19 +62,19 @@ const JUDGED: &[&[&str]] = &[
     &["provider", "workersSettings"],
 ];
 
-/// What of a worker pool is not judged.
+/// The worker pool fields whose effect is not analyzed.
 const OF_POOL_NOT_JUDGED: &[&[&str]] = &[
     &["providerConfig"],
     &["controlPlane"],
     &["machine", "image", "providerConfig"],
     &["kubernetes", "kubelet"],
 ];
-/// Some extensions judge it by the profile.
+/// Some provider extensions validate this field against the profile.
 const WORKER_CONFIG: &str = "spec.provider.workers[].providerConfig";
-/// What of the kubelet of a worker pool is judged.
+/// The only analyzed kubelet setting of a worker pool.
 const RESERVED: &str = "kubeReserved";
 
-/// The fields of a Shoot that differ and are not judged.
+/// The changed fields of a Shoot whose effect is not analyzed.
 pub(super) fn not_judged(old: &Item<'_>, new: &Item<'_>) -> Vec<String> {
     let mut found = Vec::new();
     if new.object.kind == ObjectKind::Shoot {
@@ -86,7 +85,7 @@ pub(super) fn not_judged(old: &Item<'_>, new: &Item<'_>) -> Vec<String> {
         let provider = new.pointer("/spec/provider/type").and_then(Json::as_str);
         if provider
             .and_then(provider::find)
-            .is_some_and(|of| of.shoots.is_some())
+            .is_some_and(|provider| provider.shoots.is_some())
         {
             found.retain(|field| field != WORKER_CONFIG);
         }
@@ -104,11 +103,11 @@ fn differing<'j>(
         of_pools(old, new, found);
         return;
     }
-    let is_judged = JUDGED.contains(&path.as_slice());
-    if old == new || is_judged {
+    let is_analyzed = JUDGED.contains(&path.as_slice());
+    if old == new || is_analyzed {
         return;
     }
-    if !JUDGED.iter().any(|judged| judged.starts_with(path)) {
+    if !JUDGED.iter().any(|analyzed| analyzed.starts_with(path)) {
         found.push(format!("spec.{}", path.join(".")));
         return;
     }
@@ -118,21 +117,21 @@ fn differing<'j>(
         .map(|(name, _)| name.as_str())
         .collect();
     for name in names {
-        let of = |side: Option<&'j Json>| side.and_then(|side| side.get(name));
+        let value_in = |side: Option<&'j Json>| side.and_then(|side| side.get(name));
         path.push(name);
-        differing(of(old), of(new), path, found);
+        differing(value_in(old), value_in(new), path, found);
         path.pop();
     }
 }
 
-/// The same of worker pools, which have names.
+/// Adds the unanalyzed changes of worker pools, which are matched by name.
 fn of_pools(old: Option<&Json>, new: Option<&Json>, found: &mut Vec<String>) {
     for pool in pools(new) {
         let before = pools(old)
             .iter()
             .find(|before| before.get("name") == pool.get("name"));
         for path in OF_POOL_NOT_JUDGED {
-            let of = |pool: &Json| {
+            let value_in = |pool: &Json| {
                 let mut value = path
                     .iter()
                     .try_fold(pool, |value, name| value.get(name))?
@@ -140,11 +139,11 @@ fn of_pools(old: Option<&Json>, new: Option<&Json>, found: &mut Vec<String>) {
                 if let (["kubernetes", ..], Some(fields)) = (path, value.as_object_mut()) {
                     fields.remove(RESERVED);
                 }
-                let says = value.as_object().is_none_or(|of| !of.is_empty());
-                says.then_some(value)
+                let is_set = value.as_object().is_none_or(|fields| !fields.is_empty());
+                is_set.then_some(value)
             };
             let field = format!("spec.provider.workers[].{}", path.join("."));
-            if before.and_then(of) != of(pool) && !found.contains(&field) {
+            if before.and_then(value_in) != value_in(pool) && !found.contains(&field) {
                 found.push(field);
             }
         }

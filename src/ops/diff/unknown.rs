@@ -1,5 +1,5 @@
-//! Values that decide and that cpcap could not read: of what changes, and of those who may use what
-//! goes.
+//! Finds unreadable values on which the verdict depends, in changed objects and in their possible
+//! users.
 
 use std::collections::BTreeSet;
 
@@ -10,12 +10,12 @@ use crate::analysis::uses::hidden::{self, Asked};
 use crate::base::model::path::FieldPath;
 use crate::ops::diff::State;
 use crate::ops::diff::objects::{Landscapes, Pair};
-use crate::ops::diff::verdict::{Open, Why};
+use crate::ops::diff::open_questions::{Open, Why};
 
-/// An unread value of an object.
+/// An object and the path of an unreadable value.
 type Value<'a> = (&'a Item<'a>, FieldPath);
 
-/// What is not known of each object that changes.
+/// Returns one open question for each changed object that depends on unreadable values.
 pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Open> {
     let [before, after] = &landscapes.snapshots;
     let mut objects = after.objects().iter().copied().chain(&before.input.items);
@@ -67,15 +67,15 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
                 values.extend(former_users.filter(|(user, _)| removed.contains(&user.standing())));
             }
         }
-        let mut told: BTreeSet<(Standing<'a>, FieldPath)> = BTreeSet::new();
-        values.retain(|(item, path)| told.insert((item.standing(), path.clone())));
+        let mut seen: BTreeSet<(Standing<'a>, FieldPath)> = BTreeSet::new();
+        values.retain(|(item, path)| seen.insert((item.standing(), path.clone())));
         if !values.is_empty() {
-            let name = |(of, path): &Value<'a>| {
-                let value = hidden::untold(of, path);
-                if of.standing() == item.standing() {
+            let name = |(owner, path): &Value<'a>| {
+                let value = hidden::untold(owner, path);
+                if owner.standing() == item.standing() {
                     return value;
                 }
-                let (kind, name) = (of.object.kind.as_str(), of.object.qualified());
+                let (kind, name) = (owner.object.kind.as_str(), owner.object.qualified());
                 format!("{value} of {kind} {name}")
             };
             found.push(Open {
@@ -92,13 +92,14 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
     found
 }
 
-/// The unread values of an object that changes. `asked`: what its change asks.
+/// The relevant unreadable values in a changed object. `asked` lists the fields that its change
+/// depends on.
 fn own<'a>(pair: &Pair<'a>, asked: &Asked) -> Vec<Value<'a>> {
     let value = |item: Option<&'a Item<'a>>, other| {
         let item = item?;
         Some((item, hidden::changed(item, other)?))
     };
-    // What is removed is only asked about where others use it.
+    // The content of a removed object is irrelevant. Only references to it matter.
     let before = pair.old.filter(|_| pair.new.is_some());
     let mut values: Vec<Value<'a>> = value(pair.new, pair.old).into_iter().collect();
     values.extend(value(before, pair.new));

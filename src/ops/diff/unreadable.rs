@@ -1,6 +1,5 @@
-//! Documents that cannot be read are set aside before anything is compared, and so are the objects
-//! that they may hold. Where a document loses a manifest, or only a mistake may keep an object from
-//! being one of the three kinds, the rest of the document is compared.
+//! Excludes unreadable documents, and the objects they may contain, from the comparison. If a
+//! document only lacks a separator or has a misspelled kind, the rest of it is still compared.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,19 +12,19 @@ use crate::base::yaml::{Document, Value};
 use crate::check::lint;
 use crate::check::rules::yaml::IGNORED_CONTENT;
 
-/// The objects that may stand in what cannot be read.
+/// The objects that unreadable documents may contain.
 #[derive(Debug, Default)]
 pub(super) struct Hidden {
     /// Objects with a readable kind, namespace and name.
     named: BTreeSet<(ObjectKind, String, String)>,
-    /// The names of objects whose kind is not known.
+    /// The names of objects of unknown kind.
     of_some_kind: BTreeSet<String>,
     anything: bool,
     documents: BTreeSet<(FileId, usize)>,
 }
 
 impl Hidden {
-    /// Whether an object may be among them.
+    /// Whether the given object may be in an unreadable document.
     pub fn may_hold(&self, kind: ObjectKind, namespace: &str, name: &str) -> bool {
         self.anything
             || self.of_some_kind.contains(name)
@@ -41,7 +40,7 @@ impl Hidden {
 }
 
 impl Hidden {
-    /// Adds what is lost of a document that is compared.
+    /// Records the unrecognized parts of a document that is otherwise compared.
     fn add_part(&mut self, file: &ReadFile<'_>, document: &Document<'_>) {
         self.anything |= file.lost_manifest(document).is_some();
         for unit in object::units(&document.tree, file.text) {
@@ -60,7 +59,7 @@ impl Hidden {
     }
 }
 
-/// The name of an object whose kind is not known.
+/// Reads the name of an object of unknown kind.
 fn name_at(document: &Document<'_>, prefix: &FieldPath) -> Option<String> {
     let name = prefix.clone().field("metadata").field("name");
     let tree = &document.tree;
@@ -74,8 +73,8 @@ fn name_at(document: &Document<'_>, prefix: &FieldPath) -> Option<String> {
     }
 }
 
-/// Takes out of the files what cannot be read. What `stays` hides the same on both sides, and so
-/// nothing that comes or goes.
+/// Removes unreadable documents from `files`. Those in `stays` are unchanged, so they cannot hide
+/// an added or removed object.
 pub(super) fn set_aside(files: &mut [ReadFile<'_>], stays: &BTreeSet<(FileId, usize)>) -> Hidden {
     let mut hidden = Hidden::default();
     for file in files {
@@ -88,7 +87,7 @@ pub(super) fn set_aside(files: &mut [ReadFile<'_>], stays: &BTreeSet<(FileId, us
             }
             let mut named = false;
             for unit in object::units(&document.tree, file.text) {
-                // The rest of an unfinished list is unknown.
+                // A truncated list may contain further objects.
                 if let Unit::Object(object) = unit
                     && object.prefix.is_root()
                     && !object.meta.name.is_empty()
@@ -113,7 +112,7 @@ pub(super) fn set_aside(files: &mut [ReadFile<'_>], stays: &BTreeSet<(FileId, us
     hidden
 }
 
-/// The unreadable documents that do not change: documents of one text, as many on both sides.
+/// The unreadable documents whose text occurs equally often in both revisions.
 pub(super) fn unchanged(old: &[ReadFile<'_>], new: &[ReadFile<'_>]) -> BTreeSet<(FileId, usize)> {
     let mut by_text: BTreeMap<&str, [Vec<(FileId, usize)>; 2]> = BTreeMap::new();
     for (side, files) in [old, new].into_iter().enumerate() {
@@ -133,9 +132,8 @@ pub(super) fn unchanged(old: &[ReadFile<'_>], new: &[ReadFile<'_>]) -> BTreeSet<
         .collect()
 }
 
-/// The documents that count only where users are asked about, which are those that do not change;
-/// and whether they may hold a Shoot or a NamespacedCloudProfile: all may but those that say of each
-/// of their objects that it is a CloudProfile.
+/// Maps each unchanged unreadable document to whether it may contain a Shoot or
+/// NamespacedCloudProfile. Only documents that declare nothing but CloudProfiles cannot.
 pub(super) fn with_users(
     new: &[ReadFile<'_>],
     context: &[ReadFile<'_>],
@@ -166,7 +164,7 @@ pub(super) fn with_users(
     all
 }
 
-/// Why each document that cannot be read is none: the first thing that `lint` says of it.
+/// Returns the first lint finding for each unreadable document.
 pub(super) fn reasons(sources: &Sources, files: &[&ReadFile<'_>]) -> Vec<Finding> {
     let broken = files
         .iter()
@@ -182,16 +180,16 @@ pub(super) fn reasons(sources: &Sources, files: &[&ReadFile<'_>]) -> Vec<Finding
     let files: Vec<&ReadFile<'_>> = files.iter().filter(concerned).copied().collect();
     let mut findings = lint::texts(sources, files.iter().copied());
     findings.extend(lint::unknown(files.iter().copied()));
-    let mut told = BTreeSet::new();
+    let mut seen = BTreeSet::new();
     let place = |finding: &Finding| (finding.place.file, finding.place.span.start);
-    // What refuses the document says more than what is odd about it.
+    // Prefer errors to warnings.
     let is_odd = |finding: &Finding| {
         finding.severity != Severity::Error && finding.rule != IGNORED_CONTENT.name
     };
     findings.sort_by_key(|finding| (is_odd(finding), place(finding)));
     findings.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
-        documents.contains(&document) && told.insert(document)
+        documents.contains(&document) && seen.insert(document)
     });
     findings.sort_by_key(place);
     findings
@@ -207,7 +205,7 @@ fn is_broken(file: &ReadFile<'_>, document: &Document<'_>) -> bool {
     !document.readable() || file.is_broken_template(document)
 }
 
-/// Whether a document that can be read holds something of which nothing is known.
+/// Whether a readable document has content that is not recognized as an object.
 fn is_partial(file: &ReadFile<'_>, document: &Document<'_>) -> bool {
     file.lost_manifest(document).is_some()
         || !file.strangers.contains(&document.index)

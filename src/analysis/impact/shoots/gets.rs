@@ -1,4 +1,4 @@
-//! What a worker pool gets from a profile: whether it fits, its flavor and its artifact.
+//! Resolves a worker pool against a profile.
 
 use crate::analysis::impact::side::answer;
 use crate::analysis::impact::{Side, artifacts};
@@ -6,13 +6,13 @@ use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::Demand;
 use crate::gardener::provider::lookup::Missing;
 
-/// The properties that a profile gives to a pool.
+/// The compatibility, flavor and provider image of a worker pool.
 #[derive(Default)]
 pub(super) struct Gets {
     pub fits: bool,
     pub flavor: Option<String>,
     pub artifact: Option<String>,
-    /// Why it gets no artifact, where that is known.
+    /// Why there is no provider image, if that is certain.
     pub missing: Option<Missing>,
 }
 

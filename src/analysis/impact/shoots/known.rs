@@ -1,4 +1,5 @@
-//! What is known of both sides of a Shoot: nothing follows from a value that cpcap could not read.
+//! Tracks which parts of a Shoot are readable, so that no impact is derived from an unreadable
+//! value.
 
 use std::collections::BTreeSet;
 
@@ -7,25 +8,25 @@ use crate::analysis::landscape::unread::Unread;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 
-/// The parts of a Shoot that could be read on both sides.
+/// The parts of a Shoot that are readable in both revisions.
 pub(super) struct KnownParts<'a> {
     /// The Kubernetes version of the control plane.
     pub kubernetes: bool,
-    /// Which pools there are.
+    /// The list of worker pools and their names.
     pub pools: bool,
-    /// The pools that hold something unread, on either side.
-    half: BTreeSet<&'a str>,
+    /// The pools with an unreadable value in either revision.
+    unreadable_pools: BTreeSet<&'a str>,
 }
 
 impl<'a> KnownParts<'a> {
-    /// Finds them. The Shoots are those that were written.
+    /// Takes both revisions of the Shoot before defaulting.
     pub fn new(sides: [(OfShoot<'_, 'a>, &Shoot<'a>); 2]) -> Self {
         let list = FieldPath::from("spec.provider.workers");
         let kubernetes = FieldPath::from("spec.kubernetes");
         let mut known = Self {
             kubernetes: true,
             pools: true,
-            half: BTreeSet::new(),
+            unreadable_pools: BTreeSet::new(),
         };
         for (side, shoot) in sides {
             let unread: &Unread = &side.item.unread;
@@ -35,15 +36,15 @@ impl<'a> KnownParts<'a> {
                 let pool = list.clone().index(at);
                 known.pools &= !unread.covers(&pool.clone().field("name"));
                 if unread.hides(&pool) {
-                    known.half.insert(*worker.name);
+                    known.unreadable_pools.insert(*worker.name);
                 }
             }
         }
         known
     }
 
-    /// Whether all that decides what a pool gets could be read.
+    /// Whether everything needed to resolve a pool is readable.
     pub fn pool(&self, name: &str) -> bool {
-        self.kubernetes && self.pools && !self.half.contains(name)
+        self.kubernetes && self.pools && !self.unreadable_pools.contains(name)
     }
 }

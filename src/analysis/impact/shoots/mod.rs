@@ -1,5 +1,4 @@
-//! The effects of a change of a Shoot itself, worker pool by worker pool, together with those of
-//! its profile.
+//! Computes the impacts of a changed Shoot, including their interaction with a profile change.
 
 mod gets;
 mod known;
@@ -20,11 +19,11 @@ use crate::base::source::{Place, Span};
 use crate::gardener::maintenance::{Cluster, Pool};
 use crate::gardener::shoot::{Known, Request, judge, least_nodes, stored};
 
-/// A Shoot on one side: its object, and its profile where that is known.
+/// One revision of a Shoot.
 #[derive(Clone, Copy, Debug)]
 pub struct OfShoot<'s, 'a> {
     pub item: &'a Item<'a>,
-    /// Its profile on that side.
+    /// Its profile in that revision, if known.
     pub profile: Option<&'s Side<'a>>,
 }
 
@@ -43,9 +42,8 @@ impl<'s, 'a> OfShoot<'s, 'a> {
     }
 }
 
-/// The effects of a change of a Shoot, pool by pool; both sides are as the server would store them.
-/// `compare` for profiles reports the effects of a changed profile on pools that run the same as
-/// before, and names these pools.
+/// Compares two revisions of a Shoot after defaulting. Effects of a profile change on pools that
+/// keep their machine type and image are reported with the profile instead.
 #[must_use]
 pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec<Impact<'a>> {
     let (Some(written_before), Some(written)) = (old.item.shoot(), new.item.shoot()) else {
@@ -66,7 +64,7 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
         .filter_map(|fault| fault.worker)
         .collect();
     let after = judged.shoot;
-    // Of several pools of one name the first counts.
+    // Pools are identified by name from here on.
     let refused: BTreeSet<&str> = after
         .workers
         .iter()
@@ -79,7 +77,7 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
         region: *after.region,
         ..PoolUse::whole(new.item)
     };
-    let mut pen = Pen {
+    let mut comparison = Pen {
         old,
         new,
         user,
@@ -88,31 +86,11 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
         found: Vec::new(),
     };
 
-    let reference = |of: &Shoot<'_>| of.profile().map_or(of.at, |reference| reference.name.span);
-    let at = (reference(written_before), reference(written));
-    pen.says(List::Profile, (profile(&before), profile(&after)), at);
-    let at = (
-        written_before.kubernetes_version.span,
-        written.kubernetes_version.span,
-    );
-    pen.says(
-        List::KubernetesVersion,
-        (
-            text(*before.kubernetes_version),
-            text(*after.kubernetes_version),
-        ),
-        at,
-    );
-    pen.says(
-        List::Region,
-        (text(*before.region), text(*after.region)),
-        (written_before.region.span, written.region.span),
-    );
-
+    comparison.compare_cluster_fields((&before, &after), (written_before, written));
     let known = KnownParts::new([(old, written_before), (new, written)]);
     if known.pools {
-        pen.auto_update((&before, &after), (written_before, written));
-        pen.nodes(
+        comparison.auto_update((&before, &after), (written_before, written));
+        comparison.nodes(
             (&before, &after),
             (written_before.workers.span, written.workers.span),
         );
@@ -123,54 +101,57 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
     let clusters = (Cluster::new(&before), Cluster::new(&after));
     let windows = (pools_of(&clusters.0), pools_of(&clusters.1));
     if known.kubernetes {
-        pen.control_plane(&clusters);
+        comparison.control_plane(&clusters);
     }
     for (name, worker) in &pools_before {
         if known.pools && !pools.contains_key(name) {
-            pen.came_or_went(What::Removed, worker, workers_before.get(name).copied());
+            comparison.came_or_went(What::Removed, worker, workers_before.get(name).copied());
         }
     }
     for (name, worker) in &pools {
         let Some(worker_before) = pools_before.get(name) else {
             if known.pools {
-                pen.came_or_went(What::Added, worker, workers.get(name).copied());
+                comparison.came_or_went(What::Added, worker, workers.get(name).copied());
             }
             continue;
         };
-        pen.user.pool = name;
+        comparison.user.pool = name;
         let spans = (
             workers_before.get(name).copied(),
             workers.get(name).copied(),
         );
-        pen.fields((&before, worker_before), (&after, worker), spans);
+        comparison.fields((&before, worker_before), (&after, worker), spans);
         if !known.pool(name) {
             continue;
         }
-        let places = (pen.place(old, spans.0), pen.place(new, spans.1));
+        let places = (
+            comparison.place(old, spans.0),
+            comparison.place(new, spans.1),
+        );
         let is_refused = refused.contains(name);
-        pen.gets(
+        comparison.gets(
             (&before, worker_before),
             (&after, worker),
             places,
             is_refused,
         );
-        // What is refused comes to no window.
+        // A rejected pool is never maintained.
         if !is_refused {
-            pen.window(
+            comparison.window(
                 &clusters,
                 (windows.0.get(name).copied(), windows.1.get(name).copied()),
                 places,
             );
         }
     }
-    pen.found
+    comparison.found
 }
 
-fn text(of: &str) -> Option<String> {
-    (!of.is_empty()).then(|| of.to_owned())
+fn text(value: &str) -> Option<String> {
+    (!value.is_empty()).then(|| value.to_owned())
 }
 
-/// `CloudProfile aws`
+/// Formats the profile reference, for example `CloudProfile aws`.
 fn profile(shoot: &Shoot<'_>) -> Option<String> {
     let reference = shoot.profile()?;
     let kind = if reference.kind.is_empty() {
@@ -181,7 +162,7 @@ fn profile(shoot: &Shoot<'_>) -> Option<String> {
     Some(format!("{kind} {}", *reference.name))
 }
 
-/// The pools by name; of several the first counts, as on the server.
+/// Indexes worker pools by name. Like the API server, keeps the first of any duplicates.
 fn by_name<'s, 'a>(shoot: &'s Shoot<'a>) -> BTreeMap<&'a str, &'s Worker<'a>> {
     let mut pools = BTreeMap::new();
     for worker in shoot.workers.iter() {
@@ -190,7 +171,7 @@ fn by_name<'s, 'a>(shoot: &'s Shoot<'a>) -> BTreeMap<&'a str, &'s Worker<'a>> {
     pools
 }
 
-/// The same of what maintenance looks at.
+/// Indexes the maintenance view of the worker pools by name.
 fn pools_of<'s, 'a>(cluster: &'s Cluster<'a>) -> BTreeMap<&'a str, &'s Pool<'a>> {
     let mut pools = BTreeMap::new();
     for pool in &cluster.pools {
@@ -199,7 +180,7 @@ fn pools_of<'s, 'a>(cluster: &'s Cluster<'a>) -> BTreeMap<&'a str, &'s Pool<'a>>
     pools
 }
 
-/// The place of a pool's value; without one, the place of its name.
+/// The location of a pool's field, or of its name if the field is omitted.
 fn span_of(worker: Option<&Worker<'_>>, list: List) -> Span {
     let Some(worker) = worker else {
         return Span::default();
@@ -227,7 +208,7 @@ fn span_of(worker: Option<&Worker<'_>>, list: List) -> Span {
     }
 }
 
-/// `gardenlinux 1877.2.0`
+/// Formats a pool's image, for example `gardenlinux 1877.2.0`.
 fn image(worker: &Worker<'_>) -> Option<String> {
     let image = worker.image.as_ref()?;
     Some(
@@ -261,7 +242,7 @@ impl<'a> Pen<'_, 'a> {
         &mut self.found[last]
     }
 
-    /// Something that the Shoot itself says.
+    /// Reports a changed field of the Shoot.
     fn says(&mut self, list: List, (was, is): (Option<String>, Option<String>), at: (Span, Span)) {
         let name = is.clone().or_else(|| was.clone()).unwrap_or_default();
         self.says_of(Entry::new(list, name), (was, is), at);
@@ -286,13 +267,45 @@ impl<'a> Pen<'_, 'a> {
         side.place(worker?.name.span)
     }
 
-    /// Compares the automatic updates of both sides.
+    /// Compares the profile reference, Kubernetes version and region.
+    fn compare_cluster_fields(
+        &mut self,
+        (before, after): (&Shoot<'a>, &Shoot<'a>),
+        (written_before, written): (&Shoot<'a>, &Shoot<'a>),
+    ) {
+        let reference = |shoot: &Shoot<'_>| {
+            shoot
+                .profile()
+                .map_or(shoot.at, |reference| reference.name.span)
+        };
+        let at = (reference(written_before), reference(written));
+        self.says(List::Profile, (profile(before), profile(after)), at);
+        let at = (
+            written_before.kubernetes_version.span,
+            written.kubernetes_version.span,
+        );
+        self.says(
+            List::KubernetesVersion,
+            (
+                text(*before.kubernetes_version),
+                text(*after.kubernetes_version),
+            ),
+            at,
+        );
+        self.says(
+            List::Region,
+            (text(*before.region), text(*after.region)),
+            (written_before.region.span, written.region.span),
+        );
+    }
+
+    /// Compares `maintenance.autoUpdate`.
     fn auto_update(
         &mut self,
         (before, after): (&Shoot<'a>, &Shoot<'a>),
         written: (&Shoot<'a>, &Shoot<'a>),
     ) {
-        let of = |shoot: &Shoot<'a>| {
+        let describe = |shoot: &Shoot<'a>| {
             let auto = Cluster::new(shoot).auto_update;
             let images = auto.images && !shoot.workers.is_empty();
             let moves = [
@@ -309,12 +322,12 @@ impl<'a> Pen<'_, 'a> {
         let at = |shoot: &Shoot<'a>| shoot.auto_update.map_or(shoot.at, |auto| auto.at);
         self.says_of(
             Entry::new(List::AutoUpdate, "autoUpdate"),
-            (of(before), of(after)),
+            (describe(before), describe(after)),
             (at(written.0), at(written.1)),
         );
     }
 
-    /// How many nodes there are at least, where the profile limits that.
+    /// Compares the minimum node count, if the profile has a node limit.
     fn nodes(&mut self, (before, after): (&Shoot<'a>, &Shoot<'a>), at: (Span, Span)) {
         let limit = |side: OfShoot<'_, 'a>| {
             side.profile
@@ -327,7 +340,7 @@ impl<'a> Pen<'_, 'a> {
         if sums.0 == sums.1 || limits.0.is_none() && limits.1.is_none() {
             return;
         }
-        let told = |sum: i64, limit: Option<i64>| {
+        let describe = |sum: i64, limit: Option<i64>| {
             Some(limit.map_or_else(
                 || format!("at least {sum} nodes"),
                 |most| format!("at least {sum} nodes of {most}"),
@@ -335,7 +348,7 @@ impl<'a> Pen<'_, 'a> {
         };
         self.says_of(
             Entry::new(List::Limit, "maxNodesTotal"),
-            (told(sums.0, limits.0), told(sums.1, limits.1)),
+            (describe(sums.0, limits.0), describe(sums.1, limits.1)),
             at,
         );
     }
@@ -346,22 +359,22 @@ impl<'a> Pen<'_, 'a> {
         (shoot, after): (&Shoot<'a>, &Worker<'a>),
         at: (Option<&Worker<'a>>, Option<&Worker<'a>>),
     ) {
-        let own = |of: &Worker<'a>| of.kubernetes_version().map(|version| *version);
-        // A pool without a version of its own has the control plane's; where both have none, the
-        // control plane reports it.
-        let kubernetes = |shoot: &Shoot<'a>, of: &Worker<'a>| match (own(before), own(after)) {
+        let own = |worker: &Worker<'a>| worker.kubernetes_version().map(|version| *version);
+        // A pool inherits the control plane's version. If it does so in both revisions, only the
+        // control plane's change is reported.
+        let kubernetes = |shoot: &Shoot<'a>, worker: &Worker<'a>| match (own(before), own(after)) {
             (None, None) => None,
-            _ => text(own(of).unwrap_or(*shoot.kubernetes_version)),
+            _ => text(own(worker).unwrap_or(*shoot.kubernetes_version)),
         };
-        let volume = |of: &Worker<'a>| of.volume_type().and_then(|of| text(*of));
-        // The size matters where the profile has a least one.
+        let volume = |worker: &Worker<'a>| worker.volume_type().and_then(|name| text(*name));
+        // The volume size matters only if the profile sets a minimum.
         let sized = [self.old, self.new].iter().any(|side| {
             let offer = side.profile.map(|side| &side.offer);
-            let storage = |of: &Worker<'a>| {
+            let storage = |worker: &Worker<'a>| {
                 let machine = offer.and_then(|offer| {
                     Some(
                         offer
-                            .machine_at(offer.machine(*of.machine_type)?)
+                            .machine_at(offer.machine(*worker.machine_type)?)
                             .machine_type,
                     )
                 });
@@ -369,21 +382,27 @@ impl<'a> Pen<'_, 'a> {
                     .and_then(|machine| machine.storage.as_ref())
                     .is_some_and(|storage| storage.min_size.is_some())
             };
-            let by_type = |of: &Worker<'a>| {
-                let volume_type = of.volume_type().and_then(|name| offer?.volume_type(*name));
-                volume_type.is_some_and(|of| of.min_size.is_some())
+            let by_type = |worker: &Worker<'a>| {
+                let volume_type = worker
+                    .volume_type()
+                    .and_then(|name| offer?.volume_type(*name));
+                volume_type.is_some_and(|volume| volume.min_size.is_some())
             };
-            [before, after].iter().any(|of| storage(of) || by_type(of))
+            [before, after]
+                .iter()
+                .any(|worker| storage(worker) || by_type(worker))
         });
-        let size = |of: &Worker<'a>| {
-            of.volume
+        let size = |worker: &Worker<'a>| {
+            worker
+                .volume
                 .as_ref()
                 .filter(|_| sized)
                 .and_then(|volume| text(*volume.size))
         };
-        let zones = |of: &Worker<'a>| {
+        let zones = |worker: &Worker<'a>| {
             text(
-                &of.zones
+                &worker
+                    .zones
                     .iter()
                     .map(|zone| zone.value)
                     .collect::<Vec<_>>()
@@ -443,9 +462,9 @@ impl<'a> Pen<'_, 'a> {
         self.user.pool = "";
     }
 
-    /// Whose doing it is: the Shoot's where it alone would have done it, the profile's where that
-    /// would, or both.
-    fn whose(&self, shoot: bool, profile: bool) -> Vec<Cause> {
+    /// Attributes an impact to the Shoot change, the profile change or both, depending on which
+    /// would cause it alone.
+    fn attribution(&self, shoot: bool, profile: bool) -> Vec<Cause> {
         let mut causes = Vec::new();
         if shoot || self.moved || !profile {
             causes.push(Cause::ChangedShoot);
@@ -456,8 +475,8 @@ impl<'a> Pen<'_, 'a> {
         causes
     }
 
-    /// Whether the pool is possible, and which flavor and artifact it gets. `refused`: the server
-    /// does not admit it as it is now, whatever fits.
+    /// Compares a pool's compatibility, flavor and provider image. `refused` says that the API
+    /// server rejects the new pool.
     fn gets(
         &mut self,
         (shoot_before, before): (&Shoot<'a>, &Worker<'a>),
@@ -476,7 +495,7 @@ impl<'a> Pen<'_, 'a> {
             gets(self.old.profile, shoot, after),
             gets(self.new.profile, shoot_before, before),
         );
-        let mut told = Vec::new();
+        let mut changes = Vec::new();
         let impossible = What::Impossible {
             refusal: refused.then_some(Refusal::Change),
             gone: false,
@@ -485,27 +504,28 @@ impl<'a> Pen<'_, 'a> {
             (false, false) => {}
             (false, true) if refused => {}
             (true, true) if refused => {
-                told.push((impossible, vec![Cause::ChangedShoot], (None, None)));
+                changes.push((impossible, vec![Cause::ChangedShoot], (None, None)));
             }
             (true, false) => {
-                told.push((
+                changes.push((
                     impossible,
-                    self.whose(!own.fits, !others.fits),
+                    self.attribution(!own.fits, !others.fits),
                     (None, None),
                 ));
             }
-            (false, true) => told.push((
+            (false, true) => changes.push((
                 What::Compatible,
-                self.whose(own.fits, others.fits),
+                self.attribution(own.fits, others.fits),
                 (None, None),
             )),
             (true, true) => {
                 if was.flavor != is.flavor {
-                    let whose = self.whose(own.flavor != was.flavor, others.flavor != was.flavor);
-                    told.push((What::Flavor, whose, (was.flavor, is.flavor)));
+                    let attribution =
+                        self.attribution(own.flavor != was.flavor, others.flavor != was.flavor);
+                    changes.push((What::Flavor, attribution, (was.flavor, is.flavor)));
                 }
                 if was.artifact != is.artifact {
-                    let whose = self.whose(
+                    let attribution = self.attribution(
                         own.artifact != was.artifact,
                         others.artifact != was.artifact,
                     );
@@ -519,20 +539,20 @@ impl<'a> Pen<'_, 'a> {
                         Some(missing) => What::NoArtifact(missing, moves),
                         None => What::Artifact(moves),
                     };
-                    told.push((what, whose, (None, None)));
+                    changes.push((what, attribution, (None, None)));
                 }
             }
         }
-        let runs = |of: &Worker<'a>| (*of.machine_type, image(of));
+        let runs = |worker: &Worker<'a>| (*worker.machine_type, image(worker));
         let alike = runs(before) == runs(after);
-        for (what, whose, texts) in told {
+        for (what, attribution, texts) in changes {
             let is_impossible = matches!(what, What::Impossible { .. });
-            // The profile reports its effects on pools that run the same as before, such as this
-            // one.
-            if alike && !is_impossible && whose == [Cause::ChangedProfile] {
+            // This pool keeps its machine type and image, so the impact is reported with the
+            // profile.
+            if alike && !is_impossible && attribution == [Cause::ChangedProfile] {
                 continue;
             }
-            let impact = self.add(what, whose, texts);
+            let impact = self.add(what, attribution, texts);
             impact.machine_types.push(*after.machine_type);
             impact.images.extend(
                 after

@@ -1,4 +1,4 @@
-//! The changes of the next maintenance window of a Shoot.
+//! Compares the next maintenance window of a changed Shoot.
 
 use super::Pen;
 use crate::analysis::impact::pools::{image_window, kubernetes_window, missing_artifact};
@@ -6,8 +6,8 @@ use crate::analysis::impact::{Entry, List, Side, What};
 use crate::base::source::Place;
 use crate::gardener::maintenance::{Cluster, Plan, Pool};
 
-/// A cluster with no other pool: others change nothing for the control plane or for a pool, and
-/// there can be many.
+/// Reduces a cluster to at most one pool. Other pools do not affect the result, and there may be
+/// many.
 fn with_only<'a>(cluster: &Cluster<'a>, pool: Option<&Pool<'a>>) -> Cluster<'a> {
     Cluster {
         kubernetes: cluster.kubernetes,
@@ -29,7 +29,7 @@ impl<'a> Pen<'_, 'a> {
         );
     }
 
-    /// Compares the outcome of a window for the image of a pool.
+    /// Compares the next window for a pool's image.
     pub(super) fn window(
         &mut self,
         clusters: &(Cluster<'a>, Cluster<'a>),
@@ -51,7 +51,7 @@ impl<'a> Pen<'_, 'a> {
         );
     }
 
-    /// Reports the outcome of the new window where it differs; a window that does nothing is no news.
+    /// Reports a different result, unless the new window does nothing.
     fn plans(
         &mut self,
         (before, after): &(Cluster<'a>, Cluster<'a>),
@@ -63,9 +63,9 @@ impl<'a> Pen<'_, 'a> {
             return;
         };
         let now = self.now;
-        let of =
+        let result =
             |side: &Side<'a>, cluster: &Cluster<'a>| outcome(&side.maintenance.plan(cluster, now));
-        let (was, is) = (of(profile_before, before), of(profile, after));
+        let (was, is) = (result(profile_before, before), result(profile, after));
         let region = self.user.region;
         let missing = |side: &Side<'a>, cluster: &Cluster<'a>, target: Option<&str>| {
             missing_artifact(
@@ -80,8 +80,11 @@ impl<'a> Pen<'_, 'a> {
         if is.is_none() || was == is && (was_missing || missing.is_none()) {
             return;
         }
-        let whose = self.whose(of(profile_before, after) != was, of(profile, before) != was);
-        let impact = self.add(What::Maintenance(missing), whose, (was, is));
+        let attribution = self.attribution(
+            result(profile_before, after) != was,
+            result(profile, before) != was,
+        );
+        let impact = self.add(What::Maintenance(missing), attribution, (was, is));
         if impact.missing().is_some() {
             impact.regions.push(region);
         }

@@ -11,19 +11,19 @@ rule!(
     "An object is too large for `kubectl apply` without `--server-side`."
 );
 
-/// The limit for all annotations of an object together, in bytes of keys and values.
+/// The limit on the total size of an object's annotation keys and values.
 const ANNOTATIONS_LIMIT: u64 = 256 * 1024;
-/// The annotation in which kubectl keeps what it applied last.
+/// The annotation in which kubectl stores the last applied manifest.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    // The annotations are in the object, so they count twice.
+    // Existing annotations count twice, because the copy includes them.
     if view.apply_mode.is_server_side() || is_small(view.item, ANNOTATIONS_LIMIT / 2 - 1024) {
         return;
     }
     let size = view.item.size();
     let needed = annotations_size(view, size);
-    // `size/too-large` reports objects that the server cannot store at all.
+    // `size/too-large` reports objects that cannot be stored in any mode.
     if needed <= ANNOTATIONS_LIMIT || stored_size(view).is_some_and(|(size, _)| size > LIMIT) {
         return;
     }
@@ -45,8 +45,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     );
 }
 
-/// The size of the annotations after an apply: the others, and the copy, which leaves an earlier
-/// copy out.
+/// The total size of the annotations after an apply. The new copy excludes any previous copy.
 fn annotations_size(view: &ObjectView<'_>, size: u64) -> u64 {
     let tree = &view.item.document.tree;
     let mut needed = size + LAST_APPLIED.len() as u64 + 1;

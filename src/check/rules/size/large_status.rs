@@ -16,7 +16,7 @@ rule!(
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
     let (own, parent) = (view.own.item, family.parent.item);
-    // Printing the status costs time, and most profiles are far from the limit.
+    // Rendering the status is expensive, and most profiles are far below the limit.
     if (own.size().saturating_mul(2) + parent.size()) * 2 < LIMIT {
         return;
     }
@@ -35,7 +35,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let rendered = serde_json::to_string(&spec).map_or(0, |text| text.len() as u64);
     let status = rendered + provider_config_size(parent) + provider_config_size(own);
     let size = own.size() + status;
-    // From 80 % on.
+    // Warn at 80% of the limit.
     if size * 5 < LIMIT * 4 {
         return;
     }

@@ -1,4 +1,4 @@
-//! How large an object is, and what takes the most room.
+//! Measures an object and its largest parts.
 
 use std::fmt;
 
@@ -8,16 +8,16 @@ use crate::base::source::Span;
 use crate::check::rules::ObjectView;
 use crate::gardener::apply::{defaults_size, managed_fields_size};
 
-/// The limit of etcd for one request: 1.5 MiB.
+/// The etcd request limit: 1.5 MiB.
 pub(super) const LIMIT: u64 = 1_572_864;
-/// The limit of the API server for one request: 3 MiB.
+/// The API server request limit: 3 MiB.
 pub(super) const REQUEST_LIMIT: u64 = 3 * 1024 * 1024;
 pub(super) const HELP: &str = "remove expired versions and unused machine types and images, omit capabilities that list every value, or split the regions across several CloudProfiles";
 
-/// How many parts a message names.
+/// The maximum number of parts listed in a message.
 const NAMED: usize = 3;
 
-/// Whether an object is so small that it need not be measured.
+/// A cheap test for objects that are certainly within `limit`.
 pub(super) fn is_small(item: &Item<'_>, limit: u64) -> bool {
     item.document.tree.is_surely_within(item.object.node, limit)
 }
@@ -50,7 +50,7 @@ pub(super) fn stored_size(view: &ObjectView<'_>) -> Option<(u64, &'static str)> 
     )
 }
 
-/// The bytes of all flavors of image versions in the core part as compact JSON.
+/// The compact JSON size of all flavors in `spec.machineImages`.
 pub(in crate::check::rules) fn flavors(item: &Item<'_>) -> u64 {
     let tree = &item.document.tree;
     let size_of = |cursor: Cursor<'_>| cursor.node().map_or(0, |node| item.size_of(node));
@@ -74,7 +74,7 @@ pub(in crate::check::rules) fn flavors(item: &Item<'_>) -> u64 {
 pub(super) struct Measured {
     size: u64,
     at: Span,
-    /// The parts, the largest first.
+    /// Sorted by decreasing size.
     parts: Vec<Part>,
 }
 
@@ -124,9 +124,9 @@ impl Measured {
         }
     }
 
-    /// The largest part, as the end of a sentence.
+    /// A clause that lists the largest parts.
     pub(super) fn most(&self) -> String {
-        // A small part of the whole is no help.
+        // Parts below 5% are not worth shrinking.
         let parts = self
             .parts
             .iter()
@@ -142,7 +142,7 @@ impl Measured {
         }
     }
 
-    /// The largest part, where the finding points.
+    /// The location of the largest part.
     pub(super) fn at(&self) -> Span {
         self.parts.first().map_or(self.at, |part| part.at)
     }
@@ -153,7 +153,7 @@ impl Measured {
     }
 }
 
-/// A number of bytes, for people.
+/// Formats a size with a binary unit.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::check::rules) struct Bytes(pub(in crate::check::rules) u64);
 
@@ -161,8 +161,7 @@ impl fmt::Display for Bytes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         const KIB: u64 = 1024;
         const MIB: u64 = 1024 * KIB;
-        // Hundredths, rounded down: what is above a limit must not look like the limit, so two
-        // places.
+        // Two decimals distinguish most oversized objects from the 1.5 MiB limit.
         match self.0 {
             0..KIB => write!(f, "{} bytes", self.0),
             KIB..MIB => write!(f, "{} KiB", self.0 / KIB),

@@ -1,4 +1,4 @@
-//! Rules of the group `size`: a module and a line in the list for each.
+//! The `size` rules.
 
 mod client_side_apply;
 mod large_status;
@@ -8,7 +8,7 @@ mod too_large;
 
 use crate::check::rules::Rule;
 
-/// The rules of the group, in the order of the rule table.
+/// The rules in documentation order.
 pub static RULES: &[&Rule] = &[
     &too_large::RULE,
     &near_limit::RULE,

@@ -1,0 +1,400 @@
+//! Finds the reasons why the verdict on a change may be uncertain.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::landscape::pairing::{Ambiguous, Rivals, Standing};
+use crate::analysis::landscape::{Body, Item};
+use crate::analysis::resolution::references::{Profiles, refers};
+use crate::analysis::resolution::usable::Usable;
+use crate::analysis::uses::in_use::{self, Gone};
+use crate::analysis::uses::stored::InFull;
+use crate::base::finding::Subject;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::object::qualified;
+use crate::base::model::shoot::Shoot;
+use crate::base::source::{FileId, Place, Span};
+use crate::ops::diff::State;
+use crate::ops::diff::objects::{Landscapes, Pair};
+use crate::ops::diff::removed;
+
+/// Missing information on which the verdict depends.
+#[derive(Clone, Debug)]
+pub struct Open {
+    /// What is missing.
+    pub why: Why,
+    /// The affected profile, or the ambiguous name.
+    pub subject: Subject,
+    /// The locations of the affected objects or removed versions.
+    pub places: Vec<Place>,
+    /// The locations of the referencing objects, worker pools or unreadable values.
+    pub users: Vec<Place>,
+}
+
+/// The reason why a verdict is uncertain.
+#[derive(Clone, Debug)]
+pub enum Why {
+    /// Several objects have the same name, and cannot be paired between the revisions.
+    Pairing(Rivals),
+    /// A reference matches several equally near profiles.
+    Reference,
+    /// Shoots whose NamespacedCloudProfile is missing may use a removed entry. Holds the qualified
+    /// names of the missing profiles.
+    MissingProfiles(Vec<String>),
+    /// An entry is removed, and the input has no Shoots from the profile's landscape.
+    NoShoots {
+        /// Whether the change removes the last Shoots.
+        removed: bool,
+        /// Whether there are Shoots, but nearer to another profile of the same name.
+        elsewhere: bool,
+    },
+    /// An entry is removed together with the objects that use it, which must be deleted first.
+    RemovedUsers,
+    /// Shoots that omit or abbreviate a version may be running one that is removed.
+    UnnamedVersions {
+        /// Descriptions of the removed versions.
+        versions: Vec<String>,
+        /// Whether these are image versions of worker pools, rather than Kubernetes versions.
+        by_pools: bool,
+    },
+    /// Relevant values could not be read. Holds their paths and objects.
+    Unreadable(Vec<String>),
+}
+
+impl Open {
+    pub(super) fn pairing(group: &Ambiguous<'_>) -> Self {
+        let rivals = Rivals::new(group);
+        Self {
+            subject: rivals.subject.clone(),
+            places: [&rivals.old[..], &rivals.new, rivals.beside.as_slice()].concat(),
+            users: Vec::new(),
+            why: Why::Pairing(rivals),
+        }
+    }
+
+    /// Whether all affected objects are in the same file.
+    #[must_use]
+    pub fn is_in_one_file(&self) -> bool {
+        let mut two = self.places.windows(2);
+        two.all(|two| two[0].file == two[1].file)
+    }
+}
+
+/// Returns a question for each ambiguous group that includes a selected file.
+pub(super) fn unpaired_objects(
+    ambiguous: &[Ambiguous<'_>],
+    is_selected: impl Fn(FileId) -> bool,
+) -> Vec<Open> {
+    let selected = ambiguous.iter().filter(|group| {
+        group
+            .old
+            .iter()
+            .chain(&group.new)
+            .any(|item| is_selected(item.file))
+    });
+    selected.map(Open::pairing).collect()
+}
+
+/// Returns the open questions about the paired objects.
+pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Open> {
+    let [before, after] = &landscapes.snapshots;
+    let (items, index) = (after.objects(), after.index());
+    let mut open = Vec::new();
+    let removed = removed::Removed::new(all, landscapes);
+    for pair in all.iter().filter(|pair| pair.asked && takes_away(pair)) {
+        let Some(item) = pair.new.or(pair.old) else {
+            continue;
+        };
+        let question = |why, users| Open {
+            why,
+            subject: (**item.subject()).clone(),
+            places: vec![item.name_at()],
+            users,
+        };
+        let missing = after.orphaned_shoots(item);
+        if !missing.is_empty() {
+            let profiles = missing.iter().filter_map(|shoot| profile_of(shoot));
+            let profiles: BTreeSet<String> = profiles.collect();
+            open.push(question(
+                Why::MissingProfiles(profiles.into_iter().collect()),
+                missing.iter().map(|shoot| shoot.name_at()).collect(),
+            ));
+        }
+        if after.has_shoots(item) {
+            let users = removed.users_of(pair);
+            if !users.is_empty() {
+                open.push(question(Why::RemovedUsers, users));
+            }
+        } else {
+            let why = Why::NoShoots {
+                removed: pair.old.is_some_and(|old| before.has_shoots(old)),
+                elsewhere: items.iter().any(|shoot| refers(shoot, item)),
+            };
+            open.push(question(why, Vec::new()));
+        }
+    }
+    let changes = |pair: &&Pair<'a>| pair.asked && pair.state != State::Same;
+    let changed: BTreeMap<Standing<'a>, &'a Item<'a>> = all
+        .iter()
+        .filter(changes)
+        .filter_map(|pair| pair.new)
+        .map(|item| (item.standing(), item))
+        .collect();
+    open.extend(unnamed_versions(all, (items, index), landscapes));
+    for tie in &after.ties().all {
+        let is_changed = |item: &&Item<'_>| changed.contains_key(&item.standing());
+        let namesakes = tie.users.first().map(|user| index.namesakes(user));
+        let mut namesakes = namesakes
+            .into_iter()
+            .flatten()
+            .filter_map(|at| items.get(at));
+        let any = namesakes.any(is_changed);
+        let users = tie.users.iter().filter(|user| any || is_changed(user));
+        let users: Vec<Place> = users.map(|user| user.name_at()).collect();
+        if users.is_empty() {
+            continue;
+        }
+        open.push(Open {
+            why: Why::Reference,
+            subject: tie
+                .profiles
+                .first()
+                .map(|item| (**item.subject()).clone())
+                .unwrap_or_default(),
+            places: tie.profiles.iter().map(|item| item.name_at()).collect(),
+            users,
+        });
+    }
+    open
+}
+
+/// The qualified name of a Shoot's NamespacedCloudProfile, such as `garden-a/own`.
+fn profile_of(shoot: &Item<'_>) -> Option<String> {
+    let Body::Shoot(reference) = &shoot.body else {
+        return None;
+    };
+    let name = *(*reference)?.name;
+    Some(qualified(shoot.object.namespace(), name))
+}
+
+/// Whether any selected profile loses something that Shoots may use.
+pub(super) fn take_away(all: &[Pair<'_>]) -> bool {
+    all.iter().any(|pair| pair.asked && takes_away(pair))
+}
+
+/// Finds removed versions that existing Shoots may be running without specifying them.
+fn unnamed_versions<'a>(
+    all: &[Pair<'a>],
+    (items, index): (&[&'a Item<'a>], &Profiles<'a>),
+    landscapes: &Landscapes<'a>,
+) -> Vec<Open> {
+    let (sources, now) = (landscapes.sources, landscapes.settings.now);
+    let profile_of = |item: &'a Item<'a>| items.get(index.referred_by(item)?).copied();
+    let mut open = Vec::new();
+    let changed = |pair: &&Pair<'a>| pair.asked && pair.state == State::Changed;
+    let mut by_profile: Option<BTreeMap<Standing<'a>, Vec<Stored<'a>>>> = None;
+    for pair in all.iter().filter(changed) {
+        let (Some(old), Some(item)) = (pair.old, pair.new) else {
+            continue;
+        };
+        let (Some(before), Some(after)) = (old.body.profile(), item.body.profile()) else {
+            continue;
+        };
+        let mut gone = Gone::new(before, after, now);
+        // Removing an override does not remove the parent's version.
+        if let Some(parent) = profile_of(item).and_then(|item| item.body.profile()) {
+            let offers = |version: &str| {
+                let mut offered = parent.kubernetes_versions.iter();
+                offered.any(|entry| *entry.version == version)
+            };
+            gone.kubernetes.retain(|version, _| !offers(version));
+            gone.images
+                .retain(|(image, version), _| !lists(parent, image, version));
+        }
+        if gone.kubernetes.is_empty() && gone.images.is_empty() {
+            continue;
+        }
+        let by_profile =
+            by_profile.get_or_insert_with(|| unresolved_shoots(all, (items, index), landscapes));
+        let shoots = by_profile
+            .get(&item.standing())
+            .map_or(&[][..], Vec::as_slice);
+        // The version that a prefix resolves to today is definitely in use, and is reported as a
+        // rejection.
+        let mut in_full = InFull::default();
+        for group in shoots
+            .chunk_by(|a, b| a.profiles[0].map(Item::standing) == b.profiles[0].map(Item::standing))
+        {
+            let own = group[0].profiles[0].filter(|own| own.standing() != item.standing());
+            let old = own.unwrap_or(old);
+            if let Some(Ok(profile)) = Usable::new(old, landscapes.snapshots[0].parents(), sources)
+            {
+                in_full.add(group.iter().map(|shoot| shoot.item), &profile, now);
+            }
+        }
+        let (kubernetes, images) = possible_users(shoots, before, &gone, &in_full);
+        for (unnamed, by_pools) in [(kubernetes, false), (images, true)] {
+            if unnamed.users.is_empty() {
+                continue;
+            }
+            let place = |span: &Span| Place {
+                file: old.file,
+                span: *span,
+            };
+            open.push(Open {
+                subject: (**item.subject()).clone(),
+                places: unnamed.versions.values().map(place).collect(),
+                users: unnamed.users,
+                why: Why::UnnamedVersions {
+                    versions: unnamed.versions.into_keys().collect(),
+                    by_pools,
+                },
+            });
+        }
+    }
+    open
+}
+
+/// Indexes the existing Shoots with unknown stored versions by their profile and by its parent.
+fn unresolved_shoots<'a>(
+    all: &[Pair<'a>],
+    (items, index): (&[&'a Item<'a>], &Profiles<'a>),
+    landscapes: &Landscapes<'a>,
+) -> BTreeMap<Standing<'a>, Vec<Stored<'a>>> {
+    let sources = landscapes.sources;
+    let profile_of = |item: &'a Item<'a>| items.get(index.referred_by(item)?).copied();
+    let new: BTreeSet<Standing<'a>> = all
+        .iter()
+        .filter(|pair| pair.state == State::Added)
+        .filter_map(|pair| Some(pair.new?.standing()))
+        .collect();
+    let mut all: BTreeMap<_, Vec<Stored<'a>>> = BTreeMap::new();
+    let stored = |shoot: &&&'a Item<'a>| {
+        let stored = landscapes.stored_shoots.get(&shoot.standing());
+        !stored.is_some_and(|[stored, _]| stored.is_stored_state(sources))
+            && !shoot.object.meta.is_deleted()
+            && !new.contains(&shoot.standing())
+    };
+    for shoot in items.iter().filter(stored) {
+        let Some(spec) = shoot.shoot().filter(|spec| !in_use::names_all(spec)) else {
+            continue;
+        };
+        let Some(own) = profile_of(shoot) else {
+            continue;
+        };
+        let parent = profile_of(own);
+        for profile in std::iter::once(own).chain(parent) {
+            let stored = Stored {
+                item: shoot,
+                spec: spec.clone(),
+                profiles: [Some(own), parent],
+            };
+            all.entry(profile.standing()).or_default().push(stored);
+        }
+    }
+    all
+}
+
+/// The possible users of the removed Kubernetes versions, and of the removed image versions.
+fn possible_users<'a>(
+    shoots: &[Stored<'a>],
+    before: &CloudProfile<'a>,
+    gone: &Gone<'a>,
+    in_full: &InFull<'a>,
+) -> (Unnamed, Unnamed) {
+    let (mut kubernetes, mut images) = (Unnamed::default(), Unnamed::default());
+    for Stored {
+        item: shoot,
+        spec,
+        profiles,
+    } in shoots
+    {
+        let full = in_full.of(shoot).cloned().unwrap_or_default();
+        let at = |span| Place {
+            file: shoot.file,
+            span,
+        };
+        let may = gone.kubernetes.iter().filter(|(version, _)| {
+            in_use::may_have_kubernetes(spec, version)
+                && full.kubernetes.as_deref() != Some(**version)
+        });
+        let may = may.map(|(version, span)| (format!("Kubernetes version {version}"), *span));
+        kubernetes.add(shoot.name_at(), may);
+        for (position, worker) in spec.workers.iter().enumerate() {
+            let lists = |image: &str, version: &str| {
+                let others = profiles
+                    .iter()
+                    .flatten()
+                    .filter_map(|item| item.body.profile());
+                std::iter::once(before)
+                    .chain(others)
+                    .any(|profile| lists(profile, image, version))
+            };
+            let full = full.images.get(&position);
+            let may = gone.images.iter().filter(|(removed, _)| {
+                let is_it = |(image, full): &(String, String)| (&**image, &**full) == **removed;
+                in_use::may_have(worker, **removed, lists) && !full.is_some_and(is_it)
+            });
+            let named = |((image, version), span): (&(&str, &str), &Span)| {
+                (format!("version {version} of image {image}"), *span)
+            };
+            images.add(at(worker.name.span), may.map(named));
+        }
+    }
+    (kubernetes, images)
+}
+
+/// An existing Shoot that omits or abbreviates a version.
+struct Stored<'a> {
+    item: &'a Item<'a>,
+    spec: Shoot<'a>,
+    /// Its profile, and that profile's parent.
+    profiles: [Option<&'a Item<'a>>; 2],
+}
+
+/// Removed versions, and the Shoots or worker pools that may be running them.
+#[derive(Default)]
+struct Unnamed {
+    /// Maps a description of each version to its location.
+    versions: BTreeMap<String, Span>,
+    users: Vec<Place>,
+}
+
+impl Unnamed {
+    /// Adds a possible user, unless `versions` is empty.
+    fn add(&mut self, user: Place, versions: impl Iterator<Item = (String, Span)>) {
+        let mut versions = versions.peekable();
+        if versions.peek().is_some() {
+            self.users.push(user);
+            self.versions.extend(versions);
+        }
+    }
+}
+
+fn lists(profile: &CloudProfile<'_>, image: &str, version: &str) -> bool {
+    profile.machine_images.iter().any(|entry| {
+        *entry.name == image
+            && entry
+                .versions
+                .iter()
+                .any(|listed| *listed.version() == version)
+    })
+}
+
+/// Whether a profile loses something that Shoots may use.
+fn takes_away(pair: &Pair<'_>) -> bool {
+    let is_child = |item: &Item<'_>| matches!(item.body, Body::NamespacedCloudProfile(_));
+    match (
+        pair.state,
+        pair.old.and_then(|item| item.body.profile()),
+        pair.new.and_then(|item| item.body.profile()),
+    ) {
+        (State::Removed, Some(_), _) => true,
+        (State::Changed, Some(old), Some(new)) => {
+            // A NamespacedCloudProfile may inherit capability definitions.
+            let vocabulary = !new.machine_capabilities.is_empty() || pair.new.is_some_and(is_child);
+            // Admission checks the provider type on every Shoot update.
+            in_use::asks_shoots(old, new, vocabulary) || *old.provider_type != *new.provider_type
+        }
+        _ => false,
+    }
+}
