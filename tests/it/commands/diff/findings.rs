@@ -44,11 +44,11 @@ fn a_shoot_whose_profile_is_not_at_hand_is_not_said_to_be_accepted() {
             "{said}"
         );
         assert!(
-            said.contains("`--with FILE`") && said.contains("Not checked"),
+            said.contains("`--with FILE`") && said.contains("Could not be checked"),
             "{said}"
         );
         assert!(
-            !said.contains("would accept it") && !said.contains('✅'),
+            !said.contains("would accept this change") && !said.contains('✅'),
             "{said}"
         );
     }
@@ -72,7 +72,7 @@ fn a_shoot_whose_profile_is_not_at_hand_is_not_said_to_be_accepted() {
         &["-f", "markdown"],
     );
     assert!(
-        fine.stdout.starts_with("### ✅") && fine.stdout.contains("would accept it"),
+        fine.stdout.starts_with("### ✅") && fine.stdout.contains("would accept this change"),
         "{}",
         fine.stdout
     );
@@ -112,12 +112,12 @@ fn unreadable_documents_are_reported_and_not_compared() {
             let ran = diff(old, new, &[], &["-f", &format]);
             assert_eq!(ran.exit.code(), 2);
             assert!(
-                ran.stdout.contains("Cannot be read") && ran.stdout.contains(at),
+                ran.stdout.contains("could not be read") && ran.stdout.contains(at),
                 "{}",
                 ran.stdout
             );
             assert!(
-                !ran.stdout.contains("would accept it") && !ran.stdout.contains('✅'),
+                !ran.stdout.contains("would accept this change") && !ran.stdout.contains('✅'),
                 "{}",
                 ran.stdout
             );
@@ -159,7 +159,8 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
     assert!(
         dir.run(&["diff", "old.yaml", "new.yaml"])
             .stdout
-            .contains("nothing of that is compared; Objects: 1 changed; not known")
+            .split_once("because 1 document could not be read")
+            .is_some_and(|(_, rest)| rest.contains("1 object changed"))
     );
     // Whose name cannot be read may be any that the other side has alone; what both have is
     // compared.
@@ -201,17 +202,15 @@ fn a_removed_profile_that_is_in_use_says_who_must_move_first() {
     let check = |ran: &crate::common::Ran| {
         assert_eq!(ran.exit.code(), 1, "{}", ran.stdout);
         let said = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(said.contains("its finalizer blocks the deletion"), "{said}");
         assert!(
-            said.contains("its finalizer keeps it, marked as deleted, until no Shoot refers to it"),
-            "{said}"
-        );
-        assert!(
-            said.contains("first move to another profile: garden-shop/web")
+            said.contains("move garden-shop/web to another profile")
                 && said.contains("parent of garden-shop/shop"),
             "{said}"
         );
         assert!(
-            said.contains("1 removed object is still in use") && !said.contains("would accept it"),
+            said.contains("deletes 1 profile still in use")
+                && !said.contains("would accept this change"),
             "{said}"
         );
     };
@@ -277,12 +276,13 @@ fn a_first_migration_that_changes_nothing_else_says_so() {
     assert_eq!(ran.exit.code(), 0, "{}", ran.stdout);
     let said = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
-        said.contains("a create of the same file works too")
-            && !said.contains("a create of the same file fails"),
+        said.contains("from this manifest also works")
+            && !said.contains("from this manifest fails"),
         "{said}"
     );
     assert!(
-        said.contains("nothing else changes") && said.matches("first vocabulary").count() == 1,
+        said.contains("provider images are unchanged")
+            && said.matches("converts the stored profile").count() == 1,
         "{said}"
     );
     let several = format!(
@@ -294,7 +294,7 @@ fn a_first_migration_that_changes_nothing_else_says_so() {
         .collect::<Vec<_>>()
         .join(" ");
     assert!(
-        said.contains("a create of the same file fails because it lacks flavors"),
+        said.contains("from this manifest fails because it lacks flavors"),
         "{said}"
     );
 }
@@ -311,15 +311,15 @@ fn denied_impacts_are_named_and_the_heading_agrees() {
     );
     assert_eq!(markdown.exit.code(), 1);
     assert!(
-        markdown.stdout.starts_with("### ❌") && markdown.stdout.contains("denied: 1 flavor\n"),
+        markdown.stdout.starts_with("### ❌")
+            && markdown.stdout.contains("matches --deny-impact flavor**"),
         "{}",
         markdown.stdout
     );
     assert!(
         diff(PROFILE, &new, &[], &denied)
             .stdout
-            .replace("\n  ", " ")
-            .ends_with("; denied: 1 flavor\n")
+            .starts_with("✗ Denied: the change matches --deny-impact flavor\n")
     );
     let told = report(&diff(PROFILE, &new, &[], &[&denied[..], &["-f", "json"]].concat()).stdout);
     assert_eq!(
@@ -335,7 +335,7 @@ fn denied_impacts_are_named_and_the_heading_agrees() {
     assert!(
         other.exit.code() == 0
             && other.stdout.starts_with("### ✅")
-            && !other.stdout.contains("denied"),
+            && !other.stdout.contains("Denied"),
         "{}",
         other.stdout
     );

@@ -268,18 +268,17 @@ fn a_changed_shoot_tells_pool_by_pool_what_becomes_of_it() {
     );
     let text = diff(SHOOT, &changed, &[("profile.yaml", PROFILE)], &[]).stdout;
     assert!(
-        text.contains("- worker pool blue: machine type: m5.large → m4.large"),
+        text.contains("~ worker pool blue: machine type: m5.large → m4.large"),
         "{text}"
     );
     assert!(
         text.contains(
-            "- worker pool blue: another artifact: m4.large with gardenlinux \
-        1877.2.0 in eu: ami ami-3"
+            "~ worker pool blue: provider image changes for m4.large with gardenlinux 1877.2.0 in eu: ami-3"
         ),
         "{text}"
     );
     assert!(
-        text.contains("- added: worker pool red: m5.large with gardenlinux 1877.2.0"),
+        text.contains("+ added worker pool red: m5.large with gardenlinux 1877.2.0"),
         "{text}"
     );
 }
@@ -470,8 +469,7 @@ fn stuck_pools_depend_on_kubernetes_and_on_updates_in_place() {
     let text = diff(&ends, &kubelet, &with, &["--expand"]).stdout;
     assert!(
         text.contains(
-            "gets stuck: image version gardenlinux 1592.9.0 with m4.large, \
-        m5.large, on Kubernetes 1.32.5:"
+            "no upgrade path for image version gardenlinux 1592.9.0 on m4.large, m5.large with Kubernetes 1.32.5:"
         ),
         "{text}"
     );
@@ -705,8 +703,7 @@ fn versions_that_get_stuck_are_told_without_shoots() {
         .join(" ");
     assert!(
         text.contains(
-            "gets stuck: Kubernetes version 1.33.1: it expires after \
-        2030-01-01T00:00:00Z, and then there is no"
+            "no upgrade path for Kubernetes version 1.33.1: expires 2030-01-01T00:00:00Z"
         ),
         "{text}"
     );
@@ -733,7 +730,7 @@ fn another_order_that_concerns_nobody_is_told_in_one_line() {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
         text.contains(
-            "a behavioural change: - architecture: amd64; boot: uefi, bios → architecture: amd64; boot: bios, uefi; affects nobody now"
+            "reordered: architecture: amd64; boot: uefi, bios → architecture: amd64; boot: bios, uefi (new.yaml:12:11) effect: none at present"
         ),
         "{text}"
     );
@@ -783,16 +780,11 @@ fn two_files_with_one_object_each_are_compared_whatever_their_names() {
     assert_eq!(ran.exit.code(), 0);
     assert!(
         ran.stdout
-            .contains("CloudProfile aws-next (compared with aws, which has another name:"),
+            .contains("CloudProfile aws-next was compared with aws. The names differ"),
         "{}",
         ran.stdout
     );
-    assert!(
-        ran.stdout
-            .contains("Objects: 1 compared with one that has another name;"),
-        "{}",
-        ran.stdout
-    );
+    assert!(ran.stdout.contains("1 object renamed"), "{}", ran.stdout);
     // In directories, one goes and another comes.
     let dir = Dir::with(&[("a/p.yaml", PROFILE), ("b/p.yaml", &other)]);
     let report: Value =
@@ -900,7 +892,11 @@ fn zone_pinning_and_access_restrictions_name_who_uses_them() {
     }
     for args in [&[][..], &["-f", "markdown"]] {
         let printed = diff(&allowing, PROFILE, &with, args).stdout;
-        for said in ["allowZonePinning", "eu eu-only", "garden-shop/web"] {
+        for said in [
+            "allowZonePinning",
+            "eu-only of region eu",
+            "garden-shop/web",
+        ] {
             assert!(printed.contains(said), "{said}: {printed}");
         }
     }
@@ -982,8 +978,8 @@ fn versions_that_go_may_be_those_of_pools_that_name_none() {
             assert_eq!(why["reason"], "unnamedVersions");
             let message = why["message"].as_str().unwrap();
             assert!(
-                message.contains("version 1592.9.0 of image gardenlinux goes")
-                    && message.contains("2 worker pools that name no version"),
+                message.contains("removes version 1592.9.0 of image gardenlinux")
+                    && message.contains("2 worker pools without a full version"),
                 "{message}"
             );
         }
