@@ -35,6 +35,7 @@ pub(super) struct InputRequest<'a> {
     pub stored: &'a [PathBuf],
     /// Set by an explicit `--operation update`.
     pub objects_exist: bool,
+    pub target_kubernetes: Option<u64>,
     pub gates: Option<&'a GateArgs>,
     pub provider: Option<&'a ProviderArgs>,
     pub now: Option<When>,
@@ -59,6 +60,7 @@ impl<'a> InputRequest<'a> {
             apply: ApplyModeArgs::default(),
             stored: &[],
             objects_exist: false,
+            target_kubernetes: None,
             gates: None,
             provider: None,
             now: None,
@@ -259,6 +261,7 @@ fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Vec<Loaded
     }
     for loaded in &mut landscapes {
         loaded.configure(request, io)?;
+        settings::set_shoot_gates(request.gates, loaded.reader.found(), &mut loaded.sources);
     }
     Ok(landscapes)
 }
@@ -316,6 +319,7 @@ fn load_files<'a>(
     failures.extend(old_failures);
     context.extend(reader.configure_apply(request.apply, request.stored, &mut sources, io)?);
     sources.deployment_mut().objects_exist = request.objects_exist;
+    sources.deployment_mut().target_kubernetes = request.target_kubernetes;
     Ok(LoadedInputs {
         landscape: None,
         reader,

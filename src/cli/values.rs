@@ -15,6 +15,7 @@ use crate::check::rules::meant::{did_you_mean, selectors};
 use crate::cli::{CliError, CliResult};
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::gardener::provider;
+use crate::gardener::shoot::validation::NEWEST_KUBERNETES_MINOR;
 use crate::output::views::verbs::Subject;
 
 /// An invalid option value.
@@ -398,3 +399,26 @@ impl ImageSelector {
         versions
     }
 }
+
+/// Parses `1.35` or `v1.35.2` into the minor version.
+pub(super) fn parse_kubernetes_target(text: &str) -> Result<u64, UnknownKubernetesTarget> {
+    config::gardener_minor(text)
+        .ok()
+        .filter(|minor| *minor <= NEWEST_KUBERNETES_MINOR)
+        .ok_or(UnknownKubernetesTarget)
+}
+
+/// The upgrade target is malformed, or newer than the known Kubernetes versions.
+#[derive(Debug)]
+pub(super) struct UnknownKubernetesTarget;
+
+impl std::fmt::Display for UnknownKubernetesTarget {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(
+            f,
+            "expected a Kubernetes version up to 1.{NEWEST_KUBERNETES_MINOR}"
+        )
+    }
+}
+
+impl std::error::Error for UnknownKubernetesTarget {}

@@ -236,10 +236,10 @@ pub fn gardener_minor(text: &str) -> Result<u64, String> {
 /// # Errors
 /// Which ones there are, or which was meant.
 pub fn known_gate(name: &str) -> Result<(), String> {
-    if GATES.iter().any(|gate| gate.name == name) {
+    let known = gate_names();
+    if known.clone().any(|gate| gate == name) {
         return Ok(());
     }
-    let known = GATES.iter().map(|gate| gate.name);
     let hint = near(name, known.clone()).map_or_else(
         || format!("known gates: {}", known.collect::<Vec<_>>().join(", ")),
         |name| format!("did you mean `{name}`?"),
@@ -247,6 +247,14 @@ pub fn known_gate(name: &str) -> Result<(), String> {
     Err(format!(
         "no feature gate `{name}` decides what cpcap checks; {hint}"
     ))
+}
+
+/// The names of all feature gates that affect validation.
+pub(crate) fn gate_names() -> impl Iterator<Item = &'static str> + Clone {
+    GATES
+        .iter()
+        .map(|gate| gate.name)
+        .chain(crate::base::deployment::SHOOT_GATES)
 }
 
 impl Default for Gates {

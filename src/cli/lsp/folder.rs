@@ -114,6 +114,7 @@ impl Folder {
             io.complain(&format!("cannot read {}: {}", failure.path, failure.reason));
         }
         let found = reader.found();
+        settings::set_shoot_gates(Some(&chosen.gates), found, &mut self.sources);
         self.gates = settings::gates(&chosen.gates, found).unwrap_or_else(|error| {
             error.report(io);
             Gates::default()

@@ -204,6 +204,25 @@ pub(super) fn gates(args: &GateArgs, config: Option<&Found>) -> CliResult<Gates>
     .map_err(CliError::Config)
 }
 
+/// Stores the feature gates that are not part of [`Gates`]. Flags override the configuration file.
+pub(super) fn set_shoot_gates(
+    args: Option<&GateArgs>,
+    config: Option<&Found>,
+    sources: &mut Sources,
+) {
+    let deployment = sources.deployment_mut();
+    for name in crate::base::deployment::SHOOT_GATES {
+        deployment.set_gate(name, false);
+    }
+    let configured = config
+        .into_iter()
+        .flat_map(|config| &config.file.feature_gates)
+        .map(|gate| &gate.value);
+    for (name, enabled) in configured.chain(args.into_iter().flat_map(|args| &args.feature_gates)) {
+        deployment.set_gate(name, *enabled);
+    }
+}
+
 /// Warns if the requested Gardener version is newer than the latest supported one.
 pub(super) fn beyond(args: &GateArgs, config: Option<&Found>, io: &mut Io<'_>) {
     let minor = args

@@ -32,7 +32,8 @@ fn lint(case: &Value) -> Result<Vec<Value>, String> {
     }
     command += match case["input"].get("old") {
         None => " --operation=create",
-        Some(_) => " --old=old.yaml",
+        // The recordings retain only the server-populated fields, not every persisted default.
+        Some(_) => " --old=old.yaml --apply-mode=replace",
     };
     for (name, enabled) in case["gates"].as_object().into_iter().flatten() {
         command += &format!(" --feature-gate={name}={enabled}");

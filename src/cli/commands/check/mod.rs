@@ -99,6 +99,11 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
                 )
                 .ok()
             });
+        settings::set_shoot_gates(
+            Some(&args.settings.gates),
+            reader.for_landscape(landscape.name()).found(),
+            &mut sources,
+        );
         sources.gaps.clone_from(&landscape.gaps);
         let request = CheckRequest {
             sources: &sources,

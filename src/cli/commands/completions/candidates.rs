@@ -220,10 +220,7 @@ fn complete_gardener_versions() -> Vec<CompletionCandidate> {
 }
 
 fn complete_feature_gates() -> Vec<CompletionCandidate> {
-    GATES
-        .iter()
-        .flat_map(|gate| {
-            ["true", "false"].map(|value| candidate(format!("{}={value}", gate.name), ""))
-        })
+    crate::base::config::gate_names()
+        .flat_map(|gate| ["true", "false"].map(|value| candidate(format!("{gate}={value}"), "")))
         .collect()
 }

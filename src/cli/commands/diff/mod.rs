@@ -48,6 +48,11 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
                 io,
             )?;
             let mut sources = inputs.sources.clone();
+            crate::cli::settings::set_shoot_gates(
+                Some(&args.gates),
+                reader.for_landscape(landscape.name()).found(),
+                &mut sources,
+            );
             sources.gaps.clone_from(&landscape.gaps);
             let context = match reader.renders() {
                 true => landscape.additional_context(&inputs.context, &sources),

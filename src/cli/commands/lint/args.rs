@@ -87,6 +87,12 @@ pub(in crate::cli) struct LintArgs {
     /// default, profiles and exported Shoots exist, and other Shoots are new.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
+    /// Report what blocks an upgrade to this version.
+    ///
+    /// Takes a Kubernetes minor version such as 1.35. Each setting that a Shoot must change first is
+    /// an error. Without this option, the blockers for the next minor version are notes.
+    #[arg(long, value_name = "VERSION", value_parser = crate::cli::values::parse_kubernetes_target, help_heading = "Rules")]
+    pub target_kubernetes: Option<u64>,
     /// Validate as an update of the objects in PATH.
     ///
     /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. Two

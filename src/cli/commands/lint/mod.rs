@@ -33,6 +33,7 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
     let request = InputRequest {
         profiles: &args.profile.profiles,
         old: &args.old,
+        target_kubernetes: args.target_kubernetes,
         apply: args.apply.mode,
         stored: &args.apply.stored,
         objects_exist: args.operation == Some(OperationArg::Update),

@@ -158,12 +158,18 @@ fn validate_force_deletion(context: &ValidationContext<'_, '_>) {
     let has_code = errors
         .flat_map(|error| error.get("codes").texts())
         .any(|code| FORCE_DELETION_CODES.contains(&code));
+    // Without a status the error codes are unknown, but an old manifest still shows a deletion.
+    let is_allowed = if context.knows_status() {
+        context.is_deleting() && has_code
+    } else {
+        context.is_deleting() || context.old.is_none()
+    };
     let violation = if was_forced {
         annotations.forbidden(
             Immutable,
             format!("must keep `{FORCE_DELETION}` once it is true"),
         )
-    } else if context.knows_status() && !(context.is_deleting() && has_code) {
+    } else if !is_allowed {
         let help = format!(
             "the deletion must have failed with one of {}",
             FORCE_DELETION_CODES.join(", ")
