@@ -8,5 +8,6 @@ pub(crate) mod namespaced;
 pub(crate) mod pages;
 pub(crate) mod shoot_updates;
 pub(crate) mod shoots;
+mod stored_size;
 pub(crate) mod valid_landscapes;
 pub(crate) mod valid_manifests;

@@ -155,6 +155,13 @@ impl EffectiveSettings<'_> {
             flag,
             span,
         );
+        let mode = file.and_then(|file| file.apply_mode);
+        self.add_value(
+            "apply-mode",
+            json!(mode.unwrap_or_default().as_str()),
+            None,
+            mode.map(|mode| mode.span),
+        );
     }
 
     fn add_input_settings(&mut self, args: &SettingsArgs) {

@@ -6,6 +6,9 @@ use super::{End, ReportEntry, ReportSection, Status, View, messages};
 use crate::analysis::impact::Kind;
 use crate::analysis::messages::{and, count};
 use crate::base::model::object::ObjectKind;
+use crate::check::rules::change::{
+    apply_order, implicit_update, rejected_on_reapply, unknown_stored_state, version_drift,
+};
 use crate::check::rules::{self, Role};
 use crate::ops::diff::{ChangedObject, State, Verdict, Why};
 
@@ -26,6 +29,11 @@ pub(super) fn verdict(view: View<'_>, shoots_at_risk: usize) -> (Status, String)
         return (
             Status::Risky,
             format!("Risky: the API server would accept this change, but it puts {shoots} at risk"),
+        );
+    } else if let Some(effect) = apply_side_effect(view) {
+        return (
+            Status::Risky,
+            format!("Risky: the API server would accept this change, but {effect}"),
         );
     } else {
         return (Status::Passed, accepted(view));
@@ -52,11 +60,34 @@ pub(super) fn verdict(view: View<'_>, shoots_at_risk: usize) -> (Status, String)
     (status, format!("{label}: {}", clauses.join("; ")))
 }
 
+/// Describes a certain, harmful effect of applying Shoot manifests.
+fn apply_side_effect(view: View<'_>) -> Option<&'static str> {
+    view.findings.notes.iter().find_map(|note| {
+        if note.rule == implicit_update::RULE.name {
+            Some("applying it updates a Shoot outside its maintenance window")
+        } else if note.rule == rejected_on_reapply::RULE.name {
+            Some("the next apply of the same manifests is rejected")
+        } else {
+            // Drift that is only likely has no stored version to point to.
+            (note.rule == version_drift::RULE.name && !note.related.is_empty())
+                .then_some("applying it overwrites the stored version of a Shoot")
+        }
+    })
+}
+
 fn accepted(view: View<'_>) -> String {
     if view.objects.is_empty() {
         return "No changes".to_owned();
     }
     let mut headline = "Accepted: the API server would accept this change".to_owned();
+    if view
+        .findings
+        .notes
+        .iter()
+        .any(|note| note.rule == apply_order::RULE.name)
+    {
+        headline += " in the order below";
+    }
     if view
         .objects
         .iter()
@@ -130,10 +161,18 @@ fn unknown_reasons(view: View<'_>) -> Vec<String> {
     } else if view.end == End::Failed {
         reasons.push("part of the input could not be read".to_owned());
     }
-    if without_profile > 0 {
+    let without_state = findings
+        .unchecked
+        .iter()
+        .filter(|finding| finding.rule == unknown_stored_state::RULE.name)
+        .count();
+    if without_state > 0 {
+        reasons.push("the stored state is not known".to_owned());
+    }
+    if without_profile > without_state {
         reasons.push(format!(
             "the profile of {} is not in the input",
-            count(without_profile, "object")
+            count(without_profile - without_state, "object")
         ));
     }
     for open in findings.open {
