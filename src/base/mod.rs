@@ -6,6 +6,7 @@ pub(crate) mod encoding;
 pub mod finding;
 #[allow(missing_docs)]
 pub mod model;
+pub(crate) mod ordering;
 pub(crate) mod sanitize;
 pub mod source;
 #[doc(hidden)]

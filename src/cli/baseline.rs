@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use crate::analysis::landscape::Input;
 use crate::base::config::baseline::{Baseline, accept, read};
 use crate::base::finding::Finding;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::yaml;
 use crate::cli::paths::normal;
@@ -108,5 +109,5 @@ fn names(
             .to_string();
         (input.file, path.replace(std::path::MAIN_SEPARATOR, "/"))
     };
-    inputs.iter().map(name).collect()
+    inputs.iter().map(name).collect_ordered()
 }

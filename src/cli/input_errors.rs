@@ -8,6 +8,7 @@ use crate::analysis::resolution::usable::{DECISIVE, Usable};
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::{Reading, UnreadUser, describe_uncertainty};
 use crate::cli::Io;
@@ -182,5 +183,8 @@ pub(super) fn print_decoding_errors(
         let name = sources.get(errors[0].place.file).name();
         io.complain(&format!("{name}: {more}{partial}{}", lint_hint(name)));
     }
-    findings.iter().map(|finding| finding.place.file).collect()
+    findings
+        .iter()
+        .map(|finding| finding.place.file)
+        .collect_ordered()
 }

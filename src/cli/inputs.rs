@@ -13,6 +13,7 @@ use ignore::gitignore::Gitignore;
 use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::Input;
 use crate::analysis::messages;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Source, Sources};
 use crate::base::yaml;
 use crate::cli::Io;
@@ -118,7 +119,7 @@ fn read_files(
         .map(|found| &found.path)
         .filter(|path| !path.is_symlink())
         .map(canonical)
-        .collect();
+        .collect_ordered();
     for ((name, _), found) in files {
         let DiscoveredFile {
             path,

@@ -9,6 +9,7 @@ use crate::analysis::landscape::Input;
 use crate::base::config::file::{Configuration, LandscapeConfig};
 use crate::base::config::{ProviderRules, Settings};
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Sources;
 use crate::cli::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
 use crate::cli::inputs::{self, Failure};
@@ -143,7 +144,7 @@ impl<'a> Reader<'a> {
             path.canonicalize().unwrap_or(path)
         };
         if !context.is_empty() {
-            let files: BTreeSet<PathBuf> = primary.iter().map(canonical).collect();
+            let files: BTreeSet<PathBuf> = primary.iter().map(canonical).collect_ordered();
             context.retain(|input| !files.contains(&canonical(input)));
         }
         (primary, context, failures)

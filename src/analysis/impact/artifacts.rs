@@ -9,6 +9,7 @@ use crate::analysis::impact::pairs::{Machines, is_own};
 use crate::analysis::impact::side::{answer, version_key};
 use crate::analysis::impact::{Cause, Impact, Moved, Side, What};
 use crate::base::model::cursor::Spanned;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Span};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Catalog, Missing, NoArtifact, Offers};
@@ -141,7 +142,11 @@ pub(super) fn compare<'a>(
         }
     }
     for mut impact in collected.by_flavor.into_values().chain(collected.by_part) {
-        let concerned: BTreeSet<&str> = impact.moves().iter().map(|moved| moved.region).collect();
+        let concerned: BTreeSet<&str> = impact
+            .moves()
+            .iter()
+            .map(|moved| moved.region)
+            .collect_ordered();
         impact.regions = regions
             .iter()
             .copied()

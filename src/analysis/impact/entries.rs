@@ -7,6 +7,7 @@ use crate::analysis::impact::{Cause, Entry, Impact, List, Side, What};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Current;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::maintenance::just_after;
 
@@ -23,7 +24,7 @@ pub(super) fn compare<'a>(
     let regions = new.usable.profile.regions.iter().map(|region| *region.name);
     let in_both: BTreeSet<&str> = regions
         .filter(|name| old.offer.region(name).is_some())
-        .collect();
+        .collect_ordered();
     let (before, after) = (
         entries(&old.usable.profile, &in_both),
         entries(&new.usable.profile, &in_both),

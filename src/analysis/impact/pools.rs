@@ -11,6 +11,7 @@ use crate::analysis::impact::united::United;
 use crate::analysis::impact::users::{PoolUse, User};
 use crate::analysis::impact::{Cause, Entry, Impact, Kind, List, Refusal, Side, What};
 use crate::base::model::shoot::Worker;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::{Cluster, ImageStep, ImagesFault, Outcome, Plan, Pool};
 use crate::gardener::provider::lookup::Missing;
 use crate::gardener::shoot::{PoolAlone, PoolKey, Stored};
@@ -271,7 +272,7 @@ fn of_artifacts<'a>(impact: &Impact<'a>, uses: &Uses<'a>) -> Vec<PoolUse<'a>> {
         else {
             continue;
         };
-        let regions: BTreeSet<&str> = moves.iter().map(|moved| moved.region).collect();
+        let regions: BTreeSet<&str> = moves.iter().map(|moved| moved.region).collect_ordered();
         let concerns = |region: &str| regions.contains(region) || regions.contains("");
         let of_types = impact
             .machine_types

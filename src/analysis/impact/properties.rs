@@ -7,6 +7,7 @@ use crate::analysis::impact::{Cause, Entry, Impact, List, Side, What};
 use crate::base::model::cloudprofile::{MachineType, VolumeType, Zone};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::quantity::Quantity;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 
 /// The entry name for `spec.type`.
@@ -343,5 +344,5 @@ fn availability<'a>(
 }
 
 fn names<'a>(list: &[Spanned<&'a str>]) -> BTreeSet<&'a str> {
-    list.iter().map(|name| name.value).collect()
+    list.iter().map(|name| name.value).collect_ordered()
 }

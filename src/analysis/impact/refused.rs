@@ -9,6 +9,7 @@ use crate::analysis::impact::properties::{constraint_text, usable_text};
 use crate::analysis::impact::united::United;
 use crate::analysis::impact::users::PoolUse;
 use crate::analysis::impact::{Cause, Entry, Impact, List, Refusal, Side, What};
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Span};
 use crate::gardener::shoot::{ImageCause, MachineTypeCause, PoolAlone, PoolKey, Reason};
 
@@ -56,10 +57,14 @@ fn judge<'a>(choice: Choice<'_, 'a>, pool: PoolAlone<'_, 'a>, region: &'a str) -
         pool,
         region,
     };
-    let every: BTreeMap<Key<'a>, Impact<'a>> =
-        checker.rejections(choice.new, true).into_iter().collect();
-    let mut all: BTreeMap<Key<'a>, Impact<'a>> =
-        checker.rejections(choice.new, false).into_iter().collect();
+    let every: BTreeMap<Key<'a>, Impact<'a>> = checker
+        .rejections(choice.new, true)
+        .into_iter()
+        .collect_ordered();
+    let mut all: BTreeMap<Key<'a>, Impact<'a>> = checker
+        .rejections(choice.new, false)
+        .into_iter()
+        .collect_ordered();
     // Most pools are still admitted, so the old revision need not be checked.
     if every.is_empty() && all.is_empty() {
         return Vec::new();
@@ -68,7 +73,7 @@ fn judge<'a>(choice: Choice<'_, 'a>, pool: PoolAlone<'_, 'a>, region: &'a str) -
         .into_iter()
         .flat_map(|unchanged| checker.rejections(choice.old, unchanged))
         .map(|(key, _)| key)
-        .collect();
+        .collect_ordered();
     for (key, impact) in &mut all {
         if every.contains_key(key) {
             refuse(impact, Refusal::EveryUpdate);

@@ -9,6 +9,7 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::cursor::Spanned;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Span};
 use crate::gardener::capability::Selected;
 use crate::gardener::maintenance::Maintenance;
@@ -205,7 +206,8 @@ pub(super) fn vocabulary_causes(old: &Side<'_>, new: &Side<'_>) -> Vec<Cause> {
         });
         pairs.collect()
     });
-    let [in_before, in_after] = [&before, &after].map(|list| list.iter().collect::<BTreeSet<_>>());
+    let [in_before, in_after] =
+        [&before, &after].map(|list| list.iter().collect_ordered::<BTreeSet<_>>());
     let mut causes = Vec::new();
     if !before
         .iter()

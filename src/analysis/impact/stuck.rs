@@ -8,6 +8,7 @@ use crate::analysis::impact::{Cause, Entry, Impact, List, Side, Stuck, What};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Current;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::{Fault, StuckOn};
 
 /// The list, image (empty for Kubernetes) and version, the reason, and whether only in-place pools
@@ -87,7 +88,7 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, found: &mut Vec<Impact<'a>>) {
         .filter(|name| old.kubernetes.contains_key(*name))
         .copied()
         .collect();
-    let keys: BTreeSet<&Key<'a>> = before.keys().chain(after.keys()).collect();
+    let keys: BTreeSet<&Key<'a>> = before.keys().chain(after.keys()).collect_ordered();
     let mut others: BTreeMap<(List, &'a str, Option<&'a str>), Vec<Cause>> = BTreeMap::new();
     for key in keys {
         let (list, image, version, fault, in_place) = *key;
@@ -108,7 +109,7 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, found: &mut Vec<Impact<'a>>) {
             pools
                 .flat_map(|pools| pools.machines.iter().copied())
                 .filter(in_both)
-                .collect()
+                .collect_ordered()
         };
         for (kubernetes, [pools_before, pools]) in parts(&shared, [was, is]) {
             let (types_before, types) = (machines(was, &pools_before), machines(is, &pools));

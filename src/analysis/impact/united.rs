@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::impact::{Cause, Entry, Impact, Kind, Moved, Refusal, Stuck};
 use crate::base::model::natural::{natural, natural_all};
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 
 /// Impacts with equal keys are merged.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -184,28 +185,32 @@ fn each_once(impact: &mut Impact<'_>) {
     impact.machine_types.dedup();
     impact.volume_types.sort_unstable();
     impact.volume_types.dedup();
-    impact.regions.sort_by(|a, b| natural(a, b));
+    impact.regions.order_by(|a, b| natural(a, b));
     impact.regions.dedup();
     impact.images.dedup();
 }
 
 fn in_order(impact: &mut Impact<'_>) {
-    impact.machine_types.sort_by(|a, b| natural(a, b));
+    impact.machine_types.order_by(|a, b| natural(a, b));
     // Provider image changes refer to `images` by index.
     if impact.moves().is_empty() {
         impact
             .images
-            .sort_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
+            .order_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
     }
 }
 
 /// Lists the regions of affected worker pools first.
 fn in_use_first(impact: &mut Impact<'_>) {
-    let used: BTreeSet<&str> = impact.pools.iter().map(|pool| pool.region).collect();
+    let used: BTreeSet<&str> = impact
+        .pools
+        .iter()
+        .map(|pool| pool.region)
+        .collect_ordered();
     if impact.regions.len() > 1 && !used.is_empty() {
-        impact.regions.sort_by_key(|region| !used.contains(region));
+        impact.regions.order_by_key(|region| !used.contains(region));
         if let Some(moves) = impact.moves_mut() {
-            moves.sort_by_key(|moved| (moved.image, !used.contains(moved.region)));
+            moves.order_by_key(|moved| (moved.image, !used.contains(moved.region)));
         }
     }
 }
@@ -273,7 +278,7 @@ pub(super) fn sorted(all: &mut [Impact<'_>]) {
             .then_with(|| natural_all([a.of, &a.name], [b.of, &b.name])),
         (a, b) => a.is_some().cmp(&b.is_some()),
     };
-    all.sort_by(|a, b| {
+    all.order_by(|a, b| {
         (a.kind(), &a.causes)
             .cmp(&(b.kind(), &b.causes))
             .then_with(|| by_entry(a, b))
@@ -281,7 +286,7 @@ pub(super) fn sorted(all: &mut [Impact<'_>]) {
     for impact in all {
         in_order(impact);
         in_use_first(impact);
-        impact.pools.sort_by(|a, b| {
+        impact.pools.order_by(|a, b| {
             natural_all(
                 [a.namespace, a.shoot, a.pool],
                 [b.namespace, b.shoot, b.pool],

@@ -10,6 +10,7 @@ use crate::base::config::Preview;
 use crate::base::finding::Subject;
 use crate::base::model::object::{self, Unit};
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::{Document, may_be_template};
 
@@ -80,21 +81,25 @@ impl<'t> Landscape<'t> {
             for (at, file) in texts.into_iter().enumerate() {
                 order.entry(file).or_insert(at);
             }
-            all.sort_by_key(|item| (order.get(&item.file), item.standing()));
+            all.order_by_key(|item| (order.get(&item.file), item.standing()));
         }
         all
     }
 
     /// Each superseded duplicate, paired with the definition that replaces it.
     pub(super) fn superseded(&self) -> impl Iterator<Item = (&Item<'t>, &Item<'t>)> {
-        let files: BTreeSet<FileId> = self.superseded.iter().map(|item| item.file).collect();
+        let files: BTreeSet<FileId> = self
+            .superseded
+            .iter()
+            .map(|item| item.file)
+            .collect_ordered();
         let here = |item: &&Item<'t>| !files.is_empty() && files.contains(&item.file);
         let last: BTreeMap<(FileId, Key<'_>), &Item<'t>> = self
             .items
             .iter()
             .filter(here)
             .map(|item| ((item.file, item.key()), item))
-            .collect();
+            .collect_ordered();
         self.superseded
             .iter()
             .filter_map(move |item| Some((item, *last.get(&(item.file, item.key()))?)))
@@ -159,7 +164,7 @@ fn superseded(items: &[Item<'_>]) -> BTreeSet<usize> {
             all.pop();
             all
         })
-        .collect()
+        .collect_ordered()
 }
 
 impl Item<'_> {

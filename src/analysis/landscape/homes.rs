@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::analysis::landscape::pairing::Key;
 use crate::analysis::landscape::{Item, Landscape};
 use crate::base::model::object::ObjectKind;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Source};
 
 /// Maps a file to the file whose location is used to resolve its references.
@@ -37,8 +38,10 @@ impl<'t> Landscape<'t> {
             }
         }
         // Deduplicate by file, since one file can contain many Shoots.
-        let users: BTreeMap<FileId, &Source> =
-            self.users().map(|user| (user.file, user.source)).collect();
+        let users: BTreeMap<FileId, &Source> = self
+            .users()
+            .map(|user| (user.file, user.source))
+            .collect_ordered();
         let (mut replaced, mut homes) = (BTreeSet::new(), Homes::new());
         for (key, at) in &context_by_key {
             let Some(sides) = by_key.get(key) else {

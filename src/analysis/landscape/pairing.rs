@@ -9,6 +9,7 @@ use crate::analysis::landscape::{Item, Landscape};
 use crate::base::finding::{Finding, Subject};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Place};
 
 /// The kind, namespace and name of an object.
@@ -165,10 +166,10 @@ impl<'a> Pairing<'a> {
         for mut group in groups.into_values() {
             group
                 .old
-                .sort_by_key(|item| (item.source.place(), item.standing()));
+                .order_by_key(|item| (item.source.place(), item.standing()));
             group
                 .new
-                .sort_by_key(|item| (item.source.place(), item.standing()));
+                .order_by_key(|item| (item.source.place(), item.standing()));
             all.add(group);
         }
         all
@@ -177,7 +178,11 @@ impl<'a> Pairing<'a> {
     fn add(&mut self, mut group: Ambiguous<'a>) {
         let mut pairs: Vec<Two<'a>> = Vec::new();
         if group.old.len() > 1 || group.new.len() > 1 {
-            let places: BTreeSet<&str> = group.old.iter().map(|item| item.source.place()).collect();
+            let places: BTreeSet<&str> = group
+                .old
+                .iter()
+                .map(|item| item.source.place())
+                .collect_ordered();
             for place in places {
                 let here = |items: &mut Vec<&'a Item<'a>>| -> Vec<&'a Item<'a>> {
                     items
@@ -204,7 +209,7 @@ impl<'a> Pairing<'a> {
         } else {
             self.ambiguous.push(group);
         }
-        pairs.sort_by_key(|(old, new)| {
+        pairs.order_by_key(|(old, new)| {
             new.or(*old)
                 .map(|item| (item.source.place(), item.standing()))
         });
@@ -287,7 +292,7 @@ impl<'a> Ambiguous<'a> {
             .flatten()
             .flatten()
             .map(|item| item.standing())
-            .collect();
+            .collect_ordered();
         [&mut self.old, &mut self.new]
             .into_iter()
             .for_each(|items| items.retain(|item| left.contains(&item.standing())));
@@ -333,7 +338,7 @@ impl<'a> Stored<'a> {
         let mut by_new_object: BTreeMap<_, _> = pairs
             .into_iter()
             .filter_map(|(old, new)| Some((new?.standing(), old?)))
-            .collect();
+            .collect_ordered();
         for kind in ObjectKind::ALL {
             if let (Some(new), Some(old)) = (landscape.only(kind), stored.only(kind)) {
                 by_new_object.entry(new.standing()).or_insert(old);
@@ -363,7 +368,7 @@ impl<'a> Stored<'a> {
             .items
             .iter()
             .map(|item| (item.standing(), item))
-            .collect();
+            .collect_ordered();
         let old = |item: &Item<'_>| stored.get(known.stored.get(&item.standing())?).copied();
         let by_new_object = landscape
             .items

@@ -19,6 +19,7 @@ use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::near;
 use crate::base::model::object::qualified;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Sources};
 
 /// The most names that a list spells out.
@@ -366,7 +367,7 @@ pub(crate) fn of_several_texts<N: Ord>(all: impl IntoIterator<Item = (N, FileId)
         texts.entry(name).or_default().insert(file);
     }
     let several = texts.into_iter().filter(|(_, files)| files.len() > 1);
-    several.map(|(name, _)| name).collect()
+    several.map(|(name, _)| name).collect_ordered()
 }
 
 /// `1 flavor`, `2 flavors`.

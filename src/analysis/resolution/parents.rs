@@ -11,6 +11,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::effective;
@@ -102,7 +103,7 @@ impl<'a> Parents<'a> {
         let all = landscape.all().into_iter().chain(&context.items);
         let named: BTreeSet<&str> = all
             .filter_map(|item| Some(*namespaced(item)?.parent.name))
-            .collect();
+            .collect_ordered();
         let mut by_name: BTreeMap<&str, Vec<Parent<'_>>> = BTreeMap::new();
         let mut profiles = BTreeMap::new();
         for item in items() {

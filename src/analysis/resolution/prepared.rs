@@ -11,6 +11,7 @@ use crate::base::config::Gates;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::lookup::Catalog;
@@ -147,7 +148,7 @@ impl<'v> Prepared<'v> {
         matchers
             .iter()
             .map(|(at, (usable, matcher))| (*at, Self::new(usable, matcher, now)))
-            .collect()
+            .collect_ordered()
     }
 
     /// Applies the defaults that the API server sets when it stores a Shoot.

@@ -14,6 +14,7 @@ use crate::base::model::near::slip;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::shape::ShapeKind;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Place;
 use crate::base::yaml::NodeId;
 
@@ -277,7 +278,8 @@ pub fn of_user<'a>(
 /// template expression is not a change.
 #[must_use]
 pub fn changed(item: &Item<'_>, other: Option<&Item<'_>>) -> Option<FieldPath> {
-    let unchanged: BTreeSet<(FieldPath, &str)> = other.map(unread).into_iter().flatten().collect();
+    let unchanged: BTreeSet<(FieldPath, &str)> =
+        other.map(unread).into_iter().flatten().collect_ordered();
     let judged = judged(item);
     let decides = |path: &FieldPath| {
         let overlaps = |field: &'static str| {
@@ -379,7 +381,7 @@ fn unread<'t>(item: &Item<'t>) -> BTreeSet<(FieldPath, &'t str)> {
     let values = item.unread.values();
     values
         .map(|path| (path.pattern(), text_at(item, path)))
-        .collect()
+        .collect_ordered()
 }
 
 fn first(item: &Item<'_>, fields: impl Iterator<Item = &'static str>) -> Option<FieldPath> {

@@ -13,6 +13,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::capability::ARCHITECTURE;
 
@@ -292,13 +293,13 @@ impl<'a> Change<'a> {
             spec.kubernetes_versions
                 .iter()
                 .map(|version| (*version.version, version.version.span))
-                .collect()
+                .collect_ordered()
         };
         let images = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
             spec.machine_images
                 .iter()
                 .map(|image| (*image.name, image.name.span))
-                .collect()
+                .collect_ordered()
         };
         let versions = |spec: &CloudProfile<'a>| -> BTreeMap<(&'a str, &'a str), Span> {
             let versions = spec.machine_images.iter().flat_map(|image| {
@@ -308,13 +309,13 @@ impl<'a> Change<'a> {
                     .iter()
                     .map(move |version| ((name, *version.version()), version.version().span))
             });
-            versions.collect()
+            versions.collect_ordered()
         };
         let machine_types = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
             spec.machine_types
                 .iter()
                 .map(|entry| (*entry.name, entry.name.span))
-                .collect()
+                .collect_ordered()
         };
         let limit = new.max_nodes_total;
         Self {

@@ -8,6 +8,7 @@ use super::cloudprofile::{ExpirableVersion, LifecycleStage};
 use super::lifecycle::{Classification, rank};
 use super::time::Time;
 use super::version::Version;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 
 /// A version of a list that is supported at the same time as others of it; all are positions in the
 /// list.
@@ -92,7 +93,7 @@ pub fn supported_overlaps(
         let peers = if count > most {
             others.take(1).filter_map(reason).collect()
         } else {
-            let others: BTreeSet<usize> = others.collect();
+            let others: BTreeSet<usize> = others.collect_ordered();
             others.into_iter().filter_map(reason).collect()
         };
         overlaps.push(Overlaps {
@@ -141,8 +142,8 @@ impl<'t> Minor<'t> {
 
     fn sort(&mut self) {
         self.endless
-            .sort_by_key(|(begin, (index, _))| (*begin, *index));
-        self.ended.sort_by_key(|(end, (index, _))| (*end, *index));
+            .order_by_key(|(begin, (index, _))| (*begin, *index));
+        self.ended.order_by_key(|(end, (index, _))| (*end, *index));
     }
 
     /// The peers that overlap with a version, itself among them.

@@ -7,6 +7,7 @@ use super::build::MAX_DEPTH;
 use super::resolve::Scalar;
 use super::tree::{NodeId, Style, Tree};
 use super::{Document, Problem, ProblemKind, merge, number};
+use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 
 /// Whether kubectl tries to parse `text` as JSON first.
@@ -69,7 +70,7 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<Document<'s>>) -> End 
         if incomplete || !empty {
             reader
                 .problems
-                .sort_by_key(|problem| (problem.span.start, problem.span.end));
+                .order_by_key(|problem| (problem.span.start, problem.span.end));
             let (mut tree, problems) = (reader.tree, reader.problems);
             tree.trim();
             documents.push(Document {

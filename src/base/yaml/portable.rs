@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::tree::{Kind, NodeId, Style, Tree};
 use super::{Problem, ProblemKind, place};
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 
 /// Such faults are shown up to this number a document: the first already keeps kubectl from
@@ -332,7 +333,7 @@ fn parent_columns(bytes: &[u8], tree: &Tree<'_>, tabs: &[Tab]) -> BTreeMap<NodeI
         .iter()
         .filter(|tab| !tab.harmless)
         .filter_map(|tab| tab.behind)
-        .collect();
+        .collect_ordered();
     let mut columns = BTreeMap::new();
     if wanted.is_empty() {
         return columns;

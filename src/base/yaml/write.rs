@@ -4,6 +4,7 @@ use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
 use serde_json::Value as Json;
 
 use super::{NodeId, Tree, read};
+use crate::base::ordering::Order as _;
 use crate::base::source::is_unseen;
 
 /// A step from a value to one in it.
@@ -109,7 +110,7 @@ pub fn annotate(text: String, comments: &[(Vec<Step>, String)]) -> String {
             }
         }
     }
-    places.sort_by_key(|(at, _)| *at);
+    places.order_by_key(|(at, _)| *at);
     let mut annotated = String::with_capacity(text.len() + places.len() * 16);
     let mut done = 0;
     for (at, comment) in places {

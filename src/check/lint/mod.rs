@@ -34,6 +34,7 @@ use crate::base::finding::{Finding, Origin};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{Found, ShapeKind, ShapeProblem};
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources, Span};
 use crate::base::threads;
 use crate::base::yaml::Document;
@@ -157,7 +158,10 @@ pub(crate) fn lint_revised<'a>(
     revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
 ) -> Outcome {
     // A file that is given both ways counts as input.
-    let paths: BTreeSet<&str> = files.iter().map(|file| file.source.path()).collect();
+    let paths: BTreeSet<&str> = files
+        .iter()
+        .map(|file| file.source.path())
+        .collect_ordered();
     let context_files: Vec<_> = context_files
         .iter()
         .filter(|file| !paths.contains(file.source.path()))
@@ -227,8 +231,11 @@ fn check_snapshot<'a>(
 ) -> Judged {
     let (landscape, context, sources) = (snapshot.input, snapshot.context, snapshot.sources);
     let files = landscape.files();
-    let templates: BTreeSet<(FileId, usize)> =
-        files.iter().copied().flat_map(broken_templates).collect();
+    let templates: BTreeSet<(FileId, usize)> = files
+        .iter()
+        .copied()
+        .flat_map(broken_templates)
+        .collect_ordered();
     let is_rendered =
         |file: FileId, document: &Document<'_>| !templates.contains(&(file, document.index));
     let mut findings = lint_documents(landscape, is_rendered, settings);
@@ -642,7 +649,7 @@ fn drop_repetitions(found: &mut Vec<Finding>, item: &Item<'_>, refused: &Refused
         .iter()
         .filter(unreadable)
         .map(|problem| problem.span)
-        .collect();
+        .collect_ordered();
     let covers = |path: &FieldPath| refused.covers(own_path(path, item).steps());
     let follows = |finding: &Finding| {
         spans.contains(&finding.place.span)

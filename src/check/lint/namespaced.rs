@@ -13,6 +13,7 @@ use crate::base::config::{Operation, Settings};
 use crate::base::finding::{self, Finding, Origin, Severity};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::namespaced::NamespacedCloudProfile;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Span};
 use crate::check::rules::namespaced::overrides;
 use crate::check::rules::namespaced::view::{Family, StoredNamespaced};
@@ -54,7 +55,7 @@ impl Judged {
     /// invalid, admission errors are marked as deferred. `texts` is `[object, parent]`.
     #[must_use]
     pub fn said_once(self, texts: [Option<&Item<'_>>; 2]) -> Vec<Finding> {
-        let reported: BTreeSet<_> = self.own.iter().map(about).collect();
+        let reported: BTreeSet<_> = self.own.iter().map(about).collect_ordered();
         let new = self
             .admission
             .into_iter()
@@ -92,7 +93,7 @@ impl Judged {
                 && matches!(finding.origin, Origin::Static | Origin::Admission)
         };
         let keep = |found: &mut Vec<Finding>, certain: &[Finding]| {
-            let certain: BTreeSet<_> = certain.iter().map(about).collect();
+            let certain: BTreeSet<_> = certain.iter().map(about).collect_ordered();
             found.retain(|finding| !refusal(finding) || certain.contains(&about(finding)));
         };
         keep(&mut self.own, &created.own);
@@ -136,7 +137,7 @@ impl RefusedValues {
         };
         let places = refused().map(|finding| finding.place);
         let places: Vec<Place> = places.filter(|place| !is_entry(*place)).collect();
-        let files: BTreeSet<FileId> = places.iter().map(|place| place.file).collect();
+        let files: BTreeSet<FileId> = places.iter().map(|place| place.file).collect_ordered();
         let inside = files.into_iter().map(|file| {
             let own = places.iter().filter(|place| place.file == file);
             Bytes::new(file, own.map(|place| place.span))

@@ -8,6 +8,7 @@ use serde::Serialize;
 use crate::analysis::landscape::pairing::Rivals;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Severity};
+use crate::base::ordering::Order as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::check::lint::Answers;
 
@@ -79,7 +80,7 @@ impl Outcome {
                 finding.told(),
             ))
         });
-        self.findings.sort_by_key(|finding| finding.place.file);
+        self.findings.order_by_key(|finding| finding.place.file);
         self.recount();
     }
 

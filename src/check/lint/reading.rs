@@ -8,6 +8,7 @@ use crate::analysis::resolution::parents::Parents;
 use crate::base::config::{Preview, Settings};
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::Document;
 use crate::check::rules::{self, Check, DocumentView, ObjectView, Rule};
@@ -28,8 +29,11 @@ pub fn texts<'f>(sources: &Sources, files: impl Iterator<Item = &'f ReadFile<'f>
 pub fn unknown<'f>(files: impl Iterator<Item = &'f ReadFile<'f>>) -> Vec<Finding> {
     let mut found = Vec::new();
     let files: Vec<&ReadFile<'_>> = files.collect();
-    let templates: BTreeSet<(FileId, usize)> =
-        files.iter().copied().flat_map(broken_templates).collect();
+    let templates: BTreeSet<(FileId, usize)> = files
+        .iter()
+        .copied()
+        .flat_map(broken_templates)
+        .collect_ordered();
     let landscape = Landscape::with_preview(files, Preview::default());
     for other in &landscape.others {
         if !templates.contains(&(other.file, other.document.index)) {
@@ -58,7 +62,8 @@ impl<'a> Reading<'_, 'a> {
     pub fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
         let files = || self.files.iter().copied().filter(|file| only(file.file));
         let mut found = texts(sources, files());
-        let templates: BTreeSet<(FileId, usize)> = files().flat_map(broken_templates).collect();
+        let templates: BTreeSet<(FileId, usize)> =
+            files().flat_map(broken_templates).collect_ordered();
         let is_checked = |file: FileId, document: &Document<'_>| {
             only(file) && !templates.contains(&(file, document.index))
         };

@@ -13,6 +13,7 @@ use crate::base::config::{Deployment, Operation, Settings};
 use crate::base::finding::{Finding, Stage};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::shoot::view::{Planned, Profile, ShootView};
 use crate::check::rules::{self, Check, Rule, refusals};
 use crate::gardener::maintenance::{Cluster, Maintenance, Plans};
@@ -38,7 +39,7 @@ pub(crate) fn offers<'a>(matchers: &'a Matchers<'a, 'a>, now: Time) -> BTreeMap<
     matchers
         .iter()
         .map(|(at, (usable, matcher))| (*at, Offer::new(matcher, usable.identity(), now)))
-        .collect()
+        .collect_ordered()
 }
 
 /// Builds the maintenance planner of each referenced profile.
@@ -50,7 +51,7 @@ pub(crate) fn maintenance<'a>(
     matchers
         .iter()
         .map(|(at, (_, matcher))| (*at, planner(matcher)))
-        .collect()
+        .collect_ordered()
 }
 
 /// Builds the image lookup of each profile with a supported provider. Other rules report a missing
@@ -64,7 +65,7 @@ pub(super) fn artifacts<'a>(referred: &'a Referred<'a>) -> BTreeMap<usize, Artif
             && artifacts.provider.lookup.is_known();
         told.then(|| (at, Artifacts::new(artifacts.catalog(&usable.profile))))
     };
-    referred.profiles().filter_map(lookup).collect()
+    referred.profiles().filter_map(lookup).collect_ordered()
 }
 
 impl<'a> Profiles<'a> {
@@ -180,7 +181,7 @@ pub(super) fn judge<'a>(
         .statics
         .iter()
         .map(|fault| (fault.path.clone(), fault.error))
-        .collect();
+        .collect_ordered();
     judged
         .admission
         .retain(|fault| !said.contains(&(fault.path.clone(), fault.error)));
@@ -247,7 +248,7 @@ pub(super) fn judge<'a>(
         let said: BTreeSet<_> = found
             .iter()
             .map(|finding| (finding.field.clone(), finding.error_type))
-            .collect();
+            .collect_ordered();
         found.extend(
             more.into_iter()
                 .filter(|finding| !said.contains(&(finding.field.clone(), finding.error_type))),

@@ -11,6 +11,7 @@ use crate::base::config::baseline::Baseline;
 use crate::base::config::{Choice, ProviderRules, Settings, matches};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Sources};
 use crate::check::rules::{self, BaselineView, Check, Role, Rule, SilenceView};
 use crate::check::suppress::{Reach, Silence, Silences, State, set_anchors};
@@ -147,7 +148,7 @@ fn drop_refused_shadows(findings: &mut Vec<Finding>) {
             .iter()
             .filter(forbidden)
             .filter_map(entry)
-            .collect();
+            .collect_ordered();
         findings.retain(|finding| {
             !shadows(finding) || !refused.contains(&(finding.place.file, finding.field.clone()))
         });
@@ -174,7 +175,7 @@ fn hide(findings: &mut Vec<Finding>, settings: &Settings) -> NotShown {
 
 /// Sorts by file name, document, position and rule. Consequences come after their cause.
 pub(crate) fn sort(findings: &mut [Finding], sources: &Sources) {
-    findings.sort_by(|a, b| {
+    findings.order_by(|a, b| {
         let key = |finding: &Finding| {
             (
                 finding.subject.document,
@@ -308,8 +309,9 @@ impl Judge<'_> {
             .names
             .iter()
             .filter(|(file, _)| self.judged.contains(file));
-        let named: BTreeMap<&str, FileId> =
-            judged.map(|(file, name)| (name.as_str(), *file)).collect();
+        let named: BTreeMap<&str, FileId> = judged
+            .map(|(file, name)| (name.as_str(), *file))
+            .collect_ordered();
         for (entry, (count, span)) in &baseline.accepted {
             let judged = |file: FileId| match rules::find(&entry.rule) {
                 Some(rule) => {

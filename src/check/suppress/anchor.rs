@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::analysis::landscape::ReadFile;
 use crate::base::finding::Finding;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Span};
 use crate::base::yaml::{Kind, NodeId, Tree, Turn};
 
@@ -21,7 +22,8 @@ pub fn set_anchors<'f, 's: 'f>(
     findings: &mut [Finding],
     files: impl Iterator<Item = &'f ReadFile<'s>>,
 ) {
-    let files: BTreeMap<FileId, &ReadFile<'_>> = files.map(|file| (file.file, file)).collect();
+    let files: BTreeMap<FileId, &ReadFile<'_>> =
+        files.map(|file| (file.file, file)).collect_ordered();
     for finding in findings {
         if let Some(file) = files.get(&finding.place.file) {
             finding.anchor = anchor(file, finding.place.span);

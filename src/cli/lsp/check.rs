@@ -13,6 +13,7 @@ use super::names;
 use super::server::Server;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{Body, Item, ReadFile, read};
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::FileId;
 use crate::check::lint::describe_uncertainty;
 use crate::cli::io::clock;
@@ -149,7 +150,7 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
         .chain(&context_files)
         .filter(is_template)
         .map(|file| file.file)
-        .collect();
+        .collect_ordered();
     let mut unreadable = BTreeSet::new();
     for problem in snapshot.input_problems() {
         if let Some(place) = problem
@@ -201,7 +202,7 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
         .into_values()
         .filter_map(text_of)
         .map(|(uri, text)| (uri.as_str().to_owned(), (uri, text)))
-        .collect();
+        .collect_ordered();
     let checked = Checked {
         folder: folder.root.display().to_string(),
         configuration: folder.found().map(|found| found.name().to_owned()),

@@ -13,6 +13,7 @@ use lsp_types::{
 use serde_json::{Value as Json, json};
 
 use super::server::{Open, Server};
+use crate::base::ordering::CollectOrdered as _;
 use crate::cli::lsp::client::Abilities;
 use crate::cli::lsp::folder::Folder;
 use crate::cli::lsp::{config, names};
@@ -115,7 +116,7 @@ impl Server<'_> {
             return;
         }
         let folders = self.folders.iter();
-        let context_inputs: BTreeSet<PathBuf> = folders.flat_map(Folder::with).collect();
+        let context_inputs: BTreeSet<PathBuf> = folders.flat_map(Folder::with).collect_ordered();
         if context_inputs == self.watched {
             return;
         }

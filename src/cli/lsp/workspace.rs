@@ -10,6 +10,7 @@ use lsp_types::{
 };
 
 use super::server::{Open, Server};
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::FileId;
 use crate::cli::lsp::features::{self, Names};
 
@@ -22,7 +23,7 @@ impl Server<'_> {
         let known = params.previous_result_ids.iter();
         let mut known: BTreeMap<&str, &str> = known
             .map(|previous| (previous.uri.as_str(), previous.value.as_str()))
-            .collect();
+            .collect_ordered();
         let mut items = Vec::new();
         for (uri, version, found) in self.all_found() {
             let before = known.remove(uri.as_str());

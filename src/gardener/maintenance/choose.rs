@@ -5,6 +5,7 @@ use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::model::normalised::Comparison;
 use crate::base::model::version::Version;
+use crate::base::ordering::Order as _;
 use crate::gardener::maintenance::{Aside, Next, Reach};
 
 /// A version that may be chosen.
@@ -130,7 +131,7 @@ pub(super) fn forced<'c, 't>(
     };
     let skips = |taken: &Candidate<'_>| {
         let mut ascending: Vec<&Candidate<'_>> = candidates.iter().collect();
-        ascending.sort_by(|a, b| a.number.cmp_precedence(&b.number));
+        ascending.order_by(|a, b| a.number.cmp_precedence(&b.number));
         let below = ascending
             .into_iter()
             .take_while(|met| !(counts(met, false) && group(&met.number) > group(&taken.number)));

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::constraint::Operator;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::gardener::capability::Demand;
 use crate::gardener::maintenance::sweep::{End, Line};
 use crate::gardener::maintenance::{
@@ -102,7 +103,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                 add(Some(*image.name), &version.expirable);
             }
         }
-        all.sort_by_key(|transition| transition.date);
+        all.order_by_key(|transition| transition.date);
         all
     }
 
@@ -124,7 +125,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         for image in 0..self.matcher.profile().machine_images.len() {
             self.stuck_on_image(image, now, until, &mut stuck);
         }
-        stuck.sort_by_key(|stuck| stuck.date);
+        stuck.order_by_key(|stuck| stuck.date);
         stuck
     }
 
@@ -359,5 +360,5 @@ pub(super) fn by_kubernetes<'t, K: Ord>(
     found
         .into_iter()
         .map(|(what, of)| (what, versions(of)))
-        .collect()
+        .collect_ordered()
 }

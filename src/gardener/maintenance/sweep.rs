@@ -11,6 +11,7 @@ use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::model::normalised::Comparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::base::ordering::Order as _;
 use crate::gardener::capability::Demand;
 use crate::gardener::maintenance::choose::InUse;
 use crate::gardener::maintenance::timeline::{expiry, just_after};
@@ -85,12 +86,12 @@ impl<'t> Line<'t> {
             }
         }
         line.order
-            .sort_by_key(|(number, entry)| (*number, Reverse(*entry)));
+            .order_by_key(|(number, entry)| (*number, Reverse(*entry)));
         for (place, (_, entry)) in line.order.iter().enumerate() {
             line.places[*entry] = Some(place);
         }
-        line.changes.sort_by_key(|(at, entry, _)| (*at, *entry));
-        line.expiring.sort_by_key(|expiring| expiring.at);
+        line.changes.order_by_key(|(at, entry, _)| (*at, *entry));
+        line.expiring.order_by_key(|expiring| expiring.at);
         line
     }
 

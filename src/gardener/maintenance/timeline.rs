@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::{Cluster, Maintenance, Plan};
 
 /// A window that was thought through.
@@ -30,7 +31,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             .pools
             .iter()
             .filter_map(|pool| Some(pool.image?.name.to_lowercase()))
-            .collect();
+            .collect_ordered();
         let images = profile
             .machine_images
             .iter()
@@ -44,7 +45,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             .flat_map(ExpirableVersion::transitions);
         all.map(|(date, _)| date)
             .filter(|date| (from..until).contains(date))
-            .collect()
+            .collect_ordered()
     }
 
     /// The outcome of a window for the Shoot as it is, at every time in a range: the answer at its

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::lifecycle::Current;
 use crate::base::model::time::Time;
 use crate::base::model::version;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::gardener::capability::Demand;
 use crate::gardener::matching::{
     Answer, Default, DefaultFault, Machine, Matcher, Origins, ValuesOrigin, Version, Wanted,
@@ -194,7 +195,12 @@ pub fn ask<'m, 'a, 't>(
 ) -> Answers<'m, 'a, 't> {
     let versions = version_groups(matcher, origins, &question.images, &question.versions);
     let active = |version: &usize| matcher.current(*version, question.now).is_active();
-    let active: BTreeSet<usize> = question.versions.iter().copied().filter(active).collect();
+    let active: BTreeSet<usize> = question
+        .versions
+        .iter()
+        .copied()
+        .filter(active)
+        .collect_ordered();
     let machines = machine_groups(matcher, origins, question);
     let machines = machines
         .into_iter()
@@ -299,8 +305,10 @@ fn version_groups<'a, 't>(
     images: &[usize],
     versions: &[usize],
 ) -> BTreeMap<usize, ImageVersions> {
-    let mut by_image: BTreeMap<usize, Vec<usize>> =
-        images.iter().map(|image| (*image, Vec::new())).collect();
+    let mut by_image: BTreeMap<usize, Vec<usize>> = images
+        .iter()
+        .map(|image| (*image, Vec::new()))
+        .collect_ordered();
     for index in versions {
         by_image
             .entry(matcher.versions()[*index].image_index)
@@ -322,7 +330,7 @@ fn version_groups<'a, 't>(
             .iter()
             .enumerate()
             .flat_map(|(group, members)| members.iter().map(move |version| (*version, group)))
-            .collect();
+            .collect_ordered();
         let group_of = all
             .iter()
             .filter_map(|version| group_of.get(version).copied())
@@ -336,7 +344,7 @@ fn version_groups<'a, 't>(
             },
         )
     });
-    sorted.collect()
+    sorted.collect_ordered()
 }
 
 fn grouped<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize>> {
@@ -357,7 +365,7 @@ fn grouped<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize
 fn newest_first(matcher: &Matcher<'_, '_>, versions: &mut [usize]) {
     let number =
         |index: &usize| version::Version::parse(matcher.versions()[*index].version.version().value);
-    versions.sort_by(|a, b| match (number(a), number(b)) {
+    versions.order_by(|a, b| match (number(a), number(b)) {
         (Some(a), Some(b)) => b.cmp(&a),
         (Some(_), None) => Ordering::Less,
         (None, Some(_)) => Ordering::Greater,

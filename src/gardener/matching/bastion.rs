@@ -11,6 +11,7 @@ use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::model::quantity::Quantity;
 use crate::base::model::time::Time;
 use crate::base::model::version;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::matching::{Machine, Matcher, Verdict, Version};
 
 /// The bastion of a profile, as far as cpcap knows it. A position in the profile stands for each
@@ -291,7 +292,7 @@ fn wanted<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BTreeSet<&'t str> {
         .filter(|version| is_classified(version.version, now));
     versions
         .flat_map(|version| version.architectures.iter().copied())
-        .collect()
+        .collect_ordered()
 }
 
 fn is_classified(version: &MachineImageVersion<'_>, now: Time) -> bool {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json};
 
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::merge::{Source, Sources};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -159,7 +160,7 @@ fn key<'j>(entry: &'j Json, key: &str) -> &'j str {
 fn by_key<'j>(list: &'j [Json], key: &str) -> BTreeMap<&'j str, &'j Json> {
     list.iter()
         .map(|entry| (self::key(entry, key), entry))
-        .collect()
+        .collect_ordered()
 }
 
 fn how(source: Source) -> Option<How> {

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cloudprofile::{
     ExpirableVersion, MachineImage, MachineImageVersion, MachineType, VolumeType,
 };
+use crate::base::ordering::CollectOrdered as _;
 
 /// Whose an entry of the merged result is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -89,7 +90,7 @@ fn merge<'c, 't: 'c, T: Clone + 'c, S>(
         .iter()
         .enumerate()
         .map(|(at, entry)| (key(entry), at))
-        .collect();
+        .collect_ordered();
     for entry in child {
         let known = places
             .get(key(entry))
@@ -107,7 +108,7 @@ fn merge<'c, 't: 'c, T: Clone + 'c, S>(
 }
 
 fn last_of_each<'t, T>(list: &mut Vec<T>, key: impl Fn(&T) -> &'t str) {
-    let keys: BTreeSet<&str> = list.iter().map(&key).collect();
+    let keys: BTreeSet<&str> = list.iter().map(&key).collect_ordered();
     if keys.len() == list.len() {
         return;
     }

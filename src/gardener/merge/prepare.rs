@@ -7,6 +7,7 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 
 #[derive(Clone, Copy, Debug)]
 pub enum Before<'a, 't> {
@@ -137,7 +138,7 @@ impl Dropped {
 
 /// Removes positions from a list.
 pub(super) fn remove<T>(list: &mut Vec<T>, positions: impl Iterator<Item = usize>) {
-    let gone: BTreeSet<usize> = positions.collect();
+    let gone: BTreeSet<usize> = positions.collect_ordered();
     let mut at = 0..;
     list.retain(|_| at.next().is_none_or(|at| !gone.contains(&at)));
 }

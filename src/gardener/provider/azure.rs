@@ -11,6 +11,7 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary, written};
 use crate::gardener::merge::architecture_only;
@@ -339,8 +340,12 @@ fn only_in_parent<'t>(config: Cursor<'t>, faults: &mut Faults<'t>) {
 
 /// The machine types of a child's part must be its own.
 fn machine_types<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>) {
-    let names =
-        |types: &[MachineType<'t>]| types.iter().map(|of| *of.name).collect::<BTreeSet<_>>();
+    let names = |types: &[MachineType<'t>]| {
+        types
+            .iter()
+            .map(|of| *of.name)
+            .collect_ordered::<BTreeSet<_>>()
+    };
     let (of_parent, own) = (
         names(&child.parent.machine_types),
         names(&child.mapping.core.machine_types),

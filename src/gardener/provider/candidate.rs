@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::Capabilities;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::base::yaml::is_same;
 use crate::gardener::capability::Rows;
@@ -86,7 +87,7 @@ pub fn by_architecture<'a, 't>(
         .iter()
         .filter(|mapping| *mapping.name == region)
         .map(|mapping| (mapping.architecture(), mapping))
-        .collect()
+        .collect_ordered()
 }
 
 /// The last mapping of a region.

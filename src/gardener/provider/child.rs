@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::{CloudProfile, MachineImage, MachineImageVersion};
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::provider::config::{Config, Flavor};
 use crate::gardener::provider::fault::{Faults, Of, What};
 use crate::gardener::provider::mapping::{self, CoreVersion, ListedFlavor, Mapping};
@@ -185,7 +186,7 @@ impl<'a, 't> Child<'a, 't> {
         provider: &[Flavor<'t>],
         faults: &mut Faults<'t>,
     ) {
-        let rows: BTreeSet<_> = core.iter().map(|flavor| &flavor.row).collect();
+        let rows: BTreeSet<_> = core.iter().map(|flavor| &flavor.row).collect_ordered();
         for flavor in provider {
             if !rows.contains(&self.mapping.row(flavor)) {
                 let what = What::ExcessFlavor {

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cursor::Spanned;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::capability::Row;
 use crate::gardener::provider::child::{Child, ChildVersion};
 use crate::gardener::provider::config::Version;
@@ -131,7 +132,7 @@ pub fn missing<'t>(
             .flavors
             .iter()
             .map(|flavor| child.mapping.row(flavor))
-            .collect::<BTreeSet<Row<'t>>>()
+            .collect_ordered::<BTreeSet<Row<'t>>>()
     });
     for flavor in child.mapping.core_flavors(version.core.version) {
         let Some(rows) = &rows else {
@@ -242,7 +243,7 @@ pub fn in_flavors<'t>(child: &Child<'_, 't>) -> BTreeSet<(&'t str, &'t str)> {
                 .any(|entry| !entry.flavors.is_empty())
         })
     });
-    versions.map(|of| (of.image, of.version)).collect()
+    versions.map(|of| (of.image, of.version)).collect_ordered()
 }
 
 /// The names of an entry of `providerConfig`, as keys.

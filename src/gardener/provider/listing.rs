@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::cursor::Spanned;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::Span;
 use crate::gardener::capability::{ARCHITECTURE, written};
 use crate::gardener::merge::architecture_only;
@@ -63,7 +64,10 @@ impl<'t> Catalog<'_, 't> {
             }
         };
         if self.is_regional() {
-            let named: BTreeSet<&str> = self.named_regions(image, version).into_iter().collect();
+            let named: BTreeSet<&str> = self
+                .named_regions(image, version)
+                .into_iter()
+                .collect_ordered();
             // Regions that are not named are all alike.
             let mut unnamed = None;
             for (at, region) in regions.iter().enumerate() {
@@ -79,7 +83,7 @@ impl<'t> Catalog<'_, 't> {
                 }
             }
             // The list also has the lines of other regions.
-            let asked: BTreeSet<&str> = regions.iter().copied().collect();
+            let asked: BTreeSet<&str> = regions.iter().copied().collect_ordered();
             for region in named.difference(&asked) {
                 add(None, &self.lines(image, version, region, architectures));
             }
@@ -93,7 +97,7 @@ impl<'t> Catalog<'_, 't> {
                     .and_then(|all| written(all, ARCHITECTURE).first())
                     .map(|value| value.value)
             };
-            lines.sort_by_key(|line| {
+            lines.order_by_key(|line| {
                 (
                     line.flavor,
                     line.flavor.is_none().then(|| architecture(line)),

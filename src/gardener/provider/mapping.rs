@@ -9,6 +9,7 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Layout, Row, Vocabulary, written};
 use crate::gardener::provider::config::{Config, Flavor, Image, RegionMapping, Version};
 use crate::gardener::provider::fault::{Faults, Missing, Of, What};
@@ -438,7 +439,10 @@ impl<'t> CoreVersion<'_, 't> {
         path: &Path<'_>,
         faults: &mut Faults<'t>,
     ) {
-        let rows: BTreeSet<Row<'t>> = provider.iter().map(|flavor| mapping.row(flavor)).collect();
+        let rows: BTreeSet<Row<'t>> = provider
+            .iter()
+            .map(|flavor| mapping.row(flavor))
+            .collect_ordered();
         let path = path.field("capabilityFlavors");
         for (index, flavor) in mapping.core_flavors(self.version).into_iter().enumerate() {
             if !rows.contains(&flavor.row) {

@@ -9,6 +9,7 @@ use serde_json::{Map, Value as Json};
 use crate::base::model::canonical::{self, Purpose};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::schema::Type;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::config::{Config, Image, MachineType, Version};
@@ -40,7 +41,7 @@ pub fn images<'t>(merge: Merge, parent: &Config<'t>, child: &Config<'t>) -> Conf
         .iter()
         .enumerate()
         .map(|(at, image)| (*image.name, at))
-        .collect();
+        .collect_ordered();
     for image in last_of_each(&child.images, name) {
         match positions
             .get(*image.name)
@@ -57,7 +58,7 @@ pub fn images<'t>(merge: Merge, parent: &Config<'t>, child: &Config<'t>) -> Conf
     }
     let name = |of: &MachineType<'t>| *of.name;
     let mut machine_types = last_of_each(&parent.machine_types, name);
-    let names: BTreeSet<&str> = machine_types.iter().map(name).collect();
+    let names: BTreeSet<&str> = machine_types.iter().map(name).collect_ordered();
     machine_types.extend(
         last_of_each(&child.machine_types, name)
             .into_iter()
@@ -123,10 +124,10 @@ pub fn lost<'c, 't>(
     };
     let stay: BTreeSet<(&str, Span)> = entries()
         .map(|(image, version)| (image, version.at))
-        .collect();
+        .collect_ordered();
     let kept: BTreeMap<(&str, &str), &Version<'t>> = entries()
         .map(|(image, version)| ((image, *version.version), version))
-        .collect();
+        .collect_ordered();
     let of = provider
         .config
         .and_then(|config| config.at(&["machineImages", "versions"]));

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::provider::checks::Checks;
 use crate::gardener::provider::fault::{Faults, Form, What};
 use crate::gardener::provider::form::{self, Link};
@@ -54,7 +55,7 @@ fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
         .iter()
         .flat_map(|region| region.zones.iter())
         .map(|zone| *zone.name)
-        .collect();
+        .collect_ordered();
     let Some(part) = mapping.part else { return };
     control_planes(part, |_, plane, path| {
         controller_versions(plane.field("firewallControllerVersions"), path, faults);

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cloudprofile::{Capabilities, Flavor as CoreFlavor};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::capability::Row;
 use crate::gardener::merge::architecture_only;
@@ -246,7 +247,7 @@ fn flavors_by_region<'t>(
             .or_default()
             .extend(flavor.regions.iter().map(|region| *region.name));
     }
-    let regions: BTreeSet<&'t str> = rows.values().flatten().copied().collect();
+    let regions: BTreeSet<&'t str> = rows.values().flatten().copied().collect_ordered();
     for flavor in &core {
         match rows.get(&flavor.row) {
             None => child.missing_flavor(of, flavor, faults),
@@ -290,7 +291,11 @@ fn legacy_architectures<'t>(
 ) {
     let of = version.core.of();
     let listed = &version.core.version.architectures;
-    let regions: BTreeSet<&'t str> = entry.regions.iter().map(|region| *region.name).collect();
+    let regions: BTreeSet<&'t str> = entry
+        .regions
+        .iter()
+        .map(|region| *region.name)
+        .collect_ordered();
     let mut has: BTreeMap<&'t str, BTreeSet<&'t str>> = BTreeMap::new();
     for region in entry.regions.iter() {
         let architecture = region.architecture();

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::checks::{Checks, Decoding, Judge};
 use crate::gardener::provider::config::{
@@ -189,7 +190,7 @@ fn machine_types<'t>(mapping: &Mapping<'_, 't>, part: Cursor<'t>, faults: &mut F
         .machine_types
         .iter()
         .map(|machine_type| *machine_type.name)
-        .collect();
+        .collect_ordered();
     let (path, mut seen) = (Path::new("machineTypeOptions"), BTreeMap::new());
     for (index, name) in part
         .field("machineTypeOptions")

@@ -8,6 +8,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::model::version;
+use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 use crate::gardener::capability::Demand;
 use crate::gardener::matching::{Machine, Matcher, Verdict, Version};
@@ -205,7 +206,7 @@ impl<'a> Offer<'a> {
                 usable.push((version::Version::parse(name), name));
             }
         }
-        usable.sort_by(|a, b| b.0.cmp(&a.0));
+        usable.order_by(|a, b| b.0.cmp(&a.0));
         usable.into_iter().map(|(_, name)| name).collect()
     }
 

@@ -6,6 +6,7 @@ use crate::analysis::impact::{Impact, Kind, United};
 use crate::analysis::landscape::pairing::Standing;
 use crate::analysis::landscape::{Body, Item};
 use crate::base::model::natural::natural_all;
+use crate::base::ordering::Order as _;
 use crate::ops::diff::{ChangedObject, State};
 
 /// Moves inherited impacts to the parent. A NamespacedCloudProfile is listed only if impacts remain
@@ -38,7 +39,7 @@ pub(super) fn unite<'m, 'p>(
         views[parent].impacts = all.done();
     }
     views.retain(|view| view.state != State::Same || !view.impacts.is_empty());
-    views.sort_by(|a, b| {
+    views.order_by(|a, b| {
         let key = |view: &ChangedObject<'_>| (view.state == State::Same, view.item.object.kind);
         let (of_a, of_b) = (&a.item.object.meta, &b.item.object.meta);
         key(a)

@@ -14,6 +14,7 @@ use crate::base::config::Settings;
 use crate::base::model::natural::natural_all;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Sources};
 use crate::base::threads;
 use crate::gardener::capability::Vocabulary;
@@ -100,7 +101,7 @@ fn of_other_names<'a>(old: &'a Landscape<'a>, new: &'a Landscape<'a>, all: &mut 
                 new: Some(after),
                 asked: true,
             });
-            all.sort_by(|a, b| {
+            all.order_by(|a, b| {
                 let key = |pair: &Pair<'a>| pair.new.or(pair.old).map(Item::key);
                 key(a).cmp(&key(b))
             });
@@ -149,11 +150,11 @@ impl<'a> Landscapes<'a> {
             .profiles
             .iter()
             .map(|uses| (uses.item.standing(), uses))
-            .collect();
+            .collect_ordered();
         let pairs: BTreeMap<Standing<'a>, &Pair<'a>> = all
             .iter()
             .filter_map(|pair| Some((pair.new.or(pair.old)?.standing(), pair)))
-            .collect();
+            .collect_ordered();
         let is_gone =
             |pair: &&Pair<'_>| matches!(pair.state, State::Removed | State::Renamed) && pair.asked;
         let before = all
@@ -163,7 +164,7 @@ impl<'a> Landscapes<'a> {
         let namesakes: BTreeSet<Key<'a>> = [self.old, self.new]
             .into_iter()
             .flat_map(|side| namesakes(side.items.iter().chain(&self.context.items)))
-            .collect();
+            .collect_ordered();
         let mut jobs = Vec::new();
         let mut through: BTreeSet<Standing<'a>> = BTreeSet::new();
         let job = |pair: Pair<'a>| -> Option<Job<'a>> {
@@ -428,7 +429,7 @@ impl<'a> Before<'a> {
                 .filter(refers)
                 .map(|dangling| dangling.item),
         );
-        all.sort_by(|a, b| {
+        all.order_by(|a, b| {
             let (of_a, of_b) = (&a.object.meta, &b.object.meta);
             natural_all([*of_a.namespace, *of_a.name], [*of_b.namespace, *of_b.name])
                 .then_with(|| a.standing().cmp(&b.standing()))

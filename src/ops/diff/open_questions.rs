@@ -12,6 +12,7 @@ use crate::base::finding::Subject;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::object::qualified;
 use crate::base::model::shoot::Shoot;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Span};
 use crate::ops::diff::State;
 use crate::ops::diff::objects::{Landscapes, Pair};
@@ -113,7 +114,7 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
         let missing = after.orphaned_shoots(item);
         if !missing.is_empty() {
             let profiles = missing.iter().filter_map(|shoot| profile_of(shoot));
-            let profiles: BTreeSet<String> = profiles.collect();
+            let profiles: BTreeSet<String> = profiles.collect_ordered();
             open.push(question(
                 Why::MissingProfiles(profiles.into_iter().collect()),
                 missing.iter().map(|shoot| shoot.name_at()).collect(),
@@ -138,7 +139,7 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
         .filter(changes)
         .filter_map(|pair| pair.new)
         .map(|item| (item.standing(), item))
-        .collect();
+        .collect_ordered();
     open.extend(unnamed_versions(all, (items, index), landscapes));
     for tie in &after.ties().all {
         let is_changed = |item: &&Item<'_>| changed.contains_key(&item.standing());
@@ -266,7 +267,7 @@ fn unresolved_shoots<'a>(
         .iter()
         .filter(|pair| pair.state == State::Added)
         .filter_map(|pair| Some(pair.new?.standing()))
-        .collect();
+        .collect_ordered();
     let mut all: BTreeMap<_, Vec<Stored<'a>>> = BTreeMap::new();
     let stored = |shoot: &&&'a Item<'a>| {
         let stored = landscapes.stored_shoots.get(&shoot.standing());

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::landscape::pairing::Standing;
 use crate::analysis::uses::Uses;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Place;
 use crate::ops::diff::State;
 use crate::ops::diff::objects::{Landscapes, Pair};
@@ -25,7 +26,7 @@ impl<'l, 'a> Removed<'l, 'a> {
             .iter()
             .filter(is_gone)
             .filter_map(|pair| Some(pair.old?.standing()))
-            .collect();
+            .collect_ordered();
         let uses = (!users.is_empty()).then(|| landscapes.snapshots[0].uses_as_written());
         Self {
             landscapes,
@@ -50,7 +51,7 @@ impl<'l, 'a> Removed<'l, 'a> {
             .iter()
             .map(|usage| (usage.user.standing(), usage.user.name_at()))
             .filter(|(standing, _)| self.users.contains(standing))
-            .collect();
+            .collect_ordered();
         Some(users.into_values().collect())
     }
 }

@@ -8,6 +8,7 @@ use crate::analysis::landscape::{Body, Item, Landscape, ReadFile};
 use crate::base::config::{Choice, Layer, Operation, Settings};
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::check::lint::lint_read;
 use crate::check::rules::{self, Role};
@@ -38,7 +39,7 @@ pub(super) fn new_ones(
     let parents: BTreeSet<&str> = changed
         .filter(|item| item.object.kind == ObjectKind::CloudProfile)
         .map(|item| *item.object.meta.name)
-        .collect();
+        .collect_ordered();
     if !new.items().any(|item| is_child_of(item, &parents)) {
         return Vec::new();
     }
@@ -47,7 +48,7 @@ pub(super) fn new_ones(
     let partners: BTreeMap<Standing<'_>, Standing<'_>> = all
         .iter()
         .filter_map(|pair| Some((pair.new?.standing(), pair.old?.standing())))
-        .collect();
+        .collect_ordered();
     let mut known: BTreeMap<(Standing<'_>, String), usize> = BTreeMap::new();
     for (child, finding) in old.shadowed(sources, &parents, settings) {
         *known
@@ -91,13 +92,13 @@ impl<'a> Revision<'_, 'a> {
             .items()
             .filter(|item| is_child_of(item, parents))
             .collect();
-        let files: BTreeSet<FileId> = children.iter().map(|item| item.file).collect();
+        let files: BTreeSet<FileId> = children.iter().map(|item| item.file).collect_ordered();
         // The rule needs only the CloudProfiles as context.
         let parents: BTreeSet<FileId> = self
             .items()
             .filter(|item| item.object.kind == ObjectKind::CloudProfile)
             .map(|item| item.file)
-            .collect();
+            .collect_ordered();
         let texts = || self.files.iter().flat_map(|files| files.iter());
         let input: Vec<&ReadFile<'_>> = texts().filter(|read| files.contains(&read.file)).collect();
         let context: Vec<&ReadFile<'_>> = texts()

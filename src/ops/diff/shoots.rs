@@ -9,6 +9,7 @@ use crate::analysis::landscape::Item;
 use crate::analysis::resolution::referred::{Matchers, Referred};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::provider;
 
 /// The profiles that the Shoots of one revision reference.
@@ -115,7 +116,7 @@ fn differing<'j>(
     let names: BTreeSet<&'j str> = fields(old)
         .chain(fields(new))
         .map(|(name, _)| name.as_str())
-        .collect();
+        .collect_ordered();
     for name in names {
         let value_in = |side: Option<&'j Json>| side.and_then(|side| side.get(name));
         path.push(name);

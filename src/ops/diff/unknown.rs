@@ -8,6 +8,7 @@ use crate::analysis::landscape::{Body, Item};
 use crate::analysis::resolution::usable::first_unread;
 use crate::analysis::uses::hidden::{self, Asked};
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::CollectOrdered as _;
 use crate::ops::diff::State;
 use crate::ops::diff::objects::{Landscapes, Pair};
 use crate::ops::diff::open_questions::{Open, Why};
@@ -27,7 +28,7 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
         .iter()
         .filter(|pair| pair.state == State::Removed)
         .filter_map(|pair| Some(pair.old?.standing()))
-        .collect();
+        .collect_ordered();
     let (items, index) = (after.objects(), after.index());
     let profile_of = |item: &Item<'a>| items.get(index.referred_by(item)?).copied();
     let mut found = Vec::new();

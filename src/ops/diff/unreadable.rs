@@ -7,6 +7,7 @@ use crate::analysis::landscape::ReadFile;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::{self, ObjectKind, Unit};
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::{Document, Value};
 use crate::check::lint;
@@ -105,7 +106,7 @@ pub(super) fn set_aside(files: &mut [ReadFile<'_>], stays: &BTreeSet<(FileId, us
         let broken: BTreeSet<usize> = unreadable(file)
             .filter(|document| is_broken(file, document))
             .map(|document| document.index)
-            .collect();
+            .collect_ordered();
         file.documents
             .retain(|document| !broken.contains(&document.index));
     }
@@ -129,7 +130,7 @@ pub(super) fn unchanged(old: &[ReadFile<'_>], new: &[ReadFile<'_>]) -> BTreeSet<
         .filter(|[old, new]| old.len() == new.len())
         .flatten()
         .flatten()
-        .collect()
+        .collect_ordered()
 }
 
 /// Maps each unchanged unreadable document to whether it may contain a Shoot or
@@ -150,8 +151,10 @@ pub(super) fn with_users(
         };
         file.lost_manifest(document).is_some() || units.is_empty() || !units.iter().all(is_profile)
     };
-    let mut all: BTreeMap<(FileId, usize), bool> =
-        stays.iter().map(|document| (*document, false)).collect();
+    let mut all: BTreeMap<(FileId, usize), bool> = stays
+        .iter()
+        .map(|document| (*document, false))
+        .collect_ordered();
     let sides = new.iter().map(|file| (file, false));
     for (file, is_context) in sides.chain(context.iter().map(|file| (file, true))) {
         for document in unreadable(file) {
@@ -170,7 +173,7 @@ pub(super) fn reasons(sources: &Sources, files: &[&ReadFile<'_>]) -> Vec<Finding
         .iter()
         .copied()
         .flat_map(|file| unreadable(file).map(|document| (file.file, document.index)));
-    let documents: BTreeSet<(FileId, usize)> = broken.collect();
+    let documents: BTreeSet<(FileId, usize)> = broken.collect_ordered();
     let concerned = |file: &&&ReadFile<'_>| {
         documents
             .range((file.file, 0)..=(file.file, usize::MAX))
@@ -186,12 +189,12 @@ pub(super) fn reasons(sources: &Sources, files: &[&ReadFile<'_>]) -> Vec<Finding
     let is_odd = |finding: &Finding| {
         finding.severity != Severity::Error && finding.rule != IGNORED_CONTENT.name
     };
-    findings.sort_by_key(|finding| (is_odd(finding), place(finding)));
+    findings.order_by_key(|finding| (is_odd(finding), place(finding)));
     findings.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
         documents.contains(&document) && seen.insert(document)
     });
-    findings.sort_by_key(place);
+    findings.order_by_key(place);
     findings
 }
 

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 
 use crate::base::finding::{Finding, Label, Severity, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::check::lint::Outcome;
 use crate::output::excerpt::{Artist, Excerpt, LONG_LINE, Title};
@@ -177,7 +178,7 @@ fn behind(findings: Vec<&Finding>) -> (Vec<&Finding>, BTreeMap<Key<'_>, Vec<&Fin
             let cause = cause.map(|cause| (cause.rule, &cause.field, cause.place));
             (key(finding), cause)
         })
-        .collect();
+        .collect_ordered();
     let mut consequences: BTreeMap<Key<'_>, Vec<&Finding>> = BTreeMap::new();
     let mut own = Vec::new();
     for finding in findings {
@@ -212,7 +213,7 @@ fn inherits(findings: &[&Finding]) -> Option<String> {
             let here = finding.related.last().map_or(finding.place, |at| at.place);
             (here.file, &*finding.subject)
         })
-        .collect();
+        .collect_ordered();
     let (_, first) = children.first()?;
     let name = [&first.namespace, &first.name].map(|part| part.as_deref().unwrap_or_default());
     let name = name.join("/");

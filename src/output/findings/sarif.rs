@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::check::lint::Outcome;
 use crate::check::rules::shoot::violations::error_type_name;
@@ -242,7 +243,7 @@ pub(super) fn write(
     let index: BTreeMap<&str, usize> = rules::all()
         .enumerate()
         .map(|(index, rule)| (rule.name, index))
-        .collect();
+        .collect_ordered();
     let mut line_hashes = HashMap::new();
     let mut quotas = result_quotas(&outcome.findings);
     let mut results = Vec::new();
@@ -273,7 +274,7 @@ pub(super) fn write(
         .findings
         .iter()
         .map(|finding| finding.rule)
-        .collect();
+        .collect_ordered();
     let rules = rules::all().map(|rule| descriptor(rule, found.contains(rule.name)));
     let driver = Driver {
         name: "cpcap",

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use crate::base::finding::{Finding, Severity};
+use crate::base::ordering::Order as _;
 use crate::check::lint::{Fixable, Outcome};
 use crate::output::findings::{Look, fixable};
 use crate::output::{Block, Cell, Document, Style, Table, Widths};
@@ -37,7 +38,7 @@ pub(super) fn counts(findings: &[Finding]) -> Vec<Count<'_>> {
             fixable: Fixable::of(findings.iter().copied()),
         })
         .collect();
-    counts.sort_by_key(|total| Reverse(total.count));
+    counts.order_by_key(|total| Reverse(total.count));
     counts
 }
 

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 
 use crate::analysis::messages::nth;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::sanitize::line;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::matching::Matcher;
@@ -242,7 +243,7 @@ impl Reasons {
             .iter()
             .enumerate()
             .map(|(at, machine)| ((*machine.machine_type.name, machine.nth), at))
-            .collect();
+            .collect_ordered();
         let versions: BTreeMap<(&str, &str, usize), usize> = matcher
             .versions()
             .iter()
@@ -253,7 +254,7 @@ impl Reasons {
                     at,
                 )
             })
-            .collect();
+            .collect_ordered();
         for row in &sheet.rows {
             let names = row.names.iter().zip(&row.nth);
             let at = names.filter_map(|(name, nth)| machines.get(&(*name, *nth)).copied());
@@ -280,7 +281,7 @@ impl Reasons {
             .iter()
             .enumerate()
             .map(|(at, region)| (*region, at))
-            .collect();
+            .collect_ordered();
         let mut sets: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
         self.outcomes = vec![Vec::new(); examples.len()];
         for version in 0..view.matcher.versions().len() {

@@ -4,6 +4,7 @@ use maud::{Markup, html};
 
 use crate::analysis::messages::count;
 use crate::base::finding::{Finding, Severity};
+use crate::base::ordering::Order as _;
 use crate::base::sanitize::prose;
 use crate::base::source::Sources;
 use crate::check::lint::Hidden;
@@ -26,7 +27,7 @@ pub(super) fn list(findings: &[&Finding], hidden: Hidden, sources: &Sources) -> 
         };
     }
     let mut shown: Vec<&Finding> = findings.to_vec();
-    shown.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
+    shown.order_by_key(|finding| std::cmp::Reverse(finding.severity));
     shown.truncate(MOST);
     let left_out = findings.len() - shown.len();
     // The API server reports some errors twice on update. Show them once.

@@ -12,6 +12,7 @@ use crate::analysis::uses::Uses;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::natural::natural;
 use crate::base::model::time::Time;
+use crate::base::ordering::Order as _;
 use crate::base::sanitize::{line, prose};
 use crate::base::source::Sources;
 use crate::check::lint::{Answer, Hidden, Outcome};
@@ -166,7 +167,7 @@ pub(crate) fn report(
         files.insert(file, profiles(vec![entry.page], start, options));
     }
     // Worst status first, then by name in natural order.
-    rows.sort_by(|(a, name, _), (b, other, _)| a.cmp(b).then_with(|| natural(name, other)));
+    rows.order_by(|(a, name, _), (b, other, _)| a.cmp(b).then_with(|| natural(name, other)));
     let others: Vec<&Finding> = others.into_iter().flatten().collect();
     let index = index(&rows, &others, outcome, unread, (sources, options.now));
     files.insert(INDEX.to_owned(), index);

@@ -7,6 +7,7 @@ use crate::analysis::uses::Uses;
 use crate::base::model::natural::natural_all;
 use crate::base::model::object::qualified;
 use crate::base::model::time::Time;
+use crate::base::ordering::Order as _;
 use crate::base::sanitize::named;
 use crate::base::source::Sources;
 use crate::ops::maintain::{Calendar, MaintainReport, ShootAnswer, Step};
@@ -80,7 +81,7 @@ pub(crate) fn maintain(
 fn shoots(all: &[ShootAnswer<'_>], explain: bool, quiet: bool) -> Markup {
     let mut sorted: Vec<(Step, &ShootAnswer<'_>)> =
         all.iter().map(|shoot| (shoot.worst(), shoot)).collect();
-    sorted.sort_by(|(a, one), (b, other)| {
+    sorted.order_by(|(a, one), (b, other)| {
         let [one, other] =
             [one, other].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
         b.cmp(a).then_with(|| natural_all(one, other))

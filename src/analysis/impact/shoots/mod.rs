@@ -15,6 +15,7 @@ use crate::analysis::landscape::Item;
 use crate::base::config::Gates;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Span};
 use crate::gardener::maintenance::{Cluster, Pool};
 use crate::gardener::shoot::{Known, Request, judge, least_nodes, stored};
@@ -62,7 +63,7 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
         .faults()
         .filter(|fault| fault.error.is_some())
         .filter_map(|fault| fault.worker)
-        .collect();
+        .collect_ordered();
     let after = judged.shoot;
     // Pools are identified by name from here on.
     let refused: BTreeSet<&str> = after
@@ -71,7 +72,7 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
         .enumerate()
         .filter(|(at, _)| refused.contains(at))
         .map(|(_, worker)| *worker.name)
-        .collect();
+        .collect_ordered();
     let moved = profile(&before) != profile(&after);
     let user = PoolUse {
         region: *after.region,

@@ -1,5 +1,6 @@
 use std::collections::BTreeSet;
 
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
 use crate::gardener::capability::architecture;
 
@@ -20,11 +21,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .architectures
             .iter()
             .map(|value| value.value)
-            .collect();
+            .collect_ordered();
         let named: BTreeSet<&str> = architecture::of_flavors(version, view.vocabulary)
             .iter()
             .map(|value| value.value)
-            .collect();
+            .collect_ordered();
         // The server refuses architectures beyond those of the flavors.
         if listed.is_empty() || version.capability_flavors.is_empty() || !listed.is_subset(&named) {
             return;

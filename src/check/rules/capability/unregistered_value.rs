@@ -4,6 +4,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::capability::worker_capability;
 use crate::check::rules::{ProfileView, Report, Reporter, edit, messages, walk};
 use crate::gardener::capability::Definition;
@@ -50,7 +51,11 @@ fn judge(
             continue;
         }
         let path = path.field(*capability.name);
-        let named: BTreeSet<&str> = capability.values.iter().map(|value| value.value).collect();
+        let named: BTreeSet<&str> = capability
+            .values
+            .iter()
+            .map(|value| value.value)
+            .collect_ordered();
         for (n, value) in capability
             .values
             .iter()

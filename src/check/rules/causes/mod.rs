@@ -11,6 +11,7 @@ use crate::analysis::landscape::{Item, ReadFile};
 use crate::base::finding::{ErrorType, Finding, Follows, Severity, Subject};
 use crate::base::model::near::near;
 use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place};
 use table::{FOLLOWS, Where};
 
@@ -29,7 +30,7 @@ pub fn trace<'f, 's: 'f>(
 ) {
     let homes: BTreeMap<*const Subject, FileId> = items
         .filter_map(|item| Some((Arc::as_ptr(item.known_subject()?), item.file)))
-        .collect();
+        .collect_ordered();
     let files: Files<'_, '_> = files.map(|file| (file.file, file)).collect();
     let mut objects: BTreeMap<*const Subject, Vec<usize>> = BTreeMap::new();
     for (at, finding) in findings.iter().enumerate() {

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use crate::analysis::landscape::Item;
 use crate::analysis::uses::in_use::{InUse, What};
 use crate::base::model::natural::natural_all;
+use crate::base::ordering::Order as _;
 use crate::base::source::Place;
 use crate::check::rules::{Report, messages};
 
@@ -31,7 +32,7 @@ pub(super) fn grouped<'g, 'a>(all: &'g [InUse<'a>]) -> Vec<Vec<&'g InUse<'a>>> {
         groups.entry(key).or_default().push(one);
     }
     for users in groups.values_mut() {
-        users.sort_by(|a, b| by_name(a.user, b.user));
+        users.order_by(|a, b| by_name(a.user, b.user));
     }
     groups.into_values().collect()
 }

@@ -2,6 +2,7 @@ use std::collections::BTreeSet;
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::{ProfileView, Report, Reporter, edit, messages};
 
 rule!(
@@ -19,13 +20,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .machine_types
         .iter()
         .map(|machine_type| *machine_type.name)
-        .collect();
+        .collect_ordered();
     let volumes: BTreeSet<&str> = view
         .written
         .volume_types
         .iter()
         .map(|volume_type| *volume_type.name)
-        .collect();
+        .collect_ordered();
     // Each name once: a type is mostly unavailable in several zones.
     let mut said = BTreeSet::new();
     let spec = Path::new("spec");

@@ -6,6 +6,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::overlap::supported_overlaps;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::walk::Owner;
 use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
 
@@ -30,7 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let refused: BTreeSet<usize> = supported_overlaps(versions, now, 0)
             .iter()
             .map(|overlap| overlap.subject)
-            .collect();
+            .collect_ordered();
         let classified = versions
             .iter()
             .any(|version| version.classification.is_some() || !version.stages().is_empty());

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 
 use super::view::Family;
 use crate::base::model::cursor::Moment;
@@ -40,7 +41,7 @@ pub(super) fn faults(family: &Family<'_>, now: Time) -> impl Iterator<Item = Fau
         .kubernetes_versions
         .iter()
         .map(|version| *version.version)
-        .collect();
+        .collect_ordered();
     let status: Option<BTreeMap<&str, Spanned<Moment>>> = family.old.as_ref().map(|old| {
         old.merged
             .profile

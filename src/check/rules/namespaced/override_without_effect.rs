@@ -2,6 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::Path;
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::walk::Owner;
 use crate::check::rules::{AdmissionView, Report, Reporter};
 use crate::gardener::merge;
@@ -37,7 +38,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         .machine_images
         .iter()
         .map(|image| (*image.name, image))
-        .collect();
+        .collect_ordered();
     for (index, image) in own.machine_images.iter().enumerate() {
         let Some(before) = of_parent.get(*image.name) else {
             continue;
@@ -64,7 +65,7 @@ fn by_name<'a, 't: 'a>(
 ) -> BTreeMap<&'t str, &'a ExpirableVersion<'t>> {
     versions
         .map(|version| (*version.version, version))
-        .collect()
+        .collect_ordered()
 }
 
 fn judge(

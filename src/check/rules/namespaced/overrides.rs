@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use crate::base::model::cloudprofile::{MachineImage, MachineImageVersion};
 use crate::base::model::cursor::{Moment, Spanned};
 use crate::base::model::lifecycle::Classification;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::Addition;
 
@@ -64,7 +65,7 @@ fn images<'v, 't>(
     images
         .iter()
         .map(|image| (*image.name, (image, versions(image))))
-        .collect()
+        .collect_ordered()
 }
 
 /// The parts that the parent lacks, by image of the NamespacedCloudProfile.

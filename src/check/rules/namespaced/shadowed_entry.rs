@@ -11,6 +11,7 @@ use crate::base::model::cloudprofile::{
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::schema;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::yaml::NodeId;
 use crate::check::rules::walk::Owner;
 use crate::check::rules::{AdmissionView, Report, Reporter, messages};
@@ -78,7 +79,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         .machine_images
         .iter()
         .map(|image| (*image.name, image))
-        .collect();
+        .collect_ordered();
     for (index, image) in own.machine_images.iter().enumerate() {
         let Some(old) = known.get(*image.name) else {
             continue;
@@ -194,7 +195,8 @@ impl Pen<'_, '_, '_> {
         name: impl Fn(&str) -> String,
         path: &Path<'_>,
     ) {
-        let known: BTreeMap<&str, Named<'_>> = parent.map(|named| (*named.name, named)).collect();
+        let known: BTreeMap<&str, Named<'_>> =
+            parent.map(|named| (*named.name, named)).collect_ordered();
         for (index, own) in own.enumerate() {
             let Some(before) = known.get(*own.name) else {
                 continue;

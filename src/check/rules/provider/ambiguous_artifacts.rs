@@ -1,5 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::provider::{COMPARISONS, entry_path};
 use crate::check::rules::{ProvidedView, Report, Reporter, messages};
@@ -33,7 +34,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .flat_map(|image| image.versions.iter())
         .flat_map(|version| version.capability_flavors.iter().map(|flavor| flavor.at))
-        .collect();
+        .collect_ordered();
     // The server refuses entries that the parent already has, and never chooses from them.
     let in_parent: BTreeSet<(&str, &str)> = view
         .faults
@@ -42,7 +43,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             What::InParent(of) => Some((of.image, of.version)),
             _ => None,
         })
-        .collect();
+        .collect_ordered();
     let layout = Layout::new(catalog.vocabulary());
     let mut left = COMPARISONS;
     let mut done: BTreeSet<(&str, &str)> = BTreeSet::new();
@@ -84,7 +85,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             };
             let several = found.len() > 1;
-            let regions: BTreeSet<&str> = found.values().flatten().copied().collect();
+            let regions: BTreeSet<&str> = found.values().flatten().copied().collect_ordered();
             let place = if catalog.is_regional() {
                 format!(
                     " in region{} {}",

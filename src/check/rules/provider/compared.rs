@@ -10,6 +10,7 @@ use crate::base::model::cloudprofile::{
 use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::base::model::shape::{Found, ShapeKind, ShapeProblem};
 use crate::base::model::version::Version as ParsedVersion;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::{ProvidedView, messages};
 use crate::gardener::capability::Vocabulary;
@@ -270,7 +271,7 @@ fn copied(view: &ProvidedView<'_>) -> BTreeSet<Span> {
     versions
         .flat_map(|version| version.capability_flavors.iter())
         .map(|flavor| flavor.at)
-        .collect()
+        .collect_ordered()
 }
 
 fn spellings<'a>(image: &'a Image<'a>) -> Spellings<'a> {
@@ -303,5 +304,5 @@ fn versions<'a>(
         .flat_map(|image| image.versions.iter().map(move |version| (image, version)));
     versions
         .map(|(image, version)| ((*image.name, *version.version()), version))
-        .collect()
+        .collect_ordered()
 }

@@ -1,5 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::entry_path;
 use crate::check::rules::walk::Owner;
 use crate::check::rules::{ProvidedView, Report, Reporter, messages};
@@ -46,7 +47,7 @@ pub(super) fn versions<'a>(view: &ProvidedView<'a>) -> BTreeSet<(&'a str, &'a st
     own(view)
         .into_iter()
         .map(|lost| (*lost.image.name, *lost.version.version))
-        .collect()
+        .collect_ordered()
 }
 
 /// The losses in the object's own `providerConfig`.
@@ -75,7 +76,7 @@ fn of_parent<'a>(view: &ProvidedView<'a>) -> Vec<Lost<'a, 'a>> {
                     .iter()
                     .map(|version| (*image.name, *version.version()))
             })
-            .collect();
+            .collect_ordered();
         lost.retain(|lost| used.contains(&(*lost.image.name, *lost.version.version)));
     }
     lost
@@ -128,7 +129,10 @@ fn of_child(view: &ProvidedView<'_>, all: &[Lost<'_, '_>]) -> Report {
 /// The losses of an image of the parent for one reason.
 fn of_image(view: &ProvidedView<'_>, image: &str, lost: &[Lost<'_, '_>]) -> Report {
     let first = &lost[0];
-    let names: BTreeSet<&str> = lost.iter().map(|lost| *lost.version.version).collect();
+    let names: BTreeSet<&str> = lost
+        .iter()
+        .map(|lost| *lost.version.version)
+        .collect_ordered();
     let part = view.provided.part.as_ref();
     let own = part.and_then(|part| {
         part.config
@@ -207,7 +211,7 @@ fn architectures(view: &ProvidedView<'_>, lost: &[Lost<'_, '_>]) -> String {
     let names: BTreeSet<&str> = versions
         .filter(|version| version.flavors.is_empty())
         .map(Version::architecture)
-        .collect();
+        .collect_ordered();
     if names.is_empty() {
         String::new()
     } else {

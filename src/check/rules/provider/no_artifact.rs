@@ -2,6 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::provider::lost_in_merge;
 use crate::check::rules::provider::offered::Offered;
@@ -39,7 +40,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .flat_map(|image| image.versions.iter())
         .map(MachineImageVersion::at)
-        .collect();
+        .collect_ordered();
     // Losses of the merge are reported where they occur.
     let mut refused = refused(view);
     refused.extend(lost_in_merge::versions(view));
@@ -124,7 +125,7 @@ fn report(
     cause: Cause,
     versions: &[&Version<'_, '_>],
 ) -> Report {
-    let classes: BTreeSet<usize> = classes.iter().copied().collect();
+    let classes: BTreeSet<usize> = classes.iter().copied().collect_ordered();
     let machines = view
         .matcher
         .machines()

@@ -2,6 +2,7 @@ use std::collections::BTreeSet;
 
 use crate::analysis::messages::bastion as say;
 use crate::analysis::messages::{self, artifacts};
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::selection::names;
 use crate::check::rules::{ProvidedView, Report, Reporter};
 use crate::gardener::matching::{bastion, without};
@@ -51,7 +52,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
     let unavailable: BTreeSet<&str> = without(view.whole, *name)
         .map(|region| *region.name)
-        .collect();
+        .collect_ordered();
     let regions = view
         .whole
         .regions

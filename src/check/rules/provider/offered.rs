@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::ProvidedView;
 
 /// The places that offer machine types.
@@ -35,8 +36,10 @@ impl<'a> Offered<'a> {
                 .collect();
             let offered = |name: &str| sets.iter().any(|set| !set.contains(name));
             let machines = view.matcher.machines();
-            let mut classes: BTreeSet<usize> =
-                machines.iter().map(|machine| machine.class).collect();
+            let mut classes: BTreeSet<usize> = machines
+                .iter()
+                .map(|machine| machine.class)
+                .collect_ordered();
             for machine in machines
                 .iter()
                 .filter(|machine| offered(*machine.machine_type.name))

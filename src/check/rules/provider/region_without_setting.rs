@@ -2,6 +2,7 @@ use std::collections::BTreeSet;
 
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::{region_setting, unknown_region};
 use crate::check::rules::{ProvidedView, Report, Reporter, messages};
 
@@ -40,7 +41,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         if holds || entries.is_empty() || entries.iter().any(|region| region.is_empty()) {
             continue;
         }
-        let mut listed: BTreeSet<&str> = entries.iter().map(|region| region.value).collect();
+        let mut listed: BTreeSet<&str> =
+            entries.iter().map(|region| region.value).collect_ordered();
         // Another rule reports a region whose name is misspelt.
         for of in region_setting::lists(view)
             .iter()
@@ -90,7 +92,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 fn check_floating_pools(view: &ProvidedView<'_>, config: Cursor<'_>, reporter: &mut Reporter<'_>) {
     let pools = config.field("constraints").field("floatingPools");
     let regions = pools.list(|pool| *pool.field("region").string());
-    let served: BTreeSet<&str> = regions.iter().copied().collect();
+    let served: BTreeSet<&str> = regions.iter().copied().collect_ordered();
     // The webhook rejects an empty list, and a pool without a region serves all regions.
     if served.is_empty() || served.contains("") {
         return;

@@ -4,6 +4,7 @@ use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::near::is_place_slip;
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::Span;
 use crate::base::yaml::is_same;
 use crate::check::rules::provider::{entry_path, region_mapping, region_setting};
@@ -29,7 +30,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         .regions
         .iter()
         .map(|region| *region.name)
-        .collect();
+        .collect_ordered();
     if known.is_empty() {
         return;
     }
@@ -62,9 +63,9 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             }
         }
     }
-    let mapped: BTreeMap<&str, Found> = found.into_iter().collect();
+    let mapped: BTreeMap<&str, Found> = found.into_iter().collect_ordered();
     misspelt_settings(view, reporter);
-    let names: BTreeSet<&str> = mapped.keys().copied().collect();
+    let names: BTreeSet<&str> = mapped.keys().copied().collect_ordered();
     let mut foreign = Vec::new();
     for (name, found) in mapped
         .into_iter()
@@ -77,7 +78,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
     // Artifacts are often listed for all regions of a cloud: that is no mistake, and worth one
     // line.
-    foreign.sort_by_key(|(_, found)| found.span);
+    foreign.order_by_key(|(_, found)| found.span);
     if let Some((name, first)) = foreign.first() {
         let entries: usize = foreign.iter().map(|(_, found)| found.count).sum();
         let names = messages::some(foreign.iter().map(|(name, _)| *name), NAMED);
@@ -136,12 +137,12 @@ pub(super) fn misspelt<'a>(
         .regions
         .iter()
         .map(|region| *region.name)
-        .collect();
+        .collect_ordered();
     let named: BTreeSet<&str> = list
         .entries
         .iter()
         .map(|(_, region)| region.value)
-        .collect();
+        .collect_ordered();
     let unknown = named.iter().copied().filter(|name| !known.contains(name));
     unknown
         .filter_map(|name| {
@@ -150,7 +151,7 @@ pub(super) fn misspelt<'a>(
                 meant(name, &known, &named).filter(|near| is_place_slip(name, near))?,
             ))
         })
-        .collect()
+        .collect_ordered()
 }
 
 /// Settings by region: each list may be for all regions of a cloud, so only what is surely a slip

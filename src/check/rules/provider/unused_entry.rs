@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::{entry_path, image_path, names as of_part};
 use crate::check::rules::{ProvidedView, Report, Reporter, messages};
 use crate::gardener::provider::config::Image;
@@ -42,7 +43,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     let mut known: BTreeMap<&str, std::collections::BTreeSet<&str>> = known
         .into_iter()
         .map(|(name, versions)| (name, versions.into_iter().collect()))
-        .collect();
+        .collect_ordered();
     known.remove("");
     for (index, image) in view
         .artifacts

@@ -2,6 +2,7 @@ use std::collections::BTreeSet;
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::{region_setting, unknown_region};
 use crate::check::rules::{ProvidedView, Report, Reporter, messages};
 use crate::gardener::provider::fault::What;
@@ -153,7 +154,7 @@ fn report(
     let Some((path, first)) = unused.first().filter(|_| !known.is_empty()) else {
         return;
     };
-    let names: BTreeSet<&str> = unused.iter().map(|(_, name)| name.value).collect();
+    let names: BTreeSet<&str> = unused.iter().map(|(_, name)| name.value).collect_ordered();
     let (plural, verb) = if names.len() == 1 {
         ("", "is")
     } else {

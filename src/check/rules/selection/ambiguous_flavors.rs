@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 
+use crate::base::ordering::Order as _;
 use crate::check::rules::{ProfileView, Report, Reporter};
 use crate::gardener::capability::Row;
 use crate::gardener::matching::{Machine, Version};
@@ -42,7 +43,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for ((_, machines), mut found) in found {
-        found.sort_by_key(|(version, _)| version.version.at());
+        found.order_by_key(|(version, _)| version.version.at());
         let (Some((version, group)), machines) = (found.first(), kinds.machines_of(&machines))
         else {
             continue;

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::ordering::Order as _;
 use crate::check::rules::{Report, messages};
 use crate::gardener::capability::{Bit, Row};
 use crate::gardener::matching::{Machine, Version};
@@ -66,7 +67,7 @@ impl<'a> Duels<'a> {
         self.found
             .into_iter()
             .filter_map(|((_, machines), mut duels)| {
-                duels.sort_by_key(|duel| duel.version.version.at());
+                duels.order_by_key(|duel| duel.version.version.at());
                 let versions = duels.iter().map(|duel| duel.version).collect();
                 Some(Group {
                     duel: *duels.first()?,

@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 
+use crate::base::ordering::Order as _;
 use crate::check::rules::{ProfileView, Report, Reporter};
 use crate::gardener::capability::Row;
 use crate::gardener::matching::Version;
@@ -49,7 +50,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for mut found in found.into_values() {
-        found.sort_by_key(|(version, _)| version.version.at());
+        found.order_by_key(|(version, _)| version.version.at());
         let versions: Vec<_> = found.iter().map(|(version, _)| *version).collect();
         if let Some((version, group)) = found.first() {
             reporter.report(report(view, version, group, &versions));

@@ -4,6 +4,7 @@
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::PathStep;
+use crate::base::ordering::Order as _;
 use crate::check::rules::ProfileView;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Row, Selected};
 use crate::gardener::matching::{Machine, Matcher, Version};
@@ -134,7 +135,7 @@ impl<'a> Kinds<'a> {
             .filter(of_class)
             .flat_map(|kind| kind.all.iter().copied())
             .collect();
-        machines.sort_by_key(|machine| machine.machine_type.at);
+        machines.order_by_key(|machine| machine.machine_type.at);
         machines
     }
 

@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::Severity;
+use crate::base::ordering::Order as _;
 use crate::check::rules::{ProfileView, Report, Reporter, messages};
 use crate::gardener::matching::Machine;
 
@@ -41,7 +42,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for (cause, mut found) in found {
-        found.sort_by_key(|unreached| (unreached.version.version.at(), unreached.flavor));
+        found.order_by_key(|unreached| (unreached.version.version.at(), unreached.flavor));
         if let Some(first) = found.first().copied() {
             reporter.report(match cause {
                 Cause::Beaten(..) => beaten(&kinds, first, &found),

@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::Severity;
+use crate::base::ordering::Order as _;
 use crate::check::rules::{ProfileView, Report, Reporter, messages};
 use crate::gardener::matching::Version;
 
@@ -69,7 +70,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for ((unusable, _), (nearest, mut versions)) in found {
-        versions.sort_by_key(|version| version.version.at());
+        versions.order_by_key(|version| version.version.at());
         reporter.report(report(&kinds, &nearest, &versions, unusable));
     }
 }

@@ -7,6 +7,7 @@ use crate::analysis::messages::Names;
 use crate::analysis::messages::maintenance::{self, InPool};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::Path;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::shoot::view::Planned;
 use crate::check::rules::{Report, ShootView, messages};
@@ -35,7 +36,10 @@ pub(super) fn moving<'v, 'a>(view: &'v ShootView<'a>) -> Vec<Moving<'v, 'a>> {
         return Vec::new();
     };
     let (cluster, plan) = (&planned.cluster, &planned.plan);
-    let refused: BTreeSet<usize> = view.faults().filter_map(|fault| fault.worker).collect();
+    let refused: BTreeSet<usize> = view
+        .faults()
+        .filter_map(|fault| fault.worker)
+        .collect_ordered();
     let mut all = Vec::new();
     if !view
         .faults()

@@ -4,6 +4,7 @@ use std::fmt;
 
 use crate::analysis::landscape::Item;
 use crate::base::model::cursor::Cursor;
+use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 use crate::check::rules::ObjectView;
 use crate::gardener::apply::{defaults_size, managed_fields_size};
@@ -116,7 +117,7 @@ impl Measured {
             whole("volume types", "spec.volumeTypes", "volumeTypes"),
         ];
         parts.retain(|part| part.size > 0);
-        parts.sort_by_key(|part| std::cmp::Reverse(part.size));
+        parts.order_by_key(|part| std::cmp::Reverse(part.size));
         Self {
             size: item.size(),
             at: object.at(),

@@ -2,6 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::base::finding::Edit;
 use crate::base::model::near::{near, only};
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
@@ -26,7 +27,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         .ids()
         .filter_map(|id| view.document.tree.anchor(id))
         .map(|anchor| (anchor.name.as_str(), anchor.span))
-        .collect();
+        .collect_ordered();
     for problem in problems(view, &RULE) {
         let ProblemKind::UnknownAnchor(name) = &problem.kind else {
             continue;

@@ -9,6 +9,7 @@ use std::io;
 use crate::analysis::impact::Kind;
 use crate::analysis::landscape::read;
 use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Sources;
 use crate::cli::landscapes::{LandscapeManifests, for_each_landscape, require_one_landscape};
 use crate::cli::reader::Reader;
@@ -104,7 +105,7 @@ fn report(
             }
             _ => impact.kind(),
         })
-        .collect();
+        .collect_ordered();
     let verdict = diff.verdict();
     let (end, exit) = if !is_complete || !diff.unreadable.is_empty() {
         (End::Failed, Exit::Failure)

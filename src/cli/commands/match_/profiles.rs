@@ -7,6 +7,7 @@ use crate::analysis::resolution::parents::Parents;
 use crate::analysis::resolution::usable::{NoParent, Usable};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::Order as _;
 use crate::base::source::Sources;
 use crate::cli::commands::match_::COMPATIBILITY_FIELDS;
 use crate::cli::commands::match_::args::MatchArgs;
@@ -85,7 +86,7 @@ impl ProfileSource {
             }
         }
         // Restore the input order.
-        found.sort_by_key(|profile| (profile.item.file, profile.item.document.index));
+        found.order_by_key(|profile| (profile.item.file, profile.item.document.index));
         if found.is_empty() && orphans.is_empty() {
             return Err(CliError::input(self.describe_no_profile(landscape)));
         }

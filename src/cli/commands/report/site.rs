@@ -6,6 +6,7 @@ use std::io;
 use std::path::Path;
 use std::time::Duration;
 
+use crate::base::ordering::CollectOrdered as _;
 use crate::cli::disk::{self, is_half, reason};
 use crate::cli::{CliError, CliResult};
 
@@ -42,7 +43,7 @@ pub(super) fn write(dir: &Path, name: &str, files: &BTreeMap<String, String>) ->
         )));
     }
     // Update the manifest first, so that an interrupted run leaves no unlisted files.
-    let all: BTreeSet<&String> = generated_files.iter().chain(files.keys()).collect();
+    let all: BTreeSet<&String> = generated_files.iter().chain(files.keys()).collect_ordered();
     write_file(dir, MANIFEST_FILE, &format_manifest(&all))
         .map_err(|error| CliError::write(name, error))?;
     for (file, text) in files {

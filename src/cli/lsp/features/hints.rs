@@ -9,6 +9,7 @@ use crate::analysis::resolution::usable::Usable;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
+use crate::base::ordering::Order as _;
 use crate::base::sanitize::line as clean;
 use crate::base::source::Span;
 use crate::gardener::capability::Selected;
@@ -37,7 +38,7 @@ pub fn hints(view: &View<'_>, range: Range, options: Options) -> Vec<InlayHint> 
         }
     }
     found.retain(|hint| span.start <= hint.at && hint.at <= span.end);
-    found.sort_by_key(|hint| hint.at);
+    found.order_by_key(|hint| hint.at);
     let hint = |hint: Remark| InlayHint {
         position: view.positions.position(hint.at),
         label: InlayHintLabel::String(clean(&hint.label).into_owned()),

@@ -8,6 +8,7 @@ use super::View;
 use super::mentions::{Thing, mentions};
 use crate::analysis::landscape::Body;
 use crate::analysis::messages::count;
+use crate::base::ordering::CollectOrdered as _;
 
 /// One lens for each entry that at least one Shoot uses.
 #[must_use]
@@ -37,7 +38,7 @@ pub fn lenses(view: &View<'_>) -> Vec<CodeLens> {
                 shoots.dedup();
                 (Thing::of(entry.key), shoots.len())
             })
-            .collect();
+            .collect_ordered();
         for mention in mentions(item).into_iter().filter(|mention| mention.defines) {
             let Some(shoots) = counts.get(&mention.thing).filter(|shoots| **shoots > 0) else {
                 continue;

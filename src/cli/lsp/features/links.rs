@@ -8,6 +8,7 @@ use super::View;
 use super::mentions::{Mention, Thing, mentions};
 use super::names::Names;
 use crate::analysis::landscape::Item;
+use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 use crate::check::rules;
 use crate::check::suppress::Silences;
@@ -48,7 +49,7 @@ pub fn links(view: &View<'_>, names: &dyn Names) -> Vec<DocumentLink> {
         link.tooltip = Some(format!("Documentation for {}", rule.name));
         found.push((selector.span, link));
     }
-    found.sort_by_key(|(span, _)| *span);
+    found.order_by_key(|(span, _)| *span);
     found.into_iter().map(|(_, link)| link).collect()
 }
 

@@ -4,6 +4,7 @@ use crate::analysis::landscape::Item;
 use crate::analysis::uses::{Key, Uses, What};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::schema::{Shape, root};
+use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 use crate::base::yaml::{Kind, NodeId, Tree, Value};
 use crate::output::schemas;
@@ -130,7 +131,7 @@ pub(super) fn mentions<'t>(item: &'t Item<'_>) -> Vec<Mention<'t>> {
     };
     let shape = root(item.object.kind.as_str()).map(Shape::Object);
     walk.value(item.object.node, shape);
-    walk.found.sort_by_key(|mention| mention.span);
+    walk.found.order_by_key(|mention| mention.span);
     walk.found
 }
 

@@ -6,6 +6,7 @@ use lsp_types::{
 
 use super::{Positions, View};
 use crate::analysis::landscape::ReadFile;
+use crate::base::ordering::Order as _;
 use crate::base::sanitize::named;
 use crate::base::source::Span;
 use crate::base::yaml::{Kind, NodeId, Tree, Value};
@@ -149,7 +150,7 @@ pub fn folds(view: &View<'_>) -> Vec<FoldingRange> {
             }
         }
     }
-    found.sort_by_key(|fold| (fold.start_line, fold.end_line));
+    found.order_by_key(|fold| (fold.start_line, fold.end_line));
     found.dedup();
     found
 }
@@ -179,7 +180,7 @@ pub fn selections(view: &View<'_>, at: &[Position]) -> Vec<SelectionRange> {
                 let mut around: Vec<Span> = around
                     .filter(|span| span.start <= byte && byte <= span.end)
                     .collect();
-                around.sort_by_key(|span| std::cmp::Reverse(span.len()));
+                around.order_by_key(|span| std::cmp::Reverse(span.len()));
                 spans.extend(around);
                 spans.dedup();
             }

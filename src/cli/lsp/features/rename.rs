@@ -12,6 +12,7 @@ use crate::analysis::Manifests;
 use crate::analysis::landscape::{Input, Item, ReadFile, read};
 use crate::analysis::messages;
 use crate::base::finding::{Edit, Finding, Severity};
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::check::fix::Patch;
 use crate::check::lint::judged_as_update;
@@ -227,7 +228,7 @@ fn new_errors(
         (file, document, finding.rule, finding.field.clone())
     };
     let (new, old): (Vec<_>, Vec<_>) = pairs.iter().copied().unzip();
-    let known: BTreeSet<_> = lint(view.sources, &old).iter().map(key).collect();
+    let known: BTreeSet<_> = lint(view.sources, &old).iter().map(key).collect_ordered();
     let found = lint(after, &new);
     let mut new_errors = found.iter().filter(|finding| {
         let document = (old_of(finding.place.file), finding.subject.document);

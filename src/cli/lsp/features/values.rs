@@ -9,6 +9,7 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::schema::Shape;
 use crate::base::model::shoot::Worker;
+use crate::base::ordering::Order as _;
 use crate::base::yaml::Value;
 use crate::gardener::matching::Matcher;
 
@@ -148,7 +149,7 @@ fn by_stage(view: &View<'_>, versions: Vec<&ExpirableVersion<'_>>) -> Vec<Named>
     let now = view.settings.now;
     let mut all: Vec<&ExpirableVersion<'_>> = versions;
     all.retain(|version| version.classification_at(now) != Classification::Expired);
-    all.sort_by_key(|version| version.classification_at(now) != Classification::Supported);
+    all.order_by_key(|version| version.classification_at(now) != Classification::Supported);
     let named = |version: &&ExpirableVersion<'_>| {
         let detail = version.classification_at(now).as_str().to_owned();
         ((*version.version).to_owned(), Some(detail))

@@ -14,6 +14,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{Kubelet, ProviderConfig, Shoot, Worker};
 use crate::base::model::version::Version;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::shoot::fault::{Faults, Reason, Unjudged};
 use crate::gardener::shoot::offer::Offer;
 use crate::gardener::shoot::request::Stored;
@@ -238,7 +239,7 @@ fn region<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'
             .access_restrictions
             .iter()
             .map(|name| name.value)
-            .collect::<BTreeSet<_>>()
+            .collect_ordered::<BTreeSet<_>>()
     };
     if context
         .old

@@ -2,6 +2,7 @@
 
 use super::{CheckFinding, CheckReport, FindingCategory};
 use crate::base::finding::{Finding, Severity};
+use crate::base::ordering::Order as _;
 use crate::base::source::{Place, Sources, Span};
 use crate::check::lint::Outcome;
 
@@ -16,7 +17,7 @@ impl CheckReport {
                 .collect(),
             ..Outcome::default()
         };
-        outcome.findings.sort_by_key(|finding| finding.place);
+        outcome.findings.order_by_key(|finding| finding.place);
         outcome.files = outcome
             .findings
             .iter()

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use super::matrix::ChangeMatrix;
 use super::{ReportEntry, ReportSection, Status, View, impacts, messages, summary};
 use crate::analysis::impact::{Impact, Kind, List};
+use crate::base::ordering::Order as _;
 use crate::base::source::{Place, Sources};
 use crate::check::rules::{self, Check};
 use crate::ops::diff::{ChangedObject, State};
@@ -73,7 +74,7 @@ impl ChangeReport {
             }
             matrices.extend(ChangeMatrix::new(title, &object.impacts));
         }
-        ranked.sort_by_key(|(rank, _)| *rank);
+        ranked.order_by_key(|(rank, _)| *rank);
         entries.extend(ranked.into_iter().map(|(_, entry)| entry));
         let (status, headline) = summary::verdict(view, shoots_at_risk.len());
         Self {

@@ -1,6 +1,7 @@
 //! Shows the provider image (artifact) that workers get in each requested region.
 
 use crate::analysis::messages::{alike, artifacts};
+use crate::base::ordering::Order as _;
 use crate::gardener::matching::Verdict;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Artifact, Catalog, InRegions, NoArtifact};
@@ -143,7 +144,7 @@ pub(crate) fn by_machine_type(profile: &ProfileView<'_, '_, '_>, look: Look) -> 
         }
     }
     all.retain(|(said, _)| !said.is_empty());
-    all.sort_by_key(|(_, machine)| *machine);
+    all.order_by_key(|(_, machine)| *machine);
     let is_empty = all.is_empty();
     for (said, machines) in alike(all) {
         let names = machines.iter().map(|at| machine_name(profile.matcher, *at));

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::messages::and;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::capability::Selected;
 use crate::gardener::matching::{Comparison, Side, ValuesOrigin};
 use crate::output::views::match_::pen::{Mark, Pen};
@@ -234,7 +235,7 @@ fn legend(comparison: &Comparison<'_>, legacy: bool, out: &mut Document) {
         .iter()
         .chain(flavors)
         .map(|side| side.origin)
-        .collect();
+        .collect_ordered();
     if origins.contains(&ValuesOrigin::Defaulted) {
         let text = if legacy {
             "* not set; defaults to amd64"

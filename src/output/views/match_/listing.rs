@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::messages::count;
+use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::matching::{ImageAnswer, MachineGroup, Verdict};
 use crate::output::views::match_::pen::{Mark, Pen, item, machine_name};
 use crate::output::views::match_::versions::{self, Listed, chosen};
@@ -165,7 +166,7 @@ fn entry(
         .iter()
         .filter(ambiguous)
         .flat_map(|group| group.versions.iter().copied())
-        .collect();
+        .collect_ordered();
     let (mark, status) = pairs::status(profile, group, image);
     let (servable, without_artifact): (Vec<usize>, Vec<usize>) = image
         .fitting

@@ -20,6 +20,7 @@ use std::collections::BTreeSet;
 
 use crate::analysis::resolution::usable::ProfileName;
 use crate::base::model::path::FieldPath;
+use crate::base::ordering::Order as _;
 use crate::base::sanitize::line as clean;
 use crate::gardener::matching::{Answers, Asked, Bastion, MachineGroup, Matcher, Origins};
 use crate::output::Document;
@@ -220,7 +221,7 @@ fn quiet_versions(
     let mut machines: Vec<_> = groups
         .flat_map(|group| group.machines.iter().map(move |machine| (group, machine)))
         .collect();
-    machines.sort_by_key(|(_, machine)| **machine);
+    machines.order_by_key(|(_, machine)| **machine);
     for (group, machine) in machines {
         let name = *matcher.machines()[*machine].machine_type.name;
         let name = if columns.machine_type {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::model::time::Time;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::sanitize::line as clean;
 use crate::gardener::matching::{Default, DefaultFault, Matcher};
 use crate::output::views::match_::ProfileView;
@@ -52,7 +53,7 @@ pub(super) fn write(
             states.push(state);
         }
     }
-    states.sort_by_key(|state| rank(*state));
+    states.order_by_key(|state| rank(*state));
     for state in states {
         let alike: Vec<usize> = listed
             .versions
@@ -134,7 +135,7 @@ fn folded(
                 .first()
                 .map(|next| next.0)
         })
-        .collect();
+        .collect_ordered();
     match (dates.first(), dates.last()) {
         (Some(first), Some(last)) if first == last => {
             description += &format!("; next change {}", date(*first));

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 
 use crate::analysis::messages::{count, nth, place};
 use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::ordering::CollectOrdered as _;
 use crate::base::sanitize::named as clean;
 use crate::ops::table::{Column, Found, Kind, Mark, Row, Sheet};
 use crate::output::Entry;
@@ -299,8 +300,11 @@ impl Words {
                 count(sheet.columns.len(), "image")
             ),
             Kind::MachineTypes | Kind::VolumeTypes | Kind::Regions => {
-                let regions: BTreeSet<&str> =
-                    sheet.columns.iter().map(|column| column.group).collect();
+                let regions: BTreeSet<&str> = sheet
+                    .columns
+                    .iter()
+                    .map(|column| column.group)
+                    .collect_ordered();
                 let zones = names(&sheet.columns);
                 return format!(
                     "{types} {} {} in {}",

@@ -2,6 +2,7 @@
 
 use crate::analysis::messages::{count, first};
 use crate::analysis::uses::{Entry, Presence, ProfileUses, What};
+use crate::base::ordering::Order as _;
 use crate::output::views::uses::{Filter, View, words};
 use crate::output::{Block, Color, Document, Paragraph, Span, Style};
 
@@ -39,7 +40,7 @@ fn used(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
         .filter(|entry| !entry.users.is_empty())
         .map(|entry| (entry, name(entry)))
         .collect();
-    used.sort_by_key(|(entry, _)| entry.key.what);
+    used.order_by_key(|(entry, _)| entry.key.what);
     let column = used
         .iter()
         .map(|(_, name)| name.width())
