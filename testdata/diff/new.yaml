@@ -31,6 +31,8 @@ spec:
   machineTypes:
   - {name: m5.large, cpu: "2", gpu: "0", memory: 8Gi, capabilities: {architecture: [amd64]}}
   - {name: m4.large, cpu: "2", gpu: "0", memory: 8Gi, capabilities: {architecture: [amd64], boot: [bios]}}
+  volumeTypes:
+  - {name: gp3, class: standard}
   regions:
   - name: eu
     zones: [{name: eu-a}]

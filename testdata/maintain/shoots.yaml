@@ -13,6 +13,9 @@ spec:
     autoUpdate:
       kubernetesVersion: false
       machineImageVersion: false
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: example
     workers:
@@ -57,6 +60,9 @@ spec:
   region: europe
   kubernetes:
     version: 1.34.1
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: example
     workers:

@@ -7,6 +7,8 @@ spec:
   accessRestrictions: [{name: x}]
   controlPlane: {zones: [a]}
   kubernetes: {version: "1.33"}
+  credentialsBindingName: cloud
+  networking: {type: calico}
   provider:
     type: t
     workers:

@@ -208,9 +208,9 @@ pub(super) fn judge<'a>(
         planned,
     };
     found.append(&mut worded(&view));
-    if settings.choice.selects("shoot/upgrade-blocker", item.file) {
-        add_violations(&view, undecodable, deployment, found);
-    }
+
+    add_violations(&view, undecodable, deployment, found);
+
     for rule in OF_SHOOTS.iter() {
         if let Check::Shoot(check) = rule.check {
             check(&view, &mut rule.reporter_of(item, found));

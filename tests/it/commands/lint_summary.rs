@@ -9,7 +9,9 @@ fn shoot(name: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, \
          namespace: garden-x}}\nspec:\n  cloudProfile: {{name: example}}\n  region: europe\n  \
-         kubernetes: {{version: 1.34.2}}\n  provider:\n    type: example\n    workers:\n    - \
+         kubernetes: {{version: 1.34.2}}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: example\n    workers:\n    - \
          {{name: {name}-a, minimum: 1, maximum: 2, machine: {{type: gone}}}}\n    - {{name: \
          {name}-b, minimum: 1, maximum: 2, machine: {{type: lost}}}}\n"
     )

@@ -50,6 +50,9 @@ spec:
   cloudProfile: {name: example}
   region: europe
   kubernetes: {version: 1.34.2}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: PROVIDER
     workers:

@@ -62,7 +62,9 @@ fn shoot(name: &str, profile: &str, kubernetes: &str, image: &str, automatic: bo
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, namespace: \
          garden-a}}\nspec:\n  cloudProfile: {profile}\n  region: local\n  kubernetes: {{version: \
          \"{kubernetes}\"}}\n  maintenance: {{autoUpdate: {{kubernetesVersion: {automatic}, \
-         machineImageVersion: {automatic}}}}}\n  provider:\n    type: local\n    workers:\n    - \
+         machineImageVersion: {automatic}}}}}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: local\n    workers:\n    - \
          {{name: pool, machine: {{type: m, image: {{name: linux, version: {image}}}}}, minimum: 1, \
          maximum: 1}}\n"
     )

@@ -39,6 +39,8 @@ spec:
   machineTypes:
   - {name: m5.large, cpu: "2", gpu: "0", memory: 8Gi, capabilities: {architecture: [amd64]}}
   - {name: m4.large, cpu: "2", gpu: "0", memory: 8Gi, capabilities: {architecture: [amd64], boot: [bios]}}
+  volumeTypes:
+  - {name: gp3, class: standard}
   regions:
   - name: eu
     zones: [{name: eu-a}]
@@ -67,14 +69,28 @@ spec:
   cloudProfile: {kind: CloudProfile, name: aws}
   region: eu
   kubernetes: {version: 1.32.5}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
+    nodes: 10.250.0.0/16
   provider:
     type: aws
+    infrastructureConfig:
+      apiVersion: aws.provider.extensions.gardener.cloud/v1alpha1
+      kind: InfrastructureConfig
+      networks:
+        vpc: {cidr: 10.250.0.0/16}
+        zones: [{name: eu-a, workers: 10.250.0.0/19}]
     workers:
     - name: blue
+      zones: [eu-a]
+      volume: {type: gp3, size: 50Gi}
       minimum: 2
       maximum: 6
       machine: {type: m5.large, architecture: amd64, image: {name: gardenlinux, version: 1592.9.0}}
     - name: green
+      zones: [eu-a]
+      volume: {type: gp3, size: 50Gi}
       minimum: 2
       maximum: 6
       machine: {type: m5.large, architecture: amd64, image: {name: gardenlinux, version: 1877.2.0}}

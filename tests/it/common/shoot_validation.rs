@@ -25,7 +25,6 @@ fn lint(case: &Value) -> Result<Vec<Value>, String> {
         "lint object.yaml --with=profile.yaml --format=json --now={}",
         text(case, "now")
     );
-    command += " --select=shoot,metadata,provider,schema,yaml,shoot/upgrade-blocker";
     let is_core = case["area"] != "provider-shoot";
     if is_core {
         command += " --provider-rules=off";

@@ -15,7 +15,9 @@ fn markers_of_templates_are_counted_and_hide_nothing_else() {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: web, namespace: \
              garden-a}}\nspec:\n  cloudProfile: {{kind: CloudProfile, name: example}}\n  region: \
-             {region}\n  kubernetes:\n    version: {version}\n  provider:\n    type: example\n    \
+             {region}\n  kubernetes:\n    version: {version}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: example\n    \
              workers:\n    - name: {pool}\n      minimum: 5\n      maximum: 2\n      machine:\n        \
              type: nope\n        image: {{name: gl, version: 1.0.0}}\n"
         )

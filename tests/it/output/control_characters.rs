@@ -158,6 +158,10 @@ spec:
   cloudProfile: {name: <parent>}
   region: <eu>
   kubernetes: {version: 1.30.3}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
+    nodes: 10.250.0.0/16
   provider:
     type: aws
     workers:
@@ -175,6 +179,10 @@ spec:
   cloudProfile: {kind: NamespacedCloudProfile, name: <child>}
   region: <us>
   kubernetes: {version: <1.29.0->}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
+    nodes: 10.250.0.0/16
   provider:
     type: aws
     workers: [{name: <pool>, minimum: 1, maximum: 2, machine: {type: <extra>, image: {name: <linux>}}}]

@@ -98,6 +98,10 @@ spec:
   cloudProfile: {kind: CloudProfile, name: example}
   region: eu
   kubernetes: {version: 1.32.5}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
+    nodes: 10.250.0.0/16
   provider:
     type: aws
     workers:

@@ -126,7 +126,9 @@ impl Shoot {
             "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {}, namespace: \
              garden-a}}\nspec:\n  cloudProfile: {}\n  region: local\n  kubernetes: {{version: \
              \"{}\"}}\n  maintenance: {{autoUpdate: {{kubernetesVersion: {kubernetes}, \
-             machineImageVersion: {image}}}}}\n  provider:\n    type: local\n    workers:\n{}{}",
+             machineImageVersion: {image}}}}}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: local\n    workers:\n{}{}",
             self.name,
             self.profile,
             self.kubernetes,

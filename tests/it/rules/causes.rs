@@ -6,7 +6,9 @@ use serde_json::Value;
 const VALID: &str = include_str!("../../../testdata/examples/valid.yaml");
 const SHOOT: &str = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: \
     {name: a, namespace: garden-x}\nspec:\n  cloudProfile: {name: legacy}\n  region: europe\n  \
-    kubernetes: {version: 1.33.1}\n  provider:\n    type: example\n    workers:\n    - \
+    kubernetes: {version: 1.33.1}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: example\n    workers:\n    - \
     {name: one, minimum: 1, maximum: 2, machine: {type: small}}\n";
 const LEGACY: &str = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: \
     {name: legacy}\nspec:\n  type: example\n  kubernetes: {versions: [{version: 1.34.1}, \

@@ -40,6 +40,9 @@ spec:
   cloudProfile: {{kind: CloudProfile, name: example}}
   region: europe
   kubernetes: {{version: 1.33.1}}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: example
     workers: [{{name: a, minimum: 1, maximum: 3, updateStrategy: {strategy}, machine: {{type: small, image: {{name: linux, version: 1.0.0}}}}}}]

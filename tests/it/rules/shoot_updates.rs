@@ -45,6 +45,9 @@ spec:
   cloudProfile: {{{profile}}}
   region: europe
   kubernetes: {{version: 1.33.1}}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider: {{type: example, workers: [{pools}]}}
 {more}"
     )

@@ -49,6 +49,9 @@ spec:
   cloudProfile: {{kind: CloudProfile, name: example}}
   region: europe
   kubernetes: {{version: \"{kubernetes}\"}}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: example
     workers:

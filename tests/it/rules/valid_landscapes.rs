@@ -75,6 +75,9 @@ spec:
   region: north
   kubernetes:
     version: 1.33.5
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: TYPE
     workers:

@@ -19,7 +19,9 @@ fn shoot(n: usize) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata:\n  name: shoot-{n}\n  \
          namespace: garden-project\nspec:\n  cloudProfile: {{kind: {kind}, name: {name}}}\n  \
-         region: local\n  kubernetes:\n    version: 1.36.0\n  provider:\n    type: local\n    \
+         region: local\n  kubernetes:\n    version: 1.36.0\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: local\n    \
          workers:\n    - name: pool\n      minimum: 1\n      maximum: 3\n      machine:\n        \
          type: general-medium\n        image: {{name: local, version: 1.0.0}}\n"
     )

@@ -123,7 +123,7 @@ fn floating_pool<'t>(
     constraints: Cursor<'t>,
     faults: &mut Faults<'t>,
 ) {
-    let Some(name) = changed(config, old, "floatingPoolName").map(Cursor::string) else {
+    let Some(name) = changed(config, old, "floatingPoolName").and_then(decoded_string) else {
         return;
     };
     let Some(what) = unoffered_pool(request, name, constraints) else {
@@ -145,7 +145,7 @@ fn load_balancer_provider<'t>(
     constraints: Cursor<'t>,
     faults: &mut Faults<'t>,
 ) {
-    let Some(name) = changed(config, old, "loadBalancerProvider").map(Cursor::string) else {
+    let Some(name) = changed(config, old, "loadBalancerProvider").and_then(decoded_string) else {
         return;
     };
     let providers = constraints
@@ -303,4 +303,9 @@ fn server_group<'t>(
             What::SeveralZones(zones(worker)),
         );
     }
+}
+
+/// The value of a string field, or `None` if it is a list or map and fails decoding.
+fn decoded_string(field: Cursor<'_>) -> Option<Spanned<&str>> {
+    (field.optional_string().is_some() || !field.is_set()).then(|| field.string())
 }

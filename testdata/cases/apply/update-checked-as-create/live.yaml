@@ -20,6 +20,8 @@ items:
       autoUpdate:
         kubernetesVersion: false
         machineImageVersion: false
+    networking:
+      type: calico
     provider:
       type: example
       workers:

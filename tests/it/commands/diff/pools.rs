@@ -18,18 +18,19 @@ fn profile() -> String {
             "{name: us, ami: ami-1u}, {name: eu, ami: ami-1}",
         )
         .replace(
-            "  regions:\n",
-            "  volumeTypes:\n  - {name: gp2, class: standard, minSize: 20Gi}\n  - \
-             {name: io1, class: premium}\n  regions:\n",
+            "  - {name: gp3, class: standard}\n",
+            "  - {name: gp2, class: standard, minSize: 20Gi}\n  - \
+             {name: io1, class: premium}\n",
         )
 }
 
 /// Its pools, each with a volume and a zone.
 fn shoot() -> String {
     SHOOT
+        .replace("gp3", "gp2")
         .replace(
-            "      minimum: 2\n",
-            "      minimum: 2\n      zones: [eu-a]\n      volume: {type: gp2, size: 50Gi}\n",
+            "10.250.0.0/19}",
+            "10.250.0.0/19}, {name: eu-b, workers: 10.250.32.0/19}",
         )
         .replace(
             "    - name: green",

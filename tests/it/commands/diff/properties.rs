@@ -543,7 +543,8 @@ fn shoot(pools: &BTreeMap<String, Pool>) -> String {
     let mut text = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: \
         {name: web, namespace: garden-x}\nspec:\n  cloudProfile: \
         {kind: CloudProfile, name: aws}\n  region: eu\n  kubernetes: {version: 1.33.1}\n  \
-        provider:\n    type: aws\n    workers:\n"
+        credentialsBindingName: cloud\n  networking:\n    type: calico\n    nodes: 10.250.0.0/16\n  \
+         provider:\n    type: aws\n    workers:\n"
         .to_owned();
     for (name, (machine, version, architecture)) in pools {
         text += &format!(

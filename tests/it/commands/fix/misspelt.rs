@@ -51,6 +51,9 @@ spec:
   accessRestrictions: [{name: eu-access-only}]
   kubernetes:
     version: 1.34.2
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: example
     workers:

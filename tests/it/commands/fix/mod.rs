@@ -496,7 +496,9 @@ fn a_failing_fix_in_one_text_does_not_stop_fixes_in_others() {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: s, \
              namespace: garden-x}}\nspec:\n  cloudProfile: {{name: {profile}}}\n  region: here\n  \
-             kubernetes: {{version: 1.33.1}}\n  provider:\n    type: x\n    workers:\n    - \
+             kubernetes: {{version: 1.33.1}}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: x\n    workers:\n    - \
              {{name: a, minimum: 1, maximum: 1, machine: {{type: small, image: {{name: linux, \
              version: 1.0.0}}}}}}\n"
         )

@@ -16,7 +16,9 @@ fn shoot(profile: &str, pools: &[(&str, &str)]) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: s, namespace: \
          garden-a}}\nspec:\n  cloudProfile: {profile}\n  region: eu\n  kubernetes: {{version: \
-         1.31.4}}\n  provider:\n    type: ironcore-metal\n    workers:\n{pools}"
+         1.31.4}}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: ironcore-metal\n    workers:\n{pools}"
     )
 }
 

@@ -310,7 +310,9 @@ fn shoot(version: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: s, namespace: \
          garden-a}}\nspec:\n  cloudProfile: {{name: gcp}}\n  region: eu\n  kubernetes: {{version: \
-         1.31.4}}\n  provider:\n    type: gcp\n    workers:\n    - {{name: pool, minimum: 1, \
+         1.31.4}}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n    nodes: 10.250.0.0/16\n  \
+         provider:\n    type: gcp\n    workers:\n    - {{name: pool, minimum: 1, \
          maximum: 2, machine: {{type: small, image: {{name: linux, version: {version}}}}}}}\n"
     )
 }

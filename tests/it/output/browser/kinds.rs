@@ -200,7 +200,9 @@ fn hostile() -> Dir {
     let shoot = format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, \
          namespace: {name}}}\nspec:\n  cloudProfile: {{name: {name}}}\n  region: {name}\n  \
-         kubernetes: {{version: 1.30.1}}\n  provider:\n    type: {name}\n    workers:\n    - name: \
+         kubernetes: {{version: 1.30.1}}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: {name}\n    workers:\n    - name: \
          {name}\n      machine: {{type: {name}, image: {{name: {name}, version: {name}}}}}\n      \
          minimum: 1\n      maximum: 2\n"
     );

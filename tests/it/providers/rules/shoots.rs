@@ -39,7 +39,9 @@ fn shoot(of_type: &str, region: &str, provider: &str, pool: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: s, namespace: \
          garden-p}}\nspec:\n  cloudProfile: {{name: p}}\n  region: {region}\n  kubernetes: \
-         {{version: 1.33.1}}\n  provider:\n    type: {of_type}\n{provider}    workers:\n    - \
+         {{version: 1.33.1}}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n    nodes: 10.250.0.0/16\n  \
+         provider:\n    type: {of_type}\n{provider}    workers:\n    - \
          {{name: w, minimum: 2, maximum: 2, machine: {{type: a, image: {{name: gl, version: \
          1.0.0}}}}{pool}}}\n"
     )
@@ -112,7 +114,8 @@ fn said(shoot: &str, profile: &str, old: Option<&str>) -> Vec<String> {
     by(&settings(operation), shoot, &[profile], old)
 }
 
-const POOL: &str = "disallowed-in-shoot - infrastructureConfig.floatingPoolName";
+const POOL: &str =
+    "disallowed-in-shoot FieldValueNotSupported infrastructureConfig.floatingPoolName";
 
 #[test]
 fn a_floating_pool_is_one_of_the_region() {
@@ -137,9 +140,9 @@ fn a_floating_pool_is_one_of_the_region() {
         ("{name: '~^f.*$'}", "other", true),
         ("{name: 'f*', region: us}", "fp", false),
         ("{name: fp}", "'*'", true),
-        // A missing value has no finding.
-        ("{name: fp}", "''", true),
-        ("{name: fp}", "null", true),
+        // The webhook also looks up an empty name. A list fails decoding instead.
+        ("{name: fp}", "''", false),
+        ("{name: fp}", "null", false),
         ("{name: fp}", "[other]", true),
         ("", "fp", true),
     ] {
@@ -166,7 +169,8 @@ fn a_load_balancer_provider_is_one_of_the_region() {
         ("{name: lb, region: eu}", "lb", true),
         ("{name: lb, region: us}", "lb", false),
         ("{name: lb, region: us}, {name: lb}", "lb", true),
-        ("{name: lb}", "''", true),
+        ("{name: lb}", "''", false),
+        ("{name: lb}, {name: regional, region: eu}", "lb", false),
         ("", "lb", true),
     ] {
         let shoot = shoot(
@@ -178,7 +182,7 @@ fn a_load_balancer_provider_is_one_of_the_region() {
         let expected: &[&str] = if fine {
             &[]
         } else {
-            &["disallowed-in-shoot - controlPlaneConfig.loadBalancerProvider"]
+            &["disallowed-in-shoot FieldValueNotSupported controlPlaneConfig.loadBalancerProvider"]
         };
         assert_eq!(
             said(&shoot, &openstack("{name: fp}", providers), None),
@@ -232,7 +236,9 @@ fn a_load_balancer_class_is_one_of_a_pool_by_name_or_by_settings() {
         let shoot = shoot(
             "openstack",
             "eu",
-            &control_plane(&format!("loadBalancerClasses: [{{{class}}}]")),
+            &control_plane(&format!(
+                "loadBalancerProvider: lb, loadBalancerClasses: [{{{class}}}]"
+            )),
             "",
         );
         let expected: &[&str] = if fine {

@@ -98,6 +98,9 @@ spec:
   cloudProfile: {{kind: CloudProfile, name: a{n}}}
   region: north
   kubernetes: {{version: 1.30.5}}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: local
     workers: [{{name: w, minimum: 1, maximum: 2, machine: {{type: small, image: {{name: gardenlinux, version: 1.0.0}}}}}}]
