@@ -258,10 +258,10 @@ fn only_known_elements(page: &str) {
         Regex::new(r#" ([a-zA-Z0-9-]+)(?:="[^"]*")?"#).unwrap(),
     );
     let elements = [
-        "a", "b", "body", "br", "caption", "code", "dd", "details", "div", "dl", "dt", "footer",
-        "h1", "h2", "h3", "h4", "head", "header", "html", "li", "main", "meta", "nav", "p", "pre",
-        "script", "section", "small", "span", "strong", "style", "summary", "table", "tbody", "td",
-        "tfoot", "th", "thead", "title", "tr", "ul",
+        "a", "b", "body", "br", "wbr", "caption", "code", "dd", "details", "div", "dl", "dt",
+        "footer", "h1", "h2", "h3", "h4", "head", "header", "html", "li", "main", "meta", "nav",
+        "p", "pre", "script", "section", "small", "span", "strong", "style", "summary", "table",
+        "tbody", "td", "tfoot", "th", "thead", "title", "tr", "ul",
     ];
     // Those of the drawing of a calendar.
     let drawn = [

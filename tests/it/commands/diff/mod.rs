@@ -16,7 +16,10 @@ use serde_json::Value;
 fn equal_files_have_no_change() {
     for text in [PROFILE, SHOOT, CHILD] {
         let ran = diff(text, text, &[("shoot.yaml", SHOOT)], &[]);
-        assert_eq!((ran.exit.code(), ran.stdout.as_str()), (0, "no change\n"));
+        assert_eq!(
+            (ran.exit.code(), ran.stdout.as_str()),
+            (0, "✓ No changes\n")
+        );
     }
 }
 
@@ -192,7 +195,8 @@ fn capabilities_the_first_migration_is_told_and_the_same_file_created_is_refused
     );
     let ran = diff(LEGACY, &new, &[], &[]);
     assert!(
-        ran.stdout.contains("a create of the same file fails"),
+        ran.stdout
+            .contains("the API server converts the stored profile, but"),
         "{}",
         ran.stdout
     );
@@ -334,7 +338,7 @@ fn a_comment_is_never_too_long() {
     );
     let ran = diff(PROFILE, &new, &[], &["-f", "markdown"]);
     assert!(ran.stdout.len() < 60_000, "{}", ran.stdout.len());
-    assert!(ran.stdout.contains("Cut at 60000 bytes") && ran.stdout.contains("</details>"));
+    assert!(ran.stdout.contains("more not shown") && ran.stdout.contains("</details>"));
 }
 
 #[test]
