@@ -159,17 +159,29 @@ pub fn sheet<'t>(
             flags,
         });
     }
+    let mut sheet = bare(&matcher, options, rows, Vec::new());
+    sheet.subject = subject;
+    fill_cells(
+        &mut sheet,
+        if catalog.is_regional() { &regions } else { &[] },
+        patterns,
+        options.expand,
+    );
+    Ok(sheet)
+}
+
+/// Creates the columns, and one row of cells for each distinct pattern.
+fn fill_cells<'t>(
+    sheet: &mut Sheet<'t>,
+    regions: &[&'t str],
+    patterns: BTreeMap<Pattern, usize>,
+    expand: bool,
+) {
     let mut by_key = vec![Vec::new(); patterns.len()];
     for (pattern, key) in patterns {
         by_key[key] = pattern;
     }
-    let columns = columns(
-        if catalog.is_regional() { &regions } else { &[] },
-        &by_key,
-        options.expand,
-    );
-    let mut sheet = bare(&matcher, options, rows, columns);
-    sheet.subject = subject;
+    sheet.columns = columns(regions, &by_key, expand);
     let first_of: Vec<usize> = sheet.columns.iter().map(|column| column.key).collect();
     sheet.keys = first_of.len();
     for (key, column) in sheet.columns.iter_mut().enumerate() {
@@ -183,7 +195,6 @@ pub fn sheet<'t>(
                 .map(|region| Mark::Listed(found_at(pattern, *region)))
         })
         .collect();
-    Ok(sheet)
 }
 
 /// Returns the profile's distinct region names.

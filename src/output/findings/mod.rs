@@ -27,7 +27,7 @@ use crate::check::lint::{FixCounts, Fixable, Outcome, Summary};
 use crate::output;
 use crate::output::runner_commands::escape_runner_commands;
 
-pub(crate) use alike::{Alike, alike};
+pub(crate) use alike::alike;
 pub use checkout::Checkout;
 pub use human::failure;
 pub(crate) use human::near;

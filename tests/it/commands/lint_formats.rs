@@ -1,5 +1,4 @@
-//! The machine formats of `lint`: each is valid by its schema, escapes what it must, and stays as
-//! it was reviewed.
+//! The machine-readable formats of `lint`: schema validity, escaping and golden output.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +13,7 @@ fn json(text: &str) -> Value {
     serde_json::from_str(text).unwrap()
 }
 
-/// The output of `lint` in a format about awkward texts, with a file without findings beside it.
+/// Lints manifests with special characters, together with one clean file.
 fn printed(format: &str) -> String {
     let dir = Dir::with(&[
         ("a%,:ü.yaml", AWKWARD),
@@ -38,8 +37,8 @@ fn assert_valid(schema: &str, printed: &Value) {
     let schema =
         std::fs::read_to_string(crate::common::root().join("testdata/schemas").join(schema))
             .unwrap();
-    // The official schema has a stray bracket in the pattern of languages, which strict readers of
-    // patterns refuse.
+    // The official schema's language pattern has a stray bracket, which strict regex engines
+    // reject.
     let schema = json(&schema.replace("[a-zA-Z]{2}]?$", "[a-zA-Z]{2}?$"));
     let validator = jsonschema::validator_for(&schema).unwrap();
     let errors: Vec<String> = validator
@@ -73,7 +72,7 @@ fn sarif_is_valid_and_says_everything() {
         .collect();
     for (rule, listed) in cpcap::rules::all().zip(rules) {
         assert_eq!(listed["id"], rule.name);
-        // Only the wanted pages: all together take over a megabyte.
+        // Only rules with findings include their documentation.
         assert_eq!(
             listed["help"].get("markdown").and_then(Value::as_str),
             found.contains(rule.name).then_some(rule.docs)
@@ -228,7 +227,7 @@ fn junit_passes_xmllint() {
     );
 }
 
-/// Each line is one command that GitHub knows, and nothing of the input begins one.
+/// Each line is a valid workflow command, and the input cannot inject one.
 #[test]
 fn github_sees_only_our_commands() {
     let text = printed("github");
@@ -271,7 +270,7 @@ fn github_sees_only_our_commands() {
     assert!(text.contains("file=a%25%2C%3Aü.yaml,"), "{text}");
 }
 
-/// The formats as reviewed. Of SARIF without the rules, which are tested apart.
+/// Compares with golden files. SARIF rule metadata is tested separately.
 #[test]
 fn formats_stay_as_they_are() {
     for format in formats_but("lint", &["human", "compact", "json"]) {
@@ -419,7 +418,7 @@ fn a_workflow_gets_annotations_beside_the_excerpts() {
     assert_eq!(workflow(&["lint", "-o", "out.txt", "profile.yaml"]), github);
 }
 
-/// Services know files as seen from the root of the checkout, wherever in it a run takes place.
+/// CI formats use paths relative to the checkout root, whatever the working directory.
 #[test]
 fn services_get_names_from_the_root_of_the_checkout() {
     let dir = Dir::with(&[(".git/HEAD", ""), ("sub dir/ü.yaml", PROFILE)]);
@@ -448,7 +447,7 @@ fn services_get_names_from_the_root_of_the_checkout() {
         let gitlab = json(&printed("gitlab"));
         assert_eq!(gitlab[0]["location"]["path"], "sub dir/ü.yaml");
         marks.insert(gitlab[0]["fingerprint"].as_str().unwrap().to_owned());
-        // People read them where they are.
+        // Human-readable formats keep the paths as given.
         assert!(
             printed("compact").starts_with(&format!("{path}:")),
             "{path}"
@@ -457,9 +456,9 @@ fn services_get_names_from_the_root_of_the_checkout() {
     assert_eq!(marks.len(), 1, "{marks:?}");
 }
 
-/// Line ends of Windows change nothing but the bytes.
+/// CRLF line endings change only byte offsets.
 #[test]
-fn line_ends_of_windows_change_nothing() {
+fn crlf_does_not_change_findings() {
     for format in formats("lint") {
         let printed = |text: &str| {
             Dir::with(&[("a b.yaml", text)])
@@ -471,14 +470,14 @@ fn line_ends_of_windows_change_nothing() {
             !windows.contains('\r') && !windows.contains("\\r"),
             "{format}"
         );
-        // Sizes are those of the text.
+        // Size findings depend on the file's length.
         let without_sizes = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");
         assert_eq!(without_sizes(&unix), without_sizes(&windows), "{format}");
     }
 }
 
 #[test]
-fn forms_are_written_although_one_cannot_be() {
+fn a_failed_output_does_not_prevent_the_others() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let ran = dir.run(&[
         "lint",
@@ -564,7 +563,7 @@ fn equal_findings_of_many_entries_show_once() {
         same.contains("\n  79 more like this, in lines "),
         "what helps one helps all: {same}"
     );
-    // Few are shown each by itself.
+    // A few similar findings are shown individually.
     dir.write(
         "many.yaml",
         text.lines()
@@ -575,8 +574,7 @@ fn equal_findings_of_many_entries_show_once() {
     assert_eq!(lint(&[]).matches("warning[").count(), 3);
 }
 
-/// As a comment: the worst first and never too long. Names of the input are not markup, and mention
-/// nobody.
+/// Markdown is truncated by severity, and names never become markup or mentions.
 #[test]
 fn markdown_keeps_the_worst_and_escapes_names() {
     let types = |number: usize| -> String {
@@ -627,7 +625,7 @@ fn markdown_keeps_the_worst_and_escapes_names() {
     assert!(!many.contains("<details>"), "no warning before an error");
 }
 
-/// A path says which object it is about where a file holds several, and nothing more elsewhere.
+/// The object's name precedes the field path only if the file has several objects.
 #[test]
 fn objects_of_a_crowded_file_are_named() {
     let shoot = |name: &str| {

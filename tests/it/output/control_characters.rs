@@ -1,11 +1,12 @@
-//! Characters that a terminal obeys or hides never reach it raw: not from names of files and
-//! objects, versions or values, in any form for people.
+//! Human-readable output must escape control and invisible characters from file names and
+//! manifests.
 
 use std::collections::BTreeSet;
 
 use crate::common::{Dir, Ran, formats_but};
 
-/// Every control, bidirectional and zero-width character, but line ends and tabs; of the tags one.
+/// Every control, bidirectional and zero-width character except newlines and tabs, plus one tag
+/// character.
 fn unseen() -> Vec<char> {
     let ranges = [
         0x1..=0x8,
@@ -33,8 +34,8 @@ fn unseen() -> Vec<char> {
         .collect()
 }
 
-/// All of them in a double-quoted scalar of YAML. The escape character begins a colour that cpcap
-/// never uses, and a title.
+/// Encodes them for a double-quoted YAML scalar, with a title sequence and a colour that cpcap
+/// never uses.
 fn scalar(name: &str) -> String {
     // Keys are no longer than 1024 characters.
     let escape = |c: char| match u32::from(c) {
@@ -46,13 +47,13 @@ fn scalar(name: &str) -> String {
     format!("\"{name}{all}\\e[35m\\e]0;x\\a\\n\\tz\"")
 }
 
-/// The same name as a word of the command line.
+/// Returns the same name as a command-line argument.
 fn word(name: &str) -> String {
     let all: String = unseen().into_iter().collect();
     format!("{name}{all}\u{1b}[35m\u{1b}]0;x\u{7}\n\tz")
 }
 
-/// Replaces `<name>` by a scalar with that name and everything unseen.
+/// Replaces `<name>` with a scalar that has the name and all hidden characters.
 fn filled(template: &str) -> String {
     let mut text = String::new();
     let mut rest = template;
@@ -193,8 +194,8 @@ metadata: {name: <lost>, namespace: <garden>}
 spec: {cloudProfile: {name: <nowhere>}, region: <eu>, provider: {type: aws, workers: []}}
 ";
 
-/// Colours of cpcap go; whatever is left of what a terminal obeys is not of cpcap. A line end
-/// inside of a name would begin a line.
+/// After cpcap's own colours are removed, any remaining control character or line break in a name
+/// came from the input.
 #[track_caller]
 fn clean(args: &[&str], ran: &Ran) {
     let unseen: BTreeSet<char> = unseen().into_iter().collect();
@@ -203,7 +204,7 @@ fn clean(args: &[&str], ran: &Ran) {
             !output.contains("\u{1b}[35m"),
             "{args:?}: a colour of the profile"
         );
-        // A failure of JUnit is a text of several lines in an element.
+        // A JUnit failure legitimately spans several lines.
         assert!(
             !output.contains("\n\tz") || args.contains(&"junit"),
             "{args:?}: a line end of a name: {output}"
@@ -232,7 +233,7 @@ fn clean(args: &[&str], ran: &Ran) {
     }
 }
 
-/// A directory with everything, in files whose names hold a part of it.
+/// Creates all fixtures, with hidden characters in their file names too.
 fn everything() -> (Dir, String) {
     let dir = Dir::new();
     let odd = "\u{1b}[35m\u{7}\u{202e}\u{200b}\u{9b}\u{e0041}\n\tz";
@@ -275,7 +276,7 @@ fn no_hidden_character_reaches_a_terminal() {
     let (dir, profile) = everything();
     let profile = profile.as_str();
     let mut commands: Vec<Vec<&str>> = Vec::new();
-    // JSON and CSV are for programs, and hold texts as they are.
+    // JSON and CSV are machine-readable and keep these characters.
     let [lint, table, uses, maintain, resolve, diff] = [
         ("lint", &["json", "sarif", "gitlab"][..]),
         ("table", &["csv", "json"]),
@@ -385,7 +386,7 @@ fn no_hidden_character_reaches_a_terminal() {
             commands.push([&[command], what, &["-p", profile, "--diff"]].concat());
         }
     }
-    // What is printed of a migrated text is for programs, too.
+    // The migrated manifest is machine-readable too.
     for more in [
         &["legacy"][..],
         &["legacy", "--force"],
@@ -466,7 +467,7 @@ fn no_hidden_character_reaches_a_terminal() {
         assert!(!plain.stdout.contains('\u{1b}'), "{args:?}");
         clean(&args, &plain);
     }
-    // What a browser shows is text, too.
+    // HTML must escape them as well.
     let site = std::fs::read_dir(dir.path().join("site")).unwrap();
     let unseen: BTreeSet<char> = unseen().into_iter().collect();
     let mut pages = 0;
@@ -483,7 +484,7 @@ fn no_hidden_character_reaches_a_terminal() {
     );
 }
 
-/// Programs read YAML as it is meant, and a terminal that shows it hides nothing.
+/// YAML output round-trips, and uses escapes for hidden characters.
 #[test]
 fn yaml_for_programs_hides_nothing() {
     let all: String = unseen().into_iter().collect();
@@ -500,7 +501,7 @@ fn yaml_for_programs_hides_nothing() {
             assert_eq!(tree.to_json(tree.root().unwrap()), value, "{written}");
         }
     }
-    // What looks like an escape of the writer's own.
+    // Literal text that resembles an escape sequence.
     let value = serde_json::json!(["\\uFFFE0000202E", "\u{fffe}0000202E", "\u{202e}"]);
     let written = cpcap::yaml::write(&value).unwrap();
     let documents = cpcap::yaml::read(&written);

@@ -1,5 +1,4 @@
-//! Rows of tables that look alike are the same thing: where names repeat, rows say which entry,
-//! flavor, document or file they are about.
+//! Table rows for different entries must be distinguishable, even if their names are duplicates.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -139,8 +138,7 @@ const COMMANDS: &[&str] = &[
     "diff old new",
 ];
 
-/// The tables of an answer: what stands below a title or between blank lines, without what goes on
-/// from line to line (reasons and bits of a version, which stand behind more blanks).
+/// Splits output into tables at titles and blank lines, dropping indented detail lines.
 fn tables(text: &str) -> Vec<Vec<&str>> {
     let mut tables = vec![Vec::new()];
     for line in text.lines() {
@@ -156,7 +154,7 @@ fn tables(text: &str) -> Vec<Vec<&str>> {
     tables
 }
 
-/// The titles of answers, at the left edge. A file may stand in the next line.
+/// Returns the unindented titles, whose file name may wrap to the next line.
 fn titles(text: &str) -> Vec<String> {
     let lines: Vec<&str> = text.lines().collect();
     let is_title = |line: &str| {
@@ -167,7 +165,7 @@ fn titles(text: &str) -> Vec<String> {
     };
     let mut titles = Vec::new();
     for (at, line) in lines.iter().enumerate() {
-        // The second line of what is about a Shoot names its profile.
+        // The second line of a Shoot's section is its profile.
         let before = lines[..at].iter().rev().find(|line| !line.is_empty());
         let second =
             before.is_some_and(|line| line.trim_start_matches("## ").starts_with("Shoot "));
@@ -180,7 +178,7 @@ fn titles(text: &str) -> Vec<String> {
 }
 
 #[test]
-fn rows_that_look_alike_are_the_same_thing() {
+fn duplicate_names_are_distinguishable() {
     let dir = Dir::new();
     for landscape in ["a", "b", "c"] {
         dir.write(

@@ -1,5 +1,4 @@
-//! Pages: what they show is what `table --format json` says, they may load nothing, and no text of
-//! an input is more than text in them.
+//! HTML pages must agree with the JSON output, load nothing external, and escape all input.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -30,7 +29,7 @@ fn all<'t>(pattern: &str, text: &'t str) -> Vec<&'t str> {
         .collect()
 }
 
-/// What the script of a page reads.
+/// Returns a page's embedded JSON.
 fn data(page: &str) -> Value {
     let [data] = all(
         r#"(?s)<script id="data" type="application/json">(.*?)</script>"#,
@@ -49,7 +48,7 @@ fn unescaped(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// The cells of each row of a table, as they stand on the page: each its class and its text.
+/// Returns the class and text of each cell, by row.
 fn cells(page: &str, sheet: usize) -> Vec<Vec<(String, String)>> {
     let table =
         format!(r#"(?s)<table class="sheet" data-sheet="{sheet}"[^>]*>.*?<tbody>(.*?)</tbody>"#);
@@ -69,7 +68,7 @@ fn cells(page: &str, sheet: usize) -> Vec<Vec<(String, String)>> {
         .collect()
 }
 
-/// Reads a sign back into what JSON says of it.
+/// Parses a compatibility cell into its JSON form.
 fn fit(text: &str) -> Value {
     let numbers = |text: &str| -> Vec<usize> {
         let numbers = text.split(',').filter(|number| !number.is_empty());
@@ -98,7 +97,7 @@ fn fit(text: &str) -> Value {
     }
 }
 
-/// The same for the cell of any kind of table.
+/// Parses a cell of any kind of table.
 fn read_back(kind: &str, text: &str) -> Value {
     match kind {
         "versions" => fit(text),
@@ -134,7 +133,7 @@ fn read_back(kind: &str, text: &str) -> Value {
 
 /// Every table that a page can show of a profile, cell for cell.
 #[test]
-fn cells_are_those_of_json() {
+fn cells_match_the_json() {
     let dir = Dir::new();
     let files = [
         "testdata/table/flavors.yaml",
@@ -164,7 +163,7 @@ fn cells_are_those_of_json() {
             compare(&page, &json["tables"][0], 0, &mut seen);
             let embedded = &data(&page)["tables"];
             assert_eq!(embedded["tables"][0], json["tables"][0], "{file} {flags:?}");
-            // The tables below the first one are those of the other flags.
+            // The additional tables match the output of their own flags.
             for (at, table) in embedded["tables"].as_array().unwrap().iter().enumerate() {
                 compare(&page, table, at, &mut seen);
             }
@@ -200,7 +199,7 @@ fn compare(page: &str, json: &Value, sheet: usize, seen: &mut BTreeSet<(String, 
     }
 }
 
-/// A page may load and run its own style and script, and nothing else; it has no others.
+/// The policy allows exactly the page's own style and script.
 #[test]
 fn a_page_may_load_nothing() {
     let dir = Dir::new();
@@ -248,7 +247,7 @@ fn a_page_may_load_nothing() {
     }
 }
 
-/// Says what is more than text in a page, or than elements that pages have.
+/// Asserts that a page has only the expected elements and attributes.
 fn only_known_elements(page: &str) {
     let inner = Regex::new("(?s)<(style|script)([^>]*)>.*?</(?:style|script)>").unwrap();
     let page = inner.replace_all(page, "<$1$2></$1>");
@@ -263,7 +262,7 @@ fn only_known_elements(page: &str) {
         "p", "pre", "script", "section", "small", "span", "strong", "style", "summary", "table",
         "tbody", "td", "tfoot", "th", "thead", "title", "tr", "ul",
     ];
-    // Those of the drawing of a calendar.
+    // The SVG elements of a calendar.
     let drawn = [
         "button", "circle", "defs", "g", "input", "label", "line", "marker", "path", "pattern",
         "rect", "svg", "text",
@@ -345,7 +344,7 @@ fn only_known_elements(page: &str) {
     }
 }
 
-/// Names that would do something if they were not text.
+/// Names that would act as markup if they were not escaped.
 fn hostile() -> Vec<String> {
     let mut names = [
         "<img src=x onerror=alert(1)>",
@@ -367,7 +366,7 @@ fn hostile() -> Vec<String> {
     names
 }
 
-/// A profile in which everything that a page shows has such names.
+/// Returns a profile that uses such names everywhere.
 fn hostile_profile(name: &str) -> String {
     let names = hostile();
     let versions: Vec<Value> = names
@@ -471,8 +470,7 @@ fn names_are_only_text_in_changes_and_calendars() {
     }
 }
 
-/// A profile of the provider aws with 60,016 pairs in about 1.5 MB, with artifacts as long as real
-/// ones.
+/// Generates a 1.5 MB AWS profile with 60,016 combinations and realistic AMI lengths.
 fn large() -> String {
     let regions: Vec<String> = (0..20)
         .map(|at| format!("region-{}-{at}", ["eu", "us"][at % 2]))
@@ -556,7 +554,7 @@ fn a_large_profile_has_a_small_page() {
     let (page, json) = both(&dir, &["large.yaml"]);
     assert!(page.len() < 1_000_000, "{}", page.len());
     let data = data(&page);
-    // Nothing is left out: all pairs, and each artifact once.
+    // The page has every combination, and each artifact exactly once.
     let table = &json["tables"][0]["table"];
     let names = |side: &str, field: &str| -> usize {
         let all = table[side].as_array().unwrap();
@@ -577,10 +575,10 @@ fn a_large_profile_has_a_small_page() {
     assert!(again.stdout == page, "two runs differ");
 }
 
-/// Where most pairs differ, a page does not grow with their number: it refers to `match`.
+/// With too many distinct combinations, the page refers to `match` instead of growing.
 #[test]
 fn too_many_pairs_are_left_to_match() {
-    // Twelve capabilities with two values: a number of machine types and versions that all differ.
+    // Twelve binary capabilities make every machine type and version distinct.
     let bits: Vec<String> = (0..12).map(|at| format!("c{at}")).collect();
     let differ = |of: usize| -> Value {
         let value = |at: usize| match of >> at & 1 {
@@ -615,7 +613,7 @@ fn too_many_pairs_are_left_to_match() {
     assert!(why.contains("10100 distinct combinations"), "{why}");
 }
 
-/// A page draws only as many versions before and after as it can, and its tables have all.
+/// Calendars are limited in size, but their tables list every version.
 #[test]
 fn calendars_of_large_changes_stay_small() {
     let profile = |name: &str, year: i32, differs: usize| {
@@ -669,9 +667,9 @@ fn calendars_of_large_changes_stay_small() {
     assert!(page.len() < 1_000_000, "{} bytes", page.len());
 }
 
-/// The sentences of a cell are those of `match --explain`.
+/// Cell explanations agree with `match --explain`.
 #[test]
-fn reasons_are_those_of_match() {
+fn explanations_agree_with_match() {
     let dir = Dir::new();
     let profile = root().join("testdata/match/rules.yaml");
     let profile = profile.to_str().unwrap();
@@ -688,7 +686,7 @@ fn reasons_are_those_of_match() {
         .zip(reasons["rows"].as_array().unwrap())
     {
         let machine_type = row["machineTypes"][0].as_str().unwrap();
-        // Of these `match` says nothing more.
+        // `match` prints no details for these.
         if row["usable"] == false {
             continue;
         }
@@ -728,7 +726,7 @@ fn reasons_are_those_of_match() {
                     .map(|at| &reasons["texts"][number(at)])
                     .map(|text| text.as_str().unwrap_or_else(|| text[0].as_str().unwrap()))
                     .collect();
-                // The version that a pool gets depends on what it names.
+                // The default version depends on the query.
                 if !text.contains("A pool with image") {
                     assert!(explained.contains(&squeezed(&text)), "{text}\n{explained}");
                     sentences += 1;
@@ -832,9 +830,9 @@ fn a_report_has_a_page_for_each_profile() {
     );
 }
 
-/// A report loses no finding: each stands on the page of its profile, or on the index.
+/// Every finding appears on its profile's page or on the index.
 #[test]
-fn a_report_says_all_that_lint_says() {
+fn a_report_includes_every_lint_finding() {
     let dir = Dir::new();
     let inputs =
         ["testdata/examples", "testdata/maintain", "testdata/small"].map(|path| root().join(path));
@@ -874,7 +872,7 @@ fn a_report_says_all_that_lint_says() {
             assert!(own.any(|(_, text)| text.contains(&message)), "{finding:#}");
             of_profiles += 1;
         } else if text("name").is_empty() {
-            // What concerns a text is said where its only profile is, if there is one.
+            // A file-level finding belongs to the file's profile if there is exactly one.
             assert!(pages.iter().any(|(_, text)| text.contains(&message)));
             of_others += 1;
         } else {
@@ -944,7 +942,7 @@ fn a_report_changes_only_its_own_files() {
         std::fs::read(dir.path().join("site/a.html")).unwrap(),
         before
     );
-    // A page of a profile that is gone goes; what others put there stays.
+    // Pages of deleted profiles are removed, and unrelated files are kept.
     std::fs::remove_file(dir.path().join("in/b.yaml")).unwrap();
     dir.write("site/logo.svg", "<svg/>");
     dir.write("outside.html", "mine");
@@ -957,7 +955,7 @@ fn a_report_changes_only_its_own_files() {
         [".cpcap-report", "a.html", "index.html", "logo.svg"]
     );
     assert!(dir.path().join("outside.html").exists());
-    // A file of another is never written over.
+    // Unrelated files are never overwritten.
     dir.write("in/c.yaml", named("c"));
     dir.write("site/c.html", "mine");
     let ran = run("site");

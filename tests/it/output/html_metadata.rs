@@ -1,4 +1,4 @@
-//! What pages say about themselves: what was asked, when, and how much there is of it.
+//! Page titles, subtitles, reference times and totals.
 
 use crate::common::{Dir, root, run_in};
 
@@ -57,19 +57,19 @@ fn with_machine_types(sizes: &str) -> String {
 }
 
 #[test]
-fn a_page_of_diff_folds_refusals_that_are_alike() {
+fn a_diff_page_groups_similar_errors() {
     let dir = Dir::new();
     dir.write("old.yaml", with_machine_types("4"));
     dir.write("new.yaml", with_machine_types("-4"));
     let ran = dir.run(&["diff", "--format", "html", "old.yaml", "new.yaml"]);
     assert_eq!(ran.exit.code(), 1, "{}", ran.stderr);
     assert!(ran.stdout.contains("<summary>11 more like this</summary>"));
-    // None is lost.
+    // Grouped findings are still on the page.
     assert!(ran.stdout.contains("machineTypes[11].cpu"));
 }
 
 #[test]
-fn a_report_says_why_it_fails_and_when_it_is_from() {
+fn a_report_shows_its_reference_time_and_output_errors() {
     let dir = Dir::new();
     let valid = std::fs::read_to_string(root().join("testdata/examples/valid.yaml")).unwrap();
     for at in [10, 9, 1] {
@@ -111,7 +111,7 @@ fn shoots_of_a_page_come_worst_first() {
     let dir = Dir::new();
     let profile = std::fs::read_to_string(root().join("testdata/maintain/profile.yaml")).unwrap();
     dir.write("profile.yaml", profile);
-    // Automatic updates are off, so that only what expires moves.
+    // With automatic updates off, only expired versions are updated.
     for (name, version) in [("a-10", "1.33.6"), ("a-9", "1.33.6"), ("old", "1.31.13")] {
         dir.write(
             &format!("in/{name}.yaml"),

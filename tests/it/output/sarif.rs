@@ -46,7 +46,7 @@ fn messages_contain_no_placeholders_or_links() {
 #[test]
 #[ignore = "slow in a debug build"]
 fn results_above_the_limit_are_dropped_least_severe_first() {
-    let warning = "  machineTypes: [{name: m, memory: \"1\"}]\n";
+    let warning = "  machineTypes: [{name: m, cpu: 1, gpu: 0, memory: 1}]\n";
     let errors = "  - 1\n".repeat(25_000);
     let (run, stderr) = lint(&format!("{HEADER}{warning}  regions:\n{errors}"));
     let results = run["results"].as_array().unwrap();

@@ -1,5 +1,4 @@
-//! The output for people fits the terminal: every command at four widths, and no line that is
-//! longer than the terminal is wide unless a word in it is.
+//! Checks every command at four terminal widths. Only an unbreakable word may overflow a line.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -10,8 +9,7 @@ use unicode_width::UnicodeWidthStr;
 
 const WIDTHS: [usize; 4] = [60, 80, 100, 160];
 
-/// Every command that writes for people with the examples that suit it, by the name of its golden
-/// file.
+/// An example for each command with text output, by golden file name.
 pub const COMMANDS: &[(&str, &str)] = &[
     ("lint", "lint testdata/examples --level note"),
     ("lint-shoots", "lint testdata/maintain --level note"),
@@ -83,9 +81,8 @@ fn run(args: &str, width: usize) -> String {
     run_at(&root(), &args, "", &[], Some(width)).stdout
 }
 
-/// The lines that are too long and need not be: after the blanks and signs at their beginning no
-/// word is as long as what is left. What is shown of a text, in an excerpt or as a block of code,
-/// is as long as it is there.
+/// Returns the overlong lines that could have been wrapped. Source excerpts and code blocks are
+/// exempt.
 pub fn too_long(text: &str, most: usize) -> Vec<String> {
     let mut code = false;
     let mut found = Vec::new();
@@ -104,7 +101,7 @@ pub fn too_long(text: &str, most: usize) -> Vec<String> {
     found
 }
 
-/// Whether a line is one of a text, after its number.
+/// Returns whether this is a numbered source line.
 fn is_numbered(line: &str) -> bool {
     let number = line.split_once(" │ ").map(|(number, _)| number.trim());
     number.is_some_and(|number| number.parse::<usize>().is_ok())
@@ -137,7 +134,7 @@ fn no_word_is_broken_that_fits() {
             let narrow = run(args, width);
             let words: BTreeSet<&str> = narrow.split_whitespace().collect();
             let is_lost = |word: &&str| {
-                // Headings that go where rows stand below each other.
+                // The stacked layout omits these headings.
                 let is_heading = ["Pool", "Artifact", "Object", "After", "Rule"].contains(word);
                 let is_word = !is_heading && word.starts_with(|c: char| c.is_alphanumeric());
                 is_word && word.width() <= width / 3 && !words.contains(word)
@@ -167,7 +164,7 @@ fn help_fits() {
     assert!(wrong.is_empty(), "lines that are too long:\n{wrong}");
 }
 
-/// The files of landscapes that people wrote, where they are at hand.
+/// Runs the same check on public manifests.
 #[test]
 #[ignore = "requires CPCAP_REAL"]
 fn output_for_public_files_fits_the_terminal() {

@@ -112,33 +112,7 @@ pub(super) fn write(
         (None, None) => "No bastion can start.".to_owned(),
     };
     item(out, 0, mark, &heading);
-    if let Some(machine) = bastion.machine {
-        let name = describe::machine_type(&matcher.machines()[machine.index]);
-        let wanted = if machine.by == By::Name {
-            String::new()
-        } else {
-            format!("; {}", describe::wanted(bastion))
-        };
-        out.paragraph(2, format!("{name}: {}{wanted}", describe::by(machine.by)));
-        if matcher.machines()[machine.index].machine_type.usable.value == Some(false) {
-            item(
-                out,
-                2,
-                Mark::Beware,
-                "The machine type has usable: false, but Gardener still uses it for bastions.",
-            );
-        }
-    }
-    if let Some(image) = bastion.image {
-        out.paragraph(
-            2,
-            format!(
-                "image {}: {}",
-                *matcher.profile().machine_images[image.index].name,
-                describe::by(image.by)
-            ),
-        );
-    }
+    write_choices(profile, bastion, out);
     if let (Some(named), Some(version)) = (&named, bastion.version) {
         out.paragraph(
             2,
@@ -194,6 +168,38 @@ pub(super) fn write(
     }
     if printer.look.explain {
         candidates(profile, bastion, out);
+    }
+}
+
+/// Explains how the machine type and the image were selected.
+fn write_choices(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>, out: &mut Document) {
+    let matcher = profile.matcher;
+    if let Some(machine) = bastion.machine {
+        let name = describe::machine_type(&matcher.machines()[machine.index]);
+        let wanted = if machine.by == By::Name {
+            String::new()
+        } else {
+            format!("; {}", describe::wanted(bastion))
+        };
+        out.paragraph(2, format!("{name}: {}{wanted}", describe::by(machine.by)));
+        if matcher.machines()[machine.index].machine_type.usable.value == Some(false) {
+            item(
+                out,
+                2,
+                Mark::Beware,
+                "The machine type has usable: false, but Gardener still uses it for bastions.",
+            );
+        }
+    }
+    if let Some(image) = bastion.image {
+        out.paragraph(
+            2,
+            format!(
+                "image {}: {}",
+                *matcher.profile().machine_images[image.index].name,
+                describe::by(image.by)
+            ),
+        );
     }
 }
 

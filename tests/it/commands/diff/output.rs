@@ -1,11 +1,10 @@
-//! `cpcap diff` where a change concerns much: one line for one difference, few names and the number
-//! of the rest, the worst kept.
+//! `cpcap diff` on large changes: merging impacts, abbreviating names and truncating by severity.
 
 use crate::common::Dir;
 use crate::common::diff::{CHILD, PROFILE, SHOOT, diff, json, of_kind, without};
 use serde_json::{Value, json as value};
 
-/// Shoots with a worker pool of each of some machine types.
+/// Generates Shoots with one worker pool per machine type.
 fn shoots(number: usize, types: &[&str], version: &str, region: &str) -> String {
     let pools: String = types
         .iter()
@@ -32,7 +31,7 @@ fn shoots(number: usize, types: &[&str], version: &str, region: &str) -> String 
         .collect()
 }
 
-/// The text in one line.
+/// Returns the text report with normalized whitespace.
 fn text(old: &str, new: &str, with: &[(&str, &str)], args: &[&str]) -> String {
     diff(old, new, with, args)
         .stdout
@@ -79,7 +78,7 @@ fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
             "s11 m5"
         )
     );
-    // Maintenance, too, whatever the machine type.
+    // Maintenance impacts are merged across machine types too.
     let moves = one(&report, "maintenance");
     assert_eq!(
         (moves["name"].as_str(), pools(moves).len()),
@@ -138,7 +137,7 @@ fn a_removed_machine_type_is_one_impact_whatever_image_versions_its_pools_run() 
     };
     let of = |number| (value!("machineType"), value!("m4.large"), number);
     assert_eq!(names("impossible"), [of(5)]);
-    // Those that moved on, and those that stayed.
+    // Pools that previously had an update target, and pools that did not.
     assert_eq!(names("maintenance"), [of(3), of(2)]);
     assert_eq!(
         one(&report, "impossible")["imageVersions"]
@@ -147,7 +146,7 @@ fn a_removed_machine_type_is_one_impact_whatever_image_versions_its_pools_run() 
             .len(),
         2
     );
-    // The server does not refuse that, so some are named.
+    // A long list of pools is abbreviated.
     let told = text(PROFILE, &gone, &[("shoots.yaml", &all)], &[]);
     assert!(
         told.contains(
@@ -158,8 +157,30 @@ fn a_removed_machine_type_is_one_impact_whatever_image_versions_its_pools_run() 
     );
 }
 
-/// Two regions, and as many versions as one likes, each with two flavors and an artifact of its own
-/// in each region.
+#[test]
+fn a_forced_upgrade_has_its_date_in_json_and_is_not_green_in_html() {
+    let version = "    - version: 1.32.5\n";
+    let new = PROFILE.replace(
+        version,
+        &format!("{version}      expirationDate: \"2027-01-15T23:59:59Z\"\n"),
+    );
+    let with = [("shoot.yaml", SHOOT)];
+    let report = json(PROFILE, &new, &with);
+    let impact = one(&report, "classification");
+    assert_eq!(
+        [&impact["risk"], &impact["riskDate"]],
+        ["forcedUpgrade", "2027-01-15T23:59:59Z"]
+    );
+    let page = diff(PROFILE, &new, &with, &["-f", "html"]).stdout;
+    assert!(page.contains(r#"<p class="verdict mixed">"#), "{page}");
+    assert!(
+        page.contains("forced upgrade of Kubernetes version 1.32.5 after 2027-01-15"),
+        "{page}"
+    );
+    assert!(!page.contains("<details"), "{page}");
+}
+
+/// Generates a profile with two regions, and two flavors with distinct AMIs per version.
 fn regional(versions: usize) -> String {
     let core = |n: usize| {
         format!(
@@ -324,7 +345,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
         4
     );
 
-    // Of the children, only what concerns their own entries.
+    // Children report only the impacts on their own entries.
     let turned = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     let report = json(PROFILE, &turned, &[("all.yaml", &all)]);
     let told: Vec<(Option<&str>, Vec<&Value>)> = report["objects"]
@@ -358,7 +379,7 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
         "whomever it concerns"
     );
 
-    // An artifact that goes concerns them as one that comes.
+    // The same applies to removed and added artifacts.
     let at = PROFILE.rfind("      - version: 1592.9.0\n").unwrap();
     let lost = &PROFILE[..at];
     for (old, new, kind) in [(PROFILE, lost, "noArtifact"), (lost, PROFILE, "artifact")] {
@@ -400,7 +421,7 @@ fn machine_types_with_the_same_other_flavor_are_one_impact() {
 }
 
 #[test]
-fn a_comment_that_is_cut_keeps_the_worst_and_says_what_it_leaves_out() {
+fn truncated_markdown_keeps_errors_and_counts_omissions() {
     let many: String = (0..3000)
         .map(|n| format!("    - version: 1.33.{}\n", n + 2))
         .collect();
@@ -465,7 +486,7 @@ fn a_change_of_thousands_of_impacts_shows_the_worst_and_counts_the_rest() {
         .map(|n| format!("    - version: 1.33.{}\n", n + 2))
         .collect();
     let new = PROFILE.replace("    - version: 1.32.5\n", &many);
-    // Objects without further effects count, too.
+    // Objects without impacts count towards the limit.
     let child = CHILD.split("  machineImages:").next().unwrap();
     let new = (0..50).fold(new, |all, n| {
         format!(
@@ -512,7 +533,7 @@ fn a_change_of_thousands_of_impacts_shows_the_worst_and_counts_the_rest() {
 }
 
 #[test]
-fn long_lists_of_refusals_are_cut() {
+fn long_error_lists_are_truncated() {
     let shoot = |n: usize, region: &str| {
         SHOOT
             .replace("name: web", &format!("name: s{n}"))
@@ -536,7 +557,7 @@ fn long_lists_of_refusals_are_cut() {
 
 #[test]
 fn pools_count_for_their_own_shoots_only() {
-    // A version of Kubernetes concerns Shoots as a whole, an artifact the pool that gets it.
+    // A Kubernetes version affects whole Shoots, and an artifact affects individual pools.
     let new = PROFILE
         .replace("    - version: 1.32.5\n", "")
         .replace("ami-2}", "ami-9}");
@@ -565,7 +586,7 @@ fn pools_count_for_their_own_shoots_only() {
         )["concerned"],
         value!({"shoots": 6, "workerPools": 3})
     );
-    // Whom an impact concerns is called what it is.
+    // Whole Shoots are not counted as worker pools.
     let told = told(&format!("{here}{elsewhere}"));
     assert!(
         told.contains("Kubernetes version 1.32.5 is removed but still in use (old.yaml:10:16) affects: 6 Shoots"),
@@ -573,7 +594,7 @@ fn pools_count_for_their_own_shoots_only() {
     );
 }
 
-/// A page labels each effect with its kind, and the sentence behind the label does not repeat it.
+/// Each entry has a symbol, and states its kind once.
 #[test]
 fn pages_say_the_kind_of_an_effect_once() {
     let page = |types: &str| {
@@ -596,7 +617,7 @@ fn pages_say_the_kind_of_an_effect_once() {
 }
 
 #[test]
-fn what_has_no_readable_name_is_told_so() {
+fn unreadable_names_are_labelled() {
     let named = "version: 1877.2.0";
     for unreadable in ["version: [a]", "version: \"\"", "architectures: [amd64]"] {
         let new = PROFILE.replacen(&format!("- {named}"), &format!("- {unreadable}"), 1);

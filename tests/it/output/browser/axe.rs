@@ -1,11 +1,11 @@
-//! Whether everybody can use a page, as axe-core tells.
+//! Accessibility checks with axe-core.
 
 use serde_json::Value;
 
 use crate::common::root;
 use crate::output::browser::Tab;
 
-/// Asserts that axe finds nothing serious on the page that is open.
+/// Asserts that the open page has no serious violations.
 #[track_caller]
 pub fn assert_accessible(tab: &mut Tab<'_>, what: &str) {
     let script = root().join("tests/browser/node_modules/axe-core/axe.min.js");

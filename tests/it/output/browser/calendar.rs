@@ -22,7 +22,7 @@ fn rows(tab: &mut Tab<'_>, heading: &str) -> Value {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn dates_and_bars_are_those_of_json() {
+fn dates_and_bars_match_the_json() {
     let dir = Dir::new();
     let json = LINE.replace("html", "json");
     let json: Vec<&str> = json.split_whitespace().collect();
@@ -42,7 +42,7 @@ fn dates_and_bars_are_those_of_json() {
             })
             .collect();
         assert_eq!(rows.as_array().unwrap()[..expected.len()], expected);
-        // What the next windows do, as `maintain` says of Shoots with these versions.
+        // The calendar must agree with `maintain` for Shoots that run these versions.
         let rows = rows.as_array().unwrap();
         for (date, image, version, to, of) in [
             (
@@ -64,7 +64,7 @@ fn dates_and_bars_are_those_of_json() {
             let row = Value::from_iter([date, image, version, to, of]);
             assert!(rows.contains(&row), "{row}: {rows:#?}");
         }
-        // Each bar says its version, its stage and its dates.
+        // Each bar's tooltip has its version, classification and dates.
         let bars = tab.eval(
             "[...document.querySelectorAll('.cal-chart svg')].map(bar => \
              [bar.querySelector('title').textContent, bar.querySelector('.cal-word').textContent])",
@@ -129,7 +129,7 @@ fn keys_zoom_and_show_moves() {
         let apart = "(() => { const [a, b] = ['.cal-axis', '.cal-chart'].map(q => \
                      document.querySelector(q + ' line.cal-now').getBoundingClientRect().x); return \
                      Math.abs(a - b); })()";
-        // A bar that began earlier has its word where it comes into view.
+        // The label of a partly hidden bar moves into view.
         let lost = "(() => { const box = e => e.getBoundingClientRect(); const s = \
                     box(document.querySelector('.cal-scroll')); return \
                     [...document.querySelectorAll('.cal-chart svg')].filter(b => { const [r, w] = \
@@ -144,11 +144,11 @@ fn keys_zoom_and_show_moves() {
             assert!(tab.eval(apart).as_f64() < Some(1.0));
             assert_eq!(tab.eval(lost), 0);
         }
-        // Printed, all of it stands there.
+        // The printed page shows the whole range.
         tab.media("print", &[]);
         assert_eq!(tab.eval(wide), 1);
         tab.media("", &[("prefers-reduced-motion", "reduce")]);
-        // Words stand in their bars.
+        // Labels stay inside their bars.
         let words = "[...document.querySelectorAll('.cal-chart svg .cal-word')].filter(w => \
                      w.checkVisibility()).filter(w => w.getBoundingClientRect().right > \
                      w.parentNode.getBoundingClientRect().right).length";
@@ -181,7 +181,7 @@ fn dates_stay_in_view_above_a_long_calendar() {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn the_address_keeps_the_zoom_and_the_moves() {
+fn the_url_stores_zoom_and_upgrade_paths() {
     let dir = Dir::new();
     let out = Dir::new();
     let site = out.path().join("site");
@@ -211,7 +211,7 @@ fn the_address_keeps_the_zoom_and_the_moves() {
             );
             tab.reload();
             assert_eq!(tab.eval(state), after);
-            // A link to a part of the page takes nothing away.
+            // Following a section link keeps the state.
             tab.eval("location.hash = '#content'; new Promise(done => setTimeout(done, 50))");
             assert_eq!(tab.eval(state), after);
             tab.click(".cal-zoom [data-days='366']");
@@ -219,11 +219,11 @@ fn the_address_keeps_the_zoom_and_the_moves() {
             assert_eq!(tab.text("location.hash"), kept);
             tab.eval("location.hash = ''; new Promise(done => setTimeout(done, 50))");
             assert_eq!(tab.eval(state), before);
-            // Nothing that a button does not offer.
+            // Zoom levels without a button are ignored.
             tab.open(&format!("file://{}#calendar-days=1", path.display()));
             assert_eq!(tab.eval(state), before);
         }
-        // Filters and the calendar of a page share the address.
+        // The filters and the calendar share the URL fragment.
         tab.open(&format!("file://{}#calendar-days=366", pages[1].display()));
         tab.click("[name=usable]");
         assert_eq!(tab.text("location.hash"), "#calendar-days=366&usable=1");

@@ -1,6 +1,6 @@
-//! A headless Chromium that tests drive by its DevTools protocol. It is one for the whole program,
-//! reads and writes on a pipe, and ends when that closes, however the program ends: no port, no
-//! process and no directory stays. Nothing that a page asks for leaves the machine.
+//! Drives one shared headless Chromium through the DevTools protocol. It communicates over a pipe
+//! and exits when that closes, so it leaves no port, process or directory behind. All network
+//! access is blocked.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -13,14 +13,14 @@ use std::time::{Duration, Instant};
 use base64::Engine as _;
 use serde_json::{Value, json};
 
-/// How long the browser may take for one thing.
+/// The timeout for one browser operation.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// The names under which browsers are installed.
+/// The executable names to try.
 const NAMES: &[&str] = &["chromium", "chromium-browser", "google-chrome", "chrome"];
 
-/// Chromium takes its commands from descriptor 3 and answers on 4. The shell waits for it, so that
-/// its profile goes too; `timeout` is for a browser that does not see its pipe close.
+/// Chromium reads commands from descriptor 3 and replies on 4. The shell removes its profile
+/// afterwards, and `timeout` covers a browser that misses the closed pipe.
 const START: &str = r#"
 profile=$(mktemp -d) || exit
 HOME=$profile timeout -k 5 1800 "$@" --user-data-dir="$profile" 3<&0 4>&1 </dev/null >/dev/null 2>&1
@@ -33,7 +33,7 @@ const FLAGS: &[&str] = &[
     "--no-sandbox",
     "--disable-gpu",
     "--disable-dev-shm-usage",
-    // Nothing leaves: neither what pages ask for, nor what the browser does by itself.
+    // Block requests from pages and from the browser itself.
     "--proxy-server=127.0.0.1:9",
     "--proxy-bypass-list=<-loopback>",
     "--host-resolver-rules=MAP * ~NOTFOUND",
@@ -43,7 +43,7 @@ const FLAGS: &[&str] = &[
     "--disable-extensions",
     "--disable-sync",
     "--no-first-run",
-    // Pictures are the same everywhere, as far as that is possible.
+    // Make screenshots as reproducible as possible.
     "--force-color-profile=srgb",
     "--force-device-scale-factor=1",
     "--font-render-hinting=none",
@@ -85,7 +85,7 @@ impl Browser {
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
-            // Who interrupts the tests ends the browser by its pipe, and not the shell before.
+            // On Ctrl-C, the shell must outlive the browser so that it can clean up.
             .process_group(0)
             .spawn()
             .unwrap();
@@ -108,7 +108,7 @@ impl Browser {
         }
     }
 
-    /// Asks for something; the number of its answer.
+    /// Sends a command and returns its ID.
     fn send(&mut self, session: Option<&str>, method: &str, params: &Value) -> u64 {
         self.write(session, method, params)
             .unwrap_or_else(|error| panic!("the browser takes no {method}: {error}"));
@@ -141,15 +141,15 @@ impl Browser {
     }
 }
 
-/// A tab, with all that its pages asked for and complained of so far.
+/// A browser tab that records requests and errors.
 pub struct Tab<'b> {
     browser: &'b mut Browser,
     target: String,
     session: String,
     loaded: bool,
-    /// The addresses that pages asked for, those of the pages too.
+    /// All requested URLs, including the pages themselves.
     pub requests: Vec<String>,
-    /// Errors and warnings on the console, uncaught exceptions, and what the page's policy refused.
+    /// Console errors and warnings, uncaught exceptions and policy violations.
     pub complaints: Vec<String>,
 }
 
@@ -175,7 +175,7 @@ impl<'b> Tab<'b> {
         tab
     }
 
-    /// Asks for something by its name in the protocol.
+    /// Calls a DevTools method.
     pub fn call(&mut self, method: &str, params: &Value) -> Value {
         let session = Some(self.session.as_str()).filter(|session| !session.is_empty());
         let id = self.browser.send(session, method, params);
@@ -190,7 +190,7 @@ impl<'b> Tab<'b> {
         }
     }
 
-    /// Keeps what an event says.
+    /// Records an event.
     fn note(&mut self, message: &Value) {
         if message["sessionId"].as_str() != Some(&self.session) {
             return;
@@ -224,8 +224,8 @@ impl<'b> Tab<'b> {
         }
     }
 
-    /// Opens an address and waits until it is loaded; a part of the page that is open already just
-    /// moves there.
+    /// Navigates to a URL and waits for it to load. A fragment of the current page does not reload
+    /// it.
     pub fn open(&mut self, url: &str) {
         self.loaded = false;
         let answer = self.call("Page.navigate", &json!({"url": url}));
@@ -233,7 +233,7 @@ impl<'b> Tab<'b> {
         if answer["loaderId"].is_string() {
             self.wait_until_loaded(url);
         } else {
-            // Its script hears of that a little later.
+            // `hashchange` fires asynchronously.
             self.eval("new Promise(done => setTimeout(done, 50))");
         }
     }
@@ -258,7 +258,7 @@ impl<'b> Tab<'b> {
         }
     }
 
-    /// The value of an expression, also where scripts of the page do not run.
+    /// Evaluates an expression, even if page scripts are disabled.
     #[track_caller]
     pub fn eval(&mut self, script: &str) -> Value {
         let mut answer = self.call(
@@ -270,7 +270,7 @@ impl<'b> Tab<'b> {
         answer["result"]["value"].take()
     }
 
-    /// The same as a text.
+    /// Evaluates an expression that returns a string.
     #[track_caller]
     pub fn text(&mut self, script: &str) -> String {
         match self.eval(script) {
@@ -341,7 +341,7 @@ impl<'b> Tab<'b> {
         }
     }
 
-    /// The size of the window.
+    /// Resizes the window.
     pub fn size(&mut self, width: u32, height: u32) {
         self.call(
             "Emulation.setDeviceMetricsOverride",
@@ -349,7 +349,7 @@ impl<'b> Tab<'b> {
         );
     }
 
-    /// The medium, `print` or `screen`, and what the reader prefers: `prefers-color-scheme`, `dark`.
+    /// Emulates a media type and features such as `prefers-color-scheme`.
     pub fn media(&mut self, medium: &str, preferences: &[(&str, &str)]) {
         let features: Vec<Value> = preferences
             .iter()
@@ -361,7 +361,7 @@ impl<'b> Tab<'b> {
         );
     }
 
-    /// Whether scripts of pages that are opened from now on run.
+    /// Enables or disables scripts for subsequently opened pages.
     pub fn scripts(&mut self, run: bool) {
         self.call(
             "Emulation.setScriptExecutionDisabled",
@@ -369,7 +369,7 @@ impl<'b> Tab<'b> {
         );
     }
 
-    /// The window as a picture, in PNG.
+    /// Takes a PNG screenshot.
     pub fn picture(&mut self) -> Vec<u8> {
         let answer = self.call("Page.captureScreenshot", &json!({"format": "png"}));
         base64::engine::general_purpose::STANDARD
@@ -380,7 +380,7 @@ impl<'b> Tab<'b> {
 
 impl Drop for Tab<'_> {
     fn drop(&mut self) {
-        // Not `call`: a test that fails closes its tab as well, and must not fail again.
+        // Avoid `call`, which could panic while a failed test is unwinding.
         let target = json!({"targetId": self.target});
         drop(self.browser.write(None, "Target.closeTarget", &target));
     }

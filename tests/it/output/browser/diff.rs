@@ -6,7 +6,7 @@ use crate::common::{Dir, root, run_in};
 use crate::output::browser::in_tab;
 use crate::output::browser::page::{page, page_of};
 
-/// Changes with refusals, other flavors and artifacts, and removed entries.
+/// Changes with rejections, different flavors and artifacts, and removed entries.
 const CHANGES: &[&str] = &[
     "testdata/diff/old.yaml testdata/diff/new.yaml --with testdata/diff/shoot.yaml",
     "testdata/maintain/profile.yaml testdata/examples/valid.yaml --with testdata/maintain/shoots.yaml",
@@ -18,7 +18,7 @@ fn answer(change: &str, format: &str) -> String {
     run_in(&root(), &args, "", &[]).stdout
 }
 
-/// A text without what only its form adds: line ends, marks of code and list items.
+/// Strips line breaks, backticks and list markers.
 fn plain(text: &str) -> String {
     let words = text.split_whitespace().filter(|word| *word != "-");
     words.collect::<Vec<_>>().join(" ").replace('`', "")
@@ -49,7 +49,7 @@ fn the_page_has_the_text_report_in_the_same_order() {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn pairs_are_those_of_json() {
+fn the_change_table_matches_the_json() {
     let dir = Dir::new();
     let change = CHANGES[0];
     let json: Value = serde_json::from_str(&answer(change, "json")).unwrap();
@@ -114,7 +114,7 @@ fn calendars_show_both_revisions_and_mark_what_differs() {
     let args = ["diff", "old.yaml", "new.yaml", "--format", "html"];
     in_tab(|tab| {
         tab.open_file(&page_of(&dir, dir.path(), &args));
-        // A list without a difference is not there.
+        // Unchanged components are omitted.
         let names = tab.eval(
             "[...document.querySelector('.cal-names').children].map(e => e.textContent.trim())",
         );
@@ -159,7 +159,7 @@ fn calendars_show_both_revisions_and_mark_what_differs() {
              2027-02-28T23:59:59Z | deprecated; expired after 2027-12-31T23:59:59Z",
         ];
         assert_eq!(rows, Value::from_iter(expected));
-        // Both have the bars of their own dates, along one axis.
+        // Each revision has its own dates on the shared axis.
         let bars = tab.eval(
             "[...document.querySelectorAll('.cal-chart svg')].map(b => [b.textContent, \
              b.getBoundingClientRect().right])",
@@ -174,7 +174,7 @@ fn calendars_show_both_revisions_and_mark_what_differs() {
         let same = ends("1.34.1 deprecated until 2027-06-30T23:59:59Z");
         assert_eq!((was.len(), is.len(), same.len()), (1, 1, 2), "{bars:?}");
         assert!(was[0] < same[0] && same[0] == same[1] && same[1] < is[0]);
-        // The moves of a revision stay within it.
+        // Arrows never cross from one revision to the other.
         let apart = tab.eval(
             "(() => { const part = document.querySelectorAll('.cal-chart .cal-part')[1]; const y = \
              part.y.baseVal.value; return [...document.querySelectorAll('.cal-arrows line')].map(l \

@@ -1,4 +1,4 @@
-//! The means of these tests see what they are to see, so that a page without faults has none.
+//! Checks that the browser harness detects problems, so that passing tests are meaningful.
 
 use serde_json::json;
 
@@ -66,7 +66,7 @@ fn a_tab_prints_is_dark_and_runs_no_script() {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn a_tab_sees_errors_requests_and_what_a_policy_refuses() {
+fn a_tab_records_errors_requests_and_policy_violations() {
     let bad = PAGE.replace(
         "</main>",
         "<script>console.error('loud')</script><script>nothing()</script>\
@@ -76,7 +76,7 @@ fn a_tab_sees_errors_requests_and_what_a_policy_refuses() {
     let dir = Dir::with(&[("page.html", &bad)]);
     in_tab(|tab| {
         tab.open_file(&dir.path().join("page.html"));
-        // Policy reports come in their own time.
+        // Policy violations are reported asynchronously.
         for _ in 0..50 {
             tab.eval("new Promise(done => setTimeout(done, 20))");
         }

@@ -1,4 +1,4 @@
-//! Pages in a real browser: what they show, how keys work, and that nothing leaves them.
+//! Tests HTML pages in a real browser: content, keyboard use and network isolation.
 
 mod axe;
 mod calendar;

@@ -1,4 +1,4 @@
-//! Pages of commands, and what holds for each.
+//! Generates pages and provides shared assertions.
 
 use std::path::{Path, PathBuf};
 
@@ -6,13 +6,13 @@ use crate::common::{Dir, root, run_in};
 use crate::output::browser::Tab;
 use crate::output::browser::axe::assert_accessible;
 
-/// The page of a command line, which asks the checkout, in a file.
+/// Runs a command in the repository root and saves its page.
 pub fn page(dir: &Dir, args: &str) -> PathBuf {
     let args: Vec<&str> = args.split_whitespace().collect();
     page_of(dir, &root(), &args)
 }
 
-/// The same of a command line in some directory.
+/// Runs a command in the given directory and saves its page.
 pub fn page_of(dir: &Dir, cwd: &Path, args: &[&str]) -> PathBuf {
     let ran = run_in(cwd, args, "", &[]);
     assert!(
@@ -24,8 +24,7 @@ pub fn page_of(dir: &Dir, cwd: &Path, args: &[&str]) -> PathBuf {
     dir.path().join("page.html")
 }
 
-/// Asserts that nothing went wrong with the pages that were opened: no error, nothing that the
-/// policy refused, and no request for anything but the page.
+/// Asserts that there were no errors, policy violations or additional requests.
 #[track_caller]
 pub fn assert_quiet(tab: &Tab<'_>, path: &Path, what: &str) {
     assert_eq!(tab.complaints, [""; 0], "{what}");
@@ -35,7 +34,7 @@ pub fn assert_quiet(tab: &Tab<'_>, path: &Path, what: &str) {
     assert!(others.is_empty(), "{what} asks for {others:?}");
 }
 
-/// Asserts that everybody can use the page, light and dark, on a small screen too.
+/// Asserts accessibility in both themes and on a small screen.
 #[track_caller]
 pub fn assert_usable(tab: &mut Tab<'_>, path: &Path, what: &str) {
     for scheme in ["light", "dark"] {

@@ -1,5 +1,4 @@
-//! The pictures of pages in the documentation. With `CPCAP_UPDATE=1` they are taken anew; else their
-//! pages must be as they were.
+//! Keeps the documentation screenshots current. `CPCAP_UPDATE=1` retakes those whose page changed.
 
 use std::fmt::Write as _;
 
@@ -8,7 +7,7 @@ use sha2::{Digest, Sha256};
 use crate::common::{Dir, golden, root, run_in};
 use crate::output::browser::{Tab, in_tab};
 
-/// A picture: its name, its command line, its height, and what happens before it is taken.
+/// A screenshot's name, command line, height and setup step.
 type Picture = (&'static str, &'static str, u32, fn(&mut Tab<'_>));
 
 const WIDTH: u32 = 900;
@@ -45,7 +44,7 @@ const PICTURES: &[Picture] = &[
 ];
 
 #[test]
-fn pictures_show_the_pages_of_today() {
+fn screenshots_are_up_to_date() {
     let mut pages = String::new();
     let update = std::env::var_os("CPCAP_UPDATE").is_some();
     for (name, line, height, before) in PICTURES {

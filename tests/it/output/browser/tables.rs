@@ -6,8 +6,7 @@ use crate::common::{Dir, recorded, root, run_in};
 use crate::output::browser::page::{page, page_of};
 use crate::output::browser::{Tab, in_tab};
 
-/// The tables of a page as they are shown: names of rows and columns without what says more, and
-/// cells.
+/// Extracts the visible row names, column names and cells of each table.
 const SHOWN: &str = "[...document.querySelectorAll('table[data-sheet]')].map(table => ({
     kind: table.dataset.kind,
     rows: [...table.tBodies[0].rows].map(row => row.cells[0].querySelector('.names').textContent),
@@ -17,7 +16,7 @@ const SHOWN: &str = "[...document.querySelectorAll('table[data-sheet]')].map(tab
         '.yes, .no, .mixed, .wrong, .hole')).map(cell => cell.innerText)),
 }))";
 
-/// A cell of JSON as its sign.
+/// Converts a JSON cell to its expected text.
 fn sign(cell: &Value) -> String {
     let list = |name: &str| -> Vec<String> {
         let all = cell[name].as_array().into_iter().flatten();
@@ -45,7 +44,7 @@ fn sign(cell: &Value) -> String {
     }
 }
 
-/// Asserts that the page shows the cells of JSON, for each kind of table that has some.
+/// Asserts that each table matches its JSON output.
 #[track_caller]
 fn assert_shows_json(tab: &mut Tab<'_>, dir: &std::path::Path, file: &str) -> usize {
     let out = Dir::new();
@@ -85,7 +84,7 @@ fn assert_shows_json(tab: &mut Tab<'_>, dir: &std::path::Path, file: &str) -> us
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn cells_are_those_of_json() {
+fn cells_match_the_json() {
     in_tab(|tab| {
         for file in [
             "testdata/examples/valid.yaml",
@@ -138,7 +137,7 @@ fn large(machines: usize, versions: usize) -> Dir {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn cells_of_a_large_profile_are_those_of_json() {
+fn cells_of_a_large_profile_match_the_json() {
     let dir = large(400, 150);
     in_tab(|tab| {
         assert!(assert_shows_json(tab, dir.path(), "large.yaml") > 40);
@@ -148,7 +147,7 @@ fn cells_of_a_large_profile_are_those_of_json() {
     });
 }
 
-/// Public files; some of them, where tests are not to take long.
+/// Uses a sample of the public files unless the run is exhaustive.
 #[test]
 #[ignore = "requires CPCAP_REAL"]
 fn cells_of_public_files_match_the_json() {
@@ -182,7 +181,7 @@ fn names(tab: &mut Tab<'_>) -> Value {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn filters_leave_what_fits_them_and_stand_in_the_address() {
+fn filters_apply_and_are_stored_in_the_url() {
     let dir = Dir::new();
     let path = page(&dir, EXAMPLE);
     in_tab(|tab| {
@@ -256,7 +255,7 @@ fn regions_filter_versions_and_zones() {
 
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
-fn keys_lead_to_a_cell_and_open_its_reasons() {
+fn the_keyboard_opens_cell_explanations() {
     let dir = Dir::new();
     in_tab(|tab| {
         tab.media("", &[("prefers-reduced-motion", "reduce")]);
@@ -297,7 +296,7 @@ fn keys_lead_to_a_cell_and_open_its_reasons() {
                 "",
                 &[],
             );
-            // The reasons are those of `match`.
+            // The explanation must agree with `match`.
             for word in ["[arm64]", "[amd64] ✗"] {
                 assert!(
                     text.contains(word) && same.stdout.contains(word),
@@ -313,7 +312,7 @@ fn keys_lead_to_a_cell_and_open_its_reasons() {
     });
 }
 
-/// A region with a name that shows less than it holds is one for filters, too.
+/// Filters also work for a region name with invisible characters.
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn filters_know_names_as_they_are_shown() {
