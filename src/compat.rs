@@ -3,13 +3,19 @@
 #[doc(hidden)]
 pub use crate::{
     analysis::messages as words,
-    base::{threads, yaml},
+    base::threads,
     check::rules,
     cli::lsp::features as lsp,
     gardener::{capability, merge, provider, shoot},
     ops::{add, migrate},
     output::{findings as report, pages as page, schemas as editor},
 };
+
+#[doc(hidden)]
+pub mod yaml {
+    pub use crate::base::yaml::*;
+    pub use crate::edit::fill;
+}
 
 #[doc(hidden)]
 pub mod table {

@@ -6,7 +6,6 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use owo_colors::{OwoColorize, Style};
-use similar::{Algorithm, TextDiff};
 
 use crate::analysis::landscape::Input;
 use crate::base::encoding::FileEncoding;
@@ -17,8 +16,7 @@ use crate::check::lint::{FixCounts, Outcome};
 use crate::cli::disk::{reason, replace};
 use crate::cli::inputs::Failure;
 use crate::cli::{CliError, CliResult, Io};
-
-const CONTEXT_LINES: usize = 3;
+use crate::edit::unified_diff;
 
 /// The text that came in on standard input, if it is judged: it is read first.
 pub(super) fn standard_input(
@@ -100,14 +98,10 @@ pub(super) fn show(
     // Programs that apply a diff take a name to end at the first blank, unless a tab ends it.
     let end = if name.contains(' ') { "\t" } else { "" };
     let name = format!("{}{end}", on_one_line(name));
-    let diff = TextDiff::configure()
-        .algorithm(Algorithm::Patience)
-        .diff_lines(old, new);
-    let text = diff
-        .unified_diff()
-        .context_radius(CONTEXT_LINES)
-        .header(&name, &name)
-        .to_string();
+    if old == new {
+        return Ok(false);
+    }
+    let text = format!("--- {name}\n+++ {name}\n{}", unified_diff(old, new));
     for (n, line) in text.split_inclusive('\n').enumerate() {
         let style = match line.as_bytes().first() {
             _ if n < 2 => Style::new().bold(),
@@ -130,7 +124,7 @@ pub(super) fn show(
             write!(io.stdout, "{shown}{end}")?;
         }
     }
-    Ok(!text.is_empty())
+    Ok(true)
 }
 
 /// A text that changes, and the name and place that it has.

@@ -1,131 +1,119 @@
-//! Copies of a list's elements in the same list, as they are written: without their comments, which
-//! speak of the original, and without anchors, which stand for one value.
+//! Duplicates list items with their formatting. Comments describe the original and anchors must be
+//! unique, so neither is copied.
 
 use serde_json::Value as Json;
 
-use super::{Draft, Page, after_element, after_line, before_element, joined};
+use super::fragment::{Fragment, FragmentEntry, list};
+use super::layout::{LINE_BREAKS, SourceLayout};
+use super::object::{ObjectEditor, merge_adjacent};
+use super::scalar::in_quotes_of;
 use crate::base::finding::Edit;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
-use crate::base::yaml::{self, Kind, NodeId, Value};
+use crate::base::yaml::{self, Kind, NodeId};
 use crate::edit::patch::Patch;
 
-/// An element to copy, and what differs.
-pub(crate) struct Copy {
-    /// The element as written.
+/// A list item to copy, with its modifications.
+pub(crate) struct ItemCopy {
+    /// The original item.
     pub item: NodeId,
-    /// The edits in it that the copy gets.
+    /// Edits within the original that apply only to the copy.
     pub edits: Vec<Edit>,
-    /// What the copy is to say.
-    pub says: Json,
+    /// The expected value of the copy.
+    pub expected: Json,
 }
 
-impl Draft<'_> {
-    /// Puts copies into a list, in front of the element at `position` or at its end. `at`: the
-    /// path of the list in the object.
+impl ObjectEditor<'_> {
+    /// Inserts copies at `position` in the list at path `at`.
     pub fn insert(
         &mut self,
         at: &FieldPath,
         list: NodeId,
         position: usize,
-        copies: Vec<Copy>,
+        copies: Vec<ItemCopy>,
     ) -> Option<()> {
-        let page = self.page;
-        let list = page.tree.target(list);
-        let items = page.tree.items(list);
-        let text = if page.is_flow(list) {
-            self.in_line(list, items, position, &copies)?
+        let layout = self.layout;
+        let list = layout.tree.target(list);
+        let items = layout.tree.items(list);
+        let edit = if layout.is_flow(list) {
+            self.flow_insertion(items, position, &copies)?
         } else {
-            self.in_lines(items, position, &copies)?
+            self.block_insertion(items, position, &copies)?
         };
-        self.edit(text.span.start as usize, text.span.end as usize, text.text);
-        let all = self.says(at)?.as_array_mut()?;
+        self.push(edit);
+        let all = self.expected_at(at)?.as_array_mut()?;
         for (offset, copy) in copies.into_iter().enumerate() {
             if position + offset > all.len() {
                 return None;
             }
-            all.insert(position + offset, copy.says);
+            all.insert(position + offset, copy.expected);
         }
         Some(())
     }
 
-    /// Elements on lines of their own.
-    fn in_lines(&self, items: &[NodeId], position: usize, copies: &[Copy]) -> Option<Edit> {
-        let page = self.page;
+    fn block_insertion(
+        &self,
+        items: &[NodeId],
+        position: usize,
+        copies: &[ItemCopy],
+    ) -> Option<Edit> {
+        let layout = self.layout;
         let mut text = String::new();
         for copy in copies {
-            let start = page.start(copy.item);
-            let line = page.line_start(start);
-            let lead = page.text.get(line..start)?;
+            let start = layout.start(copy.item);
+            let line = layout.line_start(start);
+            let lead = layout.text.get(line..start)?;
             if lead.trim() != "-" {
                 return None;
             }
-            if page.is_shared(copy.item) {
-                let written = page.laid_out(copy.item, &copy.says);
-                let dash = lead.find('-')?;
-                for (at, line) in written.trim_end().lines().enumerate() {
-                    let sign = if at == 0 { "- " } else { "  " };
-                    text.push_str(&format!("{:dash$}{sign}{line}\n", ""));
-                }
+            if layout.is_shared(copy.item) {
+                let fragment = layout.expand(copy.item, &copy.expected);
+                text.extend([lead, &layout.block(&fragment, lead.len()), "\n"]);
                 continue;
             }
-            let end = after_line(page, page.line_end(page.end(copy.item)));
+            let end = layout.after_line(layout.line_end(layout.end(copy.item)));
             let copied = self.copied(copy, line, end)?;
             text.push_str(copied.trim_end());
             text.push('\n');
         }
-        let at = match before_element(page, items, position) {
+        let at = match layout.before_item(items, position) {
             Some(at) => at,
-            None => after_element(page, *items.last()?),
+            None => layout.after_item(*items.last()?),
         };
-        if at > 0 && !page.text.get(..at)?.ends_with('\n') {
-            // The last line of the text has no end.
+        if at > 0 && !layout.text.get(..at)?.ends_with(LINE_BREAKS) {
+            // The file has no final newline.
             text = format!("\n{}", text.trim_end());
         }
-        Some(Edit {
-            span: Span::new(at, at),
-            text,
-        })
+        Some(layout.insert(at, &text))
     }
 
-    /// Elements in brackets, with what stands between two of them.
-    fn in_line(
+    fn flow_insertion(
         &self,
-        list: NodeId,
         items: &[NodeId],
         position: usize,
-        copies: &[Copy],
+        copies: &[ItemCopy],
     ) -> Option<Edit> {
-        let page = self.page;
-        let first = *items.first()?;
-        let gap = page.text.get(page.inner(list) + 1..page.start(first))?;
-        let gap = if gap.contains('\n') && gap.trim().is_empty() {
-            gap.replace("\r\n", "\n")
-        } else {
-            " ".to_owned()
-        };
+        let layout = self.layout;
+        let separator = layout.flow_separator(layout.start(*items.first()?));
         let mut parts = Vec::new();
         for copy in copies {
-            parts.push(if page.is_shared(copy.item) {
-                page.flow(&super::Sketch::Flow(copy.says.clone()))
+            parts.push(if layout.is_shared(copy.item) {
+                layout.flow(&Fragment::Flow(copy.expected.clone()))
             } else {
-                self.copied(copy, page.start(copy.item), page.end(copy.item))?
+                self.copied(copy, layout.start(copy.item), layout.end(copy.item))?
             });
         }
-        let text = parts.join(&format!(",{gap}"));
+        let text = parts.join(&separator);
         let (at, text) = match items.get(position) {
-            Some(next) => (page.start(*next), format!("{text},{gap}")),
-            None => (page.end(*items.last()?), format!(",{gap}{text}")),
+            Some(next) => (layout.start(*next), format!("{text}{separator}")),
+            None => (layout.end(*items.last()?), format!("{separator}{text}")),
         };
-        Some(Edit {
-            span: Span::new(at, at),
-            text,
-        })
+        Some(layout.insert(at, &text))
     }
 
-    /// Bytes of the text with the edits of a copy.
-    fn copied(&self, copy: &Copy, from: usize, to: usize) -> Option<String> {
-        let page = self.page;
+    /// Copies a range of the text with the copy's edits applied.
+    fn copied(&self, copy: &ItemCopy, from: usize, to: usize) -> Option<String> {
+        let layout = self.layout;
         let is_inside =
             |span: Span| from <= span.start as usize && span.end as usize <= to && !span.is_empty();
         let mut edits: Vec<Edit> = copy.edits.clone();
@@ -139,28 +127,32 @@ impl Draft<'_> {
             }
         };
         let is_blank = |c: char| c == ' ' || c == '\t';
-        for id in page.tree.ids() {
-            if let Some(anchor) = page.tree.anchor(id).filter(|of| is_inside(of.span)) {
+        for id in layout.tree.ids() {
+            if let Some(anchor) = layout
+                .tree
+                .anchor(id)
+                .filter(|anchor| is_inside(anchor.span))
+            {
                 let (start, end) = (anchor.span.start as usize, anchor.span.end as usize);
-                let after = page.text.get(end..)?;
+                let after = layout.text.get(end..)?;
                 if after.starts_with(is_blank) {
                     leave_out(Span::new(start, end + 1));
                 } else {
-                    let before = page.text.get(..start)?.trim_end_matches(is_blank);
+                    let before = layout.text.get(..start)?.trim_end_matches(is_blank);
                     leave_out(Span::new(before.len(), end));
                 }
             }
         }
-        for comment in yaml::all_comments(page.text, &yaml::read(page.text)) {
+        for comment in yaml::all_comments(layout.text, &yaml::read(layout.text)) {
             let span = comment.span;
             if !is_inside(span) {
                 continue;
             }
             let (start, end) = (span.start as usize, span.end as usize);
             if comment.alone {
-                leave_out(Span::new(page.line_start(start), after_line(page, end)));
+                leave_out(Span::new(layout.line_start(start), layout.after_line(end)));
             } else {
-                let before = page.text.get(..start)?.trim_end_matches(is_blank);
+                let before = layout.text.get(..start)?.trim_end_matches(is_blank);
                 leave_out(Span::new(before.len(), end));
             }
         }
@@ -174,118 +166,56 @@ impl Draft<'_> {
                 })
             })
             .collect::<Option<_>>()?;
-        let text = Patch::new(&joined(&shifted))?.apply(page.text.get(from..to)?)?;
-        Some(text.replace("\r\n", "\n"))
-    }
-
-    /// A text as a value, in the quotes of another one.
-    pub fn in_quotes_of(&self, node: NodeId, text: &str) -> String {
-        let page = self.page;
-        let written = page.text.get(page.inner(node)..).unwrap_or_default();
-        in_quotes_of(written, page.json, text)
+        Patch::new(&merge_adjacent(&shifted))?.apply(layout.text.get(from..to)?)
     }
 }
 
-/// A text in the quotes of what is written: as plain as that where it means the same.
-pub(crate) fn in_quotes_of(written: &str, json: bool, text: &str) -> String {
-    let quoted = Json::from(text).to_string();
-    match written.chars().next() {
-        Some('"') => quoted,
-        Some('\'') if text.chars().all(|c| c.is_ascii_graphic() && c != '\'') => {
-            format!("'{text}'")
-        }
-        _ if !json && is_text(text) => text.to_owned(),
-        _ => quoted,
-    }
-}
-
-/// Whether a text needs no quotes to be read as this text.
-fn is_text(text: &str) -> bool {
-    let is_word = |c: char| c.is_ascii_alphanumeric() || ".-+_".contains(c);
-    let line = format!("[{text}]");
-    text.chars().all(is_word)
-        && yaml::read(&line).first().is_some_and(|document| {
-            let tree = &document.tree;
-            let root = tree.root().map_or(&[][..], |root| tree.items(root));
-            matches!(root, [one] if tree.value(*one) == Value::String(text))
-        })
-}
-
-impl Page<'_> {
-    /// A value with the layout of a node, in lines without a margin: the order of its keys, and what
-    /// stands in one line. Aliases are written out.
-    fn laid_out(&self, node: NodeId, says: &Json) -> String {
+impl SourceLayout<'_> {
+    /// Builds a fragment for `value` with the key order and style of `node`, expanding aliases.
+    fn expand(&self, node: NodeId, value: &Json) -> Fragment {
         let node = self.tree.target(node);
-        let inside = |text: &str, sign: &str| {
-            let lines = text.lines().enumerate();
-            let lines = lines.map(|(at, line)| match at {
-                0 => format!("{sign}{line}\n"),
-                _ => format!("{:1$}{line}\n", "", sign.len()),
-            });
-            lines.collect::<String>()
-        };
-        let kind = &self.tree.node(node).kind;
-        match (kind, says) {
-            (Kind::Mapping(_), Json::Object(map)) if !self.is_flow(node) && !map.is_empty() => {
-                let mut pairs: Vec<(&str, NodeId)> = Vec::new();
+        let raw = self.tree.raw(node, self.text);
+        match (self.tree.node(node).kind, value) {
+            (Kind::Mapping(_), Json::Object(map)) if !self.is_flow(node) => {
+                let mut pairs = Vec::new();
                 self.in_order(node, &mut pairs);
-                let known = |name: &str| pairs.iter().any(|(known, _)| *known == name);
-                let new = map.keys().filter(|name| !known(name));
-                let new = new.map(|name| (name.as_str(), None));
-                let old = pairs.iter().map(|(name, value)| (*name, Some(*value)));
-                let mut text = String::new();
-                for (name, node) in old.chain(new) {
-                    let Some(value) = map.get(name) else {
-                        continue;
-                    };
-                    let written = match node {
-                        Some(node) => self.laid_out(node, value),
-                        None => self.flow(&super::Sketch::Flow(value.clone())),
-                    };
-                    let key = self.flow(&super::Sketch::Flow(Json::from(name)));
-                    let is_block = node.is_some_and(|node| self.is_block(node, value));
-                    text += &if is_block {
-                        let margin = if value.is_array() { "" } else { "  " };
-                        format!("{key}:\n{}", inside(&inside(&written, ""), margin))
-                    } else {
-                        format!("{key}: {written}\n")
-                    };
-                }
-                text
+                let existing = pairs.iter().filter_map(|&(name, node)| {
+                    Some(FragmentEntry::Named(
+                        name.to_owned(),
+                        self.expand(node, map.get(name)?),
+                    ))
+                });
+                let added = map
+                    .iter()
+                    .filter(|(name, _)| pairs.iter().all(|pair| pair.0 != name.as_str()))
+                    .map(|(name, value)| {
+                        FragmentEntry::Named(name.clone(), Fragment::Flow(value.clone()))
+                    });
+                Fragment::Map(existing.chain(added).collect())
             }
-            (Kind::Sequence(items), Json::Array(all)) if self.is_block(node, says) => items
-                .iter()
-                .zip(all)
-                .map(|(item, value)| inside(&self.laid_out(*item, value), "- "))
-                .collect(),
-            (Kind::Scalar { .. }, _) if self.tree.to_json(node) == *says => {
-                let written = self.text.get(self.inner(node)..self.end(node));
-                written.filter(|text| !text.contains('\n')).map_or_else(
-                    || self.flow(&super::Sketch::Flow(says.clone())),
-                    str::to_owned,
+            (Kind::Sequence(items), Json::Array(values))
+                if !self.is_flow(node) && items.len() == values.len() =>
+            {
+                list(
+                    items
+                        .iter()
+                        .zip(values)
+                        .map(|(item, value)| self.expand(*item, value)),
                 )
             }
+            (Kind::Scalar { .. }, _)
+                if self.tree.to_json(node) == *value && !raw.contains(LINE_BREAKS) =>
+            {
+                Fragment::Raw(raw.to_owned())
+            }
             (Kind::Scalar { .. }, Json::String(text)) => {
-                let written = self.text.get(self.inner(node)..).unwrap_or_default();
-                in_quotes_of(written, self.json, text)
+                Fragment::Raw(in_quotes_of(raw, self.json, text))
             }
-            _ => self.flow(&super::Sketch::Flow(says.clone())),
+            _ => Fragment::Flow(value.clone()),
         }
     }
 
-    /// Whether a value stands below its key.
-    fn is_block(&self, node: NodeId, says: &Json) -> bool {
-        let node = self.tree.target(node);
-        match (&self.tree.node(node).kind, says) {
-            (Kind::Mapping(_), Json::Object(map)) => !self.is_flow(node) && !map.is_empty(),
-            (Kind::Sequence(items), Json::Array(all)) => {
-                !self.is_flow(node) && !all.is_empty() && items.len() == all.len()
-            }
-            _ => false,
-        }
-    }
-
-    /// The entries of a map, those that it merges where it does so, each once.
+    /// Collects the entries of a map in source order, expanding merge keys.
     fn in_order<'p>(&'p self, node: NodeId, pairs: &mut Vec<(&'p str, NodeId)>) {
         let node = self.tree.target(node);
         let Kind::Mapping(all) = &self.tree.node(node).kind else {
@@ -299,14 +229,14 @@ impl Page<'_> {
             let known = pairs.iter().position(|(known, _)| *known == name);
             match known {
                 _ if name == "<<" => self.in_order(*value, pairs),
-                // Its own entry comes before a merged one.
+                // A later entry overrides the value but keeps the position.
                 Some(at) => pairs[at].1 = *value,
                 None => pairs.push((name, *value)),
             }
         }
     }
 
-    /// Whether a node takes a part from elsewhere in the text.
+    /// Whether a node contains an alias or a merge key.
     pub fn is_shared(&self, node: NodeId) -> bool {
         match &self.tree.node(node).kind {
             Kind::Alias(_) => true,

@@ -1,20 +1,18 @@
-//! Edits of one text as one change of its bytes, and where the bytes that stay stand afterwards.
-//! Knows no findings.
+//! Applies a set of text edits, and maps offsets from the old text to the new one.
 
 use crate::base::finding::Edit;
 use crate::base::source::Span;
 
-/// Edits of one text in its order that touch no common bytes.
+/// A sorted set of non-overlapping edits to one text.
 #[derive(Clone, Debug, Default)]
 pub struct Patch<'e> {
     edits: Vec<&'e Edit>,
-    /// How much longer (or shorter) the text is after each edit.
+    /// The cumulative change in length after each edit.
     shifts: Vec<i64>,
 }
 
 impl<'e> Patch<'e> {
-    /// Takes edits in any order; equal ones once. None where two touch the same bytes, or insert at
-    /// the same place: their result would be unclear.
+    /// Sorts and deduplicates edits. Returns `None` if two overlap or insert at the same offset.
     #[must_use]
     pub fn new(edits: impl IntoIterator<Item = &'e Edit>) -> Option<Self> {
         let mut edits: Vec<&Edit> = edits.into_iter().collect();
@@ -32,7 +30,7 @@ impl<'e> Patch<'e> {
         apart.then_some(Self { edits, shifts })
     }
 
-    /// The changed text; none where an edit does not lie on characters of this text.
+    /// Applies the edits. Returns `None` if one is out of bounds or splits a character.
     #[must_use]
     pub fn apply(&self, text: &str) -> Option<String> {
         let mut out = String::with_capacity(text.len() + 64);
@@ -51,7 +49,7 @@ impl<'e> Patch<'e> {
         Some(out)
     }
 
-    /// The new place of a byte that stays; for one that goes, the place of the next one that stays.
+    /// Maps an offset to the new text. A deleted byte maps to the next surviving one.
     #[must_use]
     pub fn moved(&self, at: u32) -> u32 {
         let before = self.edits.partition_point(|edit| {
@@ -64,7 +62,7 @@ impl<'e> Patch<'e> {
         u32::try_from(i64::from(at) + self.shifts[last]).unwrap_or(0)
     }
 
-    /// The new place of bytes that no edit removes. The span must not be empty.
+    /// Maps a non-empty, unedited span to the new text.
     #[must_use]
     pub fn moved_span(&self, span: Span) -> Span {
         let start = self.moved(span.start);
@@ -77,7 +75,7 @@ impl<'e> Patch<'e> {
             .filter(move |edit| edit.span.start < span.end && edit.span.end > span.start)
     }
 
-    /// The same, and those at its ends.
+    /// The edits that overlap a span or are adjacent to it.
     pub fn near(&self, span: Span) -> impl Iterator<Item = &'e Edit> + '_ {
         let from = self
             .edits
@@ -93,7 +91,7 @@ impl<'e> Patch<'e> {
         self.edits.iter().copied()
     }
 
-    /// The new beginning and end of the text of an edit.
+    /// Returns the range of an edit's replacement in the new text.
     #[must_use]
     pub fn written_for(&self, edit: Span) -> (u32, u32) {
         let end = self.moved(edit.end);
@@ -105,7 +103,7 @@ impl<'e> Patch<'e> {
         (end.saturating_sub(text), end)
     }
 
-    /// The bytes that are new, in the changed text.
+    /// Returns the spans of all replacements in the new text.
     #[must_use]
     pub fn written(&self) -> Vec<Span> {
         let mut before = 0;
@@ -118,8 +116,7 @@ impl<'e> Patch<'e> {
     }
 }
 
-/// Whether two edits cannot both be made. One that ends where another begins is apart from it,
-/// unless one of them only inserts.
+/// Whether two edits conflict. Adjacent edits only conflict if one is an insertion.
 pub(crate) fn meet(a: Span, b: Span) -> bool {
     if a.is_empty() || b.is_empty() {
         a.start <= b.end && b.start <= a.end
@@ -162,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn overlapping_edits_are_refused() {
+    fn rejects_overlapping_edits() {
         assert!(Patch::new(&[edit(0, 2, ""), edit(1, 3, "")]).is_none());
         assert!(Patch::new(&[edit(1, 1, "a"), edit(1, 1, "b")]).is_none());
         assert!(Patch::new(&[edit(1, 2, "a"), edit(2, 2, "b")]).is_none());
@@ -170,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_outside_of_the_text_is_no_edit() {
+    fn rejects_invalid_offsets() {
         assert_eq!(Patch::new(&[edit(3, 9, "")]).unwrap().apply("abc"), None);
         assert_eq!(Patch::new(&[edit(1, 2, "")]).unwrap().apply("ü"), None);
     }

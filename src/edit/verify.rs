@@ -1,5 +1,5 @@
-//! Whether a changed text still says everything else: what no edit touches reads as before, at the
-//! same place in the tree. Compares texts; what an edit was for, it does not know.
+//! Verifies that a patch has no side effects: untouched nodes keep their value and their position
+//! in the tree.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,63 +11,65 @@ use crate::base::yaml::{self, Document, Kind, NodeId, Tree, Value};
 #[must_use]
 pub fn is_kept(old_text: &str, old: &[Document<'_>], patch: &Patch<'_>, new_text: &str) -> bool {
     let new = yaml::read(new_text);
-    let broke = |documents: &[Document<'_>]| {
+    let count_unparsable = |documents: &[Document<'_>]| {
         documents
             .iter()
             .filter(|document| document.incomplete || !document.readable())
             .count()
     };
-    if broke(&new) > broke(old) {
+    if count_unparsable(&new) > count_unparsable(old) {
         return false;
     }
-    let whole = broke(old) == 0;
-    if !leaves_stay(old, patch, &new, whole) {
+    let is_complete = count_unparsable(old) == 0;
+    if !leaves_are_preserved(old, patch, &new, is_complete) {
         return false;
     }
     if old.len() != new.len() {
-        // Only what separates documents was edited: not one of their texts.
-        return patch.edits().all(|edit| {
-            old.iter()
-                .all(|document| !touches_leaf(&document.tree, edit.span))
+        // Only document separators may have been edited.
+        return old.iter().all(|document| {
+            leaf_spans(&document.tree).all(|leaf| patch.inside(leaf).next().is_none())
         });
     }
     let pairs = || old.iter().zip(&new);
     pairs().all(|(a, b)| {
         if a.incomplete || !a.readable() {
-            // A document that is not whole has findings about its text; only its leaves are
-            // compared.
+            // An unparsable document has no reliable structure to compare.
             return true;
         }
-        let both = Both {
+        let comparison = TreeComparison {
             old_text,
             old: &a.tree,
             new: &b.tree,
             patch,
             at: index(&b.tree),
-            changed: changed(&a.tree, old_text, patch),
+            changed: edited_collections(a, old_text, patch),
         };
         a.json == b.json
             && match (a.tree.root(), b.tree.root()) {
-                (Some(a), Some(b)) => both.same(a, b),
+                (Some(a), Some(b)) => comparison.same(a, b),
                 (a, b) => a == b,
             }
     })
 }
 
-fn touches_leaf(tree: &Tree<'_>, span: Span) -> bool {
-    tree.ids().any(|id| {
-        let leaf = tree.span(id);
-        is_leaf(tree, id) && leaf.start < span.end && span.start < leaf.end
-    })
+fn leaf_spans(tree: &Tree<'_>) -> impl Iterator<Item = Span> {
+    tree.ids()
+        .filter(|id| is_leaf(tree, *id))
+        .map(|id| tree.span(id))
 }
 
 fn is_leaf(tree: &Tree<'_>, id: NodeId) -> bool {
     matches!(tree.node(id).kind, Kind::Scalar { .. } | Kind::Alias(_)) && !tree.span(id).is_empty()
 }
 
-/// Every scalar that no edit touches is where its bytes went, and unless the old text broke off,
-/// none has come but where something was written.
-fn leaves_stay(old: &[Document<'_>], patch: &Patch<'_>, new: &[Document<'_>], whole: bool) -> bool {
+/// Whether all untouched scalars survive. If the old text parsed completely, new scalars must also
+/// originate from an edit.
+fn leaves_are_preserved(
+    old: &[Document<'_>],
+    patch: &Patch<'_>,
+    new: &[Document<'_>],
+    is_complete: bool,
+) -> bool {
     let leaves = |document: &'_ Document<'_>| {
         document
             .tree
@@ -87,7 +89,7 @@ fn leaves_stay(old: &[Document<'_>], patch: &Patch<'_>, new: &[Document<'_>], wh
         for id in leaves(document) {
             let span = document.tree.span(id);
             let untouched = patch.inside(span).next().is_none();
-            // A text over several lines that is only indented otherwise stays too.
+            // Reindenting a multi-line scalar must not change its value.
             if !untouched
                 && !patch
                     .inside(span)
@@ -104,7 +106,7 @@ fn leaves_stay(old: &[Document<'_>], patch: &Patch<'_>, new: &[Document<'_>], wh
                 return false;
             };
             if (!moved.is_empty() && tree.span(found) != moved)
-                || !reads_alike((&document.tree, id), (tree, found))
+                || !leaves_equal((&document.tree, id), (tree, found))
             {
                 return false;
             }
@@ -119,41 +121,44 @@ fn leaves_stay(old: &[Document<'_>], patch: &Patch<'_>, new: &[Document<'_>], wh
             .next()
             .is_some()
     };
-    !whole || at.values().all(|(tree, id)| is_new(tree.span(*id)))
+    !is_complete || at.values().all(|(tree, id)| is_new(tree.span(*id)))
 }
 
-/// Whether an edit inside of a text adds or takes only blanks.
+/// Whether an edit within a scalar only changes spaces.
 fn is_indentation(edit: Span, leaf: Span, text: &str) -> bool {
     edit.start > leaf.start && edit.end < leaf.end && text.bytes().all(|byte| byte == b' ')
 }
 
-fn reads_alike((old, a): (&Tree<'_>, NodeId), (new, b): (&Tree<'_>, NodeId)) -> bool {
+fn leaves_equal((old, a): (&Tree<'_>, NodeId), (new, b): (&Tree<'_>, NodeId)) -> bool {
     let kind = match (old.node(a).kind, new.node(b).kind) {
         (Kind::Alias(a), Kind::Alias(b)) => return a.is_some() == b.is_some(),
         (
             Kind::Scalar {
                 text: a,
-                style: of_a,
+                style: left,
             },
             Kind::Scalar {
                 text: b,
-                style: of_b,
+                style: right,
             },
-        ) => a == b && of_a == of_b,
+        ) => a == b && left == right,
         _ => false,
     };
     kind && old.value(a) == new.value(b) && old.key(a) == new.key(b)
 }
 
-/// The collections in which each edit was made: the innermost one around it.
-fn changed(tree: &Tree<'_>, text: &str, patch: &Patch<'_>) -> BTreeSet<NodeId> {
+/// Returns the innermost collection around each edit in a document.
+fn edited_collections(document: &Document<'_>, text: &str, patch: &Patch<'_>) -> BTreeSet<NodeId> {
+    let tree = &document.tree;
+    let mut leaf_ends: Vec<u32> = leaf_spans(tree).map(|leaf| leaf.end).collect();
+    leaf_ends.sort_unstable();
     let mut all = BTreeSet::new();
     let Some(root) = tree.root() else { return all };
-    for edit in patch.edits() {
+    for edit in patch.near(document.span) {
         let raw = text.get(edit.span.range()).unwrap_or_default();
         let start = edit.span.start as usize + (raw.len() - raw.trim_start().len());
         let span = if edit.span.is_empty() {
-            Span::at(before_comment(tree, text, edit.span.start))
+            Span::at(before_comment(&leaf_ends, text, edit.span.start))
         } else if raw.trim().is_empty() {
             edit.span
         } else {
@@ -168,23 +173,18 @@ fn changed(tree: &Tree<'_>, text: &str, patch: &Patch<'_>) -> BTreeSet<NodeId> {
     all
 }
 
-/// The end of the line of an offset without its comment: an insertion there belongs to the text
-/// before the comment.
-fn before_comment(tree: &Tree<'_>, text: &str, at: u32) -> usize {
-    let before = text.get(..at as usize).unwrap_or_default();
-    let line = before.rfind(['\n', '\r']).map_or(0, |end| end + 1);
-    if !before[line..].contains('#') {
-        return at as usize;
-    }
-    let ends = tree
-        .ids()
-        .filter(|id| is_leaf(tree, *id))
-        .map(|id| tree.span(id).end as usize)
-        .filter(|end| (line..=at as usize).contains(end));
-    ends.max().unwrap_or(at as usize)
+/// Moves an offset in front of a trailing comment, because an insertion there extends the preceding
+/// node.
+fn before_comment(leaf_ends: &[u32], text: &str, offset: u32) -> usize {
+    let previous = leaf_ends[..leaf_ends.partition_point(|end| *end <= offset)].last();
+    let is_comment = |end: &&u32| {
+        text.get(**end as usize..offset as usize)
+            .is_some_and(|gap| !gap.contains(['\n', '\r']) && gap.contains('#'))
+    };
+    *previous.filter(is_comment).unwrap_or(&offset) as usize
 }
 
-/// The last collection in another that reaches around a span.
+/// Returns the child collection that contains a span.
 fn child_around(tree: &Tree<'_>, text: &str, node: NodeId, span: Span) -> Option<NodeId> {
     let around = |id: NodeId| {
         let at = tree.span(id);
@@ -227,7 +227,7 @@ fn shape(tree: &Tree<'_>, id: NodeId) -> u8 {
 }
 
 /// A document before and after.
-struct Both<'a, 'o, 'n, 'e> {
+struct TreeComparison<'a, 'o, 'n, 'e> {
     old_text: &'a str,
     old: &'a Tree<'o>,
     new: &'a Tree<'n>,
@@ -238,9 +238,8 @@ struct Both<'a, 'o, 'n, 'e> {
     changed: BTreeSet<NodeId>,
 }
 
-impl Both<'_, '_, '_, '_> {
-    /// Whether two nodes are the same, or differ because of an edit in the old one while the rest
-    /// of it is still there.
+impl TreeComparison<'_, '_, '_, '_> {
+    /// Whether two nodes are equal apart from their edited parts.
     fn same(&self, a: NodeId, b: NodeId) -> bool {
         let (old, new) = (self.old, self.new);
         let edited = |id: NodeId| self.patch.near(old.span(id)).next().is_some();
@@ -252,25 +251,28 @@ impl Both<'_, '_, '_, '_> {
             return false;
         }
         let same = match (old.node(a).kind, new.node(b).kind) {
-            (Kind::Sequence(of_a), Kind::Sequence(of_b)) => {
-                of_a.len() == of_b.len() && of_a.iter().zip(of_b).all(|(a, b)| self.same(*a, *b))
+            (Kind::Sequence(left), Kind::Sequence(right)) => {
+                left.len() == right.len() && left.iter().zip(right).all(|(a, b)| self.same(*a, *b))
             }
-            (Kind::Mapping(of_a), Kind::Mapping(of_b)) => {
-                of_a.len() == of_b.len()
-                    && of_a
+            (Kind::Mapping(left), Kind::Mapping(right)) => {
+                left.len() == right.len()
+                    && left
                         .iter()
-                        .zip(of_b)
+                        .zip(right)
                         .all(|(a, b)| self.same(a.0, b.0) && self.same(a.1, b.1))
             }
             (Kind::Alias(Some(a)), Kind::Alias(Some(b))) => {
                 self.patch.moved(old.span(a).start) == new.span(b).start
             }
-            (Kind::Scalar { .. }, Kind::Scalar { .. }) if reads_alike((old, a), (new, b)) => true,
+            (Kind::Scalar { .. }, Kind::Scalar { .. }) if leaves_equal((old, a), (new, b)) => true,
             (Kind::Scalar { .. } | Kind::Alias(_), _) => return edited(a),
             _ => false,
         };
         same || (self.changed.contains(&a)
-            && self.parts(a).into_iter().all(|part| self.stays(part)))
+            && self
+                .parts(a)
+                .into_iter()
+                .all(|part| self.is_preserved(part)))
     }
 
     fn parts(&self, id: NodeId) -> Vec<NodeId> {
@@ -284,23 +286,25 @@ impl Both<'_, '_, '_, '_> {
         }
     }
 
-    /// Whether a part of a collection that was changed is still somewhere, as far as no edit is in
-    /// it.
-    fn stays(&self, id: NodeId) -> bool {
+    /// Whether the unedited parts of a node still exist, possibly under a different parent.
+    fn is_preserved(&self, id: NodeId) -> bool {
         let span = self.old.span(id);
         if span.is_empty() {
             return self.old.value(id) == Value::Null;
         }
         if self.patch.inside(span).next().is_some() {
-            let gone = |text: &str| text.trim().is_empty();
-            // A part that goes as a whole leaves nothing to compare.
+            let is_blank = |text: &str| text.trim().is_empty();
+            // The node was deleted entirely.
             if self.patch.inside(span).any(|edit| {
-                edit.span.start <= span.start && span.end <= edit.span.end && gone(&edit.text)
+                edit.span.start <= span.start && span.end <= edit.span.end && is_blank(&edit.text)
             }) {
                 return true;
             }
             return self.old_text.get(span.range()).is_some()
-                && self.parts(id).into_iter().all(|part| self.stays(part));
+                && self
+                    .parts(id)
+                    .into_iter()
+                    .all(|part| self.is_preserved(part));
         }
         let found = self
             .at

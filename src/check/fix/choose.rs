@@ -1,5 +1,5 @@
-//! The fixes to try together: in a fixed order, without any that would change the bytes of another;
-//! in a value that several places share by aliases, only edits that all these places ask for.
+//! Selects a deterministic set of non-overlapping fixes. An anchored value is only edited if every
+//! alias of it needs the same fix.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use crate::base::source::{FileId, Sources, Span};
 use crate::base::yaml::{self, Kind};
 use crate::edit::patch::{Patch, meet};
 
-/// A fix and the findings that it is for.
+/// A fix and the findings that it resolves.
 #[derive(Clone, Debug)]
 pub(super) struct Candidate<'f> {
     pub file: FileId,
@@ -18,7 +18,7 @@ pub(super) struct Candidate<'f> {
     pub findings: Vec<usize>,
 }
 
-/// Names a finding from one round to the next.
+/// Identifies a finding across rounds.
 pub(super) type Key = (FileId, &'static str, FieldPath, String);
 
 pub(super) fn key(finding: &Finding) -> Key {
@@ -30,18 +30,18 @@ pub(super) fn key(finding: &Finding) -> Key {
     )
 }
 
-/// Takes safe fixes before others, and else the first in the order of the findings.
+/// Selects fixes in the order of their findings, safe ones first.
 pub(super) fn choose<'f>(
     findings: &'f [Finding],
     sources: &Sources,
     files: &BTreeSet<FileId>,
     with_unsafe: bool,
-    refused: &BTreeSet<Key>,
+    rejected: &BTreeSet<Key>,
 ) -> Vec<Candidate<'f>> {
     let mut chosen: Vec<Candidate<'f>> = Vec::new();
-    let mut by_edits: BTreeMap<(FileId, Bytes<'_>), usize> = BTreeMap::new();
+    let mut by_edits: BTreeMap<(FileId, EditSignature<'_>), usize> = BTreeMap::new();
     let mut taken: BTreeMap<FileId, BTreeSet<Span>> = BTreeMap::new();
-    let mut shared: BTreeMap<FileId, Vec<Shared>> = BTreeMap::new();
+    let mut shared: BTreeMap<FileId, Vec<Vec<AliasedValue>>> = BTreeMap::new();
     let offers = offers(findings);
     let levels: &[bool] = if with_unsafe { &[true, false] } else { &[true] };
     for safe in levels {
@@ -54,10 +54,10 @@ pub(super) fn choose<'f>(
             else {
                 continue;
             };
-            if !files.contains(&file) || refused.contains(&key(finding)) {
+            if !files.contains(&file) || rejected.contains(&key(finding)) {
                 continue;
             }
-            let edits = (file, same_edits(&fix.edits));
+            let edits = (file, edit_signature(&fix.edits));
             if let Some(at) = by_edits.get(&edits) {
                 chosen[*at].findings.push(index);
                 continue;
@@ -70,7 +70,10 @@ pub(super) fn choose<'f>(
             }
             let text = sources.get(file).text();
             let shared = shared.entry(file).or_insert_with(|| shared_values(text));
-            if !all_places_ask(finding, &fix.edits, shared, &offers) {
+            let shared = shared
+                .get(finding.subject.document)
+                .map_or(&[][..], Vec::as_slice);
+            if !all_aliases_need_fix(finding, &fix.edits, shared, &offers) {
                 continue;
             }
             taken.extend(fix.edits.iter().map(|edit| edit.span));
@@ -86,9 +89,9 @@ pub(super) fn choose<'f>(
 }
 
 /// The replaced bytes and their replacements, in order.
-type Bytes<'f> = Vec<(Span, &'f str)>;
+type EditSignature<'f> = Vec<(Span, &'f str)>;
 
-fn same_edits(edits: &[Edit]) -> Bytes<'_> {
+fn edit_signature(edits: &[Edit]) -> EditSignature<'_> {
     let mut edits: Vec<_> = edits
         .iter()
         .map(|edit| (edit.span, edit.text.as_str()))
@@ -97,7 +100,7 @@ fn same_edits(edits: &[Edit]) -> Bytes<'_> {
     edits
 }
 
-/// The taken ones are apart from each other, so only neighbours can be in the way.
+/// The selected spans are disjoint, so only the nearest ones can conflict.
 fn is_taken(taken: &BTreeSet<Span>, span: Span) -> bool {
     let last = Span {
         start: span.end,
@@ -110,14 +113,15 @@ fn is_taken(taken: &BTreeSet<Span>, span: Span) -> bool {
         .any(|other| meet(*other, span))
 }
 
-/// A value that aliases repeat.
+/// An anchored value and its aliases.
 #[derive(Debug)]
-struct Shared {
+struct AliasedValue {
     at: Span,
     aliases: Vec<Span>,
 }
 
-fn shared_values(text: &str) -> Vec<Shared> {
+/// Returns the aliased values of each document.
+fn shared_values(text: &str) -> Vec<Vec<AliasedValue>> {
     if !text.contains('&') {
         return Vec::new();
     }
@@ -130,22 +134,27 @@ fn shared_values(text: &str) -> Vec<Shared> {
                 aliases.entry(target).or_default().push(tree.span(id));
             }
         }
-        all.extend(aliases.into_iter().map(|(target, aliases)| Shared {
-            at: tree.span(target),
-            aliases,
-        }));
+        all.push(
+            aliases
+                .into_iter()
+                .map(|(target, aliases)| AliasedValue {
+                    at: tree.span(target),
+                    aliases,
+                })
+                .collect(),
+        );
     }
     all
 }
 
-/// The places where each rule finds something: its edits there, and the bytes.
-type Offers<'f> = BTreeMap<(&'static str, FileId), Vec<&'f Finding>>;
+/// The findings by rule, file and document.
+type FindingsByRule<'f> = BTreeMap<(&'static str, FileId, usize), Vec<&'f Finding>>;
 
-fn offers(findings: &[Finding]) -> Offers<'_> {
-    let mut offers: Offers<'_> = BTreeMap::new();
+fn offers(findings: &[Finding]) -> FindingsByRule<'_> {
+    let mut offers: FindingsByRule<'_> = BTreeMap::new();
     for finding in findings {
         offers
-            .entry((finding.rule, finding.place.file))
+            .entry((finding.rule, finding.place.file, finding.subject.document))
             .or_default()
             .push(finding);
     }
@@ -153,13 +162,13 @@ fn offers(findings: &[Finding]) -> Offers<'_> {
 }
 
 /// Whether every place that an edit would change has the same finding.
-fn all_places_ask(
+fn all_aliases_need_fix(
     finding: &Finding,
     edits: &[Edit],
-    shared: &[Shared],
-    offers: &Offers<'_>,
+    shared: &[AliasedValue],
+    offers: &FindingsByRule<'_>,
 ) -> bool {
-    let around: Vec<&Shared> = shared
+    let around: Vec<&AliasedValue> = shared
         .iter()
         .filter(|shared| {
             edits
@@ -174,13 +183,13 @@ fn all_places_ask(
         let edits_too = other
             .fix
             .as_ref()
-            .is_some_and(|fix| same_edits(&fix.edits) == same_edits(edits));
+            .is_some_and(|fix| edit_signature(&fix.edits) == edit_signature(edits));
         edits_too || only.aliases.contains(&other.place.span)
     };
-    let of_rule = offers
-        .get(&(finding.rule, finding.place.file))
+    let same_rule = offers
+        .get(&(finding.rule, finding.place.file, finding.subject.document))
         .map_or(&[][..], Vec::as_slice);
-    let places: BTreeSet<(usize, &FieldPath)> = of_rule
+    let places: BTreeSet<(usize, &FieldPath)> = same_rule
         .iter()
         .filter(same)
         .map(|other| (other.subject.document, &other.field))

@@ -1,5 +1,4 @@
-//! The texts that a change of others can concern: those that refer to them, and for judging these
-//! the texts that they refer to.
+//! Tracks references between files, so that a fix only requires linting the files it can affect.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,20 +8,20 @@ use crate::analysis::landscape::pairing::Stored;
 use crate::analysis::landscape::{Input, read};
 use crate::base::source::{FileId, Sources};
 
-/// The references between the texts of a job.
+/// The dependency graph of a job's files.
 #[derive(Debug, Default)]
 pub(super) struct Links {
-    /// The texts that a text refers to.
+    /// The files that each file references.
     needs: BTreeMap<FileId, BTreeSet<FileId>>,
-    /// The texts that refer to a text.
+    /// The reverse of `needs`.
     needed_by: BTreeMap<FileId, BTreeSet<FileId>>,
-    /// The texts with the stored objects that those of a text replace.
+    /// The files with the deployed revisions of each file's objects.
     replaces: BTreeMap<FileId, BTreeSet<FileId>>,
-    /// More than a name identifies a stored object, so everything belongs together.
+    /// Set if objects may be paired regardless of their names, so the job cannot be split.
     whole: bool,
 }
 
-/// A part of a job.
+/// A subset of a job's files.
 #[derive(Debug, PartialEq)]
 pub(super) struct Part {
     pub judged: Vec<Input>,
@@ -31,18 +30,18 @@ pub(super) struct Part {
 }
 
 impl Part {
-    /// Whether it is all of a job.
+    /// Whether it covers the whole job.
     pub fn is_whole(&self, job: Job<'_>) -> bool {
         self.judged == job.judged && self.context == job.context && self.old == job.old
     }
 
-    pub fn job<'a>(&'a self, of: Job<'a>, files: &'a BTreeSet<FileId>) -> Job<'a> {
+    pub fn job<'a>(&'a self, job: Job<'a>, files: &'a BTreeSet<FileId>) -> Job<'a> {
         Job {
             judged: &self.judged,
             context: &self.context,
             old: &self.old,
             files,
-            ..of
+            ..job
         }
     }
 }
@@ -97,17 +96,17 @@ impl Links {
         }
     }
 
-    /// The texts that a change of some texts can affect, these included.
+    /// Returns `files` and their transitive dependents.
     pub fn concerned(&self, files: &BTreeSet<FileId>) -> BTreeSet<FileId> {
         reached(files, &self.needed_by)
     }
 
-    /// The texts whose change can affect some texts, these included.
+    /// Returns `files` and their transitive dependencies.
     pub fn causes(&self, files: &BTreeSet<FileId>) -> BTreeSet<FileId> {
         reached(files, &self.needs)
     }
 
-    /// The part of a job that changes of some texts affect, with all that its judgement needs.
+    /// Returns the files to lint after `files` change, with their context.
     pub fn part(&self, files: &BTreeSet<FileId>, job: Job<'_>) -> Part {
         if self.whole {
             return Part {
@@ -116,35 +115,38 @@ impl Links {
                 old: job.old.to_vec(),
             };
         }
-        let felt = self.concerned(files);
-        let mut near = reached(&felt, &self.needs);
-        let old: BTreeSet<FileId> = near
+        let affected = self.concerned(files);
+        let mut required = reached(&affected, &self.needs);
+        let old: BTreeSet<FileId> = required
             .iter()
             .filter_map(|file| self.replaces.get(file))
             .flatten()
             .copied()
             .collect();
         let old = reached(&old, &self.needs);
-        near.extend(&old);
-        let among = |inputs: &[Input], files: &BTreeSet<FileId>| {
+        required.extend(&old);
+        let select = |inputs: &[Input], files: &BTreeSet<FileId>| {
             inputs
                 .iter()
                 .filter(|input| files.contains(&input.file))
                 .copied()
                 .collect()
         };
-        let judged: Vec<Input> = among(job.judged, &felt);
-        let mut context: Vec<Input> = among(job.judged, &near.difference(&felt).copied().collect());
-        context.append(&mut among(job.context, &near));
+        let judged: Vec<Input> = select(job.judged, &affected);
+        let mut context: Vec<Input> = select(
+            job.judged,
+            &required.difference(&affected).copied().collect(),
+        );
+        context.append(&mut select(job.context, &required));
         Part {
             judged,
             context,
-            old: among(job.old, &old),
+            old: select(job.old, &old),
         }
     }
 }
 
-/// All that can be reached from some.
+/// Computes the transitive closure of `from`.
 fn reached(
     from: &BTreeSet<FileId>,
     steps: &BTreeMap<FileId, BTreeSet<FileId>>,

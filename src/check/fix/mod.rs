@@ -1,9 +1,9 @@
-//! Applies fixes: which ones together, to which texts, and whether the result holds. A fix holds if
-//! its finding is gone, nothing new is an error, and the rest of the text reads as before. Touches
-//! no files; `cli` writes.
+//! Applies lint fixes in memory. A fix is kept only if it resolves its finding, introduces no error
+//! and leaves the rest of the file unchanged.
 
 mod choose;
 mod links;
+mod regressions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,51 +18,51 @@ pub use crate::edit::patch::Patch;
 pub use crate::edit::verify::is_kept;
 use choose::{Candidate, Key, choose, key};
 use links::{Links, Part};
+use regressions::RegressionIndex;
 
-/// The number of rounds: fixes may make room for others.
-const ROUNDS: usize = 8;
-/// Maximum number of sets of fixes judged in a round before the rest is left alone.
-const TRIES: usize = 32;
-/// Maximum number of sets of fixes of one text read in a round before the rest is left alone.
-const READS: usize = 64;
+/// The maximum number of rounds. One fix can enable another.
+const MAX_ROUNDS: usize = 8;
+/// The maximum number of fix combinations that are linted per round.
+const MAX_LINT_RUNS: usize = 32;
+/// The maximum number of fix combinations that are parsed per file and round.
+const MAX_PARSES: usize = 64;
 
-/// The texts to judge, and those of them that may change.
+/// The files to lint and fix.
 #[derive(Clone, Copy, Debug)]
 pub struct Job<'a> {
-    /// The texts that are judged.
+    /// The files to lint.
     pub judged: &'a [Input],
-    /// Texts that are not judged, but hold what the others refer to.
+    /// The files that are only used to resolve references.
     pub context: &'a [Input],
-    /// The stored objects that some replace.
+    /// The currently deployed objects.
     pub old: &'a [Input],
-    /// The judged texts that may change.
+    /// The linted files that may be modified.
     pub files: &'a BTreeSet<FileId>,
-    /// The settings for all judgement.
+    /// The lint settings.
     pub settings: &'a Settings,
-    /// Also take fixes that a person should look at.
+    /// Whether to apply unsafe fixes too.
     pub with_unsafe: bool,
 }
 
-/// The texts after the fixes, and what cpcap finds in them.
+/// The fixed files and their remaining findings.
 #[derive(Debug)]
 pub struct Fixed {
-    /// All texts under their old ids.
+    /// All files, with unchanged IDs.
     pub sources: Sources,
-    /// The findings in the fixed texts.
+    /// The remaining findings.
     pub outcome: Outcome,
-    /// The findings that were fixed in each text that has changed.
+    /// The fixed findings of each modified file.
     pub fixed: BTreeMap<FileId, Vec<Finding>>,
 }
 
 impl Fixed {
-    /// How many findings were fixed.
+    /// How many findings previous fixed.
     #[must_use]
     pub fn count(&self) -> usize {
         self.fixed.values().map(Vec::len).sum()
     }
 
-    /// Takes back what was done to some texts, which could not be written: they are as `before`
-    /// again, and so is what is found in them.
+    /// Reverts `files` to their contents in `before`, and lints again.
     pub fn take_back(&mut self, files: &BTreeSet<FileId>, before: &Sources, job: Job<'_>) {
         for file in files {
             self.sources.replace(*file, before.get(*file).text());
@@ -71,16 +71,21 @@ impl Fixed {
         self.fixed.retain(|file, _| !files.contains(file));
     }
 
-    /// Judges everything once more, since fixes were judged in parts, and takes back what makes an
-    /// error somewhere else. `known`: what is found in the texts as they are now, where that is
-    /// known.
-    fn settle(&mut self, links: &Links, before: &Sources, job: Job<'_>, known: Option<Outcome>) {
-        let were = errors(&self.outcome);
+    /// Lints all files together and reverts those that cause errors elsewhere. `known` is the
+    /// current lint result, if available.
+    fn revert_regressions(
+        &mut self,
+        links: &Links,
+        before: &Sources,
+        job: Job<'_>,
+        known: Option<Outcome>,
+    ) {
+        let previous = errors(&self.outcome);
         self.outcome = known.unwrap_or_else(|| judged(&self.sources, job));
-        for _ in 0..ROUNDS {
+        for _ in 0..MAX_ROUNDS {
             let more = errors(&self.outcome)
                 .into_iter()
-                .filter(|(of, count)| were.get(of).is_none_or(|were| count > were));
+                .filter(|(key, count)| previous.get(key).is_none_or(|previous| count > previous));
             let worse: BTreeSet<FileId> = more.map(|((file, _), _)| file).collect();
             let blamed = links
                 .causes(&worse)
@@ -95,7 +100,7 @@ impl Fixed {
     }
 }
 
-/// Applies fixes to the texts of an outcome.
+/// Applies the fixes in a lint result.
 #[must_use]
 pub fn fix(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
     let mut fixed = Fixed {
@@ -103,7 +108,7 @@ pub fn fix(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
         outcome,
         fixed: BTreeMap::new(),
     };
-    // Bytes that are no text cannot be kept.
+    // Rewriting an undecodable file would corrupt it.
     let changeable: BTreeSet<FileId> = job
         .judged
         .iter()
@@ -124,27 +129,27 @@ pub fn fix(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
         return fixed;
     }
     let links = Links::new(sources, job);
-    // What is found in a part of the texts as they are now: judging is what takes time.
+    // Linting dominates the run time, so reuse the latest result.
     let mut known: Option<(Part, Outcome)> = None;
-    for round in 0..ROUNDS {
+    for round in 0..MAX_ROUNDS {
         let part = links.part(&open, job);
-        let of_part = part.job(job, &open);
+        let scoped_job = part.job(job, &open);
         let later = (round > 0).then(|| match known.take() {
-            Some((of, outcome)) if of == part => outcome,
-            _ => judged(&fixed.sources, of_part),
+            Some((cached, outcome)) if cached == part => outcome,
+            _ => judged(&fixed.sources, scoped_job),
         });
         let before = later.as_ref().unwrap_or(&fixed.outcome);
-        let (done, after) = Round {
+        let (done, after) = FixRound {
             sources: &fixed.sources,
             before,
-            job: of_part,
+            job: scoped_job,
         }
         .fixes(&links);
-        // Without fixes, the texts are as they were.
+        // Without fixes, the previous result still applies.
         let after = if done.is_empty() { later } else { after };
         known = after.map(|outcome| (part, outcome));
         let changed: BTreeSet<FileId> = done.iter().map(|done| done.file).collect();
-        for Done {
+        for FixedFile {
             file,
             text,
             findings,
@@ -153,7 +158,7 @@ pub fn fix(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
             fixed.sources.replace(file, text);
             fixed.fixed.entry(file).or_default().extend(findings);
         }
-        // A fix that did not hold before may hold now, but only where something has changed.
+        // Retry rejected fixes only in files that this round affected.
         open = links
             .concerned(&changed)
             .intersection(&changeable)
@@ -165,7 +170,7 @@ pub fn fix(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
     }
     if !fixed.fixed.is_empty() {
         let whole = known.filter(|(part, _)| part.is_whole(job));
-        fixed.settle(&links, sources, job, whole.map(|(_, outcome)| outcome));
+        fixed.revert_regressions(&links, sources, job, whole.map(|(_, outcome)| outcome));
     }
     fixed
 }
@@ -174,7 +179,7 @@ fn judged(sources: &Sources, job: Job<'_>) -> Outcome {
     lint_among(sources, job.judged, job.context, job.old, job.settings)
 }
 
-/// How many errors each rule finds in each text.
+/// Counts the errors per file and rule.
 fn errors(outcome: &Outcome) -> BTreeMap<(FileId, &'static str), usize> {
     let mut counts = BTreeMap::new();
     for finding in outcome
@@ -189,8 +194,8 @@ fn errors(outcome: &Outcome) -> BTreeMap<(FileId, &'static str), usize> {
     counts
 }
 
-/// The edits of a text.
-struct Done {
+/// A fixed file.
+struct FixedFile {
     file: FileId,
     text: String,
     findings: Vec<Finding>,
@@ -198,18 +203,18 @@ struct Done {
 
 /// The state at the start of a round.
 #[derive(Clone, Copy)]
-struct Round<'a> {
+struct FixRound<'a> {
     sources: &'a Sources,
     before: &'a Outcome,
     job: Job<'a>,
 }
 
-/// Why fixes do not hold.
+/// The reason why a set of fixes failed verification.
 #[derive(Default)]
-struct Blame {
-    /// The new ones that are to blame; none where that is unknown.
+struct FailedAttempt {
+    /// The indices of the responsible fixes, if known.
     fixes: Vec<usize>,
-    /// The texts with findings against them.
+    /// The files with new findings.
     texts: BTreeSet<FileId>,
 }
 
@@ -221,9 +226,9 @@ fn by_file(candidates: Vec<Candidate<'_>>) -> BTreeMap<FileId, Vec<Candidate<'_>
     by_file
 }
 
-impl<'a> Round<'a> {
-    fn refuse(&self, candidate: &Candidate<'_>, refused: &mut BTreeSet<Key>) {
-        refused.extend(
+impl<'a> FixRound<'a> {
+    fn reject(&self, candidate: &Candidate<'_>, rejected: &mut BTreeSet<Key>) {
+        rejected.extend(
             candidate
                 .findings
                 .iter()
@@ -231,18 +236,18 @@ impl<'a> Round<'a> {
         );
     }
 
-    /// The fixes that leave the rest of their text as it is.
-    fn readable(
+    /// Keeps the fixes that have no side effects on their file.
+    fn without_side_effects(
         &self,
         candidates: Vec<Candidate<'a>>,
-        refused: &mut BTreeSet<Key>,
+        rejected: &mut BTreeSet<Key>,
     ) -> Vec<Candidate<'a>> {
         let mut all = Vec::new();
         for (file, candidates) in by_file(candidates) {
             let text = self.sources.get(file).text();
             let documents = yaml::read(text);
-            let kept = |some: &[Candidate<'_>]| {
-                Patch::new(some.iter().flat_map(|candidate| candidate.edits))
+            let kept = |fixes: &[Candidate<'_>]| {
+                Patch::new(fixes.iter().flat_map(|candidate| candidate.edits))
                     .and_then(|patch| {
                         patch
                             .apply(text)
@@ -250,29 +255,33 @@ impl<'a> Round<'a> {
                     })
                     .unwrap_or(false)
             };
-            let kept = |some: &[Candidate<'_>], _| kept(some).then_some(()).ok_or_else(Vec::new);
-            all.append(&mut largest(candidates, READS, kept, |gone| {
-                self.refuse(gone, refused);
-            }));
+            let kept = |fixes: &[Candidate<'_>], _| kept(fixes).then_some(()).ok_or_else(Vec::new);
+            all.append(&mut find_passing_subset(
+                candidates,
+                MAX_PARSES,
+                kept,
+                |gone| {
+                    self.reject(gone, rejected);
+                },
+            ));
         }
         all
     }
 
-    /// The fixes of the texts: all at once, and where that does not hold, text by text, each with
-    /// the texts that it affects. With them comes what is found after them, where they were judged
-    /// together.
-    fn fixes(self, links: &Links) -> (Vec<Done>, Option<Outcome>) {
-        let mut refused = BTreeSet::new();
+    /// Tries all fixes at once, and falls back to one file at a time. Also returns the lint result
+    /// if it covers all of them.
+    fn fixes(self, links: &Links) -> (Vec<FixedFile>, Option<Outcome>) {
+        let mut rejected = BTreeSet::new();
         let offered = choose(
             &self.before.findings,
             self.sources,
             self.job.files,
             self.job.with_unsafe,
-            &refused,
+            &rejected,
         );
         let texts: BTreeSet<FileId> = offered.iter().map(|candidate| candidate.file).collect();
         if let (Some(only), 1) = (texts.first(), texts.len()) {
-            return Round {
+            return FixRound {
                 job: Job {
                     files: &texts,
                     ..self.job
@@ -282,14 +291,14 @@ impl<'a> Round<'a> {
             .search(*only)
             .map_or_else(Default::default, |(done, after)| (vec![done], Some(after)));
         }
-        let mut together = self.readable(offered, &mut refused);
-        let mut alone: BTreeSet<FileId> = refused.iter().map(|(file, ..)| *file).collect();
+        let mut together = self.without_side_effects(offered, &mut rejected);
+        let mut alone: BTreeSet<FileId> = rejected.iter().map(|(file, ..)| *file).collect();
         together.retain(|candidate| !alone.contains(&candidate.file));
         let mut after = None;
         if !together.is_empty() {
             match self.attempt(&together, 0) {
                 Ok(outcome) => after = Some(outcome),
-                Err(Blame { texts: worse, .. }) => {
+                Err(FailedAttempt { texts: worse, .. }) => {
                     let causes = links.causes(&worse);
                     let files = together.iter().map(|candidate| candidate.file);
                     let rest: BTreeSet<FileId> = files.collect();
@@ -300,7 +309,7 @@ impl<'a> Round<'a> {
             }
         }
         let after = after.filter(|_| alone.is_empty());
-        let mut done: Vec<Done> = by_file(together)
+        let mut done: Vec<FixedFile> = by_file(together)
             .into_iter()
             .filter_map(|(file, candidates)| self.done(file, &candidates))
             .collect();
@@ -308,7 +317,7 @@ impl<'a> Round<'a> {
             let files = BTreeSet::from([file]);
             let part = links.part(&files, self.job);
             let job = part.job(self.job, &files);
-            let found = Round {
+            let found = FixRound {
                 before: &judged(self.sources, job),
                 job,
                 sources: self.sources,
@@ -319,28 +328,28 @@ impl<'a> Round<'a> {
         (done, after)
     }
 
-    /// The fixes of a single text, and what is found after them.
-    fn search(self, file: FileId) -> Option<(Done, Outcome)> {
-        let mut refused = BTreeSet::new();
-        for _ in 0..ROUNDS {
+    /// Fixes one file and returns it with its lint result.
+    fn search(self, file: FileId) -> Option<(FixedFile, Outcome)> {
+        let mut rejected = BTreeSet::new();
+        for _ in 0..MAX_ROUNDS {
             let candidates = choose(
                 &self.before.findings,
                 self.sources,
                 self.job.files,
                 self.job.with_unsafe,
-                &refused,
+                &rejected,
             );
             if candidates.is_empty() {
                 return None;
             }
-            let readable = self.readable(candidates, &mut refused);
+            let without_side_effects = self.without_side_effects(candidates, &mut rejected);
             let mut after = None;
-            let attempt = |some: &[Candidate<'_>], new| {
-                let judged = self.attempt(some, new).map_err(|blame| blame.fixes);
+            let attempt = |fixes: &[Candidate<'_>], new| {
+                let judged = self.attempt(fixes, new).map_err(|blame| blame.fixes);
                 judged.map(|outcome| after = Some(outcome))
             };
-            let kept = largest(readable, TRIES, attempt, |gone| {
-                self.refuse(gone, &mut refused);
+            let kept = find_passing_subset(without_side_effects, MAX_LINT_RUNS, attempt, |gone| {
+                self.reject(gone, &mut rejected);
             });
             if !kept.is_empty() {
                 return self.done(file, &kept).zip(after);
@@ -349,26 +358,26 @@ impl<'a> Round<'a> {
         None
     }
 
-    fn done(self, file: FileId, candidates: &[Candidate<'_>]) -> Option<Done> {
+    fn done(self, file: FileId, candidates: &[Candidate<'_>]) -> Option<FixedFile> {
         let patch = Patch::new(candidates.iter().flat_map(|candidate| candidate.edits))?;
         let findings = candidates
             .iter()
             .flat_map(|candidate| &candidate.findings)
             .map(|index| self.before.findings[*index].clone());
-        Some(Done {
+        Some(FixedFile {
             file,
             text: patch.apply(self.sources.get(file).text())?,
             findings: findings.collect(),
         })
     }
 
-    /// Makes fixes and judges the result: what is found then.
+    /// Applies fixes and lints the result. Those from index `new` onwards are unverified.
     ///
     /// # Errors
-    /// When they do not hold.
-    fn attempt(&self, some: &[Candidate<'_>], new: usize) -> Result<Outcome, Blame> {
+    /// Fails if the fixes introduce findings.
+    fn attempt(&self, fixes: &[Candidate<'_>], new: usize) -> Result<Outcome, FailedAttempt> {
         let mut edits: BTreeMap<FileId, Vec<_>> = BTreeMap::new();
-        for candidate in some {
+        for candidate in fixes {
             edits
                 .entry(candidate.file)
                 .or_default()
@@ -376,7 +385,7 @@ impl<'a> Round<'a> {
         }
         let mut patches = BTreeMap::new();
         for (file, edits) in edits {
-            patches.insert(file, Patch::new(edits).ok_or_else(Blame::default)?);
+            patches.insert(file, Patch::new(edits).ok_or_else(FailedAttempt::default)?);
         }
         let mut sources = self.sources.clone();
         for (file, patch) in &patches {
@@ -384,50 +393,44 @@ impl<'a> Round<'a> {
                 *file,
                 patch
                     .apply(self.sources.get(*file).text())
-                    .ok_or_else(Blame::default)?,
+                    .ok_or_else(FailedAttempt::default)?,
             );
         }
         let outcome = judged(&sources, self.job);
-        let fixed: BTreeSet<usize> = some
+        let fixed: BTreeSet<usize> = fixes
             .iter()
             .flat_map(|candidate| candidate.findings.iter().copied())
             .collect();
-        let bad = self.new_findings(&outcome, &patches, &fixed);
-        if bad.is_empty() {
+        let regressions = self.new_findings(&outcome, &patches, &fixed);
+        if regressions.is_empty() {
             return Ok(outcome);
         }
+        let index = RegressionIndex::new(&regressions);
         let to_blame = |candidate: &Candidate<'_>| {
-            bad.iter().any(|bad| {
-                let patch = patches
-                    .get(&candidate.file)
-                    .filter(|_| bad.place.file == candidate.file);
-                let of = candidate
+            let file = candidate.file;
+            candidate
+                .edits
+                .iter()
+                .any(|edit| index.touches(file, patches[&file].written_for(edit.span)))
+                || candidate
                     .findings
                     .iter()
-                    .map(|index| &self.before.findings[*index]);
-                patch.is_some_and(|patch| {
-                    let near = candidate.edits.iter().any(|edit| {
-                        let (start, end) = patch.written_for(edit.span);
-                        start <= bad.place.span.end && bad.place.span.start <= end
-                    });
-                    near || of
-                        .into_iter()
-                        .any(|finding| bad.field.below(&finding.field).is_some())
-                })
-            })
+                    .any(|finding| index.is_below(&self.before.findings[*finding]))
         };
-        let fixes = (new..some.len())
-            .filter(|index| to_blame(&some[*index]))
+        let fixes = (new..fixes.len())
+            .filter(|index| to_blame(&fixes[*index]))
             .collect();
-        Err(Blame {
+        Err(FailedAttempt {
             fixes,
-            texts: bad.iter().map(|bad| bad.place.file).collect(),
+            texts: regressions
+                .iter()
+                .map(|regressions| regressions.place.file)
+                .collect(),
         })
     }
 
-    /// The findings after fixes that speak against them: new errors, and new findings of a kind
-    /// that a fix removes. A finding is not new if it says the same of the same field, or stands
-    /// where the old one's bytes went.
+    /// Returns the new errors, and the new findings of rules that previous just fixed. Findings are
+    /// matched by field and message, or else by position.
     fn new_findings<'o>(
         &self,
         after: &'o Outcome,
@@ -442,14 +445,13 @@ impl<'a> Round<'a> {
                 .filter(|(index, _)| !fixed.contains(index))
                 .map(|(_, finding)| finding)
         };
-        let said = |finding: &'_ Finding| key(finding);
         let mut counts: BTreeMap<Key, usize> = BTreeMap::new();
         for finding in old() {
-            *counts.entry(said(finding)).or_default() += 1;
+            *counts.entry(key(finding)).or_default() += 1;
         }
         let take = |counts: &mut BTreeMap<Key, usize>, finding: &Finding| {
             counts
-                .get_mut(&said(finding))
+                .get_mut(&key(finding))
                 .filter(|count| **count > 0)
                 .map(|count| *count -= 1)
                 .is_some()
@@ -459,7 +461,7 @@ impl<'a> Round<'a> {
             .iter()
             .filter(|finding| !take(&mut counts, finding))
             .collect();
-        // Among equal findings the first ones count as found again.
+        // Identical findings are matched in order.
         let mut places: BTreeMap<(FileId, &str, u32), usize> = BTreeMap::new();
         for finding in old().filter(|finding| take(&mut counts, finding)) {
             let start = finding.place.span.start;
@@ -473,7 +475,7 @@ impl<'a> Round<'a> {
         let gone: BTreeSet<(FileId, &str)> = fixed
             .iter()
             .map(|index| &self.before.findings[*index])
-            .map(|of| (of.place.file, of.rule))
+            .map(|finding| (finding.place.file, finding.rule))
             .collect();
         let is_new = |finding: &&Finding| {
             let place = (finding.place.file, finding.rule, finding.place.span.start);
@@ -490,14 +492,13 @@ impl<'a> Round<'a> {
     }
 }
 
-/// A large set that passes, in the order of the candidates. It leaves out the ones to blame. Where
-/// nothing shows which these are, it tries halves, quarters and so on. `try_all` gets what passed before, and the
-/// position from which the rest is new.
-fn largest<'f>(
+/// Greedily finds a large subset of candidates that passes `try_all`, bisecting if a failure names
+/// no culprit. `try_all` receives the index of the first unverified candidate.
+fn find_passing_subset<'f>(
     candidates: Vec<Candidate<'f>>,
     tries: usize,
     mut try_all: impl FnMut(&[Candidate<'f>], usize) -> Result<(), Vec<usize>>,
-    mut refuse: impl FnMut(&Candidate<'f>),
+    mut reject: impl FnMut(&Candidate<'f>),
 ) -> Vec<Candidate<'f>> {
     let mut kept: Vec<Candidate<'f>> = Vec::new();
     let mut work = vec![candidates];
@@ -507,7 +508,7 @@ fn largest<'f>(
             continue;
         }
         if left == 0 {
-            group.iter().for_each(&mut refuse);
+            group.iter().for_each(&mut reject);
             continue;
         }
         left -= 1;
@@ -518,7 +519,7 @@ fn largest<'f>(
         };
         let mut group = kept.split_off(new);
         if group.len() == 1 {
-            refuse(&group[0]);
+            reject(&group[0]);
         } else if blamed.is_empty() {
             let second = group.split_off(group.len() / 2);
             work.push(second);
@@ -526,12 +527,12 @@ fn largest<'f>(
         } else {
             let mut index = new;
             group.retain(|candidate| {
-                let stays = blamed.binary_search(&index).is_err();
+                let keep = blamed.binary_search(&index).is_err();
                 index += 1;
-                if !stays {
-                    refuse(candidate);
+                if !keep {
+                    reject(candidate);
                 }
-                stays
+                keep
             });
             work.push(group);
         }

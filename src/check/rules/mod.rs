@@ -54,12 +54,9 @@ pub mod yaml;
 
 mod edit;
 mod in_use;
-mod literal;
 mod name;
 mod needs;
-mod removal;
 mod report;
-mod rewrite;
 mod walk;
 
 use std::collections::BTreeSet;

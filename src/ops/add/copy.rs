@@ -2,21 +2,20 @@
 
 use std::cmp::Ordering;
 
-use serde_json::{Value as Json, json};
+use serde_json::json;
 
 use super::{LeftOut, Request};
 use crate::analysis::landscape::Item;
 use crate::analysis::resolution::provided::Provided;
 use crate::analysis::resolution::written::{Listed, lists};
 use crate::analysis::uses::{What, versions};
-use crate::base::finding::Edit;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::yaml::NodeId;
-use crate::edit::{Copy, Draft, Pair, Sketch, list};
+use crate::edit::{Fragment, FragmentEntry, ItemCopy, ObjectEditor, list};
 
 const CLASSIFICATION: &str = "classification";
 const LIFECYCLE: &str = "lifecycle";
@@ -109,15 +108,15 @@ impl<'a> Job<'a> {
 
     /// The text with the new version. `blank`: its artifacts are to fill in.
     pub fn text(&self, blank: bool) -> Option<String> {
-        let mut draft = Draft::new(self.item)?;
-        self.core(&mut draft)?;
+        let mut editor = ObjectEditor::new(self.item)?;
+        self.core(&mut editor)?;
         if self.request.entry.what == What::ImageVersion {
-            self.part(&mut draft, blank)?;
+            self.part(&mut editor, blank)?;
         }
-        draft.finish()
+        editor.finish()
     }
 
-    fn core(&self, draft: &mut Draft<'_>) -> Option<()> {
+    fn core(&self, editor: &mut ObjectEditor<'_>) -> Option<()> {
         let tree = &self.item.document.tree;
         let like = self.request.like;
         let spec = tree.get(self.item.object.node, "spec")?.value;
@@ -147,7 +146,7 @@ impl<'a> Job<'a> {
         let names: Vec<&str> = known.iter().map(|of| *of.version).collect();
         let item = *tree.items(list).get(at)?;
         let copy = self.copy_of_core(&path.clone().index(at), item)?;
-        draft.insert(
+        editor.insert(
             &path,
             list,
             place_among(&names, self.request.entry.name),
@@ -155,23 +154,27 @@ impl<'a> Job<'a> {
         )
     }
 
-    fn copy_of_core(&self, at: &FieldPath, item: NodeId) -> Option<Copy> {
-        let mut scratch = Draft::new(self.item)?;
-        let node = scratch.page.tree.target(item);
+    fn copy_of_core(&self, at: &FieldPath, item: NodeId) -> Option<ItemCopy> {
+        let mut scratch = ObjectEditor::new(self.item)?;
+        let node = scratch.layout.tree.target(item);
         for change in &self.left_out {
-            let word = || Sketch::Flow(json!(self.classification.as_str()));
+            let word = || Fragment::Flow(json!(self.classification.as_str()));
             let value = match (&change.after, change.field) {
                 (None, _) => {
-                    if scratch.page.is_shared(item) {
-                        scratch.says(at)?.as_object_mut()?.remove(change.field);
+                    if scratch.layout.is_shared(item) {
+                        scratch
+                            .expected_at(at)?
+                            .as_object_mut()?
+                            .remove(change.field);
                     } else {
                         scratch.remove(at, node, change.field)?;
                     }
                     continue;
                 }
-                (Some(_), LIFECYCLE) => {
-                    list([Sketch::Map(vec![Pair::New(CLASSIFICATION, word())])])
-                }
+                (Some(_), LIFECYCLE) => list([Fragment::Map(vec![FragmentEntry::New(
+                    CLASSIFICATION,
+                    word(),
+                )])]),
                 (Some(_), _) => word(),
             };
             scratch.set(at, node, change.field, value, ("version", false))?;
@@ -179,27 +182,26 @@ impl<'a> Job<'a> {
         self.copy(scratch, at, item)
     }
 
-    /// A copy with another version, and with what a draft has changed already.
-    fn copy(&self, mut scratch: Draft<'_>, at: &FieldPath, item: NodeId) -> Option<Copy> {
-        let page = scratch.page;
-        let version = page.tree.get(item, "version")?.value;
+    /// A copy with another version, and with what a editor has changed already.
+    fn copy(
+        &self,
+        mut scratch: ObjectEditor<'_>,
+        at: &FieldPath,
+        item: NodeId,
+    ) -> Option<ItemCopy> {
+        let layout = scratch.layout;
+        let version = layout.tree.get(item, "version")?.value;
         let name = self.request.entry.name;
-        let text = scratch.in_quotes_of(version, name);
-        scratch.edits.push(Edit {
-            span: page.tree.span(version),
-            text,
-        });
-        let says = scratch.says(at)?;
-        says.as_object_mut()?
-            .insert("version".to_owned(), Json::from(name));
-        Some(Copy {
+        scratch.set_string(&at.clone().field("version"), version, name)?;
+        let expected = scratch.expected_at(at)?;
+        Some(ItemCopy {
             item,
-            says: says.clone(),
+            expected: expected.clone(),
             edits: scratch.edits,
         })
     }
 
-    fn part(&self, draft: &mut Draft<'_>, blank: bool) -> Option<()> {
+    fn part(&self, editor: &mut ObjectEditor<'_>, blank: bool) -> Option<()> {
         let Some(provided) = self.provided.filter(|of| of.part.is_some()) else {
             return Some(());
         };
@@ -216,19 +218,15 @@ impl<'a> Job<'a> {
             }
             let names: Vec<&str> = list.versions.iter().map(|of| of.version).collect();
             let at = place_among(&names, entry.name);
-            draft.insert(&list.path, list.node, at, copies)?;
+            editor.insert(&list.path, list.node, at, copies)?;
         }
         Some(())
     }
 
-    fn copy_of_part(&self, at: &FieldPath, listed: &Listed<'_>, blank: bool) -> Option<Copy> {
-        let mut scratch = Draft::new(self.item)?;
+    fn copy_of_part(&self, at: &FieldPath, listed: &Listed<'_>, blank: bool) -> Option<ItemCopy> {
+        let mut scratch = ObjectEditor::new(self.item)?;
         for slot in listed.slots.iter().filter(|_| blank) {
-            scratch.edits.push(Edit {
-                span: scratch.page.tree.span(slot.node),
-                text: "\"\"".to_owned(),
-            });
-            *scratch.says(&slot.path)? = Json::from("");
+            scratch.set_string(&slot.path, slot.node, "")?;
         }
         self.copy(scratch, at, listed.node)
     }

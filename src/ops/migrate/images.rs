@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value as Json, json};
 
 use crate::base::yaml::NodeId;
-use crate::edit::{Element, Page, Pair, Sketch};
+use crate::edit::{Fragment, FragmentEntry, FragmentItem, SourceLayout};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
@@ -19,7 +19,7 @@ pub(super) type Says = Vec<(String, Vec<String>)>;
 pub(super) enum Entry {
     Stays,
     Goes,
-    Becomes(Sketch),
+    Becomes(Fragment),
 }
 
 /// The facts that decide the flavors of a version.
@@ -40,7 +40,7 @@ pub(super) struct Done<'t> {
 }
 
 pub(super) fn image<'t, 'w>(
-    page: Page<'_>,
+    layout: SourceLayout<'_>,
     versions: &[Version<'t>],
     (list, items): (NodeId, &[NodeId]),
     wanted: impl Fn(&str) -> Wanted<'w>,
@@ -60,7 +60,7 @@ pub(super) fn image<'t, 'w>(
             group.truncate(1);
         }
         let mut maker = Maker {
-            page,
+            layout,
             wanted: &wanted,
             flavors: Vec::new(),
             says: Vec::new(),
@@ -102,22 +102,22 @@ pub(super) fn image<'t, 'w>(
                 Entry::Goes
             };
             if position == first {
-                let mut pairs: Vec<Pair> = pairs(page, items[*at])
+                let mut pairs: Vec<FragmentEntry> = pairs(layout, items[*at])
                     .into_iter()
-                    .filter(|(key, _)| !gone(page.tree.key(*key)))
-                    .map(|(key, value)| Pair::Kept(key, value))
+                    .filter(|(key, _)| !gone(layout.tree.key(*key)))
+                    .map(|(key, value)| FragmentEntry::Kept(key, value))
                     .collect();
                 // A value on one line stays on one, unless it grows.
                 let in_line =
-                    page.is_flow(list) || (page.is_flow(items[*at]) && flavors.len() == 1);
-                pairs.push(Pair::New(
+                    layout.is_flow(list) || (layout.is_flow(items[*at]) && flavors.len() == 1);
+                pairs.push(FragmentEntry::New(
                     "capabilityFlavors",
-                    Sketch::List(std::mem::take(&mut flavors)),
+                    Fragment::List(std::mem::take(&mut flavors)),
                 ));
                 done.entries[*at] = Entry::Becomes(if in_line {
-                    Sketch::Line(pairs)
+                    Fragment::FlowMap(pairs)
                 } else {
-                    Sketch::Map(pairs)
+                    Fragment::Map(pairs)
                 });
             }
         }
@@ -141,8 +141,9 @@ const FIELDS: [&str; 9] = [
 const SAID: [&str; 2] = [ARCHITECTURE, "acceleratedNetworking"];
 
 /// The pairs of a map as written; with what it merges where it does.
-pub(super) fn pairs(page: Page<'_>, node: NodeId) -> Vec<(NodeId, NodeId)> {
-    page.tree
+pub(super) fn pairs(layout: SourceLayout<'_>, node: NodeId) -> Vec<(NodeId, NodeId)> {
+    layout
+        .tree
         .entries(node)
         .map(|entry| (entry.key, entry.value))
         .collect()
@@ -156,19 +157,19 @@ pub(super) fn capabilities(says: &Says) -> Json {
     )
 }
 
-/// The same as a sketch: one line a capability.
-pub(super) fn lines(says: &Says) -> Sketch {
-    Sketch::Map(
+/// The same as a fragment: one line a capability.
+pub(super) fn lines(says: &Says) -> Fragment {
+    Fragment::Map(
         says.iter()
-            .map(|(name, values)| Pair::Named(name.clone(), Sketch::Flow(json!(values))))
+            .map(|(name, values)| FragmentEntry::Named(name.clone(), Fragment::Flow(json!(values))))
             .collect(),
     )
 }
 
 struct Maker<'a, 'w, 't> {
-    page: Page<'a>,
+    layout: SourceLayout<'a>,
     wanted: &'w Wanted<'t>,
-    flavors: Vec<Element>,
+    flavors: Vec<FragmentItem>,
     says: Vec<Says>,
     left_out: Vec<String>,
 }
@@ -178,11 +179,11 @@ impl Maker<'_, '_, '_> {
         let fields = &self.wanted.provider.fields;
         if !version.flavors.is_empty() {
             let list = self
-                .page
+                .layout
                 .tree
                 .get(node, "capabilityFlavors")
                 .map(|entry| entry.value);
-            let items = list.map_or(&[][..], |list| self.page.tree.items(list));
+            let items = list.map_or(&[][..], |list| self.layout.tree.items(list));
             for (flavor, item) in version.flavors.iter().zip(items) {
                 let values = |of: &[crate::base::model::cursor::Spanned<&str>]| {
                     of.iter().map(|value| value.value.to_owned()).collect()
@@ -194,24 +195,24 @@ impl Maker<'_, '_, '_> {
                         .map(|of| ((*of.name).to_owned(), values(&of.values)))
                         .collect(),
                 );
-                self.flavors.push(Element {
+                self.flavors.push(FragmentItem {
                     lead: Some(*item),
-                    value: Sketch::Node(*item),
+                    value: Fragment::Node(*item),
                 });
             }
             return;
         }
-        let moved: Vec<(NodeId, NodeId)> = pairs(self.page, node)
+        let moved: Vec<(NodeId, NodeId)> = pairs(self.layout, node)
             .into_iter()
             .filter(|(key, _)| {
-                FIELDS.contains(&self.page.tree.key(*key))
-                    && !SAID.contains(&self.page.tree.key(*key))
+                FIELDS.contains(&self.layout.tree.key(*key))
+                    && !SAID.contains(&self.layout.tree.key(*key))
             })
             .collect();
         let keep = |moved: &[(NodeId, NodeId)]| {
             moved
                 .iter()
-                .map(|(key, value)| Pair::Kept(*key, *value))
+                .map(|(key, value)| FragmentEntry::Kept(*key, *value))
                 .collect::<Vec<_>>()
         };
         match fields.architecture {
@@ -248,7 +249,7 @@ impl Maker<'_, '_, '_> {
 
     /// The artifacts of regions, each with its architecture.
     fn regional(&mut self, version: &Version<'_>, node: NodeId, moved: &[(NodeId, NodeId)]) {
-        let (tree, page) = (self.page.tree, self.page);
+        let (tree, layout) = (self.layout.tree, self.layout);
         let regions = moved
             .iter()
             .find(|(key, _)| tree.key(*key) == "regions")
@@ -284,9 +285,9 @@ impl Maker<'_, '_, '_> {
             .copied()
             .collect();
         for (at, architecture) in offered.into_iter().enumerate() {
-            let mut out: Vec<Pair> = others
+            let mut out: Vec<FragmentEntry> = others
                 .iter()
-                .map(|(key, value)| Pair::Kept(*key, *value))
+                .map(|(key, value)| FragmentEntry::Kept(*key, *value))
                 .collect();
             let own: Vec<NodeId> = of
                 .iter()
@@ -298,28 +299,29 @@ impl Maker<'_, '_, '_> {
                 Some((key, list))
                     if own.len() == of.len() && !own.iter().any(|node| says_it(*node)) =>
                 {
-                    out.push(Pair::Kept(key, list));
+                    out.push(FragmentEntry::Kept(key, list));
                 }
                 Some(_) if !own.is_empty() => {
                     let element = |node: NodeId| {
-                        let rest = pairs(page, node)
+                        let rest = pairs(layout, node)
                             .into_iter()
                             .filter(|(key, _)| tree.key(*key) != ARCHITECTURE);
-                        let rest: Vec<Pair> =
-                            rest.map(|(key, value)| Pair::Kept(key, value)).collect();
-                        let value = match (says_it(node), page.is_flow(node)) {
-                            (false, _) => Sketch::Node(node),
-                            (true, true) => Sketch::Line(rest),
-                            (true, false) => Sketch::Map(rest),
+                        let rest: Vec<FragmentEntry> = rest
+                            .map(|(key, value)| FragmentEntry::Kept(key, value))
+                            .collect();
+                        let value = match (says_it(node), layout.is_flow(node)) {
+                            (false, _) => Fragment::Node(node),
+                            (true, true) => Fragment::FlowMap(rest),
+                            (true, false) => Fragment::Map(rest),
                         };
-                        Element {
+                        FragmentItem {
                             lead: Some(node),
                             value,
                         }
                     };
-                    out.push(Pair::New(
+                    out.push(FragmentEntry::New(
                         "regions",
-                        Sketch::List(own.into_iter().map(element).collect()),
+                        Fragment::List(own.into_iter().map(element).collect()),
                     ));
                 }
                 _ => {}
@@ -342,14 +344,14 @@ impl Maker<'_, '_, '_> {
     }
 
     /// `lead`: the entry whose comments belong to it; those of the first stay where they are.
-    fn flavor(&mut self, lead: Option<NodeId>, says: Says, mut moved: Vec<Pair>) {
-        let mut pairs = vec![Pair::New("capabilities", lines(&says))];
+    fn flavor(&mut self, lead: Option<NodeId>, says: Says, mut moved: Vec<FragmentEntry>) {
+        let mut pairs = vec![FragmentEntry::New("capabilities", lines(&says))];
         pairs.append(&mut moved);
         let lead = lead.filter(|_| !self.flavors.is_empty());
         self.says.push(says);
-        self.flavors.push(Element {
+        self.flavors.push(FragmentItem {
             lead,
-            value: Sketch::Map(pairs),
+            value: Fragment::Map(pairs),
         });
     }
 }

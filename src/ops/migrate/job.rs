@@ -1,6 +1,6 @@
 //! The steps of a migration as edits of one object.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 use serde_json::json;
 
@@ -14,7 +14,9 @@ use crate::analysis::resolution::provided::Provided;
 use crate::base::model::cloudprofile::{CapabilityDefinition, CloudProfile, MachineImageVersion};
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeId;
-use crate::edit::{Draft, Element, Page, Pair, Sketch, list, lost_comments};
+use crate::edit::{
+    Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout, list, lost_comments,
+};
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, written};
 use crate::gardener::effective;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -43,7 +45,12 @@ pub(super) struct Job<'a> {
     /// The architectures of the vocabulary, in its order.
     architectures: Vec<String>,
     networking: bool,
+    /// The indices of each image version, in both `written` and `filled`.
+    versions: VersionIndex<'a>,
+    parent_versions: VersionIndex<'a>,
 }
+
+type VersionIndex<'a> = HashMap<(&'a str, &'a str), (usize, usize)>;
 
 impl<'a> Job<'a> {
     pub fn new(
@@ -111,7 +118,21 @@ impl<'a> Job<'a> {
             is_legacy,
             architectures,
             networking,
+            versions: index_versions(written),
+            parent_versions: parent
+                .map(|under| index_versions(&under.parent.profile))
+                .unwrap_or_default(),
         })
+    }
+
+    fn version_in<'p>(
+        &self,
+        profile: &'p CloudProfile<'a>,
+        image: &str,
+        version: &str,
+    ) -> Option<&'p MachineImageVersion<'a>> {
+        let (image, version) = *self.versions.get(&(image, version))?;
+        profile.machine_images.get(image)?.versions.get(version)
     }
 
     fn takes(&self, step: Step) -> bool {
@@ -121,14 +142,13 @@ impl<'a> Job<'a> {
     /// Whether a NamespacedCloudProfile overrides a version of its parent. The server lets only the
     /// expiration date of such a version differ.
     fn overrides(&self, image: &str, version: &str) -> bool {
-        self.parent
-            .is_some_and(|under| version_of(&under.parent.profile, image, version).is_some())
+        self.parent_versions.contains_key(&(image, version))
     }
 
     pub fn run(&self) -> Option<Migrated> {
         let tree = &self.item.document.tree;
         let spec = tree.get(self.item.object.node, "spec")?.value;
-        let mut draft = Draft::new(self.item)?;
+        let mut editor = ObjectEditor::new(self.item)?;
         let mut done = Migrated {
             text: None,
             vocabulary: Vec::new(),
@@ -138,26 +158,26 @@ impl<'a> Job<'a> {
             lost: Vec::new(),
             optional: Vec::new(),
         };
-        self.vocabulary(&mut draft, spec, &mut done)?;
-        let says = self.provider(&mut draft, spec, &mut done)?;
-        self.images(&mut draft, spec, &says, &mut done)?;
-        self.machine_types(&mut draft, spec, &mut done)?;
-        if draft.edits.is_empty() {
+        self.vocabulary(&mut editor, spec, &mut done)?;
+        let says = self.provider(&mut editor, spec, &mut done)?;
+        self.images(&mut editor, spec, &says, &mut done)?;
+        self.machine_types(&mut editor, spec, &mut done)?;
+        if editor.edits.is_empty() {
             return Some(done);
         }
-        let text = draft.finish().or_else(|| {
+        let text = editor.finish().or_else(|| {
             // What `providerConfig` says is printed anew where it cannot be moved as it was
             // written.
             let part = tree.get(spec, "providerConfig")?.value;
             let at = "spec.providerConfig.machineImages".into();
-            let images = draft.says(&at)?.clone();
-            draft.print_anew(part, "machineImages", &images)?;
+            let images = editor.expected_at(&at)?.clone();
+            editor.reserialize(part, "machineImages", &images)?;
             done.lost.push(
                 "`spec.providerConfig.machineImages` is printed anew: anchors and \
                 merges in it could not be kept"
                     .to_owned(),
             );
-            draft.finish()
+            editor.finish()
         })?;
         done.lost.extend(lost(self.item.text, &text));
         done.text = Some(text);
@@ -193,7 +213,12 @@ impl<'a> Job<'a> {
         optional
     }
 
-    fn vocabulary(&self, draft: &mut Draft<'_>, spec: NodeId, done: &mut Migrated) -> Option<()> {
+    fn vocabulary(
+        &self,
+        editor: &mut ObjectEditor<'_>,
+        spec: NodeId,
+        done: &mut Migrated,
+    ) -> Option<()> {
         if self.parent.is_some() || !self.takes(Step::Vocabulary) {
             return Some(());
         }
@@ -216,22 +241,22 @@ impl<'a> Job<'a> {
         if done.vocabulary.is_empty() {
             return Some(());
         }
-        let tree = draft.page.tree;
+        let tree = editor.layout.tree;
         let known = tree.get(spec, "machineCapabilities");
         let known = known.map_or(&[][..], |list| tree.items(list.value));
-        let kept = known.iter().map(|node| Element {
+        let kept = known.iter().map(|node| FragmentItem {
             lead: Some(*node),
-            value: Sketch::Node(*node),
+            value: Fragment::Node(*node),
         });
-        let definition = |(name, values): &(String, Vec<String>)| Element {
+        let definition = |(name, values): &(String, Vec<String>)| FragmentItem {
             lead: None,
-            value: Sketch::Map(vec![
-                Pair::New("name", Sketch::Flow(json!(name))),
-                Pair::New("values", Sketch::Flow(json!(values))),
+            value: Fragment::Map(vec![
+                FragmentEntry::New("name", Fragment::Flow(json!(name))),
+                FragmentEntry::New("values", Fragment::Flow(json!(values))),
             ]),
         };
-        let value = Sketch::List(kept.chain(done.vocabulary.iter().map(definition)).collect());
-        draft.set_before(
+        let value = Fragment::List(kept.chain(done.vocabulary.iter().map(definition)).collect());
+        editor.set_before(
             &"spec".into(),
             spec,
             "machineCapabilities",
@@ -243,18 +268,18 @@ impl<'a> Job<'a> {
     /// The capabilities of flavors, by image and version.
     fn provider(
         &self,
-        draft: &mut Draft<'_>,
+        editor: &mut ObjectEditor<'_>,
         spec: NodeId,
         done: &mut Migrated,
     ) -> Option<BTreeMap<(String, String), Vec<Says>>> {
         let mut all = BTreeMap::new();
         let (Some(part), Some(config)) = (
             self.provided.and_then(|provided| provided.part.as_ref()),
-            draft.page.tree.get(spec, "providerConfig"),
+            editor.layout.tree.get(spec, "providerConfig"),
         ) else {
             return Some(all);
         };
-        let tree = draft.page.tree;
+        let tree = editor.layout.tree;
         let Some(list) = tree
             .get(config.value, "machineImages")
             .map(|entry| entry.value)
@@ -271,7 +296,7 @@ impl<'a> Job<'a> {
                 entries,
                 says,
                 left_out,
-            } = images::image(draft.page, &image.versions, (versions, items), wanted);
+            } = images::image(editor.layout, &image.versions, (versions, items), wanted);
             all.extend(
                 says.into_iter()
                     .map(|(version, says)| (((*image.name).to_owned(), version.to_owned()), says)),
@@ -290,18 +315,18 @@ impl<'a> Job<'a> {
             for (entry, item) in entries.iter().zip(items) {
                 match entry {
                     Entry::Stays => values.push(tree.to_json(*item)),
-                    Entry::Goes => draft.remove_element(versions, *item)?,
-                    Entry::Becomes(sketch) => {
+                    Entry::Goes => editor.remove_element(versions, *item)?,
+                    Entry::Becomes(fragment) => {
                         done.provider_entries += 1;
-                        values.push(draft.page.value(sketch));
-                        draft.replace_element(*item, sketch);
+                        values.push(editor.layout.value(fragment));
+                        editor.replace_element(*item, fragment);
                     }
                 }
             }
             let path = FieldPath::from("spec.providerConfig.machineImages")
                 .index(at)
                 .field("versions");
-            *draft.says(&path)? = values.into();
+            *editor.expected_at(&path)? = values.into();
         }
         Some(all)
     }
@@ -309,13 +334,14 @@ impl<'a> Job<'a> {
     /// The architectures and networking that the core part offers for a version.
     fn wanted(&self, image: &str, version: &str) -> Wanted<'_> {
         let said_nowhere = self.provider.fields.architecture == ArchitectureAt::Nowhere;
-        let offered = |name: &&str| match version_of(&self.filled, image, version) {
+        let offered = |name: &&str| match self.version_in(&self.filled, image, version) {
             Some(found) if self.is_legacy || self.is_bare(image, version) => {
                 found.architectures.iter().any(|value| value.value == *name)
             }
             // With a vocabulary, an entry that says no architecture is for amd64.
             Some(_) if said_nowhere => {
-                match version_of(self.written, image, version)
+                match self
+                    .version_in(self.written, image, version)
                     .map(|found| &found.capability_flavors)
                     .filter(|flavors| !flavors.is_empty())
                 {
@@ -346,18 +372,19 @@ impl<'a> Job<'a> {
     /// Whether a version of a NamespacedCloudProfile says nothing but architectures.
     fn is_bare(&self, image: &str, version: &str) -> bool {
         self.parent.is_some()
-            && version_of(self.written, image, version)
+            && self
+                .version_in(self.written, image, version)
                 .is_some_and(|version| version.capability_flavors.is_empty())
     }
 
     fn images(
         &self,
-        draft: &mut Draft<'_>,
+        editor: &mut ObjectEditor<'_>,
         spec: NodeId,
         says: &BTreeMap<(String, String), Vec<Says>>,
         done: &mut Migrated,
     ) -> Option<()> {
-        let tree = draft.page.tree;
+        let tree = editor.layout.tree;
         if !self.takes(Step::Images) {
             return Some(());
         }
@@ -397,9 +424,9 @@ impl<'a> Job<'a> {
                             flavors.push(flavor);
                         }
                     }
-                    let page = draft.page;
-                    let value = list(flavors.iter().map(|says| capabilities(page, *node, says)));
-                    draft.set(
+                    let layout = editor.layout;
+                    let value = list(flavors.iter().map(|says| capabilities(layout, *node, says)));
+                    editor.set(
                         &at,
                         *node,
                         "capabilityFlavors",
@@ -408,7 +435,7 @@ impl<'a> Job<'a> {
                     )?;
                     done.image_versions += 1;
                 } else if self.takes(Step::Finish) {
-                    draft.remove(&at, *node, "architectures")?;
+                    editor.remove(&at, *node, "architectures")?;
                 }
             }
         }
@@ -417,11 +444,11 @@ impl<'a> Job<'a> {
 
     fn machine_types(
         &self,
-        draft: &mut Draft<'_>,
+        editor: &mut ObjectEditor<'_>,
         spec: NodeId,
         done: &mut Migrated,
     ) -> Option<()> {
-        let tree = draft.page.tree;
+        let tree = editor.layout.tree;
         if !self.takes(Step::MachineTypes) {
             return Some(());
         }
@@ -469,25 +496,25 @@ impl<'a> Job<'a> {
             }
             let finishes = self.takes(Step::Finish);
             if machine.capabilities.is_empty() && !says.is_empty() {
-                let value = capabilities(draft.page, *node, &says);
+                let value = capabilities(editor.layout, *node, &says);
                 let beside = (ARCHITECTURE, finishes);
-                draft.set(&at, *node, "capabilities", value, beside)?;
+                editor.set(&at, *node, "capabilities", value, beside)?;
                 done.machine_types += 1;
                 continue;
             }
             says.retain(|(name, _)| explicit.iter().any(|axis| axis.name == *name));
             if !says.is_empty() {
                 let old = tree.get(*node, "capabilities")?.value;
-                let kept = images::pairs(draft.page, old).into_iter();
-                let mut all: Vec<Pair> = kept.map(|(key, value)| Pair::Kept(key, value)).collect();
+                let kept = images::pairs(editor.layout, old).into_iter();
+                let mut all: Vec<FragmentEntry> = kept
+                    .map(|(key, value)| FragmentEntry::Kept(key, value))
+                    .collect();
                 let new = says.into_iter();
-                all.extend(new.map(|(name, of)| Pair::Named(name, Sketch::Flow(json!(of)))));
-                let value = if draft.page.is_flow(old) {
-                    Sketch::Line(all)
-                } else {
-                    Sketch::Map(all)
-                };
-                draft.set(&at, *node, "capabilities", value, (ARCHITECTURE, false))?;
+                all.extend(
+                    new.map(|(name, of)| FragmentEntry::Named(name, Fragment::Flow(json!(of)))),
+                );
+                let value = Fragment::Map(all).flow_if(editor.layout.is_flow(old));
+                editor.set(&at, *node, "capabilities", value, (ARCHITECTURE, false))?;
                 done.machine_types += 1;
             }
             let states_it = || {
@@ -497,7 +524,7 @@ impl<'a> Job<'a> {
                     .any(|of| *of.name == ARCHITECTURE)
             };
             if finishes && (self.architectures.len() == 1 || states_it()) {
-                draft.remove(&at, *node, ARCHITECTURE)?;
+                editor.remove(&at, *node, ARCHITECTURE)?;
             }
         }
         Some(())
@@ -511,25 +538,22 @@ pub(super) fn lost(old: &str, new: &str) -> Vec<String> {
 }
 
 /// Capabilities in the style of the map that gets them.
-fn capabilities(page: Page<'_>, node: NodeId, says: &Says) -> Sketch {
-    if page.is_flow(node) {
-        Sketch::Flow(images::capabilities(says))
+fn capabilities(layout: SourceLayout<'_>, node: NodeId, says: &Says) -> Fragment {
+    if layout.is_flow(node) {
+        Fragment::Flow(images::capabilities(says))
     } else {
         images::lines(says)
     }
 }
 
-/// A version of an image, by name.
-fn version_of<'p, 't>(
-    profile: &'p CloudProfile<'t>,
-    image: &str,
-    version: &str,
-) -> Option<&'p MachineImageVersion<'t>> {
-    let images = profile
-        .machine_images
-        .iter()
-        .filter(|known| *known.name == image);
-    images
-        .flat_map(|image| image.versions.iter())
-        .find(|known| **known.version() == *version)
+fn index_versions<'a>(profile: &CloudProfile<'a>) -> VersionIndex<'a> {
+    let mut index = VersionIndex::new();
+    for (i, image) in profile.machine_images.iter().enumerate() {
+        for (j, version) in image.versions.iter().enumerate() {
+            index
+                .entry((*image.name, *version.version()))
+                .or_insert((i, j));
+        }
+    }
+    index
 }

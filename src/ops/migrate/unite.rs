@@ -12,7 +12,7 @@ use crate::analysis::landscape::{Input, Item, Landscape, read};
 use crate::base::model::path::FieldPath;
 use crate::base::source::Sources;
 use crate::base::yaml::NodeId;
-use crate::edit::{Draft, Element, Pair, Sketch};
+use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor};
 
 /// Makes versions one by the suggestions that are taken. `own`: the text as it was; `current`: as it is
 /// where the migration changes nothing.
@@ -51,14 +51,14 @@ pub(super) fn unite(
 fn united(item: &Item<'_>, suggestion: &Suggestion) -> Option<(String, Vec<String>)> {
     let tree = &item.document.tree;
     let spec = tree.get(item.object.node, "spec")?.value;
-    let mut draft = Draft::new(item)?;
+    let mut editor = ObjectEditor::new(item)?;
     for united in &suggestion.united {
         let axis = suggestion.axis.name.as_str();
         // An architecture stands in the flavors already.
         let axis = (!is_own(axis)).then_some(axis);
         let images = tree.get(spec, "machineImages")?.value;
         list(
-            &mut draft,
+            &mut editor,
             images,
             &"spec.machineImages".into(),
             united,
@@ -68,12 +68,12 @@ fn united(item: &Item<'_>, suggestion: &Suggestion) -> Option<(String, Vec<Strin
         let config = tree.get(spec, "providerConfig")?.value;
         let images = tree.get(config, "machineImages")?.value;
         let at = "spec.providerConfig.machineImages".into();
-        list(&mut draft, images, &at, united, axis, Part::Provider)?;
+        list(&mut editor, images, &at, united, axis, Part::Provider)?;
     }
     for at in ["spec.machineImages", "spec.providerConfig.machineImages"] {
-        remove(draft.says(&at.into())?, &suggestion.united);
+        remove(editor.expected_at(&at.into())?, &suggestion.united);
     }
-    let text = draft.finish()?;
+    let text = editor.finish()?;
     let lost = lost(item.text, &text);
     Some((text, lost))
 }
@@ -86,14 +86,14 @@ enum Part {
 
 /// The versions of an image in one of the two lists.
 fn list(
-    draft: &mut Draft<'_>,
+    editor: &mut ObjectEditor<'_>,
     images: NodeId,
     at: &FieldPath,
     united: &United,
     axis: Option<&str>,
     part: Part,
 ) -> Option<()> {
-    let tree = draft.page.tree;
+    let tree = editor.layout.tree;
     let scalar = |map: NodeId, name: &str| match tree.to_json(tree.get(map, name)?.value) {
         Json::String(text) => Some(text),
         _ => None,
@@ -129,9 +129,9 @@ fn list(
         for (j, value) in &found {
             let list = tree.get(items[*j], "capabilityFlavors")?.value;
             for flavor in tree.items(list) {
-                flavors.push(Element {
+                flavors.push(FragmentItem {
                     lead: Some(*flavor),
-                    value: with_value(draft, *flavor, axis, value, part)?,
+                    value: with_value(editor, *flavor, axis, value, part)?,
                 });
             }
             match tree.get(items[*j], "architectures") {
@@ -146,27 +146,27 @@ fn list(
                 None => all_say = false,
             }
         }
-        draft.set(
+        editor.set(
             &at,
             node,
             "capabilityFlavors",
-            Sketch::List(flavors),
+            Fragment::List(flavors),
             ("", false),
         )?;
         if part == Part::Core && tree.get(node, "architectures").is_some() {
             if all_say {
-                let value = Sketch::Flow(Json::Array(architectures));
-                draft.set(&at, node, "architectures", value, ("", false))?;
+                let value = Fragment::Flow(Json::Array(architectures));
+                editor.set(&at, node, "architectures", value, ("", false))?;
             } else {
-                draft.remove(&at, node, "architectures")?;
+                editor.remove(&at, node, "architectures")?;
             }
         }
         if !is_base(&base) {
-            let value = Sketch::Flow(json!(united.version));
-            draft.set(&at, node, "version", value, ("", false))?;
+            let value = Fragment::Flow(json!(united.version));
+            editor.set(&at, node, "version", value, ("", false))?;
         }
         for j in positions().filter(|j| *j != base) {
-            draft.remove_element(versions, items[j])?;
+            editor.remove_element(versions, items[j])?;
         }
     }
     Some(())
@@ -174,25 +174,25 @@ fn list(
 
 /// A flavor with a value of an axis.
 fn with_value(
-    draft: &Draft<'_>,
+    editor: &ObjectEditor<'_>,
     flavor: NodeId,
     axis: Option<&str>,
     value: &str,
     part: Part,
-) -> Option<Sketch> {
-    let (page, tree) = (draft.page, draft.page.tree);
+) -> Option<Fragment> {
+    let (layout, tree) = (editor.layout, editor.layout.tree);
     let Some(axis) = axis else {
-        return Some(Sketch::Node(flavor));
+        return Some(Fragment::Node(flavor));
     };
     let extended = |map: NodeId| {
         if tree.get(map, axis).is_some() {
-            return Sketch::Node(map);
+            return Fragment::Node(map);
         }
         let kept = tree
             .entries(map)
-            .map(|entry| Pair::Kept(entry.key, entry.value));
-        let new = Pair::Named(axis.to_owned(), Sketch::Flow(json!([value])));
-        shaped(kept.chain([new]).collect(), page.is_flow(map))
+            .map(|entry| FragmentEntry::Kept(entry.key, entry.value));
+        let new = FragmentEntry::Named(axis.to_owned(), Fragment::Flow(json!([value])));
+        Fragment::Map(kept.chain([new]).collect()).flow_if(layout.is_flow(map))
     };
     if part == Part::Core {
         return Some(extended(flavor));
@@ -200,20 +200,12 @@ fn with_value(
     let capabilities = tree.get(flavor, "capabilities")?.value;
     let pairs = tree.entries(flavor).map(|entry| {
         if tree.key(entry.key) == "capabilities" {
-            Pair::New("capabilities", extended(capabilities))
+            FragmentEntry::New("capabilities", extended(capabilities))
         } else {
-            Pair::Kept(entry.key, entry.value)
+            FragmentEntry::Kept(entry.key, entry.value)
         }
     });
-    Some(shaped(pairs.collect(), page.is_flow(flavor)))
-}
-
-fn shaped(pairs: Vec<Pair>, in_line: bool) -> Sketch {
-    if in_line {
-        Sketch::Line(pairs)
-    } else {
-        Sketch::Map(pairs)
-    }
+    Some(Fragment::Map(pairs.collect()).flow_if(layout.is_flow(flavor)))
 }
 
 /// Takes the versions that went out of the expected value.

@@ -4,7 +4,8 @@ use std::fmt;
 
 use serde_json::{Value, json};
 
-use crate::base::yaml::{self, Step};
+use crate::base::yaml::Step;
+use crate::edit;
 use crate::gardener::shoot::{Filled, FilledValue};
 use crate::ops::resolve::ShootView;
 
@@ -53,7 +54,7 @@ impl ShootView<'_> {
             (filled.path.clone(), value)
         };
         let values: Vec<_> = self.filled.iter().map(value).collect();
-        let mut text = yaml::fill(text, &values).ok_or(NotWritten::Entangled)?;
+        let mut text = edit::fill(text, &values).ok_or(NotWritten::Entangled)?;
         if !text.ends_with('\n') {
             text.push('\n');
         }

@@ -11,7 +11,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
-use crate::edit::{Draft, Pair, Sketch, list};
+use crate::edit::{Fragment, FragmentEntry, ObjectEditor, list};
 
 /// Whether new pools cannot have a machine type.
 pub(super) fn is_unusable(spec: &CloudProfile<'_>, name: &str) -> bool {
@@ -65,18 +65,18 @@ pub(super) fn edit(
     now: Time,
 ) -> Option<String> {
     let Located { map, path, .. } = locate(item, spec, entry)?;
-    let mut draft = Draft::new(item)?;
-    let mut set = |name: &'static str, value: Sketch, after: &str| {
-        draft.set(&path, map, name, value, (after, false))
+    let mut editor = ObjectEditor::new(item)?;
+    let mut set = |name: &'static str, value: Fragment, after: &str| {
+        editor.set(&path, map, name, value, (after, false))
     };
     match version_of(spec, entry) {
-        None => set("usable", Sketch::Flow(json!(false)), "name")?,
+        None => set("usable", Fragment::Flow(json!(false)), "name")?,
         Some(version) if !is_by_stages(spec, entry, version) => {
             let is_later = |word: &str| rank(word) >= Classification::Deprecated;
             if !version.classification.value.is_some_and(is_later) {
                 set(
                     "classification",
-                    Sketch::Flow(json!("deprecated")),
+                    Fragment::Flow(json!("deprecated")),
                     "version",
                 )?;
             }
@@ -87,13 +87,13 @@ pub(super) fn edit(
             };
             set(
                 "expirationDate",
-                Sketch::Flow(json!(date.to_string())),
+                Fragment::Flow(json!(date.to_string())),
                 after,
             )?;
         }
         Some(version) => set("lifecycle", stages(version, date, now), "version")?,
     }
-    draft.finish()
+    editor.finish()
 }
 
 /// Whether the way out of a version is told by stages: it has some, or it says nothing yet, and
@@ -136,7 +136,7 @@ pub(super) fn locate(item: &Item<'_>, spec: &CloudProfile<'_>, entry: Key<'_>) -
 }
 
 /// The stages that have begun, and then those of the way out.
-fn stages(version: &ExpirableVersion<'_>, date: Time, now: Time) -> Sketch {
+fn stages(version: &ExpirableVersion<'_>, date: Time, now: Time) -> Fragment {
     let has_begun = |start: Option<Time>| start.is_none_or(|start| start < now);
     let mut all: Vec<(&str, Option<Time>)> = version
         .stages()
@@ -149,10 +149,13 @@ fn stages(version: &ExpirableVersion<'_>, date: Time, now: Time) -> Sketch {
     }
     all.push(("expired", Some(date)));
     list(all.into_iter().map(|(word, start)| {
-        let mut pairs = vec![Pair::New("classification", Sketch::Flow(json!(word)))];
-        pairs.extend(
-            start.map(|start| Pair::New("startTime", Sketch::Flow(json!(start.to_string())))),
-        );
-        Sketch::Map(pairs)
+        let mut pairs = vec![FragmentEntry::New(
+            "classification",
+            Fragment::Flow(json!(word)),
+        )];
+        pairs.extend(start.map(|start| {
+            FragmentEntry::New("startTime", Fragment::Flow(json!(start.to_string())))
+        }));
+        Fragment::Map(pairs)
     }))
 }

@@ -13,7 +13,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::NodeId;
 use crate::check::lint::{brought, judged_as_update};
-use crate::edit::{Draft, finish};
+use crate::edit::{ObjectEditor, finish};
 use crate::gardener::provider::Provider;
 
 /// The removal of an entry from objects.
@@ -88,26 +88,26 @@ fn texts(
     entry: Key<'_>,
     provider: Option<&'static Provider>,
 ) -> Option<BTreeMap<FileId, String>> {
-    let mut drafts: BTreeMap<FileId, Vec<Draft<'_>>> = BTreeMap::new();
+    let mut editors: BTreeMap<FileId, Vec<ObjectEditor<'_>>> = BTreeMap::new();
     for item in items {
-        let draft = without(item, entry, provider)?;
-        drafts.entry(item.file).or_default().push(draft);
+        let editor = without(item, entry, provider)?;
+        editors.entry(item.file).or_default().push(editor);
     }
-    drafts
+    editors
         .into_iter()
-        .map(|(file, drafts)| Some((file, finish(&drafts)?)))
+        .map(|(file, editors)| Some((file, finish(&editors)?)))
         .collect()
 }
 
-/// A draft of an object without the entry.
+/// A editor of an object without the entry.
 fn without<'i>(
     item: &'i Item<'_>,
     entry: Key<'_>,
     provider: Option<&Provider>,
-) -> Option<Draft<'i>> {
+) -> Option<ObjectEditor<'i>> {
     let Located { path, .. } = locate(item, item.body.profile()?, entry)?;
-    let mut draft = Draft::new(item)?;
-    take(&mut draft, item, &path.parent()?, &[position(&path)?])?;
+    let mut editor = ObjectEditor::new(item)?;
+    take(&mut editor, item, &path.parent()?, &[position(&path)?])?;
     let in_part = provider.filter(|_| entry.what == What::ImageVersion);
     let lists = in_part.map_or_else(Vec::new, |provider| {
         lists(item, &provider.fields, entry.image)
@@ -118,28 +118,33 @@ fn without<'i>(
             .filter(|(_, listed)| listed.version == entry.name)
             .map(|(at, _)| at)
             .collect();
-        take(&mut draft, item, &list.path, &all)?;
+        take(&mut editor, item, &list.path, &all)?;
     }
-    Some(draft)
+    Some(editor)
 }
 
 /// Takes elements out of a list. A list without elements goes itself, with the map that has nothing
 /// else to say: an image without versions, and `kubernetes`.
-fn take(draft: &mut Draft<'_>, item: &Item<'_>, list: &FieldPath, all: &[usize]) -> Option<()> {
+fn take(
+    editor: &mut ObjectEditor<'_>,
+    item: &Item<'_>,
+    list: &FieldPath,
+    all: &[usize],
+) -> Option<()> {
     let tree = &item.document.tree;
     let node = node_at(item, list)?;
     let items = tree.items(node);
     if all.is_empty() || items.len() > all.len() {
         for at in all.iter().rev() {
-            draft.remove_element(node, *items.get(*at)?)?;
-            let says = draft.says(list)?.as_array_mut()?;
+            editor.remove_element(node, *items.get(*at)?)?;
+            let says = editor.expected_at(list)?.as_array_mut()?;
             (*at < says.len()).then(|| says.remove(*at))?;
         }
         return Some(());
     }
     let map = list.parent()?;
     if let Some(at) = position(&map) {
-        return take(draft, item, &map.parent()?, &[at]);
+        return take(editor, item, &map.parent()?, &[at]);
     }
     let is_alone = tree.entries(node_at(item, &map)?).len() == 1;
     let (map, name) = if is_alone && map.last_name() == "kubernetes" {
@@ -147,7 +152,7 @@ fn take(draft: &mut Draft<'_>, item: &Item<'_>, list: &FieldPath, all: &[usize])
     } else {
         (map.clone(), list.last_name())
     };
-    draft.remove(&map, node_at(item, &map)?, name)
+    editor.remove(&map, node_at(item, &map)?, name)
 }
 
 /// The position of an element in its list.

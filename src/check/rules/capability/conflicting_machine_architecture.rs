@@ -1,5 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages, walk};
+use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::edit::replace_name;
 use crate::gardener::capability::{ARCHITECTURE, written};
 
 rule!(
@@ -43,7 +44,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "remove the legacy field `architecture`, which the server fills in itself, or correct \
              the one that is wrong",
         );
-        if let Some(edit) = edit::replace_name(view.item.text, field.span, legacy, single.value) {
+        if let Some(edit) = replace_name(view.item.text, field.span, legacy, single.value) {
             report = report.unsafe_fix(
                 format!(
                     "set `architecture` to `{}` as in the capabilities",

@@ -1,6 +1,7 @@
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, removal, walk};
+use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::edit::remove_entry_at;
 use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
@@ -70,8 +71,12 @@ fn judge<'a, 't: 'a>(
             "leave the capability out to support all of its values, or list some of {all}"
         ));
         // A map must keep an entry.
-        if let Some(edit) =
-            removal::entry(view.item.text, capability.name.span, None).filter(|_| several)
+        if let Some(edit) = remove_entry_at(
+            &view.item.document.tree,
+            view.item.text,
+            capability.name.span,
+        )
+        .filter(|_| several)
         {
             report = report.unsafe_fix(
                 format!(

@@ -1,7 +1,8 @@
 use std::collections::BTreeMap;
 
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, removal};
+use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::edit::remove_list_item;
 
 rule!(
     "capability/repeated-value",
@@ -37,7 +38,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .value(value.value)
             .also(earlier, "first listed here")
             .help("remove this one");
-            if let Some(edit) = removal::element(view.item.text, &spans, k) {
+            if let Some(edit) = remove_list_item(view.item.text, &spans, k) {
                 report = report.safe_fix("remove the repeated value", vec![edit]);
             }
             reporter.report(report);

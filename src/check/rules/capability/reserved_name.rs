@@ -6,6 +6,7 @@ use crate::base::model::path::Path;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::check::rules::{ProfileView, Report, Reporter, edit, walk};
+use crate::edit::replace_name;
 use crate::gardener::capability::RESERVED_PREFIX as PREFIX;
 
 rule!(
@@ -116,7 +117,7 @@ fn places<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
 fn rename(view: &ProfileView<'_>, places: &[Span], old: &str, new: &str) -> Vec<Edit> {
     let edits: Option<Vec<Edit>> = places
         .iter()
-        .map(|place| edit::replace_name(view.item.text, *place, old, new))
+        .map(|place| replace_name(view.item.text, *place, old, new))
         .collect();
     edits.map(edit::sorted).unwrap_or_default()
 }

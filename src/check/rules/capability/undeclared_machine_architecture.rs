@@ -1,7 +1,7 @@
 use crate::base::finding::Edit;
 use crate::base::model::cloudprofile::MachineType;
-use crate::check::rules::rewrite::{Written, insert_behind};
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages, walk};
+use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::edit::{insert_entry_after, is_simple_name};
 use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
@@ -78,21 +78,21 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn declared(view: &ProfileView<'_>, of: &MachineType<'_>, legacy: &str) -> Option<Edit> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let node = of.node.filter(|_| !of.name.span.is_elsewhere())?;
-    let name = edit::written(legacy)?;
-    let (yaml, json) = (format!("[{name}]"), format!("[\"{legacy}\"]"));
+    let value = is_simple_name(legacy).then(|| serde_json::json!([legacy]))?;
     let Some(capabilities) = tree.get(node, "capabilities") else {
-        let value = Written {
-            yaml: &format!("{{architecture: {yaml}}}"),
-            json: &format!("{{\"architecture\": {json}}}"),
-        };
-        return insert_behind(tree, text, node, "name", "capabilities", value);
+        let value = serde_json::json!({ARCHITECTURE: value});
+        return insert_entry_after(tree, text, node, "name", "capabilities", value);
     };
-    let value = Written {
-        yaml: &yaml,
-        json: &json,
-    };
+
     of.capabilities.iter().rev().find_map(|capability| {
         let before = *capability.name;
-        insert_behind(tree, text, capabilities.value, before, ARCHITECTURE, value)
+        insert_entry_after(
+            tree,
+            text,
+            capabilities.value,
+            before,
+            ARCHITECTURE,
+            value.clone(),
+        )
     })
 }

@@ -3,7 +3,8 @@ use crate::base::model::cloudprofile::Capability;
 use crate::base::model::path::Path;
 use crate::check::rules::capability::missing_definition;
 use crate::check::rules::capability::{worker_capability, worker_names};
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages, walk};
+use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::edit::replace_name;
 
 rule!(
     "capability/unregistered-name",
@@ -88,7 +89,7 @@ fn judge(
         )
         .help(help);
         if let Some(near) = near
-            && let Some(edit) = edit::replace_name(view.item.text, name.span, *name, near)
+            && let Some(edit) = replace_name(view.item.text, name.span, *name, near)
         {
             report = report.unsafe_fix(format!("rename it to `{near}`"), vec![edit]);
         }

@@ -4,7 +4,7 @@ use crate::base::model::cloudprofile::Cri;
 use crate::base::model::name::unprefixed_fault;
 use crate::base::model::path::Path;
 use crate::check::rules::cloudprofile::repetition;
-use crate::check::rules::{ProfileView, Report, Reporter, removal, walk};
+use crate::check::rules::{ProfileView, Report, Reporter, edit, walk};
 
 rule!(
     "cloudprofile/bad-container-runtime",
@@ -62,7 +62,7 @@ fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &Item<'_>, reporter: &mut Repo
             .value(*repeated.name)
             .also(repeated.first.span, "first listed here")
             .help("remove one of the two");
-        reporter.report(removal::without_repetition(
+        reporter.report(edit::without_repetition(
             report,
             item,
             path,

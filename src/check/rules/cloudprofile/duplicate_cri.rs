@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::check::rules::cloudprofile::repetition;
-use crate::check::rules::{ProfileView, Report, Reporter, removal, walk};
+use crate::check::rules::{ProfileView, Report, Reporter, edit, walk};
 
 rule!(
     "cloudprofile/duplicate-cri",
@@ -28,7 +28,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .value(*repeated.name)
                 .also(repeated.first.span, "first listed here")
                 .help("merge the `containerRuntimes` of both into one entry");
-            reporter.report(removal::without_repetition(
+            reporter.report(edit::without_repetition(
                 report,
                 view.item,
                 path,

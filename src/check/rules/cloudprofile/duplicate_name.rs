@@ -4,7 +4,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Zone;
 use crate::base::model::path::Path;
 use crate::check::rules::cloudprofile::repetition::{self, Repeated};
-use crate::check::rules::{Part, ProfileView, Report, Reporter, removal};
+use crate::check::rules::{Part, ProfileView, Report, Reporter, edit};
 
 rule!(
     "cloudprofile/duplicate-name",
@@ -126,5 +126,5 @@ fn report(view: &ProfileView<'_>, what: &str, repeated: &Repeated<'_>, path: &Pa
         .error(ErrorType::Duplicate)
         .value(*name)
         .also(repeated.first.span, "first listed here");
-    removal::without_repetition(report, view.item, path, name.span)
+    edit::without_repetition(report, view.item, path, name.span)
 }

@@ -2,8 +2,8 @@ use crate::base::finding::ErrorType;
 use crate::base::model::constraint::{Constraint, ConstraintError};
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
-use crate::check::rules::literal;
 use crate::check::rules::{ProfileView, Report, Reporter, walk};
+use crate::edit::content_span;
 
 rule!(
     "cloudprofile/malformed-kubelet-constraint",
@@ -60,19 +60,20 @@ fn fault(text: &str, constraint: Spanned<&str>, error: &ConstraintError) -> Span
         | ConstraintError::TooLong { .. }
         | ConstraintError::TooManyAlternatives { .. } => 0,
     };
-    let located = literal::contents(text, constraint)
-        .zip(error.offset())
-        .and_then(|(contents, offset)| {
-            let start = contents.range().start + offset;
-            if length > 0 {
-                return Some(Span::new(start, (start + length).min(contents.range().end)));
-            }
-            // Something is missing after the last thing before it.
-            let before = text.get(contents.range().start..start)?.trim_end();
-            let last = before.chars().next_back()?;
-            let end = contents.range().start + before.len();
-            Some(Span::new(end - last.len_utf8(), end))
-        });
+    let located =
+        content_span(text, constraint)
+            .zip(error.offset())
+            .and_then(|(contents, offset)| {
+                let start = contents.range().start + offset;
+                if length > 0 {
+                    return Some(Span::new(start, (start + length).min(contents.range().end)));
+                }
+                // Something is missing after the last thing before it.
+                let before = text.get(contents.range().start..start)?.trim_end();
+                let last = before.chars().next_back()?;
+                let end = contents.range().start + before.len();
+                Some(Span::new(end - last.len_utf8(), end))
+            });
     located.unwrap_or(constraint.span)
 }
 

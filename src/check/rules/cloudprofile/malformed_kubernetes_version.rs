@@ -2,8 +2,8 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::version::is_kubernetes_version;
-use crate::check::rules::literal;
 use crate::check::rules::{ProfileView, Report, Reporter, walk};
+use crate::edit::replace_scalar;
 
 rule!(
     "cloudprofile/malformed-kubernetes-version",
@@ -51,7 +51,7 @@ fn report(view: &ProfileView<'_>, version: Spanned<&str>, path: &Path<'_>) -> Re
         .filter(|bare| is_kubernetes_version(bare))
     {
         let report = report.help(format!("write `{bare}`, without the `v`"));
-        return match literal::replace(view.item.text, version, bare) {
+        return match replace_scalar(view.item.text, version, bare) {
             Some(edit) => report.safe_fix("Remove the leading `v`", vec![edit]),
             None => report,
         };

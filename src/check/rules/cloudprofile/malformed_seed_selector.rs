@@ -4,8 +4,8 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::near::near;
 use crate::base::model::path::Path;
 use crate::check::rules::cloudprofile::labels;
-use crate::check::rules::literal;
 use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::edit::replace_scalar;
 
 rule!(
     "cloudprofile/malformed-seed-selector",
@@ -112,7 +112,7 @@ fn unknown_operator(view: &ProfileView<'_>, operator: Spanned<&str>, path: &Path
         return report.help(choice);
     };
     let report = report.help(format!("did you mean `{meant}`? {choice}"));
-    match literal::replace(view.item.text, operator, meant) {
+    match replace_scalar(view.item.text, operator, meant) {
         Some(edit) if operator.eq_ignore_ascii_case(meant) => {
             report.safe_fix(format!("Write `{meant}`"), vec![edit])
         }

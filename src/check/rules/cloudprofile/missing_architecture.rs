@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::literal;
 use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::edit::replace_scalar;
 
 rule!(
     "cloudprofile/missing-architecture",
@@ -37,7 +37,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         )
         .error(ErrorType::Required)
         .help("write `amd64` or `arm64`; the default is `amd64`");
-        let edit = literal::replace(view.item.text, Spanned::new("", architecture.span), "amd64");
+        let edit = replace_scalar(view.item.text, Spanned::new("", architecture.span), "amd64");
         reporter.report(match edit {
             Some(edit) => report.unsafe_fix("Write `amd64`", vec![edit]),
             None => report,

@@ -1,8 +1,8 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::near::near;
-use crate::check::rules::literal;
 use crate::check::rules::{Part, ProfileView, Report, Reporter, walk};
+use crate::edit::replace_scalar;
 
 rule!(
     "cloudprofile/unknown-update-strategy",
@@ -47,7 +47,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         };
         let report = report.help(format!("did you mean `{meant}`? {choice}"));
-        let edit = literal::replace(
+        let edit = replace_scalar(
             view.item.text,
             Spanned::new(strategy, image.update_strategy.span),
             meant,

@@ -4,7 +4,7 @@ use crate::base::model::near::near;
 use crate::base::model::path::Path;
 use crate::base::source::Span;
 use crate::check::rules::{Part, ProfileView, Report, Reporter, walk};
-use crate::check::rules::{literal, removal};
+use crate::edit::{remove_list_item, replace_scalar};
 
 rule!(
     "cloudprofile/unsupported-cri",
@@ -29,7 +29,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .filter(|(_, cri)| *cri.name != CONTAINERD)
         {
             let removal = if goes_on {
-                removal::element(view.item.text, &spans, k)
+                remove_list_item(view.item.text, &spans, k)
             } else {
                 None
             };
@@ -70,7 +70,7 @@ fn report(
         .value(*name);
     if near(*name, [CONTAINERD]).is_some() {
         let report = report.help("did you mean `containerd`?");
-        return match literal::replace(view.item.text, name, CONTAINERD) {
+        return match replace_scalar(view.item.text, name, CONTAINERD) {
             Some(edit) if name.eq_ignore_ascii_case(CONTAINERD) => {
                 report.safe_fix("Write `containerd`", vec![edit])
             }

@@ -5,7 +5,8 @@ use crate::base::model::cloudprofile::{Capability, Flavor};
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
 use crate::check::rules::size::measure::Bytes;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages, removal, walk};
+use crate::check::rules::{ProfileView, Report, Reporter, edit, messages, walk};
+use crate::edit::remove_entry_at;
 use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
 
 rule!(
@@ -58,10 +59,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 found.bytes += bytes(capability);
                 // A flavor must stay a map.
                 if redundant.len() < flavor.capabilities.len() {
-                    let last = capability.values.last().map(|value| value.span);
-                    found
-                        .edits
-                        .extend(removal::entry(view.item.text, capability.name.span, last));
+                    found.edits.extend(remove_entry_at(
+                        &view.item.document.tree,
+                        view.item.text,
+                        capability.name.span,
+                    ));
                 }
             }
         }

@@ -1,9 +1,9 @@
 use crate::base::finding::{Edit, ErrorType};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::name::subdomain_faults;
-use crate::check::rules::literal;
 use crate::check::rules::metadata::is_judged;
 use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::edit::replace_scalar;
 
 rule!(
     "metadata/malformed-name",
@@ -81,7 +81,7 @@ fn generated(prefix: &str) -> String {
 fn lower(view: &ObjectView<'_>, name: Spanned<&str>) -> Option<Edit> {
     let meant = name.to_lowercase();
     if subdomain_faults(&meant).is_empty() {
-        literal::replace(view.item.text, name, &meant)
+        replace_scalar(view.item.text, name, &meant)
     } else {
         None
     }

@@ -1,6 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::label_faults;
-use crate::check::rules::{ObjectView, Report, Reporter, literal};
+use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::edit::replace_scalar;
 
 rule!(
     "metadata/malformed-namespace",
@@ -34,7 +35,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         );
         let meant = namespace.to_lowercase();
         let edit = if label_faults(&meant).is_empty() {
-            literal::replace(view.item.text, namespace, &meant)
+            replace_scalar(view.item.text, namespace, &meant)
         } else {
             None
         };

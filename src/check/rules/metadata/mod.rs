@@ -15,7 +15,8 @@ mod unexpected_namespace;
 use crate::base::config::Operation;
 use crate::base::finding::Edit;
 use crate::base::model::object::ObjectKind;
-use crate::check::rules::{ObjectView, Report, Reporter, Rule, rewrite};
+use crate::check::rules::{ObjectView, Report, Reporter, Rule};
+use crate::edit::remove_entry;
 
 /// The rules of the group, in the order of the rule table.
 pub static RULES: &[&Rule] = &[
@@ -54,5 +55,5 @@ fn removal(view: &ObjectView<'_>, name: &str) -> Option<Edit> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let meta = tree.get(view.item.object.node, "metadata")?.value;
     let entry = tree.get(meta, name)?;
-    rewrite::remove(tree, text, tree.target(meta), entry.key, entry.value)
+    remove_entry(tree, text, tree.target(meta), entry.key)
 }

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::rewrite::{Written, insert_behind};
 use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::edit::insert_entry_after;
 
 rule!(
     "namespaced/missing-cri",
@@ -20,12 +20,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .expirable
                 .node
                 .filter(|_| !version.version().span.is_elsewhere());
-            let written = Written {
-                yaml: "[{name: containerd}]",
-                json: "[{\"name\": \"containerd\"}]",
-            };
+            let written = serde_json::json!([{"name": "containerd"}]);
             let edit = node.and_then(|node| {
-                insert_behind(
+                insert_entry_after(
                     &item.document.tree,
                     item.text,
                     node,

@@ -1,6 +1,7 @@
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::Path;
-use crate::check::rules::{NamespacedView, Report, Reporter, edit};
+use crate::check::rules::{NamespacedView, Report, Reporter};
+use crate::edit::replace_name;
 
 rule!(
     "namespaced/unsupported-parent-kind",
@@ -32,7 +33,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         .value(*kind)
         .help(format!("set `kind: {cloud_profile}`"));
     reporter.report(
-        match edit::replace_name(view.item.text, kind.span, *kind, cloud_profile) {
+        match replace_name(view.item.text, kind.span, *kind, cloud_profile) {
             Some(edit) => report.unsafe_fix(format!("replace with `{cloud_profile}`"), vec![edit]),
             None => report,
         },

@@ -1,7 +1,8 @@
 use crate::base::config::ProviderRules;
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Cursor;
-use crate::check::rules::{ProfileView, Report, Reporter, literal, messages};
+use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::edit::replace_scalar;
 use crate::gardener::provider;
 
 rule!(
@@ -65,7 +66,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             messages::did_you_mean(near),
             messages::all(names())
         ));
-    let edit = near.and_then(|near| Some((near, literal::replace(item.text, of_type, near)?)));
+    let edit = near.and_then(|near| Some((near, replace_scalar(item.text, of_type, near)?)));
     reporter.report(match edit {
         Some((near, edit)) => report.unsafe_fix(format!("write `{near}`"), vec![edit]),
         None => report,

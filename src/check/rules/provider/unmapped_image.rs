@@ -1,4 +1,5 @@
-use crate::check::rules::{ProvidedView, Report, edit, messages};
+use crate::check::rules::{ProvidedView, Report, messages};
+use crate::edit::replace_name;
 use crate::gardener::provider::fault::{Fault, Of};
 
 use super::compared::Compared;
@@ -82,7 +83,7 @@ pub(super) fn report(
     };
     let report = report.also(image.name.span, "this image has a mapping");
     Some(
-        match edit::replace_name(view.item.text, image.name.span, *image.name, of.image) {
+        match replace_name(view.item.text, image.name.span, *image.name, of.image) {
             Some(edit) => report.unsafe_fix(
                 format!("call it `{}` in `providerConfig`", of.image),
                 vec![edit],

@@ -1,4 +1,5 @@
-use crate::check::rules::{ProvidedView, Report, literal, messages};
+use crate::check::rules::{ProvidedView, Report, messages};
+use crate::edit::replace_scalar;
 use crate::gardener::provider::config::{self, Image};
 use crate::gardener::provider::fault::{Fault, Names, Of};
 
@@ -105,7 +106,7 @@ fn report(
         {
             return report;
         }
-        return match literal::replace(view.item.text, respelt.version, of.version) {
+        return match replace_scalar(view.item.text, respelt.version, of.version) {
             Some(edit) => report.unsafe_fix(
                 format!("write `{}` in `providerConfig`", of.version),
                 vec![edit],

@@ -1,11 +1,10 @@
 use crate::base::finding::Edit;
 use crate::base::model::shape::ShapeProblem;
-use crate::base::source::Span;
 use crate::base::yaml::{Kind, NodeId, Tree};
-use crate::check::rules::rewrite::{column, is_flow, newline};
 use crate::check::rules::schema::place::{flavor_of, flavor_path};
 use crate::check::rules::schema::unwrapped;
 use crate::check::rules::{ObjectView, Report, Reporter, messages};
+use crate::edit::nest_entries;
 
 rule!(
     "provider/unwrapped-flavor",
@@ -81,39 +80,5 @@ fn wrap(
     if !bare.iter().all(plain) || tree.get(flavor, "capabilities").is_some() {
         return None;
     }
-    let start = tree.span(bare.first()?.0).start as usize;
-    let end = tree.span(bare.last()?.1).end as usize;
-    let quote = if tree.raw(bare.first()?.0, text).starts_with('"') {
-        "\""
-    } else {
-        ""
-    };
-    if is_flow(tree, text, flavor) {
-        let open = Edit {
-            span: Span::at(start),
-            text: format!("{quote}capabilities{quote}: {{"),
-        };
-        return Some(vec![
-            open,
-            Edit {
-                span: Span::at(end),
-                text: "}".to_owned(),
-            },
-        ]);
-    }
-    let deeper = column(text, start) + 2;
-    let mut edits = vec![Edit {
-        span: Span::at(start),
-        text: format!("capabilities:{}{}", newline(text), " ".repeat(deeper)),
-    }];
-    for (at, _) in text.get(start..end)?.match_indices('\n') {
-        let line = start + at + 1;
-        if !text.get(line..)?.starts_with(['\n', '\r']) {
-            edits.push(Edit {
-                span: Span::at(line),
-                text: "  ".to_owned(),
-            });
-        }
-    }
-    Some(edits)
+    nest_entries(tree, text, flavor, bare, "capabilities")
 }

@@ -1,8 +1,8 @@
 use crate::base::finding::Edit;
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
-use crate::check::rules::rewrite::insert;
-use crate::check::rules::{ProvidedView, Report, Reporter, edit, messages};
+use crate::check::rules::{ProvidedView, Report, Reporter, messages};
+use crate::edit::{prepend_entries, replace_scalar};
 use crate::gardener::provider::checks::Judge;
 use crate::gardener::provider::part::{CONFIG_KIND, Part, Undecodable};
 use crate::gardener::provider::{self, Provider};
@@ -107,7 +107,7 @@ fn other_kind(view: &ProvidedView<'_>, provider: &Provider, kind: &str, span: Sp
 
 /// Text that names may consist of, slashes included.
 fn replaced(report: Report, view: &ProvidedView<'_>, span: Span, old: &str, new: &str) -> Report {
-    match edit::replace_path(view.item.text, span, old, new) {
+    match replace_scalar(view.item.text, Spanned::new(old, span), new) {
         Some(edit) => report.unsafe_fix(format!("write `{new}`"), vec![edit]),
         None => report,
     }
@@ -151,6 +151,6 @@ fn edits(view: &ProvidedView<'_>, part: &Part<'_>, lines: &[(&str, &str)]) -> Op
     let node = part.cursor.node()?;
     let absent = lines.iter().all(|(name, _)| tree.get(node, name).is_none());
     absent
-        .then(|| insert(tree, view.item.text, node, lines))
+        .then(|| prepend_entries(tree, view.item.text, node, lines))
         .flatten()
 }

@@ -2,9 +2,9 @@ use crate::base::finding::Severity;
 use crate::base::model::path::Path;
 use crate::base::yaml::Value;
 use crate::check::rules::messages;
-use crate::check::rules::rewrite::{Written, insert_behind};
 use crate::check::rules::schema::machine_types;
 use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::edit::insert_entry_after;
 
 rule!(
     "schema/missing-quantity",
@@ -49,17 +49,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .severity(Severity::Note)
             .help("write `gpu: \"0\"` if the machine has none");
         reporter.report(
-            match insert_behind(
-                tree,
-                text,
-                node,
-                "cpu",
-                "gpu",
-                Written {
-                    yaml: "\"0\"",
-                    json: "\"0\"",
-                },
-            ) {
+            match insert_entry_after(tree, text, node, "cpu", "gpu", "0".into()) {
                 Some(edit) => report.safe_fix("write `gpu: \"0\"`", vec![edit]),
                 None => report,
             },

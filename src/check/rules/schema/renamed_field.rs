@@ -1,10 +1,10 @@
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::yaml::{NodeId, Value};
-use crate::check::rules::rewrite::{definitions, named, remove, rename, under};
 use crate::check::rules::schema::place::along;
 use crate::check::rules::schema::problems;
 use crate::check::rules::schema::renames::{self, Change};
 use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::edit::{map_to_definitions, names_to_objects, nest_scalar, remove_entry, rename_key};
 
 rule!(
     "schema/renamed-field",
@@ -53,7 +53,7 @@ fn fix(
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let free = |name: &str| tree.get(map, name).is_none();
     match change {
-        Change::Key(name) if free(name) => match rename(tree, text, key, name) {
+        Change::Key(name) if free(name) => match rename_key(tree, text, key, name) {
             Some(edit) => report.safe_fix(format!("rename to `{name}`"), vec![edit]),
             None => report,
         },
@@ -62,9 +62,9 @@ fn fix(
             let values = if list {
                 Some(Vec::new())
             } else {
-                definitions(tree, text, problem.node)
+                map_to_definitions(tree, text, problem.node)
             };
-            match values.zip(rename(tree, text, key, "machineCapabilities")) {
+            match values.zip(rename_key(tree, text, key, "machineCapabilities")) {
                 Some((values, edit)) => report.safe_fix(
                     "write it as `machineCapabilities`",
                     [vec![edit], values].concat(),
@@ -73,7 +73,9 @@ fn fix(
             }
         }
         Change::Zones if free("zones") => {
-            match named(tree, text, problem.node, "name").zip(rename(tree, text, key, "zones")) {
+            match names_to_objects(tree, text, problem.node, "name")
+                .zip(rename_key(tree, text, key, "zones"))
+            {
                 Some((zones, edit)) => {
                     report.safe_fix("write it as `zones`", [vec![edit], zones].concat())
                 }
@@ -81,7 +83,7 @@ fn fix(
             }
         }
         Change::Under(parent, name) if free(parent) && alone(view, map, parent) => {
-            match under(tree, text, map, (key, problem.node), parent, name) {
+            match nest_scalar(tree, text, map, (key, problem.node), parent, name) {
                 Some(edit) => {
                     report.unsafe_fix(format!("move it to `{parent}.{name}`"), vec![edit])
                 }
@@ -90,7 +92,7 @@ fn fix(
         }
         // The field means nothing when it is switched off.
         Change::Gone if tree.value(problem.node) == Value::Bool(false) => {
-            match remove(tree, text, map, key, problem.node) {
+            match remove_entry(tree, text, map, key) {
                 Some(edit) => report.safe_fix("remove the field", vec![edit]),
                 None => report,
             }

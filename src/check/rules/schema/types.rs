@@ -7,11 +7,11 @@ use crate::base::model::shape::{Expected, Found, ShapeProblem};
 use crate::base::model::version::is_kubernetes_version;
 use crate::base::yaml::Value;
 use crate::check::rules::lookalike;
-use crate::check::rules::rewrite::{definitions, named};
 use crate::check::rules::schema::place::{
     along, content, flavor_of, flavor_step, is_plain, object_of,
 };
 use crate::check::rules::{ObjectView, Report};
+use crate::edit::{map_to_definitions, names_to_objects};
 
 /// A value of the wrong type.
 pub struct About<'a> {
@@ -173,7 +173,7 @@ pub fn map_for_list(about: &About<'_>) -> Report {
             "definitions have an order, so they are a list: `- \
             {name: architecture, values: [amd64, arm64]}`",
         );
-        return match definitions(tree, text, about.problem.node) {
+        return match map_to_definitions(tree, text, about.problem.node) {
             Some(edits) => report.safe_fix("write it as a list", edits),
             None => report,
         };
@@ -298,7 +298,7 @@ pub fn name_for_object(about: &About<'_>) -> Report {
         .0
         .last()
         .and_then(|step| tree.get(step.node, about.problem.field.last_name()));
-    match node.and_then(|entry| named(tree, text, entry.value, field)) {
+    match node.and_then(|entry| names_to_objects(tree, text, entry.value, field)) {
         Some(edits) => report.safe_fix(format!("write each as an object with a `{field}`"), edits),
         None => report,
     }

@@ -6,11 +6,11 @@ use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::yaml::NodeId;
 use crate::check::rules::lookalike;
 use crate::check::rules::messages;
-use crate::check::rules::rewrite::rename;
 use crate::check::rules::schema::lookup::{self, elsewhere};
 use crate::check::rules::schema::place::{Owner, along};
 use crate::check::rules::schema::{REFUSES, consequence, problems};
 use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::edit::rename_key;
 
 rule!(
     "schema/unknown-field",
@@ -94,7 +94,7 @@ fn report(
             .meant(sibling(&problem.field, meant));
         let edit = problem
             .key
-            .and_then(|key| rename(tree, view.item.text, key, meant));
+            .and_then(|key| rename_key(tree, view.item.text, key, meant));
         return match edit {
             Some(edit) if name.eq_ignore_ascii_case(meant) => {
                 report.safe_fix(format!("write `{meant}`"), vec![edit])

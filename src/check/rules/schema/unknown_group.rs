@@ -2,8 +2,9 @@ use crate::analysis::landscape::{Other, OtherKind};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::near::near;
 use crate::base::model::object::{API_VERSION, GROUP, ObjectKind, group_of};
+use crate::check::rules::messages;
 use crate::check::rules::{Report, Reporter};
-use crate::check::rules::{literal, messages};
+use crate::edit::replace_scalar;
 
 use super::retired_group;
 
@@ -42,7 +43,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     let report = Report::new(written.span, "apiVersion", message)
         .value(version)
         .help(format!("did you mean `{API_VERSION}`?"));
-    reporter.report(match literal::replace(other.text, written, API_VERSION) {
+    reporter.report(match replace_scalar(other.text, written, API_VERSION) {
         Some(edit) => report.unsafe_fix(format!("write `{API_VERSION}`"), vec![edit]),
         None => report,
     });

@@ -2,8 +2,9 @@ use crate::analysis::landscape::{Other, OtherKind};
 use crate::base::model::near::near;
 use crate::base::model::object::{API_VERSION, OTHER_KINDS, ObjectKind};
 use crate::base::yaml;
+use crate::check::rules::messages;
 use crate::check::rules::{Report, Reporter};
-use crate::check::rules::{literal, messages};
+use crate::edit::replace_scalar;
 
 rule!(
     "schema/unknown-kind",
@@ -49,7 +50,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     reporter.report(match near(kind, known()) {
         Some(meant) => {
             let report = report.help(format!("did you mean `{meant}`? cpcap checks {names}"));
-            match literal::replace(other.text, unknown.kind, meant) {
+            match replace_scalar(other.text, unknown.kind, meant) {
                 Some(edit) => report.unsafe_fix(format!("write `{meant}`"), vec![edit]),
                 None => report,
             }

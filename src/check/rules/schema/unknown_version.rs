@@ -1,8 +1,8 @@
 use crate::analysis::landscape::{Other, OtherKind};
 use crate::base::model::object::{API_VERSION, GROUP};
 use crate::base::yaml;
-use crate::check::rules::literal;
 use crate::check::rules::{Report, Reporter};
+use crate::edit::replace_scalar;
 
 rule!(
     "schema/unknown-version",
@@ -34,7 +34,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         .help(format!(
             "write `apiVersion: {API_VERSION}`, the only version known"
         ));
-    if let Some(edit) = literal::replace(other.text, unknown.api_version, API_VERSION) {
+    if let Some(edit) = replace_scalar(other.text, unknown.api_version, API_VERSION) {
         report = report.unsafe_fix(format!("write `{API_VERSION}`"), vec![edit]);
     }
     reporter.report(report);

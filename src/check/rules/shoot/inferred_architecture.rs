@@ -1,7 +1,7 @@
 use crate::base::finding::Edit;
 use crate::base::model::path::Path;
-use crate::check::rules::rewrite::{Written, insert_behind};
-use crate::check::rules::{Report, Reporter, ShootView, edit, messages};
+use crate::check::rules::{Report, Reporter, ShootView, messages};
+use crate::edit::{insert_entry_after, is_simple_name};
 
 rule!(
     "shoot/inferred-architecture",
@@ -77,9 +77,6 @@ fn written_out(view: &ShootView<'_>, pool: usize, architecture: &str) -> Option<
         node = tree.get(node, field)?.value;
     }
     let machine = tree.get(*tree.items(node).get(pool)?, "machine")?.value;
-    let value = Written {
-        yaml: &edit::written(architecture)?,
-        json: &format!("\"{architecture}\""),
-    };
-    insert_behind(tree, text, machine, "type", "architecture", value)
+    let value = is_simple_name(architecture).then(|| architecture.into())?;
+    insert_entry_after(tree, text, machine, "type", "architecture", value)
 }

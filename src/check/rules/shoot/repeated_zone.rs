@@ -1,5 +1,5 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView, messages, removal};
+use crate::check::rules::{Report, ShootView, edit, messages};
 use crate::gardener::shoot::Fault;
 
 rule!(
@@ -23,5 +23,5 @@ pub(in crate::check::rules) fn report(
     let report = ShootView::report(fault, message)
         .help("remove one of the two")
         .also(first, "first named here");
-    removal::without_repetition(report, view.item, &fault.path, fault.span)
+    edit::without_repetition(report, view.item, &fault.path, fault.span)
 }

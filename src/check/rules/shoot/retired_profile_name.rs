@@ -1,6 +1,6 @@
 use crate::base::finding::Edit;
-use crate::base::model::cursor::Spanned;
-use crate::check::rules::{Report, ShootView, edit, literal, messages, rewrite};
+use crate::check::rules::{Report, ShootView, messages};
+use crate::edit::{rename_key, scalar_to_reference};
 use crate::gardener::shoot::Fault;
 
 rule!(
@@ -27,35 +27,21 @@ pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>) -
         view.written.kubernetes_version.span,
         "the Kubernetes version",
     );
-    match rewritten(view, fault.value) {
+    match rewritten(view) {
         Some(edits) => report.safe_fix("write it as `cloudProfile`", edits),
         None => report,
     }
 }
 
 /// The reference in its new form, where there is none beside it.
-fn rewritten(view: &ShootView<'_>, name: &str) -> Option<Vec<Edit>> {
+fn rewritten(view: &ShootView<'_>) -> Option<Vec<Edit>> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let spec = tree.get(view.item.object.node, "spec")?.value;
     let entry = tree
         .get(spec, "cloudProfileName")
         .filter(|_| tree.get(spec, "cloudProfile").is_none() && tree.target(spec) == spec)?;
-    let is_plain = edit::written(name)? == name;
-    let span = tree.span(entry.value);
-    literal::contents(text, Spanned::new(name, span))?;
-    let reference = if tree.raw(entry.key, text).starts_with('"') {
-        format!("{{\"kind\": \"CloudProfile\", \"name\": \"{name}\"}}")
-    } else if is_plain {
-        format!("{{kind: CloudProfile, name: {name}}}")
-    } else {
-        format!("{{kind: CloudProfile, name: \"{name}\"}}")
-    };
-    let key = rewrite::rename(tree, text, entry.key, "cloudProfile")?;
     Some(vec![
-        key,
-        Edit {
-            span,
-            text: reference,
-        },
+        rename_key(tree, text, entry.key, "cloudProfile")?,
+        scalar_to_reference(tree, text, spec, entry.value, &[("kind", "CloudProfile")])?,
     ])
 }

@@ -12,7 +12,8 @@ use crate::analysis::landscape::Item;
 use crate::base::finding::{Edit, ErrorType, Finding, Origin, Severity, Stage};
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Place;
-use crate::check::rules::{Report, Rule, edit, rewrite};
+use crate::check::rules::{Report, Rule, edit};
+use crate::edit::{remove_entry, rename_key, scalar_to_reference};
 use crate::gardener::shoot::validation::{Remedy, ValidationPhase, Violation, ViolationKind};
 
 fn rule_for(kind: ViolationKind) -> &'static Rule {
@@ -140,7 +141,7 @@ fn edit_field(violation: &Violation, item: &Item<'_>) -> Option<(String, Vec<Edi
     let remove = || {
         Some((
             format!("remove `{name}`"),
-            vec![rewrite::remove(tree, text, map, entry.key, entry.value)?],
+            vec![remove_entry(tree, text, map, entry.key)?],
         ))
     };
     let (key, fields): (_, &[(&str, &str)]) = match remedy {
@@ -157,24 +158,9 @@ fn edit_field(violation: &Violation, item: &Item<'_>) -> Option<(String, Vec<Edi
         let successor = tree.get(successor.value, "name").unwrap_or(successor);
         return remove().filter(|_| tree.to_json(successor.value) == tree.to_json(entry.value));
     }
-    let mut edits = vec![rewrite::rename(tree, text, entry.key, key)?];
+    let mut edits = vec![rename_key(tree, text, entry.key, key)?];
     if !fields.is_empty() {
-        let written = tree.raw(entry.value, text);
-        let value = violation
-            .value
-            .as_deref()
-            .filter(|value| written.trim_matches(['"', '\'']) == *value)?;
-        edit::written(value)?;
-        let quote = if item.document.json { "\"" } else { "" };
-        let fields: Vec<_> = fields
-            .iter()
-            .map(|(key, value)| format!("{quote}{key}{quote}: {quote}{value}{quote}"))
-            .collect();
-        let text = format!("{{{}, {quote}name{quote}: {written}}}", fields.join(", "));
-        edits.push(Edit {
-            span: tree.span(entry.value),
-            text,
-        });
+        edits.push(scalar_to_reference(tree, text, map, entry.value, fields)?);
     }
     Some((format!("replace `{name}` with `{key}`"), edits))
 }

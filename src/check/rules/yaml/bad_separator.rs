@@ -1,8 +1,8 @@
 use crate::base::finding::Edit;
 use crate::base::source::Span;
-use crate::check::rules::rewrite::newline;
 use crate::check::rules::yaml::problems;
 use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::edit::layout::newline;
 
 rule!(
     "yaml/bad-separator",

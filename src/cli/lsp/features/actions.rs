@@ -15,6 +15,7 @@ use crate::base::model::time::Time;
 use crate::base::sanitize::line;
 use crate::base::source::Span;
 use crate::check::fix::{Patch, is_kept};
+use crate::edit::layout::newline;
 use crate::ops::retire::{NOTICE, announced, next_midnight};
 
 /// A code action request.
@@ -332,11 +333,7 @@ fn comment(finding: &Finding, file: &ReadFile<'_>) -> Option<Edit> {
     let line = source.line_span(source.line_index(at));
     let text = source.slice(line);
     let indent = text.len() - text.trim_start_matches(' ').len();
-    let end = if source.text().contains("\r\n") {
-        "\r\n"
-    } else {
-        "\n"
-    };
+    let end = newline(source.text());
     Some(Edit {
         span: Span::at(line.start as usize),
         text: format!("{:indent$}# cpcap: ignore[{}]{end}", "", finding.rule),

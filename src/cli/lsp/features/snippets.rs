@@ -1,14 +1,12 @@
 //! Snippets for new versions, flavors and machine types, modelled on neighbouring entries.
 
-use std::fmt::Write as _;
-
 use super::View;
 use super::fields::Level;
 use super::line::{Line, Place};
 use crate::analysis::landscape::Item;
 use crate::base::model::cloudprofile::{CapabilityDefinition, CloudProfile};
 use crate::base::yaml::{Kind, NodeId, Tree};
-use crate::edit::in_quotes_of;
+use crate::edit::{Fragment, FragmentEntry, SourceLayout, in_quotes_of, list};
 
 /// A new entry.
 pub(super) struct Snippet {
@@ -94,17 +92,10 @@ pub(super) fn snippet<'v>(
         };
         like.map_or_else(|| copy.fresh(), |like| copy.entry(like))
     })??;
-    let dash = dash(item)?;
+    let layout = SourceLayout::for_object(item);
     // Editors add the current line's indentation to the following lines of a snippet.
-    let layout = |holes, column| Layout {
-        out: String::new(),
-        holes,
-        next: 1,
-        dash,
-        column,
-    };
-    let text = layout(true, line.column - line.dash).written(&part);
-    let plain = layout(false, line.column).written(&part);
+    let text = layout.block(&part.to_fragment(&mut Some(0)), line.column - line.dash);
+    let plain = layout.block(&part.to_fragment(&mut None), line.column);
     Some(Snippet {
         label: what.label(),
         text,
@@ -131,28 +122,6 @@ fn below(tree: &Tree<'_>, node: NodeId, path: &[&str], found: &mut Vec<NodeId>) 
         }
         _ => {}
     }
-}
-
-/// The indentation of dashes relative to their key, taken from the first list in `spec`.
-fn dash(item: &Item<'_>) -> Option<usize> {
-    let tree = &item.document.tree;
-    let column = |at: u32| {
-        let line = item.source.line_span(item.source.line_index(at));
-        (at - line.start) as usize
-    };
-    let spec = tree.get(item.object.node, "spec")?.value;
-    let list = tree.entries(spec).find_map(|entry| {
-        let first = tree.items(entry.value).first()?;
-        let (key, inner) = (tree.span(entry.key).start, tree.span(*first).start);
-        let line = item.source.line_span(item.source.line_index(inner));
-        let before = item.text.get(line.start as usize..inner as usize)?;
-        let dash = before.len() - before.trim_start_matches(' ').len();
-        before
-            .trim_start()
-            .starts_with('-')
-            .then(|| dash.saturating_sub(column(key)))
-    });
-    Some(list.unwrap_or(0))
 }
 
 /// Builds a snippet from an existing entry.
@@ -353,113 +322,36 @@ impl Copy<'_, '_> {
     }
 }
 
-/// Formats a snippet as the text after a list dash.
-struct Layout {
-    out: String,
-    /// Whether to emit placeholders.
-    holes: bool,
-    /// The number of the next placeholder.
-    next: usize,
-    /// How far lists are indented relative to their key.
-    dash: usize,
-    /// The column of the entry.
-    column: usize,
-}
-
-impl Layout {
-    fn written(mut self, part: &Part) -> String {
-        let column = self.column;
-        self.block(part, column);
-        self.out
-    }
-
-    /// Writes a node in block style at a column.
-    fn block(&mut self, part: &Part, column: usize) {
-        match part {
-            Part::Map(entries, false) if !entries.is_empty() => {
-                for (at, (name, value)) in entries.iter().enumerate() {
-                    if at > 0 {
-                        self.line(column);
-                    }
-                    self.text(name);
-                    self.out.push(':');
-                    match value {
-                        Part::Map(children, false) if !children.is_empty() => {
-                            self.line(column + 2);
-                            self.block(value, column + 2);
-                        }
-                        Part::List(children, false) if !children.is_empty() => {
-                            self.line(column + self.dash);
-                            self.block(value, column + self.dash);
-                        }
-                        _ => {
-                            self.out.push(' ');
-                            self.flow(value);
-                        }
-                    }
-                }
+impl Part {
+    /// Converts to snippet syntax, counting the `placeholders`, or to plain text if that is `None`.
+    fn to_fragment(&self, placeholders: &mut Option<usize>) -> Fragment {
+        let is_snippet = placeholders.is_some();
+        let literal = |text: &str| {
+            if is_snippet {
+                escaped(text)
+            } else {
+                text.to_owned()
             }
-            Part::List(all, false) if !all.is_empty() => {
-                for (at, value) in all.iter().enumerate() {
-                    if at > 0 {
-                        self.line(column);
-                    }
-                    self.out.push_str("- ");
-                    self.block(value, column + 2);
-                }
-            }
-            _ => self.flow(part),
-        }
-    }
-
-    fn line(&mut self, column: usize) {
-        write!(self.out, "\n{:column$}", "").unwrap_or_default();
-    }
-
-    fn flow(&mut self, part: &Part) {
-        match part {
-            Part::Text(text) => self.text(text),
-            Part::Hole(default, quote) => {
-                self.out.push_str(quote);
-                if self.holes {
+        };
+        match self {
+            Self::Text(text) => Fragment::Raw(literal(text)),
+            Self::Hole(default, quote) => Fragment::Raw(match placeholders {
+                Some(number) => {
+                    *number += 1;
                     let default = escaped(default).replace('}', "\\}");
-                    write!(self.out, "${{{}:{default}}}", self.next).unwrap_or_default();
-                    self.next += 1;
-                } else {
-                    self.out.push_str(default);
+                    format!("{quote}${{{number}:{default}}}{quote}")
                 }
-                self.out.push_str(quote);
+                None => format!("{quote}{default}{quote}"),
+            }),
+            Self::Map(entries, flow) => {
+                let entries = entries.iter().map(|(key, value)| {
+                    FragmentEntry::Raw(literal(key), value.to_fragment(placeholders))
+                });
+                Fragment::Map(entries.collect()).flow_if(*flow)
             }
-            Part::Map(entries, _) => {
-                self.text("{");
-                for (at, (name, value)) in entries.iter().enumerate() {
-                    if at > 0 {
-                        self.out.push_str(", ");
-                    }
-                    self.text(name);
-                    self.out.push_str(": ");
-                    self.flow(value);
-                }
-                self.text("}");
+            Self::List(items, flow) => {
+                list(items.iter().map(|item| item.to_fragment(placeholders))).flow_if(*flow)
             }
-            Part::List(all, _) => {
-                self.out.push('[');
-                for (at, value) in all.iter().enumerate() {
-                    if at > 0 {
-                        self.out.push_str(", ");
-                    }
-                    self.flow(value);
-                }
-                self.out.push(']');
-            }
-        }
-    }
-
-    fn text(&mut self, text: &str) {
-        if self.holes {
-            self.out.push_str(&escaped(text));
-        } else {
-            self.out.push_str(text);
         }
     }
 }

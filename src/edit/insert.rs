@@ -1,0 +1,112 @@
+//! Inserts map entries in the style of their neighbours.
+
+use serde_json::Value as Json;
+
+use super::fragment::{Fragment, FragmentEntry};
+use super::layout::{LINE_BREAKS, SourceLayout, break_to, next_line, strip_newline};
+use crate::base::finding::Edit;
+use crate::base::yaml::{Kind, NodeId, Tree};
+
+impl SourceLayout<'_> {
+    /// Inserts entries after `previous` and its trailing comment.
+    pub(super) fn insert_after(
+        &self,
+        map: NodeId,
+        previous: (NodeId, NodeId),
+        entries: &[FragmentEntry],
+    ) -> Edit {
+        let (start, end) = (self.start(previous.0), self.entry_end(previous));
+        if self.is_flow(map) {
+            return self.insert(
+                end,
+                &format!("{}{}", self.flow_separator(start), self.flow_pairs(entries)),
+            );
+        }
+        let column = self.column(start);
+        let line_end = strip_newline(self.slice(0, next_line(self.text, end))).len();
+        self.insert(
+            line_end,
+            &format!("{}{}", break_to(column), self.block_pairs(entries, column)),
+        )
+    }
+
+    /// Inserts entries directly before `key`.
+    pub(super) fn insert_before(
+        &self,
+        map: NodeId,
+        key: NodeId,
+        entries: &[FragmentEntry],
+    ) -> Edit {
+        let start = self.start(key);
+        let text = if self.is_flow(map) {
+            self.flow_pairs(entries) + &self.flow_separator(start)
+        } else {
+            let column = self.column(start);
+            self.block_pairs(entries, column) + &break_to(column)
+        };
+        self.insert(start, &text)
+    }
+
+    /// Appends entries to a map, which may be empty.
+    pub(super) fn append_entries(&self, map: NodeId, entries: &[FragmentEntry]) -> Option<Edit> {
+        let Kind::Mapping(pairs) = self.tree.node(map).kind else {
+            return None;
+        };
+        Some(match pairs.last() {
+            Some(last) => self.insert_after(map, *last, entries),
+            None => self.insert(self.inner(map) + 1, &self.flow_pairs(entries)),
+        })
+    }
+
+    /// Returns a comma, with a line break if the neighbour at `offset` begins its own line.
+    pub(super) fn flow_separator(&self, offset: usize) -> String {
+        self.indentation(offset)
+            .map_or_else(|| ", ".to_owned(), |indent| format!(",\n{indent}"))
+    }
+}
+
+/// Inserts string entries at the start of a map.
+pub(crate) fn prepend_entries(
+    tree: &Tree<'_>,
+    text: &str,
+    map: NodeId,
+    entries: &[(&str, &str)],
+) -> Option<Edit> {
+    let layout = SourceLayout::for_collection(tree, text, map);
+    let entries = string_entries(entries);
+    let Some(&(key, _)) = layout.pairs(map).first() else {
+        return layout.append_entries(map, &entries);
+    };
+    (layout.is_flow(map) || layout.begins_line(layout.start(key)))
+        .then(|| layout.insert_before(map, key, &entries))
+}
+
+pub(super) fn string_entries(entries: &[(&str, &str)]) -> Vec<FragmentEntry> {
+    entries
+        .iter()
+        .map(|&(key, value)| FragmentEntry::Named(key.to_owned(), Fragment::Flow(value.into())))
+        .collect()
+}
+
+/// Inserts a missing entry after `previous`, which must have a single-line value.
+pub(crate) fn insert_entry_after(
+    tree: &Tree<'_>,
+    text: &str,
+    map: NodeId,
+    previous: &str,
+    name: &'static str,
+    value: Json,
+) -> Option<Edit> {
+    let layout = SourceLayout::for_collection(tree, text, map);
+    let previous = tree
+        .get(map, previous)
+        .filter(|_| tree.get(map, name).is_none() && tree.target(map) == map)?;
+    let raw = tree.raw(previous.value, text);
+    (!raw.is_empty() && !raw.contains(LINE_BREAKS)).then(|| {
+        layout.insert_after(
+            map,
+            (previous.key, previous.value),
+            &[FragmentEntry::New(name, Fragment::Flow(value))],
+        )
+    })
+}

@@ -1,0 +1,307 @@
+//! Detects the layout of existing text: line endings, indentation, flow style and comments.
+
+use crate::analysis::landscape::Item;
+use crate::base::finding::Edit;
+use crate::base::source::Span;
+use crate::base::yaml::{self, Kind, NodeId, Tree};
+
+/// YAML accepts LF, CRLF and CR line endings.
+pub(super) const LINE_BREAKS: [char; 2] = ['\n', '\r'];
+
+/// Returns the first line ending in `text`, or LF if there is none.
+pub(crate) fn newline(text: &str) -> &'static str {
+    match memchr::memchr2(b'\n', b'\r', text.as_bytes()).map(|offset| &text[offset..]) {
+        Some(rest) if rest.starts_with("\r\n") => "\r\n",
+        Some(rest) if rest.starts_with('\r') => "\r",
+        _ => "\n",
+    }
+}
+
+pub(super) fn to_lf(text: &str) -> String {
+    text.replace("\r\n", "\n").replace('\r', "\n")
+}
+
+/// Returns a line break followed by indentation.
+pub(super) fn break_to(column: usize) -> String {
+    format!("\n{}", " ".repeat(column))
+}
+
+/// Removes one trailing line ending.
+pub(super) fn strip_newline(text: &str) -> &str {
+    let text = text.strip_suffix('\n').unwrap_or(text);
+    text.strip_suffix('\r').unwrap_or(text)
+}
+
+/// Returns the start of the line after `offset`, or the end of the text.
+pub(super) fn next_line(text: &str, offset: usize) -> usize {
+    let rest = text.get(offset..).unwrap_or_default();
+    rest.find(LINE_BREAKS)
+        .map_or(text.len(), |end| offset + end + newline(&rest[end..]).len())
+}
+
+/// A parsed document with its source text and style.
+#[derive(Clone, Copy)]
+pub(crate) struct SourceLayout<'a> {
+    pub text: &'a str,
+    pub tree: &'a Tree<'a>,
+    /// Whether new nodes use JSON syntax.
+    pub json: bool,
+    /// The indentation of list dashes relative to their key.
+    pub dash: usize,
+}
+
+impl<'a> SourceLayout<'a> {
+    /// Detects the style of an object from the lists in its `spec`.
+    pub fn for_object(item: &'a Item<'_>) -> Self {
+        let tree = &item.document.tree;
+        let layout = Self {
+            text: item.text,
+            tree,
+            json: item.document.json,
+            dash: 0,
+        };
+        let dash = tree.get(item.object.node, "spec").and_then(|spec| {
+            ["machineImages", "machineTypes", "regions"]
+                .into_iter()
+                .find_map(|name| {
+                    let list = tree
+                        .get(spec.value, name)
+                        .filter(|list| !layout.is_flow(list.value))?;
+                    layout
+                        .dash_column(*tree.items(list.value).first()?)?
+                        .checked_sub(layout.column(layout.start(list.key)))
+                })
+        });
+        Self {
+            dash: dash.unwrap_or(0),
+            ..layout
+        }
+    }
+
+    /// Detects the style of one collection, which may be JSON within a YAML document.
+    pub(super) fn for_collection(tree: &'a Tree<'a>, text: &'a str, node: NodeId) -> Self {
+        let layout = Self {
+            text,
+            tree,
+            json: false,
+            dash: 0,
+        };
+        let json = layout.is_flow(node)
+            && match layout.pairs(node).first() {
+                Some((key, _)) => tree.raw(*key, text).starts_with('"'),
+                None => yaml::looks_like_json(text),
+            };
+        Self { json, ..layout }
+    }
+
+    /// Returns a map's own entries, without resolving aliases or merge keys.
+    pub(super) fn pairs(&self, map: NodeId) -> &'a [(NodeId, NodeId)] {
+        match self.tree.node(map).kind {
+            Kind::Mapping(pairs) => pairs,
+            _ => &[],
+        }
+    }
+
+    /// Creates an edit that uses the document's line endings.
+    pub(super) fn replace(&self, start: usize, end: usize, text: &str) -> Edit {
+        let text = if text.contains(LINE_BREAKS) {
+            to_lf(text).replace('\n', newline(self.text))
+        } else {
+            text.to_owned()
+        };
+        Edit {
+            span: Span::new(start, end),
+            text,
+        }
+    }
+
+    pub(super) fn insert(&self, offset: usize, text: &str) -> Edit {
+        self.replace(offset, offset, text)
+    }
+
+    pub(super) fn entry_end(&self, (key, value): (NodeId, NodeId)) -> usize {
+        self.end(value).max(self.end(key))
+    }
+
+    /// Returns the indentation before `offset`, if nothing else precedes it on its line.
+    pub(super) fn indentation(&self, offset: usize) -> Option<&str> {
+        let before = self.slice(0, offset);
+        let rest = before.trim_end_matches([' ', '\t']);
+        (rest.is_empty() || rest.ends_with(LINE_BREAKS)).then(|| &before[rest.len()..])
+    }
+
+    /// Whether only spaces and list dashes precede `offset` on its line.
+    pub(super) fn begins_line(&self, offset: usize) -> bool {
+        self.slice(self.line_start(offset), offset)
+            .bytes()
+            .all(|byte| matches!(byte, b' ' | b'-'))
+    }
+
+    fn dash_column(&self, item: NodeId) -> Option<usize> {
+        let start = self.start(item);
+        self.slice(self.line_start(start), start).find('-')
+    }
+
+    /// Skips to the next line if the rest of the current one is blank.
+    pub(super) fn after_line(&self, offset: usize) -> usize {
+        let next = next_line(self.text, offset);
+        if self.slice(offset, next).trim().is_empty() {
+            next
+        } else {
+            offset
+        }
+    }
+
+    /// Returns the end of a block list item, including the comments indented below it.
+    pub(super) fn after_item(&self, item: NodeId) -> usize {
+        let mut end = self.after_line(self.line_end(self.end(item)));
+        let Some(dash) = self.dash_column(item) else {
+            return end;
+        };
+        let mut offset = end;
+        while offset < self.text.len() {
+            let line = self.slice(offset, next_line(self.text, offset));
+            let content = line.trim_start_matches(' ');
+            offset += line.len();
+            if content.starts_with('#') && line.len() - content.len() > dash {
+                end = offset;
+            } else if !content.trim().is_empty() {
+                break;
+            }
+        }
+        end
+    }
+
+    /// Returns the start of a block list item, including its leading comments.
+    pub(super) fn before_item(&self, items: &[NodeId], index: usize) -> Option<usize> {
+        let start = self.lead_start(*items.get(index)?, true);
+        Some(
+            items[..index]
+                .last()
+                .map_or(start, |previous| start.max(self.after_item(*previous))),
+        )
+    }
+
+    pub(super) fn slice(&self, start: usize, end: usize) -> &str {
+        self.text.get(start..end).unwrap_or_default()
+    }
+
+    /// Returns the start of a node, including its anchor and tag.
+    pub fn start(&self, node: NodeId) -> usize {
+        let own = self.tree.span(node).start;
+        let anchor = self
+            .tree
+            .anchor(node)
+            .map_or(own, |anchor| anchor.span.start);
+        self.tree
+            .tag(node)
+            .map_or(own, |tag| tag.span.start)
+            .min(own)
+            .min(anchor) as usize
+    }
+
+    pub fn end(&self, node: NodeId) -> usize {
+        self.tree.span(node).end as usize
+    }
+
+    /// Returns the start of a node's content.
+    pub fn inner(&self, node: NodeId) -> usize {
+        self.tree.span(node).start as usize
+    }
+
+    /// Whether a node is a scalar or a flow collection.
+    pub fn is_flow(&self, node: NodeId) -> bool {
+        let node = self.tree.target(node);
+        let collection = matches!(
+            self.tree.node(node).kind,
+            Kind::Mapping(_) | Kind::Sequence(_)
+        );
+        !collection
+            || self
+                .text
+                .get(self.inner(node)..)
+                .is_some_and(|rest| rest.starts_with(['{', '[']))
+    }
+
+    /// Skips a trailing comment, if there is one.
+    pub fn line_end(&self, at: usize) -> usize {
+        let rest = self.text.get(at..).unwrap_or_default();
+        let line = rest
+            .split(LINE_BREAKS)
+            .next()
+            .unwrap_or_default()
+            .trim_end();
+        let comment = line.trim_start();
+        if comment.is_empty() || (comment.starts_with('#') && comment.len() < line.len()) {
+            at + line.len()
+        } else {
+            at
+        }
+    }
+
+    pub fn line_start(&self, at: usize) -> usize {
+        self.text
+            .get(..at)
+            .and_then(|before| before.rfind(LINE_BREAKS))
+            .map_or(0, |eol| eol + 1)
+    }
+
+    pub fn column(&self, at: usize) -> usize {
+        at - self.line_start(at)
+    }
+
+    /// Returns the start of the comment lines above a node. The node must begin its line or, if
+    /// `dash` is set, follow a list dash.
+    pub fn lead_start(&self, node: NodeId, dash: bool) -> usize {
+        let at = self.start(node);
+        let mut from = self.line_start(at);
+        let before = self.slice(from, at).trim();
+        if !(before.is_empty() || dash && before == "-") {
+            return at;
+        }
+        while from > 0 {
+            let above = self.line_start(strip_newline(self.slice(0, from)).len());
+            if !self.slice(above, from).trim_start().starts_with('#') {
+                break;
+            }
+            from = above;
+        }
+        from
+    }
+
+    pub(super) fn leading_comments(&self, node: NodeId, dash: bool) -> Vec<&str> {
+        let (from, to) = (
+            self.lead_start(node, dash),
+            self.line_start(self.start(node)),
+        );
+        if from >= to {
+            Vec::new()
+        } else {
+            self.slice(from, to)
+                .split(LINE_BREAKS)
+                .map(str::trim)
+                .filter(|line| !line.is_empty())
+                .collect()
+        }
+    }
+
+    /// Copies a range of the text, reindented to start at `column`.
+    pub(super) fn reindent(&self, start: usize, end: usize, column: usize) -> String {
+        let from = self.column(start);
+        let mut out = String::new();
+        for (at, line) in to_lf(self.slice(start, end)).lines().enumerate() {
+            if at > 0 {
+                out.push('\n');
+                let blanks = line.len() - line.trim_start_matches(' ').len();
+                if line.trim().is_empty() {
+                    continue;
+                }
+                out.push_str(&" ".repeat((blanks + column).saturating_sub(from)));
+                out.push_str(&line[blanks..]);
+            } else {
+                out.push_str(line);
+            }
+        }
+        out
+    }
+}

@@ -1,0 +1,323 @@
+//! Edits one object while tracking the value that it should have afterwards. The edited text is
+//! discarded unless it parses to exactly that value.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::{Map, Value as Json};
+
+use super::fragment::{Fragment, FragmentEntry};
+use super::layout::{SourceLayout, break_to};
+use super::remove::with_comma;
+use super::scalar::in_quotes_of;
+use crate::analysis::landscape::Item;
+use crate::base::finding::Edit;
+use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::source::Span;
+use crate::base::yaml::{self, Kind, NodeId, Tree};
+use crate::edit::patch::Patch;
+
+/// The pending edits of an object, and the value that they should produce.
+pub(crate) struct ObjectEditor<'a> {
+    pub layout: SourceLayout<'a>,
+    pub edits: Vec<Edit>,
+    /// An index of `edits` for deduplication.
+    known: BTreeSet<(Span, String)>,
+    /// The object that the edited text must contain.
+    pub expected: Json,
+    /// The object's document index and, inside a `List`, its item index.
+    document: usize,
+    place: Vec<usize>,
+}
+
+impl<'a> ObjectEditor<'a> {
+    /// Returns `None` if the object has no `spec`.
+    pub fn new(item: &'a Item<'_>) -> Option<Self> {
+        let (tree, root) = (&item.document.tree, item.object.node);
+        tree.get(root, "spec")?;
+        Some(Self {
+            layout: SourceLayout::for_object(item),
+            edits: Vec::new(),
+            known: BTreeSet::new(),
+            expected: object(tree, root),
+            document: item.document.index,
+            place: place(tree, root)?,
+        })
+    }
+}
+
+impl ObjectEditor<'_> {
+    pub(super) fn push(&mut self, edit: Edit) {
+        if self.known.insert((edit.span, edit.text.clone())) {
+            self.edits.push(edit);
+        }
+    }
+
+    fn delete(&mut self, span: Span) {
+        self.push(Edit {
+            span,
+            text: String::new(),
+        });
+    }
+
+    /// Replaces the string at `path`, keeping its quoting style.
+    pub fn set_string(&mut self, path: &FieldPath, node: NodeId, value: &str) -> Option<()> {
+        let layout = self.layout;
+        let text = in_quotes_of(layout.tree.raw(node, layout.text), layout.json, value);
+        self.push(Edit {
+            span: layout.tree.span(node),
+            text,
+        });
+        *self.expected_at(path)? = value.into();
+        Some(())
+    }
+
+    /// Returns the expected value at a path.
+    pub fn expected_at(&mut self, at: &FieldPath) -> Option<&mut Json> {
+        let mut steps = at.steps().iter();
+        steps.try_fold(&mut self.expected, |value, step| match step {
+            PathStep::Index(at) => value.get_mut(*at),
+            PathStep::Name(name) => value.get_mut(&**name),
+        })
+    }
+
+    fn own(&self, map: NodeId, name: &str) -> Option<(NodeId, NodeId)> {
+        match self.layout.tree.node(self.layout.tree.target(map)).kind {
+            Kind::Mapping(pairs) => pairs
+                .iter()
+                .find(|(key, _)| self.layout.tree.key(*key) == name)
+                .copied(),
+            _ => None,
+        }
+    }
+
+    /// Sets an entry of the map at path `at`. A new entry follows `beside`, or replaces it if
+    /// `instead` is set. Without `beside`, it is appended.
+    pub fn set(
+        &mut self,
+        at: &FieldPath,
+        map: NodeId,
+        name: &'static str,
+        value: Fragment,
+        (beside, instead): (&str, bool),
+    ) -> Option<()> {
+        let layout = self.layout;
+        let map = layout.tree.target(map);
+        let expected = layout.value(&value);
+        let pair = FragmentEntry::New(name, value);
+        let object = self.expected_at(at)?.as_object_mut()?;
+        object.insert(name.to_owned(), expected);
+        if instead {
+            object.remove(beside);
+        }
+        let replaced = self
+            .own(map, name)
+            .or_else(|| self.own(map, beside).filter(|_| instead));
+        let edit = if let Some(old) = replaced {
+            let start = layout.start(old.0);
+            let text = if layout.is_flow(map) {
+                layout.flow_pairs(&[pair])
+            } else {
+                layout.block_pairs(&[pair], layout.column(start))
+            };
+            layout.replace(start, layout.entry_end(old), &text)
+        } else if let Some(previous) = self.own(map, beside) {
+            layout.insert_after(map, previous, &[pair])
+        } else {
+            layout.append_entries(map, &[pair])?
+        };
+        self.push(edit);
+        Some(())
+    }
+
+    /// Sets an entry. A new one precedes the first of the `before` keys and its comments.
+    pub fn set_before(
+        &mut self,
+        at: &FieldPath,
+        map: NodeId,
+        name: &'static str,
+        value: Fragment,
+        before: &[&str],
+    ) -> Option<()> {
+        let layout = self.layout;
+        let found = before
+            .iter()
+            .filter_map(|name| self.own(map, name))
+            .min_by_key(|(key, _)| layout.start(*key));
+        let Some((key, _)) = found.filter(|_| self.own(map, name).is_none()) else {
+            return self.set(at, map, name, value, ("", false));
+        };
+        self.expected_at(at)?
+            .as_object_mut()?
+            .insert(name.to_owned(), layout.value(&value));
+        let pair = FragmentEntry::New(name, value);
+        self.push(match layout.indentation(layout.start(key)) {
+            Some(indent) if !layout.is_flow(map) => layout.insert(
+                layout.lead_start(key, false),
+                &format!("{indent}{}\n", layout.block_pairs(&[pair], indent.len())),
+            ),
+            _ => layout.insert_before(map, key, &[pair]),
+        });
+        Some(())
+    }
+
+    /// Removes a map entry. Fails if it is inherited through a merge key.
+    pub fn remove(&mut self, at: &FieldPath, map: NodeId, name: &str) -> Option<()> {
+        let layout = self.layout;
+        let map = layout.tree.target(map);
+        if layout.tree.get(map, name).is_none() {
+            return Some(());
+        }
+        self.expected_at(at)?.as_object_mut()?.remove(name);
+        self.delete(layout.entry_removal_span(map, self.own(map, name)?.0)?);
+        Some(())
+    }
+
+    /// Replaces a list item. The caller updates the expected value.
+    pub fn replace_element(&mut self, item: NodeId, value: &Fragment) {
+        let layout = self.layout;
+        let (start, end) = (layout.inner(item), layout.end(item));
+        let text = if matches!(value, Fragment::FlowMap(_)) {
+            layout.flow(value)
+        } else {
+            layout.block(value, layout.column(start))
+        };
+        // The replacement for a block map already includes its trailing comment.
+        let own = matches!(layout.tree.node(item).kind, Kind::Mapping(_)) && !layout.is_flow(item);
+        self.push(layout.replace(start, if own { layout.line_end(end) } else { end }, &text));
+    }
+
+    /// Removes a list item and its comments. The caller updates the expected value.
+    pub fn remove_element(&mut self, list: NodeId, item: NodeId) -> Option<()> {
+        let layout = self.layout;
+        let items = layout.tree.items(list);
+        let index = items.partition_point(|other| layout.end(*other) < layout.end(item));
+        self.delete(if layout.is_flow(list) {
+            let span_at = |index: usize| {
+                items
+                    .get(index)
+                    .map(|item| Span::new(layout.start(*item), layout.end(*item)))
+            };
+            with_comma(layout.text, index, &span_at)?
+        } else {
+            Span::new(layout.before_item(items, index)?, layout.after_item(item))
+        });
+        Some(())
+    }
+
+    /// Applies and verifies the edits.
+    pub fn finish(&self) -> Option<String> {
+        finish(std::slice::from_ref(self))
+    }
+
+    /// Replaces the object in `document` with its expected value.
+    fn expect(&self, document: &mut Json) -> Option<()> {
+        let mut place = document;
+        for index in &self.place {
+            place = place.get_mut("items")?.get_mut(*index)?;
+        }
+        place.clone_from(&self.expected);
+        Some(())
+    }
+
+    /// Serializes an entry from scratch, discarding its formatting and pending edits.
+    pub fn reserialize(&mut self, map: NodeId, name: &str, value: &Json) -> Option<()> {
+        let layout = self.layout;
+        let (key, old) = self.own(map, name)?;
+        let (start, end) = (layout.end(key), layout.end(old));
+        let last = layout.line_end(end);
+        let stays = |span: Span| (span.start as usize) < start || span.start as usize > last;
+        self.edits.retain(|edit| stays(edit.span));
+        self.known.retain(|(span, _)| stays(*span));
+        let text = if layout.json || layout.is_flow(map) {
+            format!(": {value}")
+        } else {
+            let column = layout.column(layout.start(key)) + layout.dash;
+            let lines = yaml::write(value).ok()?;
+            let lines = lines.trim_end().lines().map(|line| {
+                if line.is_empty() {
+                    "\n".to_owned()
+                } else {
+                    break_to(column) + line
+                }
+            });
+            format!(":{}", lines.collect::<String>())
+        };
+        self.push(layout.replace(start, if layout.is_flow(map) { end } else { last }, &text));
+        Some(())
+    }
+}
+
+/// Applies the edits of several objects in one file. Returns `None` unless each has its expected
+/// value and everything else is unchanged.
+pub(crate) fn finish(editors: &[ObjectEditor<'_>]) -> Option<String> {
+    let text = editors.first()?.layout.text;
+    let edits: Vec<Edit> = editors
+        .iter()
+        .flat_map(|editor| editor.edits.iter().cloned())
+        .collect();
+    let edited = Patch::new(&merge_adjacent(&edits))?.apply(text)?;
+    let mut by_document: BTreeMap<usize, Vec<&ObjectEditor<'_>>> = BTreeMap::new();
+    for editor in editors {
+        by_document.entry(editor.document).or_default().push(editor);
+    }
+    let (before, after) = (yaml::read(text), yaml::read(&edited));
+    let whole = |tree: &Tree<'_>| tree.root().map(|root| tree.to_json(root));
+    let is_verified = before.len() == after.len()
+        && before
+            .iter()
+            .zip(&after)
+            .enumerate()
+            .all(|(at, (old, new))| {
+                let editors = by_document.get(&at).map_or(&[][..], Vec::as_slice);
+                let (mut old, new) = (whole(&old.tree), whole(&new.tree));
+                let mut expect = |editor: &ObjectEditor<'_>| editor.expect(old.as_mut()?);
+                editors.iter().all(|editor| expect(editor).is_some()) && old == new
+            });
+    is_verified.then_some(edited)
+}
+
+/// Merges adjacent edits and overlapping deletions.
+pub(super) fn merge_adjacent(edits: &[Edit]) -> Vec<Edit> {
+    let mut sorted = edits.to_vec();
+    sorted.sort_by_key(|edit| edit.span);
+    let mut merged: Vec<Edit> = Vec::new();
+    for edit in sorted {
+        match merged.last_mut() {
+            Some(last)
+                if last.span.end == edit.span.start
+                    || (last.span.end > edit.span.start
+                        && last.text.is_empty()
+                        && edit.text.is_empty()) =>
+            {
+                last.span = last.span.to(edit.span);
+                last.text.push_str(&edit.text);
+            }
+            _ => merged.push(edit),
+        }
+    }
+    merged
+}
+
+/// Converts a node to a JSON object.
+fn object(tree: &Tree<'_>, node: NodeId) -> Json {
+    let json = tree.to_json(node);
+    if json.is_object() {
+        json
+    } else {
+        Json::Object(Map::new())
+    }
+}
+
+/// Returns an object's index in its `List`, or an empty path if it is the document root.
+fn place(tree: &Tree<'_>, object: NodeId) -> Option<Vec<usize>> {
+    let root = tree.root()?;
+    if root == object {
+        return Some(Vec::new());
+    }
+    let items = tree.get(root, "items")?.value;
+    Some(vec![
+        tree.items(items)
+            .iter()
+            .position(|item| tree.target(*item) == object)?,
+    ])
+}

@@ -1,0 +1,317 @@
+//! Removes list items and map entries.
+
+use super::layout::{LINE_BREAKS, SourceLayout, next_line, strip_newline};
+use crate::analysis::landscape::Item;
+use crate::base::finding::Edit;
+use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::source::Span;
+use crate::base::yaml::{Kind, NodeId, Tree};
+
+/// Removes a list item, given the spans of all items. Declines for the only item, for unusual
+/// layouts, and if an anchor or a comment would be lost.
+pub(crate) fn remove_list_item(text: &str, items: &[Span], index: usize) -> Option<Edit> {
+    let item = *items.get(index)?;
+    if items.len() < 2 || item.is_empty() || !is_self_contained(text.get(item.range())?) {
+        return None;
+    }
+    let span = block_item_span(text, item).or_else(|| {
+        let span = with_comma(text, index, &|index| items.get(index).copied())?;
+        let removed = [
+            text.get(span.range().start..item.range().start)?,
+            text.get(item.range().end..span.range().end)?,
+        ];
+        (removed.concat().trim() == ",").then_some(span)
+    })?;
+    Some(Edit {
+        span,
+        text: String::new(),
+    })
+}
+
+/// Whether text has no anchors or comment lines, which may matter to the rest of the document.
+fn is_self_contained(text: &str) -> bool {
+    !text.contains('&')
+        && !text
+            .split(LINE_BREAKS)
+            .any(|line| line.trim_start().starts_with('#'))
+}
+
+fn block_item_span(text: &str, item: Span) -> Option<Span> {
+    let blanks = [' ', '\t'];
+    let before = text
+        .get(..item.range().start)?
+        .trim_end_matches(blanks)
+        .strip_suffix('-')?
+        .trim_end_matches(blanks);
+    if !(before.is_empty() || before.ends_with(LINE_BREAKS)) {
+        return None;
+    }
+    whole_lines(text, before.len(), item.range().end)
+}
+
+/// Extends a range past the end of its last line, unless more than a comment follows. A file
+/// without a final newline stays that way.
+fn whole_lines(text: &str, mut start: usize, end: usize) -> Option<Span> {
+    let next = next_line(text, end);
+    let rest = text.get(end..next)?.trim();
+    if next == text.len() && !text.ends_with(LINE_BREAKS) {
+        start = strip_newline(text.get(..start)?).len();
+    }
+    (rest.is_empty() || rest == ":" || rest.starts_with('#')).then(|| Span::new(start, next))
+}
+
+/// Extends a member of a flow collection by one adjacent comma, avoiding comments if possible.
+pub(super) fn with_comma(
+    text: &str,
+    index: usize,
+    span_at: &dyn Fn(usize) -> Option<Span>,
+) -> Option<Span> {
+    let member = span_at(index)?;
+    let backward = index.checked_sub(1).and_then(span_at).map(|previous| Span {
+        start: previous.end,
+        ..member
+    });
+    let forward = span_at(index + 1).map(|next| Span {
+        end: next.start,
+        ..member
+    });
+    let is_clean = |span: &Span| {
+        text.get(span.range())
+            .is_some_and(|text| !text.contains('#'))
+    };
+    backward.filter(is_clean).or(forward).or(backward)
+}
+
+impl SourceLayout<'_> {
+    /// Returns the text to delete in order to remove one of a map's own entries.
+    pub(super) fn entry_removal_span(&self, map: NodeId, key: NodeId) -> Option<Span> {
+        let pairs = self.pairs(map);
+        let index = pairs.iter().position(|pair| pair.0 == key)?;
+        let span_at = |index: usize| {
+            pairs
+                .get(index)
+                .map(|pair| Span::new(self.start(pair.0), self.entry_end(*pair)))
+        };
+        let entry = span_at(index)?;
+        if self.is_flow(map) {
+            return with_comma(self.text, index, &span_at).or(Some(entry));
+        }
+        match self.indentation(entry.range().start) {
+            Some(indent) => whole_lines(
+                self.text,
+                entry.range().start - indent.len(),
+                entry.range().end,
+            ),
+            // The next entry moves up behind the list dash.
+            None => Some(Span {
+                end: span_at(index + 1)?.start,
+                ..entry
+            }),
+        }
+    }
+}
+
+/// Limits the search for a duplicate, which would otherwise be quadratic.
+const MAX_COMPARISONS: usize = 1000;
+
+/// Removes the innermost list item on `path` if it is identical to an earlier one. The item must
+/// contain `at`, because the path may refer to a defaulted or merged object.
+pub(crate) fn remove_duplicate_item(item: &Item<'_>, path: &FieldPath, at: Span) -> Option<Edit> {
+    let tree = &item.document.tree;
+    let mut node = item.object.node;
+    let mut found = None;
+    for step in path.steps() {
+        node = match step {
+            PathStep::Name(name) => tree.get(node, name)?.value,
+            PathStep::Index(index) => {
+                found = Some((node, *index));
+                *tree.items(node).get(*index)?
+            }
+        };
+    }
+    let (list, index) = found?;
+    let items = tree.items(list);
+    let entry = *items.get(index)?;
+    let span = tree.span(entry);
+    let here = span.start <= at.start && at.end <= span.end;
+    if !here
+        || !items[..index]
+            .iter()
+            .take(MAX_COMPARISONS)
+            .any(|earlier| is_same(tree, *earlier, entry))
+    {
+        return None;
+    }
+    // Only the neighbours matter.
+    let from = index.saturating_sub(1);
+    let spans: Vec<Span> = items
+        .get(from..)?
+        .iter()
+        .take(3)
+        .map(|item| tree.span(*item))
+        .collect();
+    remove_list_item(item.text, &spans, index - from)
+}
+
+/// Whether two nodes are equal. Aliases never are, because their targets may change.
+fn is_same(tree: &Tree<'_>, a: NodeId, b: NodeId) -> bool {
+    match (tree.node(a).kind, tree.node(b).kind) {
+        (Kind::Scalar { .. }, Kind::Scalar { .. }) => tree.value(a) == tree.value(b),
+        (Kind::Sequence(a), Kind::Sequence(b)) => {
+            a.len() == b.len() && a.iter().zip(b).all(|(a, b)| is_same(tree, *a, *b))
+        }
+        (Kind::Mapping(left), Kind::Mapping(right)) => {
+            let entry = |(key, value): &(NodeId, NodeId)| {
+                tree.get(b, tree.key(*key))
+                    .is_some_and(|entry| is_same(tree, *value, entry.value))
+            };
+            left.len() == right.len() && left.iter().all(entry)
+        }
+        _ => false,
+    }
+}
+
+/// Removes a map entry. Declines for the only entry, for one that follows a list dash, and if an
+/// anchor or a comment would be lost.
+pub(crate) fn remove_entry(tree: &Tree<'_>, text: &str, map: NodeId, key: NodeId) -> Option<Edit> {
+    let layout = SourceLayout::for_collection(tree, text, map);
+    let span = layout.entry_removal_span(map, key)?;
+    let removed = text.get(span.range())?;
+    let is_separable = if layout.is_flow(map) {
+        !removed.contains('#')
+    } else {
+        layout.indentation(layout.start(key)).is_some()
+    };
+    (layout.pairs(map).len() > 1 && is_separable && is_self_contained(removed)).then(|| Edit {
+        span,
+        text: String::new(),
+    })
+}
+
+/// Like [`remove_entry`], but finds the entry by the span of its key. Declines for alias values.
+pub(crate) fn remove_entry_at(tree: &Tree<'_>, text: &str, key_span: Span) -> Option<Edit> {
+    let starts_before = |node: &NodeId| tree.span(*node).start <= key_span.start;
+    let mut node = tree.root()?;
+    loop {
+        node = match tree.node(node).kind {
+            Kind::Sequence(items) => *items[..items.partition_point(starts_before)].last()?,
+            Kind::Mapping(pairs) => {
+                let (key, value) =
+                    *pairs[..pairs.partition_point(|(key, _)| starts_before(key))].last()?;
+                if tree.span(key) == key_span && tree.target(value) == value {
+                    return remove_entry(tree, text, node, key);
+                }
+                value
+            }
+            Kind::Scalar { .. } | Kind::Alias(_) => return None,
+        };
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    fn without(text: &str, parts: &[&str], gone: usize) -> Option<String> {
+        let spans: Vec<Span> = parts
+            .iter()
+            .map(|part| {
+                let start = text.find(part).unwrap();
+                Span::new(start, start + part.len())
+            })
+            .collect();
+        let edit = remove_list_item(text, &spans, gone)?;
+        let mut text = text.to_owned();
+        text.replace_range(edit.span.range(), &edit.text);
+        Some(text)
+    }
+
+    #[test]
+    fn removes_one_element() {
+        let block = "cri:\n- name: docker # old\n- name: containerd\nnext: x\n";
+        assert_eq!(
+            without(block, &["name: docker", "name: containerd"], 0).unwrap(),
+            "cri:\n- name: containerd\nnext: x\n"
+        );
+        assert_eq!(
+            without("a:\n  - x: 1\n    y: 2\n  - z", &["x: 1\n    y: 2", "z"], 1).unwrap(),
+            "a:\n  - x: 1\n    y: 2"
+        );
+        assert_eq!(
+            without("a:\r\n- x\r\n- z", &["x", "z"], 1).unwrap(),
+            "a:\r\n- x"
+        );
+        assert_eq!(
+            without(
+                "a:\n- x: 1\n  # why\n  y: 2\n- z\n",
+                &["x: 1\n  # why\n  y: 2", "z"],
+                0
+            ),
+            None
+        );
+        let flow = "cri: [{name: docker}, {name: containerd}]";
+        assert_eq!(
+            without(flow, &["{name: docker}", "{name: containerd}"], 0).unwrap(),
+            "cri: [{name: containerd}]"
+        );
+        assert_eq!(
+            without(flow, &["{name: docker}", "{name: containerd}"], 1).unwrap(),
+            "cri: [{name: docker}]"
+        );
+    }
+
+    fn without_entry(text: &str, key: &str) -> Option<String> {
+        let start = text.find(key).unwrap();
+        let documents = crate::base::yaml::read(text);
+        let edit = remove_entry_at(
+            &documents[0].tree,
+            text,
+            Span::new(start, start + key.len()),
+        )?;
+        let mut text = text.to_owned();
+        text.replace_range(edit.span.range(), &edit.text);
+        Some(text)
+    }
+
+    #[test]
+    fn removes_one_entry() {
+        let block = "- a: [x]\n  b: [y, z] # all\n  c:\n  - v\n  d: []\n  e:\n";
+        assert_eq!(
+            without_entry(block, "b").unwrap(),
+            "- a: [x]\n  c:\n  - v\n  d: []\n  e:\n"
+        );
+        assert_eq!(
+            without_entry(block, "c").unwrap(),
+            "- a: [x]\n  b: [y, z] # all\n  d: []\n  e:\n"
+        );
+        assert_eq!(
+            without_entry(block, "d").unwrap(),
+            "- a: [x]\n  b: [y, z] # all\n  c:\n  - v\n  e:\n"
+        );
+        assert_eq!(
+            without_entry(block, "e").unwrap(),
+            "- a: [x]\n  b: [y, z] # all\n  c:\n  - v\n  d: []\n"
+        );
+        assert_eq!(without_entry(block, "a"), None);
+        let flow = "- {a: [x], b: [y, z], c: null}";
+        assert_eq!(without_entry(flow, "a").unwrap(), "- {b: [y, z], c: null}");
+        assert_eq!(without_entry(flow, "b").unwrap(), "- {a: [x], c: null}");
+        assert_eq!(without_entry(flow, "c").unwrap(), "- {a: [x], b: [y, z]}");
+        assert_eq!(
+            without_entry("{\n  a: [x],\n  b: [y]\n}", "b").unwrap(),
+            "{\n  a: [x]\n}"
+        );
+        assert_eq!(without_entry("a: &y [x]\nb: *y\n", "b"), None);
+    }
+
+    #[test]
+    fn lists_with_anchors_or_other_entries_are_left_alone() {
+        assert_eq!(without("- name: docker", &["name: docker"], 0), None);
+        assert_eq!(
+            without("- &d name: docker\n- x", &["&d name: docker", "x"], 0),
+            None
+        );
+        assert_eq!(without("- - a\n  - b", &["a", "b"], 0), None);
+    }
+}
