@@ -16,6 +16,8 @@ pub(crate) const MANAGED_PROFILE: &str = "ManagedCloudProfile";
 /// Stands in for the images that a ManagedCloudProfile's controller adds. Like any template
 /// expression, it makes the enclosing list count as incomplete.
 pub(crate) const SYNCHRONIZED_IMAGES: &str = "{{ machineImageUpdates }}";
+/// Stands in for fields that cannot be separated from possibly secret text.
+pub(crate) const WITHHELD: &str = "{{ withheld }}";
 /// How many levels of YAML inside strings are parsed.
 const MAX_DEPTH: usize = 3;
 
@@ -102,9 +104,12 @@ impl ManifestExtractor {
                 });
             } else if document.readable() {
                 for node in items.unwrap_or(&[root]) {
-                    // The file's own Shoots and profiles are read directly.
-                    let is_read_directly = self.depth == 0 && is_supported(tree, *node);
-                    if string_field(tree, *node, "kind").is_some() && !is_read_directly {
+                    // The file's own Shoots, profiles and lists are read directly.
+                    let kind = string_field(tree, *node, "kind");
+                    let is_list = kind.is_some_and(|kind| kind.ends_with("List"));
+                    let is_read_directly =
+                        self.depth == 0 && (is_list || is_supported(tree, *node));
+                    if kind.is_some() && !is_read_directly {
                         self.visit_node(tree, *node);
                     }
                 }
@@ -203,7 +208,10 @@ fn quotable_text(document: &Document<'_>, text: &str) -> String {
         .filter(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"))
         .collect();
     if headers.len() > 2 {
-        headers.concat()
+        format!(
+            "{}\nmetadata: '{WITHHELD}'\nspec: '{WITHHELD}'\n",
+            headers.concat().trim_end()
+        )
     } else {
         text.to_owned()
     }

@@ -72,6 +72,9 @@ impl<'a> References<'a> {
                 by_place.insert(uses.item.standing(), (old, conflicts));
             }
         }
+        // Every candidate of an ambiguous reference yields the same entry.
+        possible_users
+            .dedup_by(|a, b| (a.place, &a.what, &a.profile) == (b.place, &b.what, &b.profile));
         let ties = snapshot.ties();
         if !ties.all.is_empty() {
             keep_certain(&mut by_place, ties);
@@ -160,9 +163,18 @@ fn find_possible_users<'a>(
         .map(Uncertainty::MissingProfile);
     orphans
         .chain(partial.into_iter().map(Uncertainty::PartialVersion))
+        .chain(
+            snapshot
+                .ties()
+                .of(uses.item)
+                .map(Uncertainty::AmbiguousProfile),
+        )
         .filter_map(|reason| {
             Some(UnreadUser {
-                place: reason.place()?,
+                place: match &reason {
+                    Uncertainty::AmbiguousProfile(tie) => tie.users.first()?.name_at(),
+                    _ => reason.place()?,
+                },
                 what: describe_uncertainty(&reason, snapshot.sources),
                 profile: messages::object(uses.item),
             })

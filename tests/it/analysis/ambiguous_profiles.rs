@@ -1,5 +1,4 @@
-//! Two profiles of one name that are equally near and say different things: nothing is concluded
-//! from the one that happens to be read first.
+//! No command picks the first of two different, equally near profiles with the same name.
 
 use cpcap::cli::Exit;
 
@@ -9,11 +8,11 @@ use crate::common::{Dir, Ran};
 const NAMES: &str =
     "d/a.yaml:3 and d/b.yaml:3 have this name, are equally near and may lead to different answers";
 
-fn said(ran: &Ran) -> String {
+fn output(ran: &Ran) -> String {
     format!("{}{}", ran.stdout, ran.stderr)
 }
 
-/// A directory with two profiles of one name, in both orders, and what refers to them.
+/// Runs a check on two conflicting profiles and a Shoot, in both file orders.
 fn each_order(then: impl Fn(&Dir)) {
     let [whole, other] = [PROFILE.to_owned(), shorter()];
     for (first, last) in [(&whole, &other), (&other, &whole)] {
@@ -26,7 +25,7 @@ fn each_order(then: impl Fn(&Dir)) {
 }
 
 #[test]
-fn what_a_shoot_means_is_not_known() {
+fn shoot_commands_report_an_ambiguous_profile() {
     each_order(|dir| {
         for line in [
             &["resolve", "d"][..],
@@ -37,24 +36,24 @@ fn what_a_shoot_means_is_not_known() {
             &["uses", "d"],
         ] {
             let ran = dir.run(line);
-            let said = said(&ran);
-            assert_eq!(ran.exit, Exit::Failure, "{line:?}: {said}");
-            assert!(said.contains(NAMES), "{line:?}: {said}");
+            let output = output(&ran);
+            assert_eq!(ran.exit, Exit::Failure, "{line:?}: {output}");
+            assert!(output.contains(NAMES), "{line:?}: {output}");
             assert!(
-                said.contains("which one Shoot `garden-a/web` means"),
-                "{line:?}: {said}"
+                output.contains("which one Shoot `garden-a/web` means"),
+                "{line:?}: {output}"
             );
             let answers = ran.stdout.contains("web") && line[0] != "uses";
-            assert!(!answers, "{line:?}: {said}");
+            assert!(!answers, "{line:?}: {output}");
         }
-        // Each may be the one that is used.
+        // The Shoot counts as a user of both candidates.
         let uses = dir.run(&["uses", "d"]).stdout;
         assert_eq!(uses.matches("used by 1 Shoot").count(), 2, "{uses}");
     });
 }
 
 #[test]
-fn what_a_child_becomes_is_not_known() {
+fn commands_report_an_ambiguous_parent() {
     let of_child = of_child();
     each_order(|dir| {
         dir.write("d/c.yaml", CHILD);
@@ -77,16 +76,16 @@ fn what_a_child_becomes_is_not_known() {
             ],
         ] {
             let ran = dir.run(line);
-            let said = said(&ran);
-            assert_eq!(ran.exit, Exit::Failure, "{line:?}: {said}");
+            let output = output(&ran);
+            assert_eq!(ran.exit, Exit::Failure, "{line:?}: {output}");
             let means = "which one NamespacedCloudProfile `garden-a/own` means";
             assert!(
-                said.contains(NAMES) && said.contains(means),
-                "{line:?}: {said}"
+                output.contains(NAMES) && output.contains(means),
+                "{line:?}: {output}"
             );
             assert!(
                 ran.stdout.is_empty() || line[0] == "uses",
-                "{line:?}: {said}"
+                "{line:?}: {output}"
             );
         }
         let uses = dir.run(&["uses", "d"]).stdout;
@@ -96,7 +95,7 @@ fn what_a_child_becomes_is_not_known() {
 }
 
 #[test]
-fn which_of_two_children_is_meant_is_not_known() {
+fn commands_report_an_ambiguous_child() {
     let of_child = of_child();
     let later = CHILD.replace("2027-12", "2028-01");
     for (first, last) in [(CHILD, &*later), (&*later, CHILD)] {
@@ -122,11 +121,11 @@ fn which_of_two_children_is_meant_is_not_known() {
             &retire,
         ] {
             let ran = dir.run(line);
-            let said = said(&ran);
-            assert_eq!(ran.exit, Exit::Failure, "{line:?}: {said}");
-            assert!(said.contains(NAMES), "{line:?}: {said}");
+            let output = output(&ran);
+            assert_eq!(ran.exit, Exit::Failure, "{line:?}: {output}");
+            assert!(output.contains(NAMES), "{line:?}: {output}");
         }
-        // The parent has one Shoot.
+        // The shared parent counts the Shoot once.
         let uses = dir.run(&["uses", "d"]).stdout;
         assert!(
             uses.contains("2 NamespacedCloudProfiles and 1 Shoot through them"),
@@ -136,9 +135,8 @@ fn which_of_two_children_is_meant_is_not_known() {
     }
 }
 
-/// Children that say the same are not the same where their parents differ.
 #[test]
-fn equal_children_of_other_parents_are_two() {
+fn identical_children_with_different_parents_are_ambiguous() {
     let of_child = of_child();
     let other = shorter();
     for (first, last, exit) in [
@@ -160,9 +158,8 @@ fn equal_children_of_other_parents_are_two() {
     }
 }
 
-/// Whichever profile is meant, the server refuses.
 #[test]
-fn what_all_of_them_refuse_is_refused() {
+fn a_rejection_by_every_candidate_is_reported() {
     let other = PROFILE.replace("33.1", "33.2");
     let dir = Dir::with(&[
         ("o/a/p.yaml", PROFILE),
@@ -174,15 +171,17 @@ fn what_all_of_them_refuse_is_refused() {
     ]);
     for line in [&["lint", "n", "--old", "o"][..], &["diff", "o", "n"]] {
         let ran = dir.run(line);
-        let said = said(&ran);
-        assert_eq!(ran.exit, Exit::Findings, "{line:?}: {said}");
-        assert!(said.contains("change/removed-in-use"), "{line:?}: {said}");
+        let output = output(&ran);
+        assert_eq!(ran.exit, Exit::Findings, "{line:?}: {output}");
+        assert!(
+            output.contains("change/removed-in-use"),
+            "{line:?}: {output}"
+        );
     }
 }
 
-/// The profile of `-p` is meant where nobody asked about the others.
 #[test]
-fn retire_takes_the_profile_that_it_is_given() {
+fn retire_uses_the_explicitly_selected_profile() {
     each_order(|dir| {
         let line = [
             "retire",
@@ -203,9 +202,8 @@ fn retire_takes_the_profile_that_it_is_given() {
     });
 }
 
-/// A refusal that only one of them makes is none.
 #[test]
-fn nothing_is_refused_by_one_of_them() {
+fn a_rejection_by_one_candidate_is_not_reported() {
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
     each_order(|dir| {
         dir.write("o/s.yaml", &newer);
@@ -218,7 +216,7 @@ fn nothing_is_refused_by_one_of_them() {
             lint.stdout
         );
         let mut lines = vec![vec!["diff", "o/s.yaml", "d/s.yaml", "--with", "d"]];
-        // Another file loses what the Shoot uses.
+        // Remove the Shoot's version from one candidate.
         for file in ["a", "b"] {
             let (old, new) = (format!("d/{file}.yaml"), format!("n/{file}.yaml"));
             dir.write(&new, shorter().replace("33.1", "33.2"));
@@ -230,16 +228,15 @@ fn nothing_is_refused_by_one_of_them() {
         }
         for line in lines {
             let ran = dir.run(&line);
-            let said = said(&ran);
-            assert!(!said.contains("Rejected"), "{line:?}: {said}");
-            assert!(said.contains("Unknown:"), "{line:?}: {said}");
+            let output = output(&ran);
+            assert!(!output.contains("Rejected"), "{line:?}: {output}");
+            assert!(output.contains("Unknown:"), "{line:?}: {output}");
         }
     });
 }
 
-/// Nor is one that only one of the parents makes of a Shoot behind a child.
 #[test]
-fn nothing_is_refused_by_one_of_the_parents() {
+fn a_rejection_by_one_candidate_parent_is_not_reported() {
     let of_child = of_child();
     let child = CHILD.replace("1.32.5", "1.33.1");
     let other = PROFILE.replace("8Gi", "16Gi");
@@ -250,8 +247,8 @@ fn nothing_is_refused_by_one_of_the_parents() {
         let new = format!("n/{first}.yaml");
         dir.write(&new, shorter());
         let old = format!("d/{first}.yaml");
-        let said = said(&dir.run(&["lint", &new, "--old", &old, "--with", "d"]));
-        assert!(!said.contains("removed-in-use"), "{said}");
+        let output = output(&dir.run(&["lint", &new, "--old", &old, "--with", "d"]));
+        assert!(!output.contains("removed-in-use"), "{output}");
         let diff = dir.run(&["diff", &old, &new, "--with", "d"]).stdout;
         assert!(
             !diff.contains("Rejected") && diff.contains("Unknown:"),
@@ -260,9 +257,8 @@ fn nothing_is_refused_by_one_of_the_parents() {
     }
 }
 
-/// The Shoots of another landscape say nothing of who uses this profile.
 #[test]
-fn shoots_of_a_nearer_profile_are_no_answer() {
+fn shoots_of_another_landscape_do_not_prove_an_entry_unused() {
     let other = format!(
         "# Another.\n{}",
         PROFILE.replace("- version: 1.33.1", "- version: 1.33.2")
@@ -283,21 +279,21 @@ fn shoots_of_a_nearer_profile_are_no_answer() {
             "land",
         ];
         let retire = dir.run(&line);
-        let told = said(&retire);
+        let reported = output(&retire);
         assert!(
-            !told.contains("it can go at once") && !told.contains("no announcement"),
-            "{told}"
+            !reported.contains("it can go at once") && !reported.contains("no announcement"),
+            "{reported}"
         );
-        assert!(told.contains("nearer to another profile"), "{told}");
+        assert!(reported.contains("nearer to another profile"), "{reported}");
         let ran = dir.run(&["uses", "--unused", "new/p.yaml", "--with", "land"]);
-        let told = said(&ran);
-        assert_eq!(ran.exit, Exit::Failure, "{told}");
-        assert!(told.contains("nearer to another profile"), "{told}");
+        let reported = output(&ran);
+        assert_eq!(ran.exit, Exit::Failure, "{reported}");
+        assert!(reported.contains("nearer to another profile"), "{reported}");
     }
 }
 
 #[test]
-fn copies_and_other_landscapes_are_no_question() {
+fn identical_or_distant_profiles_are_not_ambiguous() {
     let copy = PROFILE.replace("{name: example}", "{name: example, uid: x, labels: {a: b}}");
     let equal = [
         ("d/a.yaml", PROFILE),

@@ -1,4 +1,4 @@
-//! Objects of one name in one file: the last one stays. Others of equal names are nobody's mistake.
+//! When a file defines an object several times, the last definition wins.
 
 use cpcap::cli::Exit;
 use serde_json::Value;
@@ -25,7 +25,7 @@ spec: {{parent: {{kind: CloudProfile, name: a}}}}
     )
 }
 
-/// Where the names of what is repeated stand, each with the place of the last one.
+/// The file and line of each reported duplicate, and the line of the last definition.
 fn repeated(files: &[(&str, &str)]) -> Vec<(String, u64, u64)> {
     let dir = Dir::with(files);
     let line = [
@@ -37,10 +37,10 @@ fn repeated(files: &[(&str, &str)]) -> Vec<(String, u64, u64)> {
         "json",
     ];
     let ran = dir.run(&line);
-    let said: Value =
+    let output: Value =
         serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr));
-    let findings = said["findings"].as_array().unwrap().iter();
-    let line = |of: &Value| of["span"]["start"]["line"].as_u64().unwrap();
+    let findings = output["findings"].as_array().unwrap().iter();
+    let line = |finding: &Value| finding["span"]["start"]["line"].as_u64().unwrap();
     findings
         .map(|finding| {
             let file = finding["file"].as_str().unwrap().to_owned();
@@ -56,17 +56,17 @@ fn item(text: &str) -> String {
 }
 
 #[test]
-fn each_but_the_last_is_told() {
+fn all_but_the_last_definition_are_reported() {
     let three = [
         profile("a", "1.33.1"),
         profile("b", "1.33.1"),
         profile("a", "1.32.5"),
         profile("a", "1.31.9"),
     ];
-    let told = |line| ("x.yaml".to_owned(), line, 18);
+    let reported = |line| ("x.yaml".to_owned(), line, 18);
     assert_eq!(
         repeated(&[("x.yaml", &three.join("---\n"))]),
-        [told(3), told(13)]
+        [reported(3), reported(13)]
     );
     let items = [profile("a", "1.33.1"), profile("a", "1.32.5")].map(|text| item(&text));
     let list = format!("apiVersion: v1\nkind: List\nitems:\n{}\n", items.join("\n"));
@@ -74,13 +74,13 @@ fn each_but_the_last_is_told() {
         repeated(&[("x.yaml", &list)]),
         [("x.yaml".to_owned(), 6, 10)]
     );
-    // The current namespace is one namespace.
+    // Objects without a namespace are in the same namespace.
     let same = [child(""), child("")].join("---\n");
     assert_eq!(repeated(&[("x.yaml", &same)]).len(), 1);
 }
 
 #[test]
-fn others_are_not() {
+fn distinct_or_templated_objects_are_not_duplicates() {
     let one = profile("a", "1.33.1");
     let other = profile("a", "1.32.5");
     // Landscapes may use the same names.
@@ -91,21 +91,21 @@ fn others_are_not() {
     ]
     .join("---\n");
     let kinds = [one.clone(), child("")].join("---\n");
-    // What the name will be is not known, nor is there one.
+    // Templated and empty names cannot be compared.
     let templates = [
         profile("'{{ .a }}'", "1.33.1"),
         profile("'{{ .a }}'", "1.32.5"),
     ]
     .join("---\n");
     let nameless = [profile("''", "1.33.1"), profile("''", "1.32.5")].join("---\n");
-    // A template may choose one; Helm obeys markers in comments, too.
+    // A template may render only one of them. Helm also evaluates directives in comments.
     let choice = |mark: &str| {
         format!(
             "{mark}{{{{- if .a }}}}\n{one}---\n{mark}{{{{- else }}}}\n{other}{mark}{{{{- end }}}}\n"
         )
     };
     let (chosen, in_comments) = (choice(""), choice("# "));
-    // Decoding refuses a name that is a number, and kubectl a text that breaks off.
+    // A numeric name and a syntax error are both rejected.
     let numbers = [profile("1", "1.33.1"), profile("1", "1.32.5")].join("---\n");
     let half = format!("{one}---\n{other}x: [\n");
     for text in [
@@ -120,7 +120,7 @@ fn others_are_not() {
     ] {
         assert!(repeated(&[("x.yaml", &text)]).is_empty(), "{text}");
     }
-    // Patches are applied to one object.
+    // Several patches can target the same object.
     let patches = format!("{one}---\n{other}");
     let base = "kind: Kustomization\npatches:\n- path: patch.yaml\n";
     let files = [("kustomization.yaml", base), ("patch.yaml", &patches)];
@@ -168,7 +168,7 @@ pub fn shorter() -> String {
     PROFILE.replace("    - version: 1.32.5\n", "")
 }
 
-/// The Shoot, of the child.
+/// The Shoot, referencing the NamespacedCloudProfile.
 pub fn of_child() -> String {
     SHOOT.replace(
         "kind: CloudProfile, name: example",
@@ -176,9 +176,9 @@ pub fn of_child() -> String {
     )
 }
 
-/// Two objects of a text, as documents and as items of a list; the first one as it is, and as an
-/// object of another kind with as many lines and bytes.
-fn forms(first: &str, last: &str) -> [[String; 2]; 2] {
+/// Combines two objects as documents and as a `List`. Each variant is paired with a control in
+/// which the first object is a ConfigMap with the same number of lines and bytes.
+fn with_controls(first: &str, last: &str) -> [[String; 2]; 2] {
     let mut stranger = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\n".to_owned();
     stranger.push_str(&"#\n".repeat(first.lines().count() - 4));
     let rest = first.len() - stranger.len() - "#\n".len();
@@ -192,21 +192,21 @@ fn forms(first: &str, last: &str) -> [[String; 2]; 2] {
     [both.map(documents), both.map(list)]
 }
 
-/// What a run says of a file `x.yaml` that holds two objects, and of one that holds the last alone.
-fn asked(files: &[(&str, &str)], texts: &[String; 2], line: &[&str]) {
-    let said = texts.each_ref().map(|text| {
+/// Asserts that a command gives the same result for both versions of `x.yaml`.
+fn assert_same_result(files: &[(&str, &str)], texts: &[String; 2], line: &[&str]) {
+    let output = texts.each_ref().map(|text| {
         let dir = Dir::with(files);
         let stdin = if line.contains(&"-") { text } else { "" };
         dir.write("x.yaml", text);
         let ran = dir.run_with(line, stdin, &[]);
-        let mut told = ran.stdout.clone();
+        let mut reported = ran.stdout.clone();
         if line[0] == "lint" {
             let all: Value = serde_json::from_str(&ran.stdout).unwrap();
-            let at = |of: &Value| of["span"]["start"]["line"].as_u64().unwrap();
+            let at = |finding: &Value| finding["span"]["start"]["line"].as_u64().unwrap();
             let last = text.lines().count() as u64 / 2;
             let all = all["findings"].as_array().unwrap().iter();
-            let rest = all.filter(|of| of["file"] != "x.yaml" || at(of) > last);
-            told = format!("{:#?}", rest.collect::<Vec<_>>());
+            let rest = all.filter(|finding| finding["file"] != "x.yaml" || at(finding) > last);
+            reported = format!("{:#?}", rest.collect::<Vec<_>>());
         }
         let written = std::fs::read_to_string(dir.path().join("x.yaml")).unwrap();
         let tail = written
@@ -214,23 +214,23 @@ fn asked(files: &[(&str, &str)], texts: &[String; 2], line: &[&str]) {
             .next()
             .unwrap()
             .to_owned();
-        (ran.exit, told, tail)
+        (ran.exit, reported, tail)
     });
-    assert_eq!(said[0], said[1], "{line:?}\n{}", texts[0]);
+    assert_eq!(output[0], output[1], "{line:?}\n{}", texts[0]);
     assert!(
-        said[0].0 != Exit::Failure || line[0] == "add",
-        "{line:?}: {said:?}"
+        output[0].0 != Exit::Failure || line[0] == "add",
+        "{line:?}: {output:?}"
     );
 }
 
 const LINT: [&str; 5] = ["lint", "-f", "json", "--level", "note"];
 
 #[test]
-fn the_last_profile_answers() {
+fn the_last_profile_wins() {
     let (whole, shorter) = (PROFILE.to_owned(), shorter());
     let with_shoot = [("s.yaml", SHOOT), ("p.yaml", PROFILE), ("q.yaml", &shorter)];
     for (first, last) in [(&whole, &shorter), (&shorter, &whole)] {
-        for texts in forms(first, last) {
+        for texts in with_controls(first, last) {
             for line in [
                 &["resolve", "s.yaml", "-p", "x.yaml"][..],
                 &["resolve", "s.yaml", "-p", "-"],
@@ -286,14 +286,14 @@ fn the_last_profile_answers() {
                 ]
                 .concat(),
             ] {
-                asked(&with_shoot, &texts, line);
+                assert_same_result(&with_shoot, &texts, line);
             }
         }
     }
 }
 
 #[test]
-fn the_last_shoot_and_the_last_child_answer() {
+fn the_last_shoot_and_child_win() {
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
     let older = SHOOT.to_owned();
     let files = [
@@ -302,7 +302,7 @@ fn the_last_shoot_and_the_last_child_answer() {
         ("q.yaml", &shorter()),
     ];
     for (first, last) in [(&newer, &older), (&older, &newer)] {
-        for texts in forms(first, last) {
+        for texts in with_controls(first, last) {
             for line in [
                 &["resolve", "x.yaml", "-p", "p.yaml"][..],
                 &["maintain", "x.yaml", "-p", "p.yaml"],
@@ -335,7 +335,7 @@ fn the_last_shoot_and_the_last_child_answer() {
                 ]
                 .concat(),
             ] {
-                asked(&files, &texts, line);
+                assert_same_result(&files, &texts, line);
             }
         }
     }
@@ -347,7 +347,7 @@ fn the_last_shoot_and_the_last_child_answer() {
         ("old.yaml", CHILD),
     ];
     for (first, last) in [(CHILD, &*other), (&*other, CHILD)] {
-        for texts in forms(first, last) {
+        for texts in with_controls(first, last) {
             for line in [
                 &["resolve", "s.yaml", "-p", "x.yaml", "-p", "p.yaml"][..],
                 &["uses", "p.yaml", "x.yaml", "s.yaml"],
@@ -361,15 +361,14 @@ fn the_last_shoot_and_the_last_child_answer() {
                 ],
                 &[&LINT[..], &["s.yaml", "x.yaml", "p.yaml"]].concat(),
             ] {
-                asked(&files, &texts, line);
+                assert_same_result(&files, &texts, line);
             }
         }
     }
 }
 
-/// The good copy is not taken silently where kubectl or the server may not take one of them.
 #[test]
-fn it_is_not_known_which_stays_where_one_cannot_be_taken() {
+fn an_invalid_duplicate_makes_the_result_unknown() {
     let whole = PROFILE.to_owned();
     let faulty = PROFILE.replace("spec:", "spec:\n  typ: x");
     let numbered = PROFILE.replace("memory: 8Gi", "memory: [8Gi]");
@@ -417,47 +416,47 @@ fn it_is_not_known_which_stays_where_one_cannot_be_taken() {
                 &["diff", "s.yaml", "w.yaml", "--with", "x.yaml"],
             ] {
                 let ran = dir.run(line);
-                let said = format!("{}{}", ran.stdout, ran.stderr);
-                let is_told = match line[0] {
-                    "diff" => ran.stdout.contains("ot known") || said.contains("cannot be read"),
+                let output = format!("{}{}", ran.stdout, ran.stderr);
+                let is_reported = match line[0] {
+                    "diff" => ran.stdout.contains("ot known") || output.contains("cannot be read"),
                     _ => ran.exit == Exit::Failure,
                 };
                 assert!(
-                    is_told && said.contains("x.yaml"),
-                    "{line:?}: {said}\n{text}"
+                    is_reported && output.contains("x.yaml"),
+                    "{line:?}: {output}\n{text}"
                 );
-                assert!(!said.contains("directory"), "{line:?}: {said}");
+                assert!(!output.contains("directory"), "{line:?}: {output}");
                 assert!(
-                    !said.contains("The API server would accept"),
-                    "{line:?}: {said}"
+                    !output.contains("The API server would accept"),
+                    "{line:?}: {output}"
                 );
-                assert!(!said.contains("--profile-name"), "{line:?}: {said}");
+                assert!(!output.contains("--profile-name"), "{line:?}: {output}");
             }
             let kept = std::fs::read_to_string(dir.path().join("x.yaml")).unwrap();
             assert_eq!(kept, text);
             let lint = dir.run(&["lint", "x.yaml", "s.yaml"]).stdout;
-            // Without a readable one the Shoot is not judged.
-            let is_told = [
+            // The Shoot is not validated against an unreadable profile.
+            let is_reported = [
                 "keep one of those in its file",
                 "cannot decode the object",
                 "could not read everything",
             ]
             .iter()
             .any(|text| lint.contains(text));
-            assert!(is_told, "{lint}");
+            assert!(is_reported, "{lint}");
         }
     }
 }
 
 #[test]
-fn an_object_beside_one_of_its_name_does_not_come_or_go() {
+fn a_duplicate_in_the_same_directory_is_not_an_addition() {
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
     let files = [
         ("p.yaml", PROFILE),
         ("o/web.yaml", &*newer),
         ("n/web.yaml", &newer),
         ("n/web-copy.yaml", SHOOT),
-        // The same twice is one, and another directory is another landscape.
+        // Exact copies are harmless, and a different directory is a different landscape.
         ("same/web.yaml", &newer),
         ("same/copy.yaml", &newer),
         ("apart/web.yaml", &newer),
@@ -471,15 +470,15 @@ fn an_object_beside_one_of_its_name_does_not_come_or_go() {
         &["lint", "o", "--old", "n", "--with", "p.yaml"],
     ] {
         let ran = dir.run(line);
-        let said = format!("{}{}", ran.stdout, ran.stderr);
-        assert_eq!(ran.exit, Exit::Failure, "{line:?}: {said}");
+        let output = format!("{}{}", ran.stdout, ran.stderr);
+        assert_eq!(ran.exit, Exit::Failure, "{line:?}: {output}");
         assert!(
-            said.contains("n/web-copy.yaml") && said.contains("unclear"),
-            "{line:?}: {said}"
+            output.contains("n/web-copy.yaml") && output.contains("unclear"),
+            "{line:?}: {output}"
         );
         assert!(
-            !said.contains("added") && !said.contains("removed"),
-            "{line:?}: {said}"
+            !output.contains("added") && !output.contains("removed"),
+            "{line:?}: {output}"
         );
     }
     for (old, new) in [("o", "same"), ("same", "o"), ("same", "same")] {
@@ -501,14 +500,14 @@ fn an_object_beside_one_of_its_name_does_not_come_or_go() {
 }
 
 #[test]
-fn advice_tells_profiles_of_one_name_apart() {
+fn errors_distinguish_profiles_with_the_same_name() {
     let faulty = PROFILE.replace("spec:", "spec:\n  typ: x");
     let dir = Dir::with(&[
         ("a/p.yaml", PROFILE),
         ("b/p.yaml", PROFILE),
         ("x.yaml", &format!("{PROFILE}---\n{faulty}")),
     ]);
-    let said = |verb: &[&str], profiles: &[&str]| {
+    let output = |verb: &[&str], profiles: &[&str]| {
         let line = [verb, profiles, &["--profile-name", "example"]].concat();
         let ran = dir.run(&line);
         assert_eq!(ran.exit, Exit::Failure, "{}{}", ran.stdout, ran.stderr);
@@ -516,12 +515,12 @@ fn advice_tells_profiles_of_one_name_apart() {
     };
     let retire = &["retire", "kubernetes", "1.32.5"][..];
     for verb in [retire, &["add", "kubernetes", "1.32.6", "--like", "1.32.5"]] {
-        let files = said(verb, &["-p", "a/p.yaml", "-p", "b/p.yaml"]);
+        let files = output(verb, &["-p", "a/p.yaml", "-p", "b/p.yaml"]);
         assert!(
             files.contains("(a/p.yaml) and CloudProfile `example` (b/p.yaml); name only the file of one of them"),
             "{files}"
         );
-        let lines = said(verb, &["-p", "x.yaml"]);
+        let lines = output(verb, &["-p", "x.yaml"]);
         assert!(
             lines.contains("(x.yaml:3) and CloudProfile `example` (x.yaml:16); keep one of"),
             "{lines}"
@@ -529,7 +528,7 @@ fn advice_tells_profiles_of_one_name_apart() {
     }
 }
 
-/// The next `kubectl apply` sends the others too, and a profile does not go back to the old format.
+/// `kubectl apply` sends every definition, and a profile cannot return to the legacy format.
 #[test]
 fn each_copy_is_migrated() {
     let legacy = PROFILE.replace("example", "aws")
@@ -539,7 +538,7 @@ fn each_copy_is_migrated() {
     machineImages:
     - {name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: ami-1}]}]}
 ";
-    for [text, _] in forms(&legacy, &legacy) {
+    for [text, _] in with_controls(&legacy, &legacy) {
         let dir = Dir::with(&[("x.yaml", &text)]);
         let ran = dir.run(&["migrate", "x.yaml"]);
         let number = ran.stdout.matches("machineCapabilities").count();
@@ -547,9 +546,9 @@ fn each_copy_is_migrated() {
     }
 }
 
-/// A copy that another one replaces is no update of what is stored, and nothing new either.
+/// A superseded duplicate is treated as neither a change nor a new object.
 #[test]
-fn an_earlier_copy_is_judged_by_itself() {
+fn a_superseded_duplicate_is_validated_alone() {
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
     let gone = "    - version: 1.32.5\n      expirationDate: '2020-01-01T00:00:00Z'\n";
     let expired = PROFILE.replace("    - version: 1.32.5\n", gone);
@@ -558,31 +557,30 @@ fn an_earlier_copy_is_judged_by_itself() {
         ("newer.yaml", &*newer),
         ("older.yaml", SHOOT),
     ];
-    for [text, _] in forms(SHOOT, &newer) {
+    for [text, _] in with_controls(SHOOT, &newer) {
         let dir = Dir::with(&files);
         dir.write("x.yaml", &text);
         for (old, number) in [("newer.yaml", 1), ("older.yaml", 1)] {
             let line = [
                 "lint", "x.yaml", "--old", old, "--with", "p.yaml", "-f", "json",
             ];
-            let said: Value = serde_json::from_str(&dir.run(&line).stdout).unwrap();
-            let all = said["findings"].as_array().unwrap();
-            assert_eq!(all.len(), number, "{old}: {said:#}");
+            let output: Value = serde_json::from_str(&dir.run(&line).stdout).unwrap();
+            let all = output["findings"].as_array().unwrap();
+            assert_eq!(all.len(), number, "{old}: {output:#}");
             assert_eq!(all[0]["rule"], "metadata/repeated-object");
         }
-        // Without a stored one both are new.
+        // Without `--old`, both are new.
         let line = ["lint", "x.yaml", "--with", "p.yaml", "-f", "json"];
-        let said: Value = serde_json::from_str(&dir.run(&line).stdout).unwrap();
-        assert_eq!(said["summary"]["errors"], 1, "{said:#}");
+        let output: Value = serde_json::from_str(&dir.run(&line).stdout).unwrap();
+        assert_eq!(output["summary"]["errors"], 1, "{output:#}");
     }
 }
 
-/// What a Shoot uses is not what the profile lists.
 #[test]
-fn a_version_that_only_an_earlier_copy_lists_is_not_offered() {
+fn versions_of_a_superseded_duplicate_are_unavailable() {
     let dir = Dir::with(&[
         ("s.yaml", SHOOT),
-        ("x.yaml", &forms(PROFILE, &shorter())[0][0]),
+        ("x.yaml", &with_controls(PROFILE, &shorter())[0][0]),
     ]);
     let line = [
         "retire",
@@ -593,6 +591,9 @@ fn a_version_that_only_an_earlier_copy_lists_is_not_offered() {
         "--with",
         "s.yaml",
     ];
-    let said = dir.run(&line).stderr;
-    assert!(said.contains("its versions there are `1.33.1`"), "{said}");
+    let output = dir.run(&line).stderr;
+    assert!(
+        output.contains("its versions there are `1.33.1`"),
+        "{output}"
+    );
 }

@@ -1,5 +1,4 @@
-//! Landscapes of one name, given as files: whatever way they are given, a reference means the
-//! profile in the nearest directory, and what is compared stands where its landscape is.
+//! References resolve to the profile in the nearest directory, however the paths are spelled.
 
 use serde_json::Value;
 
@@ -7,7 +6,7 @@ use crate::analysis::landscapes::{added, removed};
 use crate::common::diff::{PROFILE, SHOOT, of_kind, refused};
 use crate::common::{Dir, run_in};
 
-/// Two landscapes, and revisions of the profile of `dev` in and outside of them.
+/// Two landscapes, with revisions of the `dev` profile inside and outside them.
 fn two() -> Dir {
     let live = SHOOT.replace("name: web", "name: shop");
     Dir::with(&[
@@ -22,7 +21,7 @@ fn two() -> Dir {
     ])
 }
 
-/// Who still uses the version that goes, by both commands: `lint --old` and `diff`.
+/// The users of the removed version. Asserts that `lint --old` and `diff` agree.
 fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String> {
     let with: Vec<&str> = with.iter().flat_map(|path| ["--with", *path]).collect();
     let run = |line: &[&str]| -> Value {
@@ -38,8 +37,8 @@ fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String
     let shoots = |related: &Value, file: &str| -> Vec<String> {
         let related = related.as_array().unwrap().iter();
         let mut shoots: Vec<String> = related
-            .filter_map(|of| {
-                let path = of.pointer(file).unwrap().as_str().unwrap();
+            .filter_map(|label| {
+                let path = label.pointer(file).unwrap().as_str().unwrap();
                 let name = path.rsplit('/').next().unwrap();
                 ["web.yaml", "shop.yaml"]
                     .contains(&name)
@@ -51,17 +50,17 @@ fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String
     };
     let diff = run(&["diff", old, new]);
     let gone = of_kind(&diff, "removed");
-    let mut told: Vec<String> = gone[0]["pools"]
+    let mut reported: Vec<String> = gone[0]["pools"]
         .as_array()
         .unwrap()
         .iter()
-        .map(|of| of["shoot"].as_str().unwrap().to_owned())
+        .map(|pool| pool["shoot"].as_str().unwrap().to_owned())
         .collect();
-    told.sort();
+    reported.sort();
     let refusals = refused(&diff, "change/removed-in-use");
     let of_diff = refusals
         .first()
-        .map(|of| shoots(&of["related"], "/place/file"))
+        .map(|finding| shoots(&finding["related"], "/place/file"))
         .unwrap_or_default();
     let lint = run(&[
         "lint",
@@ -75,20 +74,19 @@ fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String
         .as_array()
         .unwrap()
         .first()
-        .map(|of| shoots(&of["related"], "/file"))
+        .map(|finding| shoots(&finding["related"], "/file"))
         .unwrap_or_default();
     assert_eq!(
-        (&told, &of_diff),
+        (&reported, &of_diff),
         (&of_lint, &of_lint),
         "{old} {new} {with:?}: {diff:#}"
     );
-    told
+    reported
 }
 
-/// A file is the same one however its name is written: a name that another landscape has too makes
-/// it no file of that.
+/// A file does not join a landscape just because it has the same base name as one in it.
 #[test]
-fn spelling_a_name_differently_changes_nothing() {
+fn path_spelling_does_not_affect_the_verdict() {
     let dir = two();
     dir.write("aws.yaml", removed());
     let full = format!("{}/aws.yaml", dir.path().display());
@@ -115,7 +113,7 @@ fn spelling_a_name_differently_changes_nothing() {
 }
 
 #[test]
-fn whatever_way_files_are_given_the_nearest_profile_counts() {
+fn the_nearest_profile_is_used_for_any_arguments() {
     let dir = two();
     let root = dir.path().display().to_string();
     let full = |path: &str| format!("{root}/{path}");
@@ -125,7 +123,7 @@ fn whatever_way_files_are_given_the_nearest_profile_counts() {
         full("all/dev/draft.yaml"),
     );
     for (at, old, new, with) in [
-        // Both in the landscape.
+        // Both revisions are in the landscape.
         ("", "all/dev/aws.yaml", "all/dev/draft.yaml", &["all"][..]),
         (
             "",
@@ -152,7 +150,7 @@ fn whatever_way_files_are_given_the_nearest_profile_counts() {
             "{at} {old} {new} {with:?}"
         );
     }
-    // One of them elsewhere.
+    // One revision is outside it.
     std::fs::remove_file(dir.path().join("all/dev/draft.yaml")).unwrap();
     for (at, old, new, with) in [
         ("", "all/dev/aws.yaml", "new.yaml", &["all"][..]),
@@ -172,13 +170,12 @@ fn whatever_way_files_are_given_the_nearest_profile_counts() {
             "{at} {old} {new} {with:?}"
         );
     }
-    // What it is a copy of is not told by anything.
+    // The copy matches both landscapes, so it belongs to neither.
     assert!(users(&dir, "", "old.yaml", "new.yaml", &["all"]).is_empty());
 }
 
-/// A copy of the profile stands for the one of the landscape that says the same, and for no other.
 #[test]
-fn a_copy_stands_for_the_profile_that_says_the_same() {
+fn a_copy_replaces_only_the_identical_profile() {
     let dir = two();
     dir.write("all/live/aws.yaml", added());
     std::fs::remove_file(dir.path().join("all/dev/draft.yaml")).unwrap();
@@ -203,9 +200,8 @@ fn a_copy_stands_for_the_profile_that_says_the_same() {
     );
 }
 
-/// The same directory is nearer than one below it, and one below it nearer than one further down.
 #[test]
-fn the_fewest_directories_between_are_nearest() {
+fn the_shallowest_profile_is_nearest() {
     let dir = Dir::with(&[
         ("near/aws.yaml", PROFILE),
         ("near/web.yaml", SHOOT),
@@ -226,8 +222,8 @@ fn the_fewest_directories_between_are_nearest() {
         let ran = dir.run(&[
             "lint", at, "--select", rule, "--level", "note", "-f", "json",
         ]);
-        let said: Value = serde_json::from_str(&ran.stdout).unwrap();
-        let finding = &said["findings"][0];
+        let output: Value = serde_json::from_str(&ran.stdout).unwrap();
+        let finding = &output["findings"][0];
         assert_eq!(finding["severity"], severity, "{finding:#}");
         assert_eq!(finding["related"][0]["file"], file, "{finding:#}");
     }

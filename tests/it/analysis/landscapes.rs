@@ -1,5 +1,4 @@
-//! Two landscapes of equal names in one tree: what each command says of a change in one, in the
-//! other and in both.
+//! Changes in a repository whose two landscapes use the same object names.
 
 use std::process::Command;
 
@@ -7,7 +6,7 @@ use crate::common::diff::{CHILD, PROFILE, SHOOT, without};
 use crate::common::{Dir, formats, formats_but};
 use serde_json::Value;
 
-/// Where the objects of a landscape stand.
+/// The files of a landscape.
 const PARTS: [(&str, &str); 3] = [
     ("profiles/aws.yaml", PROFILE),
     ("shoots/web.yaml", SHOOT),
@@ -19,7 +18,7 @@ pub fn removed() -> String {
     PROFILE.replace("    - version: 1.32.5\n", "")
 }
 
-/// A profile whose change the server accepts.
+/// A profile with an additional version.
 pub fn added() -> String {
     PROFILE.replace(
         "    - version: 1.33.1\n",
@@ -66,7 +65,7 @@ fn git(dir: &Dir, args: &[&str]) {
     );
 }
 
-/// Both revisions as directories, as commits of a repository, and as a commit and a work tree.
+/// Two revisions as directories, as two commits, and as a commit and a working tree.
 pub struct Change {
     pub plain: Dir,
     repository: Dir,
@@ -105,8 +104,8 @@ impl Change {
         }
     }
 
-    /// The verdict of `diff`, which is the same for directories, revisions and the work tree, in all
-    /// formats.
+    /// The verdict of `diff`. Asserts that it is the same for every way to compare and every
+    /// format.
     pub fn verdict(&self, paths: &[&str], args: &[&str]) -> (String, i32, Value) {
         let git = self.verdict_of(
             &self.repository,
@@ -133,8 +132,8 @@ impl Change {
     }
 
     fn verdict_of(&self, dir: &Dir, args: &[&str]) -> (String, i32, Value) {
-        let of = |format: &str| dir.run(&[&["diff", "-f", format], args].concat());
-        let json = of("json");
+        let run_diff = |format: &str| dir.run(&[&["diff", "-f", format], args].concat());
+        let json = run_diff("json");
         let report: Value = serde_json::from_str(&json.stdout)
             .unwrap_or_else(|_| panic!("{args:?}: {}{}", json.stdout, json.stderr));
         let (verdict, code) = (
@@ -143,30 +142,30 @@ impl Change {
         );
         assert_eq!(report["exitCode"].as_u64(), Some(code as u64));
         for format in formats_but("diff", &["json"]) {
-            let ran = of(&format);
+            let ran = run_diff(&format);
             assert_eq!(ran.exit.code(), code, "{format}");
             let text = ran.stdout;
-            let said = text.split_whitespace().collect::<Vec<_>>().join(" ");
-            let says = |what: &str| said.contains(what);
+            let output = text.split_whitespace().collect::<Vec<_>>().join(" ");
+            let says = |what: &str| output.contains(what);
             match verdict.as_str() {
                 "accepted" => assert!(
                     (says("would accept this change") || says("No changes"))
                         && !says("Rejected:")
                         && !says("could not be fully checked"),
-                    "{said}"
+                    "{output}"
                 ),
                 "refused" => assert!(
                     !says("would accept this change")
                         && (says("would reject this change")
                             || says("still in use")
                             || says("blocks all further updates")),
-                    "{said}"
+                    "{output}"
                 ),
                 _ => assert!(
                     !says("would accept this change")
                         && !says("would reject this change")
                         && says("could not be fully checked"),
-                    "{said}"
+                    "{output}"
                 ),
             }
         }
@@ -174,7 +173,7 @@ impl Change {
     }
 }
 
-/// The files of the objects that the server refuses, without sides and revisions.
+/// The files with rejected objects, without the revision prefix.
 fn refused_in(report: &Value) -> Vec<String> {
     let files = report["refused"]
         .as_array()
@@ -221,9 +220,9 @@ fn each_landscape_is_compared_with_itself() {
         ),
     ] {
         let change = Change::new(&both(PROFILE, PROFILE), &both(dev, live));
-        let (said, code, report) = change.verdict(&[], &[]);
+        let (output, code, report) = change.verdict(&[], &[]);
         assert_eq!(
-            (said.as_str(), code),
+            (output.as_str(), code),
             (verdict, i32::from(verdict == "refused")),
             "{report:#}"
         );
@@ -258,7 +257,7 @@ fn each_landscape_is_compared_with_itself() {
 }
 
 #[test]
-fn users_in_one_landscape_do_not_hold_versions_of_another() {
+fn users_do_not_block_removals_in_another_landscape() {
     let idle = SHOOT.replace("1.32.5", "1.33.1");
     let files = |dev: &str| {
         let mut files = both(dev, PROFILE);
@@ -281,7 +280,7 @@ fn users_in_one_landscape_do_not_hold_versions_of_another() {
             .as_array()
             .unwrap()
             .iter()
-            .filter(|of| of["kind"] == "CloudProfile")
+            .filter(|profile| profile["kind"] == "CloudProfile")
             .count(),
         2
     );
@@ -321,7 +320,7 @@ fn paths_choose_what_is_compared_and_the_rest_is_context() {
 }
 
 #[test]
-fn a_moved_file_is_known_where_one_is_left() {
+fn moved_files_are_matched_unless_ambiguous() {
     let moved = |from: &str, to: &str, profile: &str| -> Files {
         let mut files = both(PROFILE, PROFILE);
         files
@@ -355,7 +354,7 @@ fn a_moved_file_is_known_where_one_is_left() {
         "{report:#}"
     );
     assert_eq!((verdict.as_str(), code), ("accepted", 0));
-    // Two that moved and changed at once may be either.
+    // Two files that both moved and changed cannot be matched.
     let mut new = both(&added(), &removed());
     new.iter_mut()
         .for_each(|(at, _)| *at = at.replace("profiles/aws.yaml", "aws/profile.yaml"));
@@ -376,7 +375,7 @@ fn a_moved_file_is_known_where_one_is_left() {
         "{}",
         lint.stderr
     );
-    // Two that only moved are known by what they say.
+    // Files that only moved are matched by content.
     let mut old = both(PROFILE, &added());
     let change = Change::new(&std::mem::take(&mut old), &{
         let mut new = both(PROFILE, &added());
@@ -388,7 +387,7 @@ fn a_moved_file_is_known_where_one_is_left() {
 }
 
 #[test]
-fn a_profile_that_is_removed_in_one_landscape_is_not_replaced_by_that_of_another() {
+fn another_landscape_does_not_supply_a_removed_profile() {
     let new: Files = both(PROFILE, PROFILE)
         .into_iter()
         .filter(|(at, _)| at != "live/profiles/aws.yaml")
@@ -399,13 +398,13 @@ fn a_profile_that_is_removed_in_one_landscape_is_not_replaced_by_that_of_another
         .as_array()
         .unwrap()
         .iter()
-        .find(|of| of["change"] == "removed")
+        .find(|object| object["change"] == "removed")
         .unwrap();
     assert_eq!(gone["inUse"].as_array().unwrap().len(), 2, "{report:#}");
 }
 
 #[test]
-fn objects_outside_the_files_are_unknown() {
+fn missing_objects_make_the_verdict_unknown() {
     let profiles = |profile: &str| vec![("dev/profiles/aws.yaml".to_owned(), profile.to_owned())];
     let shoots = |shoot: String| vec![("dev/shoots/web.yaml".to_owned(), shoot)];
     let gone = SHOOT.replace("1592.9.0", "1.2.3");
@@ -444,7 +443,7 @@ fn objects_outside_the_files_are_unknown() {
 }
 
 #[test]
-fn profiles_that_are_equally_near_are_not_known() {
+fn ambiguous_profiles_make_the_verdict_unknown() {
     let files = |dev: &str| -> Files {
         let all = [
             ("profiles/dev/aws.yaml", dev),
@@ -468,7 +467,7 @@ fn profiles_that_are_equally_near_are_not_known() {
 }
 
 #[test]
-fn verbs_name_the_file_where_names_repeat() {
+fn verbs_prints_the_file_for_duplicate_names() {
     let dir = Dir::new();
     for (at, text) in both(PROFILE, PROFILE) {
         dir.write(&format!("old/{at}"), &text);
@@ -490,25 +489,25 @@ fn verbs_name_the_file_where_names_repeat() {
         "{}",
         ran.stdout
     );
-    let told: Value = serde_json::from_str(
+    let reported: Value = serde_json::from_str(
         &dir.run(&["verbs", "new", "--old", "old", "-f", "json"])
             .stdout,
     )
     .unwrap();
     assert!(
-        told["objects"]
+        reported["objects"]
             .as_array()
             .unwrap()
             .iter()
-            .all(|of| of["operation"] == "update"),
-        "{told:#}"
+            .all(|object| object["operation"] == "update"),
+        "{reported:#}"
     );
 }
 
-/// The verdict over the union of two landscapes is the worse of those of the landscapes one by one.
+/// The verdict for two landscapes together is the worse of their separate verdicts.
 #[test]
 #[ignore = "slow sweep"]
-fn a_union_of_files_has_the_findings_of_its_parts() {
+fn landscapes_are_checked_independently() {
     let (removed, added) = (removed(), added());
     let flavor = without(
         PROFILE,
@@ -530,7 +529,7 @@ fn a_union_of_files_has_the_findings_of_its_parts() {
         random as usize % below
     };
     for _ in 0..12 {
-        // Some landscapes have no Shoots, and then not everything is known.
+        // Landscapes without Shoots produce unknown verdicts.
         let mut side = |name: &str| {
             let (old, new, with_users) = (revisions[next(5)], revisions[next(5)], next(3) > 0);
             let files = |profile| -> Files {
@@ -550,19 +549,19 @@ fn a_union_of_files_has_the_findings_of_its_parts() {
             "{:#}",
             union.2
         );
-        let number = |of: &Value| of["refused"].as_array().unwrap().len();
+        let number = |report: &Value| report["refused"].as_array().unwrap().len();
         assert_eq!(
             number(&union.2),
             number(&of_a.2) + number(&of_b.2),
             "{:#}",
             union.2
         );
-        let counts = |of: &Value| {
-            of["objects"]
+        let counts = |report: &Value| {
+            report["objects"]
                 .as_array()
                 .unwrap()
                 .iter()
-                .map(|of| of["impacts"].as_array().unwrap().len())
+                .map(|object| object["impacts"].as_array().unwrap().len())
                 .sum::<usize>()
         };
         assert_eq!(
@@ -574,9 +573,8 @@ fn a_union_of_files_has_the_findings_of_its_parts() {
     }
 }
 
-/// A version in part is the one that the server makes of it by the old profile.
 #[test]
-fn uses_follow_the_versions_that_the_server_stored() {
+fn prefixes_resolve_against_the_old_profile() {
     let profile = PROFILE.replace(
         "- version: 1.32.5\n",
         "- {version: 1.32.5, classification: supported}\n",
@@ -607,22 +605,22 @@ fn uses_follow_the_versions_that_the_server_stored() {
             .as_array()
             .unwrap()
             .iter()
-            .find(|of| of["rule"] == "change/removed-in-use")
+            .find(|finding| finding["rule"] == "change/removed-in-use")
             .unwrap();
-        let said = format!("of `{}` the old profile makes `{}`", what[0], what[1]);
+        let output = format!("of `{}` the old profile makes `{}`", what[0], what[1]);
         assert!(
             refusal["related"]
                 .as_array()
                 .unwrap()
                 .iter()
-                .any(|of| of["text"].as_str().unwrap().contains(&said)),
+                .any(|label| label["text"].as_str().unwrap().contains(&output)),
             "{refusal:#}"
         );
         let lint = change
             .plain
             .run(&["lint", "new", "--old", "old", "--select", "change"]);
         assert!(
-            lint.exit.code() == 1 && lint.stdout.contains(&said),
+            lint.exit.code() == 1 && lint.stdout.contains(&output),
             "{}{}",
             lint.stdout,
             lint.stderr
@@ -630,7 +628,10 @@ fn uses_follow_the_versions_that_the_server_stored() {
         let unused = change.plain.run(&["uses", "old", "--unused", "-f", "json"]);
         let unused: Value = serde_json::from_str(&unused.stdout).unwrap();
         let entries = unused["profiles"][0]["entries"].as_array().unwrap();
-        assert!(entries.iter().all(|of| of["name"] != what[1]), "{unused:#}");
+        assert!(
+            entries.iter().all(|entry| entry["name"] != what[1]),
+            "{unused:#}"
+        );
         let used = change.plain.run(&["uses", "old"]).stdout;
         assert!(
             used.contains(&format!("resolved from {}", what[0])),
@@ -646,7 +647,7 @@ fn uses_follow_the_versions_that_the_server_stored() {
 
 /// Admission compares capabilities on every update, for which it needs the machine type.
 #[test]
-fn a_machine_type_that_goes_under_a_pool_is_not_accepted() {
+fn removing_a_machine_type_in_use_fails() {
     let line = PROFILE
         .lines()
         .find(|line| line.contains("name: m5.large"))
@@ -675,10 +676,10 @@ fn a_machine_type_that_goes_under_a_pool_is_not_accepted() {
         ]);
         (ran.exit.code(), ran.stdout)
     };
-    let (found, said) = lint(&change);
+    let (found, output) = lint(&change);
     assert!(
-        found == 1 && said.contains("`m5.large` is removed") && said.contains("(blue, green)"),
-        "{said}"
+        found == 1 && output.contains("`m5.large` is removed") && output.contains("(blue, green)"),
+        "{output}"
     );
     let (verdict, code, report) = change.verdict(&[], &[]);
     assert_eq!(
@@ -694,7 +695,7 @@ fn a_machine_type_that_goes_under_a_pool_is_not_accepted() {
     let (verdict, _, report) = change.verdict(&[], &[]);
     assert_eq!(verdict, "accepted", "{report:#}");
     assert_eq!(lint(&change), (0, String::new()));
-    // Without a vocabulary there are no capabilities to check.
+    // A legacy profile has no capabilities to check.
     let legacy = |profile: &str| {
         let cut = without(profile, "  machineCapabilities:", "  machineImages:");
         let flavors = "      capabilityFlavors:\n      - architecture: [amd64]\n";
@@ -716,10 +717,8 @@ fn a_machine_type_that_goes_under_a_pool_is_not_accepted() {
     assert_eq!(lint(&change), (0, String::new()));
 }
 
-/// A patch of Kustomize is not an object, whatever of it and of its list changes, and wherever both
-/// stand.
 #[test]
-fn a_patch_that_a_kustomization_lists_neither_comes_nor_goes() {
+fn kustomize_patches_are_not_compared_as_objects() {
     let patch = |maximum: usize| {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
@@ -768,10 +767,9 @@ fn a_patch_that_a_kustomization_lists_neither_comes_nor_goes() {
     }
 }
 
-/// An entry that a child shadows appears with the landscape where the parent catches up, also where
-/// the other one says the same already.
+/// Only the landscape whose parent gains the entry is reported, even if the other already has it.
 #[test]
-fn a_parent_that_catches_up_is_told_where_it_does() {
+fn newly_shadowed_entries_are_reported_per_landscape() {
     let own = format!(
         "{CHILD}  machineTypes:\n  - {{name: own.large, cpu: \"8\", gpu: \"0\", memory: 8Gi}}\n"
     );
@@ -806,9 +804,8 @@ fn a_parent_that_catches_up_is_told_where_it_does() {
     }
 }
 
-/// Of two objects of one name in one list only the last one is judged.
 #[test]
-fn the_object_that_another_one_of_its_list_replaces_is_not_judged() {
+fn superseded_list_items_are_not_compared() {
     let list = |items: &[&str]| -> Files {
         let items = items
             .iter()
@@ -856,9 +853,8 @@ fn the_object_that_another_one_of_its_list_replaces_is_not_judged() {
     );
 }
 
-/// Parents whose pairs are unknown still count as present.
 #[test]
-fn a_child_of_parents_that_are_in_no_pair_has_a_parent() {
+fn unpaired_parents_are_not_missing() {
     let side = |names: [&str; 2], versions: [&str; 2], child: &str| -> Files {
         let profile = |version: &str| PROFILE.replace("1.33.1", version);
         let parents = names
@@ -889,8 +885,7 @@ fn a_child_of_parents_that_are_in_no_pair_has_a_parent() {
     );
 }
 
-/// An unreadable document that does not change decides nothing, and hides nothing that comes or
-/// goes; one that changes does.
+/// An unchanged unreadable profile cannot hide a change, but a changed one can.
 #[test]
 #[ignore = "slow sweep"]
 fn unchanged_unreadable_documents_do_not_count() {
@@ -912,9 +907,9 @@ fn unchanged_unreadable_documents_do_not_count() {
             (side(&added()), "accepted"),
             (side(&removed()), "refused"),
         ] {
-            let (said, code, report) = Change::new(&side(PROFILE), &new).verdict(&[], &[]);
+            let (output, code, report) = Change::new(&side(PROFILE), &new).verdict(&[], &[]);
             assert_eq!(
-                (said.as_str(), code),
+                (output.as_str(), code),
                 (verdict, i32::from(verdict == "refused")),
                 "{report:#}"
             );
@@ -925,14 +920,15 @@ fn unchanged_unreadable_documents_do_not_count() {
         }
         let mut gone = side(PROFILE);
         gone.retain(|(at, _)| at != PARTS[0].0 && !at.ends_with("aws.yaml"));
-        let (said, _, report) = Change::new(&side(PROFILE), &gone).verdict(&[], &[]);
+        let (output, _, report) = Change::new(&side(PROFILE), &gone).verdict(&[], &[]);
         assert_eq!(
-            (said.as_str(), &report["objects"][0]["change"]),
+            (output.as_str(), &report["objects"][0]["change"]),
             ("refused", &Value::from("removed")),
             "{report:#}"
         );
-        let (said, _, report) = Change::new(&side(PROFILE), &side(&added())).verdict(&["dev"], &[]);
-        assert_eq!(said, "accepted", "as context of one path: {report:#}");
+        let (output, _, report) =
+            Change::new(&side(PROFILE), &side(&added())).verdict(&["dev"], &[]);
+        assert_eq!(output, "accepted", "as context of one path: {report:#}");
         for (old, new) in [
             (
                 side(PROFILE),
@@ -941,16 +937,15 @@ fn unchanged_unreadable_documents_do_not_count() {
             (landscape("dev", PROFILE), side(&added())),
             (side(PROFILE), landscape("dev", &added())),
         ] {
-            let (said, code, report) = Change::new(&old, &new).verdict(&[], &[]);
-            assert_eq!((said.as_str(), code), ("notKnown", 2), "{report:#}");
+            let (output, code, report) = Change::new(&old, &new).verdict(&[], &[]);
+            assert_eq!((output.as_str(), code), ("notKnown", 2), "{report:#}");
         }
     }
 }
 
-/// Among many objects of one name, the contents identify each, whatever the order; the only one
-/// that changes is the one that remains.
+/// The one changed object is matched last, by elimination.
 #[test]
-fn many_objects_of_one_name_are_known_by_what_they_say() {
+fn objects_with_the_same_name_are_matched_by_content() {
     let shoots = |order: &mut dyn Iterator<Item = usize>, last: usize| -> Files {
         let one = |number: usize| {
             SHOOT
@@ -976,9 +971,8 @@ fn many_objects_of_one_name_are_known_by_what_they_say() {
     );
 }
 
-/// Every format of every command that pairs names the objects without a pair.
 #[test]
-fn every_format_names_objects_without_a_pair() {
+fn every_format_reports_unpaired_objects() {
     let dir = Dir::new();
     for (side, versions) in [("old", ["1.33.1", "1.33.2"]), ("new", ["1.33.3", "1.33.4"])] {
         for (at, version) in versions.iter().enumerate() {
@@ -1000,10 +994,10 @@ fn every_format_names_objects_without_a_pair() {
     }
     for format in formats("diff") {
         let ran = dir.run(&["diff", "old", "new", "-f", &format]);
-        let said = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+        let output = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(
-            said.contains("it is unclear which replaces which"),
-            "{format}: {said}"
+            output.contains("it is unclear which replaces which"),
+            "{format}: {output}"
         );
         assert_eq!(ran.exit.code(), 2, "{format}");
     }

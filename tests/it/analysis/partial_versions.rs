@@ -1,5 +1,5 @@
-//! Shoots that name no version, or only its beginning: the server completes it when the Shoot is
-//! written, and no file shows what they got.
+//! Shoots with an omitted version or a prefix may run any version that the API server once
+//! defaulted it to.
 
 use serde_json::Value;
 
@@ -49,7 +49,7 @@ spec:
     )
 }
 
-/// The profile without the entry of a version.
+/// The profile without a version.
 fn without(version: &str) -> String {
     let is_it = |line: &&str| {
         line.trim_start()
@@ -60,8 +60,8 @@ fn without(version: &str) -> String {
     rest.map(|line| format!("{line}\n")).collect()
 }
 
-/// The verdict on the removal of a version, and whether `uses` says that it may be used.
-fn asked(shoot: &str, version: &str) -> (String, bool) {
+/// The verdict for removing a version, and whether `uses` marks it as possibly used.
+fn check_removal(shoot: &str, version: &str) -> (String, bool) {
     let report = json(PROFILE, &without(version), &[("shoot.yaml", shoot)]);
     let reasons = report["notKnown"].as_array().unwrap();
     for why in reasons {
@@ -83,29 +83,29 @@ fn asked(shoot: &str, version: &str) -> (String, bool) {
 
 const ACCEPTED: (&str, bool) = ("accepted", false);
 const REFUSED: (&str, bool) = ("refused", false);
-const OPEN: (&str, bool) = ("notKnown", true);
+const UNKNOWN: (&str, bool) = ("notKnown", true);
 
 #[test]
-fn a_kubernetes_version_may_be_any_that_begins_so() {
+fn a_kubernetes_prefix_may_be_any_matching_version() {
     for (written, version, expected) in [
         ("version: 1.33.1", "1.33.0", ACCEPTED),
         ("version: 1.32.5", "1.32.5", REFUSED),
-        ("version: '1.32'", "1.32.5", OPEN),
+        ("version: '1.32'", "1.32.5", UNKNOWN),
         ("version: '1.32'", "1.32.9", REFUSED),
         ("version: '1.32'", "1.33.0", ACCEPTED),
-        ("version: '1'", "1.32.9", OPEN),
+        ("version: '1'", "1.32.9", UNKNOWN),
         ("version: '1'", "1.34.1", REFUSED),
-        ("version: ''", "1.32.9", OPEN),
-        ("", "1.32.9", OPEN),
-        ("", "1.33.0", OPEN),
-        // Of other than two parts only the first counts.
-        ("version: 1.33.0.0", "1.32.9", OPEN),
-        ("version: '1.'", "1.32.9", OPEN),
-        // The server gives a preview to nobody who does not name it.
+        ("version: ''", "1.32.9", UNKNOWN),
+        ("", "1.32.9", UNKNOWN),
+        ("", "1.33.0", UNKNOWN),
+        // Unless there are exactly two components, only the first is compared.
+        ("version: 1.33.0.0", "1.32.9", UNKNOWN),
+        ("version: '1.'", "1.32.9", UNKNOWN),
+        // A preview version is never a default.
         ("", "1.34.0", ACCEPTED),
     ] {
         let shoot = shoot(written, ", version: 2.0.1");
-        let (verdict, may) = asked(&shoot, version);
+        let (verdict, may) = check_removal(&shoot, version);
         assert_eq!((&*verdict, may), expected, "{written}: {version}");
         let dir = Dir::with(&[("profile.yaml", PROFILE), ("shoot.yaml", &shoot)]);
         let line = [
@@ -117,30 +117,30 @@ fn a_kubernetes_version_may_be_any_that_begins_so() {
             "--now",
             "2026-12-01",
         ];
-        let told = dir.run(&line).stdout;
-        let is_told =
-            told.contains("Shoots that name no version, or only its beginning, may have it");
-        assert_eq!(is_told, may, "{written}: {version}: {told}");
+        let reported = dir.run(&line).stdout;
+        let is_reported =
+            reported.contains("Shoots that name no version, or only its beginning, may have it");
+        assert_eq!(is_reported, may, "{written}: {version}: {reported}");
     }
 }
 
 #[test]
-fn an_image_version_may_be_any_that_begins_so() {
+fn an_image_prefix_may_be_any_matching_version() {
     for (written, version, expected) in [
         (", version: 2.0.1", "1.4.0", ACCEPTED),
         (", version: 1.4.0", "1.4.0", REFUSED),
-        (", version: '1'", "1.4.0", OPEN),
+        (", version: '1'", "1.4.0", UNKNOWN),
         (", version: '1'", "1.5.0", REFUSED),
         (", version: '1'", "2.0.1", ACCEPTED),
-        (", version: v1", "1.4.0", OPEN),
-        (", version: 1.9.9.9", "1.4.0", OPEN),
-        (", version: ''", "1.4.0", OPEN),
-        ("", "2.0.1", OPEN),
-        // The profile lists a version of that name: it is whole.
+        (", version: v1", "1.4.0", UNKNOWN),
+        (", version: 1.9.9.9", "1.4.0", UNKNOWN),
+        (", version: ''", "1.4.0", UNKNOWN),
+        ("", "2.0.1", UNKNOWN),
+        // The profile defines this exact version, so it is not a prefix.
         (", version: '12.0'", "12.0.1", ACCEPTED),
         (", version: '12.0'", "\"12.0\"", REFUSED),
     ] {
-        let (verdict, may) = asked(&shoot("version: 1.33.1", written), version);
+        let (verdict, may) = check_removal(&shoot("version: 1.33.1", written), version);
         assert_eq!((&*verdict, may), expected, "{written}: {version}");
     }
 }

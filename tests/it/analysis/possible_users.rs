@@ -1,5 +1,5 @@
-//! Nothing follows from what cpcap could not read: a value that decides, a document that may be one
-//! of the three kinds, or a manifest that its text loses. What decides nothing keeps the answer.
+//! Unreadable fields, unrecognised kinds and missing separators make an answer unknown, but only if
+//! they are relevant to it.
 
 use crate::common::{Dir, Ran};
 
@@ -58,15 +58,16 @@ spec:
     version: 1.32.5
 ";
 
-/// A Shoot that uses nothing that goes.
+/// A Shoot that uses none of the removed entries.
 fn api() -> String {
     let text = WEB.replace("name: web", "name: api");
     let text = text.replace("1.32.5", "1.33.1").replace("1.0.0", "2.0.0");
     text.replace("type: small", "type: large")
 }
 
-/// The entries that go: what `retire` and `uses` call them, and the lines of the profile.
-const GOES: [(&[&str], &str, &str); 3] = [
+/// The entries to remove: the arguments of `retire`, the name in `uses`, and the line in the
+/// profile.
+const REMOVALS: [(&[&str], &str, &str); 3] = [
     (
         &["kubernetes", "1.32.5"],
         "1.32.5",
@@ -84,8 +85,9 @@ const GOES: [(&[&str], &str, &str); 3] = [
     ),
 ];
 
-/// Values that decide, by the entry that goes: the text, and the same unreadable.
-fn deciding() -> Vec<(usize, &'static str, &'static str)> {
+/// The relevant fields for each removal: its index, the original text and an unreadable
+/// replacement.
+fn relevant_fields() -> Vec<(usize, &'static str, &'static str)> {
     let of_pool = "    - name: w
       machine:
         type: small
@@ -110,25 +112,25 @@ fn deciding() -> Vec<(usize, &'static str, &'static str)> {
         (2, "type: small", "type: \"{{ .Values.type }}\""),
         (2, "type: small", "type: [small]"),
     ];
-    for goes in 0..GOES.len() {
-        all.push((goes, "name: example", "name: ${V}"));
+    for removal in 0..REMOVALS.len() {
+        all.push((removal, "name: example", "name: ${V}"));
         all.push((
-            goes,
+            removal,
             "cloudProfile:\n    kind: CloudProfile\n    name: example",
             "cloudProfile: [example]",
         ));
-        all.push((goes, "spec:\n", "Spec:\n"));
+        all.push((removal, "spec:\n", "Spec:\n"));
     }
-    for goes in 1..GOES.len() {
-        all.push((goes, "    workers:\n", "    workers: ${V}\n"));
-        all.push((goes, of_pool, "    - ${V}\n"));
+    for removal in 1..REMOVALS.len() {
+        all.push((removal, "    workers:\n", "    workers: ${V}\n"));
+        all.push((removal, of_pool, "    - ${V}\n"));
     }
     all
 }
 
 fn unreadable(text: &str, from: &str, to: &str) -> String {
     assert!(text.contains(from), "{from}");
-    // Nothing may stand below a marker.
+    // Drop the list items, which cannot follow a scalar.
     if to == "    workers: ${V}\n" {
         let (before, rest) = text.split_once(from).unwrap();
         let (_, after) = rest.split_once("maximum: 2\n").unwrap();
@@ -137,18 +139,21 @@ fn unreadable(text: &str, from: &str, to: &str) -> String {
     text.replacen(from, to, 1)
 }
 
-/// A directory with the profile before and after an entry goes.
-fn dir(goes: usize, with: &str) -> Dir {
-    let line = GOES[goes].2;
+/// A directory with the profile before and after a removal.
+fn dir(removal: usize, with: &str) -> Dir {
+    let line = REMOVALS[removal].2;
     assert!(PROFILE.contains(line));
     let after = PROFILE.replace(line, "");
     Dir::with(&[("p.yaml", PROFILE), ("q.yaml", &after), ("with.yaml", with)])
 }
 
 fn verdict(ran: &Ran) -> (String, i64) {
-    let told: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap_or_default();
-    let said = told["verdict"].as_str().unwrap_or(&ran.stderr).to_owned();
-    (said, i64::from(ran.exit.code()))
+    let reported: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap_or_default();
+    let output = reported["verdict"]
+        .as_str()
+        .unwrap_or(&ran.stderr)
+        .to_owned();
+    (output, i64::from(ran.exit.code()))
 }
 
 fn diff(dir: &Dir, old: &str, new: &str, with: &str) -> (String, i64) {
@@ -165,16 +170,19 @@ fn diff(dir: &Dir, old: &str, new: &str, with: &str) -> (String, i64) {
     verdict(&dir.run(&args))
 }
 
-/// What `retire` and `uses --unused` say of the entry: whether nobody uses it.
-fn is_free(dir: &Dir, goes: usize) -> [bool; 2] {
-    let (words, name, _) = GOES[goes];
+/// Whether `retire` and `uses --unused` each consider the entry unused.
+fn is_unused(dir: &Dir, removal: usize) -> [bool; 2] {
+    let (words, name, _) = REMOVALS[removal];
     let args = [&["retire"], words, &["-p", "p.yaml", "--with", "with.yaml"]].concat();
     let retire = dir.run(&args).stdout;
     assert!(!retire.is_empty(), "{args:?}");
     let uses = dir.run(&["uses", "--unused", "-f", "json", "p.yaml", "with.yaml"]);
-    let told: serde_json::Value = serde_json::from_str(&uses.stdout).unwrap();
-    let profiles = told["profiles"].as_array().unwrap();
-    let profile = profiles.iter().find(|of| of["name"] == "example").unwrap();
+    let reported: serde_json::Value = serde_json::from_str(&uses.stdout).unwrap();
+    let profiles = reported["profiles"].as_array().unwrap();
+    let profile = profiles
+        .iter()
+        .find(|profile| profile["name"] == "example")
+        .unwrap();
     let entry = profile["entries"].as_array().unwrap().iter().find(|entry| {
         let image = entry["image"]
             .as_str()
@@ -187,43 +195,43 @@ fn is_free(dir: &Dir, goes: usize) -> [bool; 2] {
     [retire.contains("it can go at once"), unused]
 }
 
-/// Two documents of one text.
+/// Joins two documents.
 fn both(a: &str, b: &str) -> String {
     format!("{a}---\n{b}")
 }
 
 #[test]
-fn an_unreadable_value_that_decides_leaves_the_answer_open() {
+fn a_relevant_unreadable_field_makes_usage_unknown() {
     let mut wrong = Vec::new();
-    for (goes, from, to) in deciding() {
+    for (removal, from, to) in relevant_fields() {
         let text = unreadable(WEB, from, to);
-        let dir = dir(goes, &both(&api(), &text));
-        let case = format!("{:?}, {to}", GOES[goes].0);
-        let (said, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
-        if (said.as_str(), code) != ("notKnown", 1) {
-            wrong.push(format!("diff, {case}: {said} {code}"));
+        let dir = dir(removal, &both(&api(), &text));
+        let case = format!("{:?}, {to}", REMOVALS[removal].0);
+        let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
+        if (output.as_str(), code) != ("notKnown", 1) {
+            wrong.push(format!("diff, {case}: {output} {code}"));
         }
-        let free = is_free(&dir, goes);
+        let free = is_unused(&dir, removal);
         if free != [false; 2] {
             wrong.push(format!("retire and uses, {case}: {free:?}"));
         }
         let lint = dir.run(&["lint", "--old", "p.yaml", "q.yaml", "--with", "with.yaml"]);
-        if lint.exit.code() != 0 || !lint.stderr.contains("did not check whether this uses") {
+        if lint.exit.code() != 0 || !lint.stderr.contains("may affect this object") {
             wrong.push(format!("lint --old, {case}: {}", lint.stderr));
         }
-        // The same as what changes.
+        // The unreadable value is itself the change.
         dir.write("web.yaml", WEB);
         dir.write("new.yaml", &text);
-        let (said, _) = diff(&dir, "web.yaml", "new.yaml", "p.yaml");
-        if said == "accepted" {
-            wrong.push(format!("diff of the Shoot, {case}: {said}"));
+        let (output, _) = diff(&dir, "web.yaml", "new.yaml", "p.yaml");
+        if output == "accepted" {
+            wrong.push(format!("diff of the Shoot, {case}: {output}"));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
-fn unreadable_profiles_leave_the_answer_open() {
+fn an_unreadable_profile_makes_usage_unknown() {
     let own = WEB.replace(
         "kind: CloudProfile\n    name: example",
         "kind: NamespacedCloudProfile\n    name: own",
@@ -232,17 +240,17 @@ fn unreadable_profiles_leave_the_answer_open() {
     let parent = CHILD.replace("name: example", "name: \"${P}\"");
     let lists = CHILD.replace("1.33.1", "'${V}'");
     for child in [&parent, &lists] {
-        // The child that lists something unknown may list what goes.
+        // The child's unreadable version may be the removed one.
         let shoot = if child == &lists { api() } else { own.clone() };
         let dir = dir(
             0,
             &both(child, &both(&api(), &shoot.replace("name: api", "name: b"))),
         );
-        let (said, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
-        assert_eq!((said.as_str(), code), ("notKnown", 1), "{child}");
-        assert_eq!(is_free(&dir, 0), [false; 2], "{child}");
+        let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
+        assert_eq!((output.as_str(), code), ("notKnown", 1), "{child}");
+        assert_eq!(is_unused(&dir, 0), [false; 2], "{child}");
     }
-    // A list of the profile itself.
+    // The profile's own list is unreadable.
     let dir = dir(0, WEB);
     dir.write(
         "hidden.yaml",
@@ -254,13 +262,13 @@ fn unreadable_profiles_leave_the_answer_open() {
         ("hidden.yaml", "q.yaml", "with.yaml"),
         ("with.yaml", "new.yaml", "hidden.yaml"),
     ] {
-        let (said, code) = diff(&dir, old, new, with);
-        assert_eq!((said.as_str(), code), ("notKnown", 1), "{old} {new}");
+        let (output, code) = diff(&dir, old, new, with);
+        assert_eq!((output.as_str(), code), ("notKnown", 1), "{old} {new}");
     }
 }
 
 #[test]
-fn what_decides_nothing_keeps_the_answer() {
+fn irrelevant_unreadable_fields_are_ignored() {
     let other = WEB.replace("name: example", "name: other");
     let with =
         |from: &str, to: &str| unreadable(&api().replace("name: api", "name: web"), from, to);
@@ -282,20 +290,25 @@ fn what_decides_nothing_keeps_the_answer() {
         (0, with("  region: eu", "  region: ${R}")),
         (0, CHILD.replace("'2028-01-01T00:00:00Z'", "'${D}'")),
     ];
-    for (goes, text) in known {
-        let dir = dir(goes, &both(&api(), &text));
-        let (said, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
+    for (removal, text) in known {
+        let dir = dir(removal, &both(&api(), &text));
+        let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
         assert_eq!(
-            (said.as_str(), code),
+            (output.as_str(), code),
             ("accepted", 0),
             "{:?}: {text}",
-            GOES[goes].0
+            REMOVALS[removal].0
         );
-        assert_eq!(is_free(&dir, goes), [true; 2], "{:?}: {text}", GOES[goes].0);
+        assert_eq!(
+            is_unused(&dir, removal),
+            [true; 2],
+            "{:?}: {text}",
+            REMOVALS[removal].0
+        );
         let lint = dir.run(&["lint", "--old", "p.yaml", "q.yaml", "--with", "with.yaml"]);
         assert_eq!((lint.exit.code(), lint.stderr.as_str()), (0, ""), "{text}");
     }
-    // Only dates and additions.
+    // New dates and additions do not depend on users.
     let dir = dir(0, &unreadable(WEB, "version: 1.32.5", "version: ${V}"));
     let expires = PROFILE.replace(
         "- version: 1.32.5",
@@ -309,10 +322,10 @@ fn what_decides_nothing_keeps_the_answer() {
     let dated = PROFILE.replace("- version: 1.33.1", class);
     for (name, text) in [("expires", &expires), ("more", &more)] {
         dir.write(name, text);
-        let (said, code) = diff(&dir, "p.yaml", name, "with.yaml");
-        assert_eq!((said.as_str(), code), ("accepted", 0), "{name}");
+        let (output, code) = diff(&dir, "p.yaml", name, "with.yaml");
+        assert_eq!((output.as_str(), code), ("accepted", 0), "{name}");
     }
-    // A marker that stays, also where it moves up.
+    // An unchanged template expression is ignored, even if the list around it changes.
     let moved = dated.replace("    - version: 1.32.5\n", "");
     dir.write("dated.yaml", &dated);
     dir.write(
@@ -320,20 +333,20 @@ fn what_decides_nothing_keeps_the_answer() {
         moved.replace("large, cpu: '4'", "large, cpu: '8'"),
     );
     dir.write("with.yaml", api());
-    let (said, code) = diff(&dir, "dated.yaml", "moved.yaml", "with.yaml");
-    assert_eq!((said.as_str(), code), ("accepted", 0));
-    // An update of a Shoot whose zones stay the same marker.
+    let (output, code) = diff(&dir, "dated.yaml", "moved.yaml", "with.yaml");
+    assert_eq!((output.as_str(), code), ("accepted", 0));
+    // The same applies to the templated zones of an updated Shoot.
     let zones = unreadable(WEB, "zones: [a]", "zones: [\"${Z}\"]");
     dir.write("old.yaml", &zones);
     dir.write(
         "new.yaml",
         zones.replace("version: 1.0.0", "version: 2.0.0"),
     );
-    let (said, code) = diff(&dir, "old.yaml", "new.yaml", "p.yaml");
-    assert_eq!((said.as_str(), code), ("accepted", 0));
+    let (output, code) = diff(&dir, "old.yaml", "new.yaml", "p.yaml");
+    assert_eq!((output.as_str(), code), ("accepted", 0));
 }
 
-/// What keeps a Shoot from being recognised.
+/// Shoots with a mistake in `apiVersion`, `kind` or the enclosing list.
 fn unrecognised() -> Vec<String> {
     let api_version = "apiVersion: core.gardener.cloud/v1beta1\n";
     let kind = "kind: Shoot\n";
@@ -370,7 +383,7 @@ fn unrecognised() -> Vec<String> {
     ]
 }
 
-/// A list with the Shoot, in another list where `inner` begins one.
+/// Wraps the Shoot in a list, and in a nested one if `inner` is not empty.
 fn list(outer: &str, inner: &str) -> String {
     let mut item = format!("- {}", WEB.trim_end().replace('\n', "\n  "));
     if !inner.is_empty() {
@@ -379,9 +392,8 @@ fn list(outer: &str, inner: &str) -> String {
     format!("{outer}\n{item}\n")
 }
 
-/// Templates of other kinds that a search finds beside the manifests.
 #[test]
-fn templates_of_other_kinds_hide_nobody() {
+fn templates_of_other_kinds_contain_no_users() {
     for other in [
         "apiVersion: core.gardener.cloud/v1\nkind: ControllerDeployment\nmetadata: {name: x}\nhelm:\n  \
          rawChart: {{ .chart }}\n{{- range .x }}\n  a: b\n{{- end }}\n",
@@ -396,8 +408,8 @@ fn templates_of_other_kinds_hide_nobody() {
         let dir = dir(0, &api());
         dir.write("all/with.yaml", api());
         dir.write("all/other.yaml", other);
-        let (said, code) = diff(&dir, "p.yaml", "q.yaml", "all");
-        assert_eq!((said.as_str(), code), ("accepted", 0), "{other}");
+        let (output, code) = diff(&dir, "p.yaml", "q.yaml", "all");
+        assert_eq!((output.as_str(), code), ("accepted", 0), "{other}");
         dir.write("with.yaml", api());
         let line = [
             "retire",
@@ -408,72 +420,72 @@ fn templates_of_other_kinds_hide_nobody() {
             "--with",
             "all",
         ];
-        let told = dir.run(&line).stdout;
-        assert!(told.contains("it can go at once"), "{other}{told}");
+        let reported = dir.run(&line).stdout;
+        assert!(reported.contains("it can go at once"), "{other}{reported}");
         let ran = dir.run(&["lint", "all"]);
         assert_eq!(ran.exit.code(), 0, "{other}{}{}", ran.stdout, ran.stderr);
-        // A profile that follows without a line `---` is not known.
+        // A manifest that follows without `---` makes the verdict unknown.
         if other.contains("{{") && !other.starts_with("{{") {
             dir.write("all/other.yaml", format!("{other}{WEB}"));
-            let (said, code) = diff(&dir, "p.yaml", "q.yaml", "all");
-            assert_eq!((said.as_str(), code), ("notKnown", 2), "{other}");
+            let (output, code) = diff(&dir, "p.yaml", "q.yaml", "all");
+            assert_eq!((output.as_str(), code), ("notKnown", 2), "{other}");
         }
     }
 }
 
 #[test]
-fn an_object_that_is_not_recognised_may_be_a_user() {
+fn an_unrecognised_object_may_be_a_user() {
     for text in unrecognised() {
         let dir = dir(0, &both(&api(), &text));
         for text in [both(&api(), &text), both(&text, &api())] {
             dir.write("with.yaml", &text);
-            let (said, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
-            assert_eq!((said.as_str(), code), ("notKnown", 2), "{text}");
-            assert_eq!(is_free(&dir, 0), [false; 2], "{text}");
+            let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
+            assert_eq!((output.as_str(), code), ("notKnown", 2), "{text}");
+            assert_eq!(is_unused(&dir, 0), [false; 2], "{text}");
             let lint = dir.run(&["lint", "--old", "p.yaml", "q.yaml", "--with", "with.yaml"]);
             assert!(
-                lint.stderr.contains("did not check whether"),
+                lint.stderr.contains("may affect this object"),
                 "{text}{}",
                 lint.stderr
             );
         }
-        // It neither comes nor goes.
+        // It is reported as neither added nor removed.
         dir.write("web.yaml", WEB);
         dir.write("new.yaml", &text);
         for (old, new) in [("web.yaml", "new.yaml"), ("new.yaml", "web.yaml")] {
-            let (said, code) = diff(&dir, old, new, "p.yaml");
-            assert_eq!((said.as_str(), code), ("notKnown", 2), "{text}");
+            let (output, code) = diff(&dir, old, new, "p.yaml");
+            assert_eq!((output.as_str(), code), ("notKnown", 2), "{text}");
             let human = dir.run(&["diff", old, new, "--with", "p.yaml"]).stdout;
             assert!(
                 !human.contains("object removed") && !human.contains("object added"),
                 "{human}"
             );
         }
-        // It decides nothing where nothing goes.
+        // It is irrelevant if nothing is removed.
         let more = PROFILE.replace(
             "    - version: 1.33.1\n",
             "    - version: 1.33.2\n    - version: 1.33.1\n",
         );
         dir.write("more.yaml", more);
         dir.write("with.yaml", both(&api(), &text));
-        let (said, code) = diff(&dir, "p.yaml", "more.yaml", "with.yaml");
-        assert_eq!((said.as_str(), code), ("accepted", 0), "{text}");
+        let (output, code) = diff(&dir, "p.yaml", "more.yaml", "with.yaml");
+        assert_eq!((output.as_str(), code), ("accepted", 0), "{text}");
     }
-    // An object of another kind is none of ours.
+    // Other Gardener kinds are not users.
     let seed = WEB
         .replace("kind: Shoot", "kind: Seed")
         .replace("v1beta1", "v1alpha1");
     let dir = dir(0, &both(&api(), &seed));
-    let (said, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
-    assert_eq!((said.as_str(), code), ("accepted", 0));
-    assert_eq!(is_free(&dir, 0), [true; 2]);
+    let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
+    assert_eq!((output.as_str(), code), ("accepted", 0));
+    assert_eq!(is_unused(&dir, 0), [true; 2]);
 }
 
-/// What is not there, or is no version, is not called unreadable: `diff`, `lint` and `retire` name it, at its place.
+/// A missing or malformed value is reported with its location, and not as a read error.
 #[test]
-fn an_absent_value_that_decides_is_not_unreadable() {
+fn a_missing_value_is_not_called_unreadable() {
     let reference = "  cloudProfile:\n    kind: CloudProfile\n    name: example\n";
-    for (goes, (from, to), path) in [
+    for (removal, (from, to), path) in [
         (0, (reference, ""), "spec.cloudProfile"),
         (
             0,
@@ -486,11 +498,11 @@ fn an_absent_value_that_decides_is_not_unreadable() {
             "spec.provider.workers[0].machine.type",
         ),
     ] {
-        let dir = dir(goes, &both(&api(), &WEB.replace(from, to)));
-        assert_eq!(is_free(&dir, goes), [false; 2], "{path}");
+        let dir = dir(removal, &both(&api(), &WEB.replace(from, to)));
+        assert_eq!(is_unused(&dir, removal), [false; 2], "{path}");
         let retire = [
             &["retire"],
-            GOES[goes].0,
+            REMOVALS[removal].0,
             &["-p", "p.yaml", "--with", "with.yaml"],
         ];
         for args in [
@@ -499,22 +511,25 @@ fn an_absent_value_that_decides_is_not_unreadable() {
             &retire.concat(),
         ] {
             let ran = dir.run(args);
-            let said = format!("{} {}", ran.stdout, ran.stderr);
-            let said = said.split_whitespace().collect::<Vec<_>>().join(" ");
-            let is_named = said
+            let output = format!("{} {}", ran.stdout, ran.stderr);
+            let output = output.split_whitespace().collect::<Vec<_>>().join(" ");
+            let is_named = output
                 .to_lowercase()
-                .contains(&format!("no file tells {path} of shoot").to_lowercase());
-            assert!(is_named && said.contains("with.yaml:"), "{args:?}: {said}");
+                .contains(&format!("{path} of shoot").to_lowercase());
+            assert!(
+                is_named && output.contains("with.yaml:"),
+                "{args:?}: {output}"
+            );
             for wrong in ["cannot read", "cannot be read", "could not read"] {
-                assert!(!said.contains(wrong), "{args:?}: {said}");
+                assert!(!output.contains(wrong), "{args:?}: {output}");
             }
         }
     }
 }
 
-/// Kustomize finds what a patch is for by the target, or by kind and name.
+/// Kustomize selects a patch's object by target, or by kind and name.
 #[test]
-fn patches_need_not_say_all() {
+fn patches_may_omit_the_api_version() {
     let dir = dir(0, &api());
     let base = "kind: Kustomization\npatches: [{path: p.yaml, target: {kind: Shoot}}]\n";
     dir.write("all/kustomization.yaml", base);
@@ -523,8 +538,8 @@ fn patches_need_not_say_all() {
         "kind: Shoot\nmetadata: {name: any}\nspec: {maintenance: {}}\n",
     );
     dir.write("all/api.yaml", api());
-    let (said, code) = diff(&dir, "p.yaml", "q.yaml", "all");
-    assert_eq!((said.as_str(), code), ("accepted", 0));
+    let (output, code) = diff(&dir, "p.yaml", "q.yaml", "all");
+    assert_eq!((output.as_str(), code), ("accepted", 0));
     let line = [
         "retire",
         "kubernetes",
@@ -534,13 +549,13 @@ fn patches_need_not_say_all() {
         "--with",
         "all",
     ];
-    let told = dir.run(&line).stdout;
-    assert!(told.contains("it can go at once"), "{told}");
+    let reported = dir.run(&line).stdout;
+    assert!(reported.contains("it can go at once"), "{reported}");
     assert_eq!(dir.run(&["lint", "all"]).exit.code(), 0);
 }
 
-/// Texts in which a Shoot is lost behind the first manifest, or that first one is.
-fn losing() -> Vec<(&'static str, String)> {
+/// Files with two manifests of which kubectl reads only one.
+fn unseparated_manifests() -> Vec<(&'static str, String)> {
     let api = api();
     let indented: String = api.lines().map(|line| format!("  {line}\n")).collect();
     let json = r#"{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}"#;
@@ -555,18 +570,18 @@ fn losing() -> Vec<(&'static str, String)> {
 }
 
 #[test]
-fn a_lost_manifest_leaves_every_answer_open() {
-    for (form, text) in losing() {
+fn a_missing_separator_makes_every_result_unknown() {
+    for (form, text) in unseparated_manifests() {
         let dir = dir(0, &text);
-        let (said, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
-        assert_eq!((said.as_str(), code), ("notKnown", 2), "{form}");
-        assert_eq!(is_free(&dir, 0), [false; 2], "{form}");
+        let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
+        assert_eq!((output.as_str(), code), ("notKnown", 2), "{form}");
+        assert_eq!(is_unused(&dir, 0), [false; 2], "{form}");
         dir.write("web.yaml", WEB);
-        let (said, code) = diff(&dir, "web.yaml", "with.yaml", "p.yaml");
-        assert_eq!((said.as_str(), code), ("notKnown", 2), "{form}");
+        let (output, code) = diff(&dir, "web.yaml", "with.yaml", "p.yaml");
+        assert_eq!((output.as_str(), code), ("notKnown", 2), "{form}");
         let lint = dir.run(&["lint", "--old", "p.yaml", "q.yaml", "--with", "with.yaml"]);
         assert!(
-            lint.stderr.contains("did not check whether"),
+            lint.stderr.contains("may affect this object"),
             "{form}: {}",
             lint.stderr
         );
@@ -580,39 +595,38 @@ fn a_lost_manifest_leaves_every_answer_open() {
         ] {
             let ran = dir.run(&command.split(' ').collect::<Vec<_>>());
             assert_eq!(ran.exit.code(), 2, "{form}: {command}: {}", ran.stderr);
-            let told = "second manifest begins here without a line `---`";
+            let reported = "missing `---` before this manifest";
             assert!(
-                ran.stderr.contains(told),
+                ran.stderr.contains(reported),
                 "{form}: {command}: {}",
                 ran.stderr
             );
         }
     }
-    // Two profiles in one text.
+    // Two profiles in one file.
     let two = format!(
         "{PROFILE}...\n{}",
         PROFILE.replace("name: example", "name: b")
     );
     let ran = Dir::with(&[("p.yaml", &two)]).run(&["match", "p.yaml"]);
     assert_eq!(ran.exit.code(), 2, "{}{}", ran.stdout, ran.stderr);
-    // What is no manifest is none that is lost.
+    // Trailing content that is not a manifest is harmless.
     for rest in ["# the end", "just: a note", "spec:\n  kind: nested"] {
         let dir = dir(0, &format!("{}...\n{rest}\n", api()));
-        let (said, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
-        assert_eq!((said.as_str(), code), ("accepted", 0), "{rest}");
+        let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
+        assert_eq!((output.as_str(), code), ("accepted", 0), "{rest}");
     }
 }
 
-/// A value that cannot be read is a change, and nothing else follows from it: no refusal, no
-/// window, no pool that comes or goes.
+/// An unreadable value is reported as modified, without any derived impact.
 #[test]
-fn an_unread_value_of_a_changed_shoot_is_a_change_alone() {
+fn an_unreadable_change_has_no_derived_impact() {
     let kinds = |old: &str, new: &str| -> Vec<String> {
         let dir = Dir::with(&[("p.yaml", PROFILE), ("o.yaml", old), ("n.yaml", new)]);
         let ran = dir.run(&["diff", "o.yaml", "n.yaml", "--with", "p.yaml", "-f", "json"]);
-        let said: serde_json::Value =
+        let output: serde_json::Value =
             serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr));
-        let objects = said["objects"].as_array().unwrap().iter();
+        let objects = output["objects"].as_array().unwrap().iter();
         let impacts = objects.flat_map(|object| object["impacts"].as_array().unwrap());
         impacts
             .map(|impact| impact["kind"].as_str().unwrap().to_owned())
@@ -642,14 +656,13 @@ fn an_unread_value_of_a_changed_shoot_is_a_change_alone() {
     for (old, new) in [(WEB, &*none), (&*none, WEB)] {
         assert_eq!(kinds(old, new), [""; 0]);
     }
-    // What can be read is told.
+    // A readable value does have an impact.
     let refused = WEB.replace("type: small", "type: huge");
     assert!(kinds(WEB, &refused).iter().any(|kind| kind == "impossible"));
 }
 
-/// What is no version is not what the server has stored.
 #[test]
-fn a_version_that_is_none_may_be_any() {
+fn a_placeholder_may_be_any_version() {
     for written in [
         "((k8s_version))",
         "$K8S",
@@ -683,9 +696,8 @@ fn a_version_that_is_none_may_be_any() {
     }
 }
 
-/// A marker in a remark decides nothing: what is stored is compared, and edits are possible.
 #[test]
-fn markers_in_annotations_keep_the_comparison_with_what_is_stored() {
+fn templated_annotations_do_not_disable_update_checks() {
     let gone = PROFILE.replace("    - version: 1.32.5\n", "");
     let marked = |text: &str, name: &str| {
         let (bare, noted) = (
@@ -717,7 +729,7 @@ fn markers_in_annotations_keep_the_comparison_with_what_is_stored() {
         ]);
         assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
     }
-    // A Shoot that goes down, and a child whose parent has the marker.
+    // A downgraded Shoot, and a child whose parent has a templated annotation.
     let up = WEB.replace("1.32.5", "1.33.1");
     let dir = Dir::with(&[
         ("p.yaml", &old),

@@ -78,7 +78,7 @@ fn scenarios() -> Vec<Scenario> {
         extra(
             "Duplicate",
             format!("{other}---\n{other}  typo: 1\n"),
-            &["extra.yaml:3:", "extra.yaml:20:"],
+            &["extra.yaml:3", "extra.yaml:20"],
             &[
                 "lint", "uses", "resolve", "maintain", "table", "add", "retire", "migrate",
             ],
@@ -86,7 +86,7 @@ fn scenarios() -> Vec<Scenario> {
         extra(
             "Ambiguous profile",
             profile.replace("8Gi", "16Gi"),
-            &["extra.yaml:3:"],
+            &["extra.yaml:3", "(old/extra.yaml)"],
             &[],
         ),
         extra(
@@ -98,7 +98,7 @@ fn scenarios() -> Vec<Scenario> {
         extra(
             "Unreadable field",
             other.replace("1.33.1", "\"{{ .version }}\""),
-            &["extra.yaml:9:"],
+            &["extra.yaml:9"],
             USAGE_COMMANDS,
         ),
         extra(

@@ -1,5 +1,4 @@
-//! Artifacts that cpcap could not read are not missing, and a text of which nothing is known may
-//! hold any user.
+//! Unreadable image references are not reported as missing, and unreadable files may contain users.
 
 use crate::common::{Dir, Ran};
 
@@ -50,7 +49,7 @@ fn run(dir: &Dir, line: &str) -> Ran {
 }
 
 #[test]
-fn an_unread_artifact_is_not_missing() {
+fn an_unreadable_image_reference_is_not_missing() {
     let missing = PROFILE.replace(
         "    - name: gl\n      versions:",
         "    - name: x\n      versions:",
@@ -86,9 +85,9 @@ fn an_unread_artifact_is_not_missing() {
         dir.write("n.yaml", &half);
         for line in ["resolve s.yaml -p n.yaml", "maintain s.yaml -p n.yaml"] {
             let ran = run(&dir, line);
-            for said in ["does not have", "none:"] {
+            for output in ["does not have", "none:"] {
                 assert!(
-                    !ran.stdout.contains(said),
+                    !ran.stdout.contains(output),
                     "{line}, {unread}: {}",
                     ran.stdout
                 );
@@ -104,9 +103,8 @@ fn an_unread_artifact_is_not_missing() {
     }
 }
 
-/// A marker that stays in one field of a Shoot does not let a refused change of another one through.
 #[test]
-fn a_marker_that_stays_accepts_nothing() {
+fn an_unchanged_template_does_not_hide_a_rejection() {
     for (value, unread) in [
         ("region: eu", "region: \"${R}\""),
         ("zones: [eu-a]", "zones: [\"${Z}\"]"),
@@ -127,7 +125,7 @@ fn a_marker_that_stays_accepts_nothing() {
 }
 
 #[test]
-fn a_text_of_which_nothing_is_known_may_hold_users() {
+fn an_unreadable_file_may_contain_users() {
     for text in [
         "${SHOOTS}\n",
         "<%- include(\"shoot.yaml\") %>\n",
@@ -145,7 +143,7 @@ fn a_text_of_which_nothing_is_known_may_hold_users() {
             ran.stdout
         );
     }
-    // A broken text of another kind in a directory holds none.
+    // A broken non-Gardener file in a searched directory contains no users.
     let dir = Dir::with(&[
         ("all/p.yaml", PROFILE),
         ("all/s.yaml", SHOOT),

@@ -1,6 +1,5 @@
-//! An unreadable value is unknown: where one value of an example is replaced by something
-//! unreadable, `lint` has new findings only at that place. The test covers every value of every
-//! example; a debug build takes a sample, a release build (or `CPCAP_ALL_CASES=1`) all.
+//! Replacing one value of an example with something unreadable must cause new findings only there.
+//! The replacements are sampled unless `CPCAP_ALL_CASES=1` is set.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -11,10 +10,10 @@ use crate::common::{Dir, parsed, recorded};
 use cpcap::cli::Cli;
 use cpcap::yaml::{self, NodeId, Tree, Value};
 
-/// A run makes one of this number of replacements.
+/// A sampled run makes one in this many replacements.
 const SAMPLE: usize = 97;
 
-/// Files, and the command line that finds little or nothing in them.
+/// Mostly valid files and the command that lints them.
 struct Example {
     name: String,
     files: Vec<(String, String)>,
@@ -34,8 +33,8 @@ impl Example {
     }
 }
 
-/// The good examples of rule pages: the blocks of YAML, and the last command that is run on them.
-fn of_pages(all: &mut Vec<Example>) {
+/// Adds the good example of each rule page: its YAML blocks and last command.
+fn add_rule_examples(all: &mut Vec<Example>) {
     for rule in cpcap::rules::all() {
         let (mut files, mut args, mut heading) = (BTreeMap::new(), None, "");
         let mut lines = rule.docs.lines();
@@ -59,7 +58,7 @@ fn of_pages(all: &mut Vec<Example>) {
                 _ => {}
             }
         }
-        // A baseline is written by a command that the page runs before.
+        // Skip examples that need a baseline from an earlier command.
         if let Some(args) =
             args.filter(|args| args.starts_with("lint ") && !args.contains("--baseline"))
         {
@@ -73,9 +72,8 @@ fn of_pages(all: &mut Vec<Example>) {
     }
 }
 
-/// The recorded good profiles with a `providerConfig`, of Shoots, and of both with a parent or a
-/// stored object.
-fn of_records(all: &mut Vec<Example>) {
+/// Adds recorded valid profiles and Shoots, with their parents and stored objects.
+fn add_recorded_examples(all: &mut Vec<Example>) {
     for name in recorded::names() {
         let mut of_area: BTreeMap<String, usize> = BTreeMap::new();
         for case in recorded::cases(&name) {
@@ -162,23 +160,27 @@ fn examples() -> Vec<Example> {
             "lint s.yaml --with p.yaml --old old.yaml",
         ),
     ];
-    of_records(&mut all);
-    of_pages(&mut all);
+    add_recorded_examples(&mut all);
+    add_rule_examples(&mut all);
     all
 }
 
-/// The bytes of all values below the root of each document, with what they are replaced by.
+/// The span of every non-root value, paired with each unreadable replacement.
 fn replacements(text: &str) -> Vec<(std::ops::Range<usize>, &'static str)> {
     let mut all = Vec::new();
     for document in yaml::read(text).iter().filter(|document| !document.json) {
         if let Some(root) = document.tree.root() {
-            below(&document.tree, root, &mut all);
+            collect_replacements(&document.tree, root, &mut all);
         }
     }
     all
 }
 
-fn below(tree: &Tree<'_>, id: NodeId, all: &mut Vec<(std::ops::Range<usize>, &'static str)>) {
+fn collect_replacements(
+    tree: &Tree<'_>,
+    id: NodeId,
+    all: &mut Vec<(std::ops::Range<usize>, &'static str)>,
+) {
     for child in tree
         .items(id)
         .iter()
@@ -210,14 +212,14 @@ fn below(tree: &Tree<'_>, id: NodeId, all: &mut Vec<(std::ops::Range<usize>, &'s
                 .chain(other)
                 .map(|text| (span.clone(), *text)),
         );
-        below(tree, child, all);
+        collect_replacements(tree, child, all);
     }
 }
 
-/// A finding: the rule, its severity, the file, and its bytes.
-type Said = (String, String, String, u64, u64);
+/// A finding's rule, severity, file, start and end.
+type FindingKey = (String, String, String, u64, u64);
 
-fn lint(dir: &Dir, cli: &Cli) -> Vec<Said> {
+fn lint(dir: &Dir, cli: &Cli) -> Vec<FindingKey> {
     let ran = dir.run_parsed(cli);
     let outcome: serde_json::Value = serde_json::from_str(&ran.stdout)
         .unwrap_or_else(|_| panic!("{cli:?}: {}{}", ran.stdout, ran.stderr));
@@ -225,7 +227,7 @@ fn lint(dir: &Dir, cli: &Cli) -> Vec<Said> {
     let at = |finding: &serde_json::Value, end: &str| {
         finding["span"][end]["byte"].as_u64().unwrap_or_default()
     };
-    let said = outcome["findings"]
+    let reported = outcome["findings"]
         .as_array()
         .unwrap()
         .iter()
@@ -238,10 +240,10 @@ fn lint(dir: &Dir, cli: &Cli) -> Vec<Said> {
                 at(finding, "end"),
             )
         });
-    said.collect()
+    reported.collect()
 }
 
-/// The findings that an example has only with a replacement, away from the replaced place.
+/// The number of replacements, and the findings that they cause at other locations.
 fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(String, String)>) {
     let files: Vec<(&str, &str)> = example
         .files
@@ -270,7 +272,7 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
                 [&text[..span.start], with, &text[span.end..]].concat(),
             );
             let (start, end) = (span.start as u64, (span.start + with.len()) as u64);
-            // The position of a byte after the replacement.
+            // Maps an offset in the original to the modified text.
             let moved = |at: u64| {
                 if at >= span.end as u64 {
                     at + end - span.end as u64
@@ -278,7 +280,7 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
                     at
                 }
             };
-            // The same, back.
+            // The inverse mapping.
             let unmoved = |at: u64| {
                 if at >= end {
                     at + span.end as u64 - end
@@ -286,45 +288,54 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
                     at
                 }
             };
-            let mut known: Vec<Said> = base
+            let mut known: Vec<FindingKey> = base
                 .iter()
                 .cloned()
-                .map(|said| {
-                    if said.2 == name {
-                        (said.0, said.1, said.2, moved(said.3), moved(said.4))
+                .map(|reported| {
+                    if reported.2 == name {
+                        (
+                            reported.0,
+                            reported.1,
+                            reported.2,
+                            moved(reported.3),
+                            moved(reported.4),
+                        )
                     } else {
-                        said
+                        reported
                     }
                 })
                 .collect();
-            for said in lint(&dir, &cli) {
-                let there = said.2 == name && said.3 <= end && said.4 >= start;
-                // An alias says what stands at its anchor.
-                let alias =
-                    said.2 == name && text.as_bytes().get(unmoved(said.3) as usize) == Some(&b'*');
-                // What is not checked is named.
-                let unchecked = said.0 == "shoot/unknown-profile";
-                if said.0.starts_with("yaml/") || there || alias || unchecked {
+            for reported in lint(&dir, &cli) {
+                let there = reported.2 == name && reported.3 <= end && reported.4 >= start;
+                // An alias repeats the replaced value.
+                let alias = reported.2 == name
+                    && text.as_bytes().get(unmoved(reported.3) as usize) == Some(&b'*');
+                // Reporting that a Shoot was not checked is correct.
+                let unchecked = reported.0 == "shoot/unknown-profile";
+                if reported.0.starts_with("yaml/") || there || alias || unchecked {
                     continue;
                 }
-                // A finding about the replaced place may now stand at another.
-                let same = |other: &&Said| (&other.0, &other.1) == (&said.0, &said.1);
-                let replaced = |other: &Said| other.2 == name && other.3 <= end && other.4 >= start;
-                let position = |of: &dyn Fn(&Said) -> bool| {
-                    known.iter().position(|other| same(&other) && of(other))
+                // An existing finding on the replaced value may have moved.
+                let same = |other: &&FindingKey| (&other.0, &other.1) == (&reported.0, &reported.1);
+                let replaced =
+                    |other: &FindingKey| other.2 == name && other.3 <= end && other.4 >= start;
+                let position = |predicate: &dyn Fn(&FindingKey) -> bool| {
+                    known
+                        .iter()
+                        .position(|other| same(&other) && predicate(other))
                 };
-                match position(&|other| (&other.2, other.3) == (&said.2, said.3))
+                match position(&|other| (&other.2, other.3) == (&reported.2, reported.3))
                     .or_else(|| position(&replaced))
                 {
                     Some(at) => drop(known.swap_remove(at)),
                     None => new.push((
-                        said.0,
+                        reported.0,
                         format!(
                             "{}: {name}: {:?} by {with:?}: at {} of {}",
                             example.name,
                             &text[span.clone()],
-                            said.3,
-                            said.2
+                            reported.3,
+                            reported.2
                         ),
                     )),
                 }
@@ -363,7 +374,7 @@ fn an_unreadable_value_is_not_missing() {
     });
     let (made, new) = found.into_inner().unwrap();
     assert!(made > 800, "only {made} replacements");
-    // A few of each rule say more than many of one.
+    // Show a few examples per rule.
     let mut shown: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (rule, text) in &new {
         shown.entry(rule).or_default().push(text);
@@ -391,7 +402,7 @@ fn an_unreadable_value_is_not_missing() {
     );
 }
 
-/// A profile and a Shoot of it; where a command needs both, one of them holds the unreadable value.
+/// A profile and its Shoot. Each test makes a value in one of them unreadable.
 const PROFILE: &str = "\
 apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
@@ -423,7 +434,7 @@ const UNREADABLE: [&str; 5] = [
     ".nan",
 ];
 
-/// The text with another value of one key.
+/// Replaces the value of a key.
 fn with(text: &str, key: &str, value: &str) -> String {
     let line = text
         .lines()
@@ -434,8 +445,8 @@ fn with(text: &str, key: &str, value: &str) -> String {
 }
 
 #[test]
-fn commands_answer_nothing_of_what_they_could_not_read() {
-    let asked = |profile: &str, shoot: &str, args: &str| {
+fn commands_draw_no_conclusions_from_unreadable_fields() {
+    let run = |profile: &str, shoot: &str, args: &str| {
         let dir = Dir::with(&[("p.yaml", profile), ("s.yaml", shoot)]);
         let ran = dir.run(&args.split(' ').collect::<Vec<_>>());
         (ran.exit.code(), format!("{}{}", ran.stdout, ran.stderr))
@@ -450,39 +461,40 @@ fn commands_answer_nothing_of_what_they_could_not_read() {
     ];
     for command in commands.iter().chain(&of_profile) {
         assert_eq!(
-            asked(PROFILE, SHOOT, command).0,
+            run(PROFILE, SHOOT, command).0,
             0,
             "{command}: {}",
-            asked(PROFILE, SHOOT, command).1
+            run(PROFILE, SHOOT, command).1
         );
         for value in UNREADABLE {
             for key in ["machineTypes", "machineImages"] {
-                let (exit, said) = asked(&with(PROFILE, key, value), SHOOT, command);
-                assert_eq!(exit, 2, "{command}, {key}: {value}: {said}");
+                let (exit, reported) = run(&with(PROFILE, key, value), SHOOT, command);
+                assert_eq!(exit, 2, "{command}, {key}: {value}: {reported}");
                 assert!(
-                    said.contains("could not read")
-                        || said.contains("cannot read")
-                        || said.contains("cannot show"),
-                    "{command}, {key}: {value}: {said}"
+                    reported.contains("cannot parse")
+                        || reported.contains("cannot read")
+                        || reported.contains("cannot show"),
+                    "{command}, {key}: {value}: {reported}"
                 );
                 assert!(
-                    !said.contains("no such")
-                        && !said.contains("there are none")
-                        && (!said.contains("Pool") || command.starts_with("resolve"))
-                        && !said.contains(" yes")
-                        && !said.contains("The API server would accept"),
-                    "{command}, {key}: {value}: {said}"
+                    !reported.contains("no such")
+                        && !reported.contains("there are none")
+                        && (!reported.contains("Pool") || command.starts_with("resolve"))
+                        && !reported.contains(" yes")
+                        && !reported.contains("The API server would accept"),
+                    "{command}, {key}: {value}: {reported}"
                 );
             }
         }
     }
     for command in commands {
         for value in UNREADABLE {
-            let (exit, said) = asked(PROFILE, &with(SHOOT, "workers", value), command);
-            assert_eq!(exit, 2, "{command}, {value}: {said}");
+            let (exit, reported) = run(PROFILE, &with(SHOOT, "workers", value), command);
+            assert_eq!(exit, 2, "{command}, {value}: {reported}");
             assert!(
-                said.contains("could not read") && !said.contains("The API server would accept"),
-                "{command}, {value}: {said}"
+                reported.contains("cannot read")
+                    && !reported.contains("The API server would accept"),
+                "{command}, {value}: {reported}"
             );
         }
     }
@@ -504,11 +516,10 @@ fn null_is_absent_and_not_unknown() {
     );
 }
 
-/// A number where text belongs is understood, and so is everything that follows from it.
 #[test]
-fn a_misspelt_field_is_judged_by_its_intended_name() {
+fn an_unquoted_number_is_read_as_the_intended_string() {
     let profile = PROFILE.replace("{name: m,", "{name: 5,");
-    let said = |machine: &str| {
+    let reported = |machine: &str| {
         let dir = Dir::with(&[
             ("p.yaml", &profile),
             (
@@ -519,21 +530,20 @@ fn a_misspelt_field_is_judged_by_its_intended_name() {
         dir.run(&["lint", "p.yaml", "s.yaml"]).stdout
     };
     assert!(
-        said("5").contains("schema/wrong-type")
-            && !said("5").contains("shoot/unknown-machine-type"),
+        reported("5").contains("schema/wrong-type")
+            && !reported("5").contains("shoot/unknown-machine-type"),
         "{}",
-        said("5")
+        reported("5")
     );
     assert!(
-        said("6").contains("shoot/unknown-machine-type"),
+        reported("6").contains("shoot/unknown-machine-type"),
         "{}",
-        said("6")
+        reported("6")
     );
 }
 
-/// Positions of the stored object say nothing of its values.
 #[test]
-fn values_are_compared_and_not_their_places() {
+fn updates_compare_values_and_ignore_positions() {
     let page = cpcap::rules::find("provider/changed-setting").unwrap().docs;
     let good = page
         .split("## Good")
@@ -545,6 +555,6 @@ fn values_are_compared_and_not_their_places() {
         ("new.yaml", good),
         ("old.yaml", &format!("# The same, further down.\n{good}")),
     ]);
-    let said = dir.run(&["lint", "new.yaml", "--old", "old.yaml"]).stdout;
-    assert!(!said.contains("provider/changed-setting"), "{said}");
+    let reported = dir.run(&["lint", "new.yaml", "--old", "old.yaml"]).stdout;
+    assert!(!reported.contains("provider/changed-setting"), "{reported}");
 }

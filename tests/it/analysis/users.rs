@@ -1,5 +1,4 @@
-//! Who uses an entry, or may: `uses`, `retire`, `diff` and `lint --old` say the same, and what the
-//! server makes of a Shoot counts.
+//! `uses`, `retire`, `diff` and `lint --old` agree about an entry's users, after Shoot defaulting.
 
 use serde_json::{Value, json};
 
@@ -26,7 +25,7 @@ spec:
   regions: [{name: eu, zones: [{name: a}]}]
 ";
 
-/// A Shoot of a profile, with this Kubernetes version and this pool.
+/// A Shoot with the given profile reference, Kubernetes version and pool.
 fn shoot(reference: &str, kubernetes: &str, pool: &str) -> String {
     format!(
         "apiVersion: core.gardener.cloud/v1beta1
@@ -48,7 +47,7 @@ const OWN: &str = "kind: CloudProfile, name: example";
 const MISSING: &str = "kind: NamespacedCloudProfile, name: mine";
 const POOL: &str = "machine: {type: large, image: {name: gl, version: 2.1.0}}";
 
-/// The profile as it is, without an entry, and a Shoot.
+/// A directory with the profile before and after a removal, and a Shoot.
 fn dir(gone: &str, shoot: &str) -> Dir {
     assert!(PROFILE.contains(gone), "{gone}");
     Dir::with(&[
@@ -76,10 +75,10 @@ fn retire(dir: &Dir, entry: &[&str]) -> Value {
     json(dir, &retiring(entry))
 }
 
-/// The words of `retire` for people.
-fn told(dir: &Dir, entry: &[&str]) -> String {
-    let said = dir.run(&retiring(entry)).stdout;
-    said.split_whitespace().collect::<Vec<_>>().join(" ")
+/// The text output of `retire`, unwrapped.
+fn retire_text(dir: &Dir, entry: &[&str]) -> String {
+    let output = dir.run(&retiring(entry)).stdout;
+    output.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// The entries of the first profile that `uses` shows.
@@ -91,9 +90,9 @@ fn entries(dir: &Dir, paths: &[&str]) -> Vec<Value> {
 const OLD_IMAGE: &str =
     "    - {version: 1.4.0, architectures: [amd64], cri: [{name: containerd}]}\n";
 
-/// The server chooses the image, and then the version that begins so.
+/// The API server selects the image first, then the version that matches the prefix.
 #[test]
-fn a_pool_with_a_version_and_without_an_image_uses_what_the_server_chooses() {
+fn a_pool_without_an_image_name_uses_the_default_image() {
     for image in ["{version: \"1\"}", "{name: \"\", version: \"1.4\"}"] {
         let pool = format!("machine: {{type: large, image: {image}}}");
         let dir = dir(OLD_IMAGE, &shoot(OWN, "1.33.1", &pool));
@@ -109,15 +108,18 @@ fn a_pool_with_a_version_and_without_an_image_uses_what_the_server_chooses() {
         let plan = retire(&dir, &["image", "gl", "1.4.0"]);
         assert_eq!(plan["shoots"][0]["maintenance"]["name"], "web", "{plan}");
         let all = entries(&dir, &["p.yaml", "--with", "s.yaml"]);
-        let of = all.iter().find(|of| of["name"] == "1.4.0").unwrap();
-        assert_eq!(of["users"][0]["workerPool"], "w", "{of}");
-        assert!(all.iter().all(|of| of["presence"] == "listed"), "{all:?}");
+        let entry = all.iter().find(|entry| entry["name"] == "1.4.0").unwrap();
+        assert_eq!(entry["users"][0]["workerPool"], "w", "{entry}");
+        assert!(
+            all.iter().all(|entry| entry["presence"] == "listed"),
+            "{all:?}"
+        );
     }
 }
 
-/// Dots within a marker part no version, and no list has a marker.
+/// Dots in a template expression are not version separators, and it is not listed as an entry.
 #[test]
-fn a_marker_is_not_the_beginning_of_a_version() {
+fn a_template_is_not_a_version_prefix() {
     let (version, image) = ("1.32.{{ .Values.patch }}", "1.4.{{ .Values.patch }}");
     let pool =
         format!("machine: {{type: \"{{{{ .m }}}}\", image: {{name: gl, version: \"{image}\"}}}}");
@@ -127,20 +129,20 @@ fn a_marker_is_not_the_beginning_of_a_version() {
         assert_eq!(verdict(&dir), "notKnown", "{gone}");
         let lint = dir.run(&["lint", "--old", "p.yaml", "q.yaml", "--with", "s.yaml"]);
         assert!(!lint.stdout.contains("removed-in-use"), "{}", lint.stdout);
-        assert!(lint.stderr.contains("no file tells"), "{}", lint.stderr);
+        assert!(lint.stderr.contains("cannot determine"), "{}", lint.stderr);
         let all = entries(&dir, &["p.yaml", "--with", "s.yaml"]);
-        for of in &all {
-            let is_named = of["name"] == "gl";
-            let users = of["users"].as_array().unwrap();
-            assert_eq!(users.is_empty(), !is_named, "{of}");
-            assert!(!of["name"].as_str().unwrap().contains("{{"), "{of}");
+        for entry in &all {
+            let is_named = entry["name"] == "gl";
+            let users = entry["users"].as_array().unwrap();
+            assert_eq!(users.is_empty(), !is_named, "{entry}");
+            assert!(!entry["name"].as_str().unwrap().contains("{{"), "{entry}");
         }
     }
 }
 
-/// What a NamespacedCloudProfile says of a machine type is its own: it stays, and its Shoots run on it.
+/// A child's machine type shadows the parent's, so its Shoots do not use the parent's.
 #[test]
-fn a_machine_type_of_a_child_stays() {
+fn retire_keeps_the_machine_type_of_a_child() {
     let child = "\
 apiVersion: core.gardener.cloud/v1beta1
 kind: NamespacedCloudProfile
@@ -163,46 +165,48 @@ spec:
     assert!(!profile.contains("small") && with.contains("small"));
 }
 
-/// The server does not ask pools for their own versions, but an update moves them.
+/// The API server accepts the removal, but the pool is still affected.
 #[test]
-fn a_version_of_a_pool_alone_has_users() {
+fn a_pool_uses_its_own_kubernetes_version() {
     for own in ["1.32.5", "1.32"] {
         let pool = format!("{POOL}, kubernetes: {{version: \"{own}\"}}");
         let dir = dir("    - {version: 1.32.5}\n", &shoot(OWN, "1.33.1", &pool));
         assert_eq!(verdict(&dir), "accepted", "{own}");
         let report = json(&dir, &["diff", "p.yaml", "q.yaml", "--with", "s.yaml"]);
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
-        let removed = impacts.iter().find(|of| of["kind"] == "removed").unwrap();
+        let removed = impacts
+            .iter()
+            .find(|impact| impact["kind"] == "removed")
+            .unwrap();
         let users = removed["pools"].as_array().unwrap();
         assert_eq!(users.len(), 1, "{removed}");
     }
 }
 
-/// Only a Shoot of a profile that is there is a sign that its users are there.
 #[test]
-fn shoots_of_unknown_profiles_free_nothing() {
+fn shoots_of_missing_profiles_do_not_prove_an_entry_unused() {
     let gone = "    - {version: 1.32.5}\n";
     for reference in ["kind: CloudProfile, name: other", MISSING] {
         let dir = dir(gone, &shoot(reference, "1.33.1", POOL));
         assert_eq!(verdict(&dir), "notKnown", "{reference}");
         assert_eq!(retire(&dir, &["kubernetes", "1.32.5"])["state"], "announce");
-        let said = told(&dir, &["kubernetes", "1.32.5"]);
-        assert!(said.contains("so its users are not known"), "{said}");
+        let output = retire_text(&dir, &["kubernetes", "1.32.5"]);
+        assert!(output.contains("so its users are not known"), "{output}");
     }
 }
 
-/// A CloudProfile that cannot be the parent is left alone, and the order of documents says nothing.
+/// Only a CloudProfile that could be the parent is affected, regardless of document order.
 #[test]
-fn a_missing_child_has_a_parent_that_fits() {
-    let stray = shoot(MISSING, "1.32.5", POOL).replace("name: web", "name: stray");
-    let deleted = stray.replace(
+fn orphaned_shoots_affect_only_possible_parents() {
+    let orphan = shoot(MISSING, "1.32.5", POOL).replace("name: web", "name: stray");
+    let deleted = orphan.replace(
         "namespace: garden-a",
         "namespace: garden-a, deletionTimestamp: \"2026-01-01T00:00:00Z\"",
     );
-    let other_type = stray.replace("    type: example\n", "    type: another\n");
+    let other_type = orphan.replace("    type: example\n", "    type: another\n");
     let own = shoot(OWN, "1.33.1", POOL);
-    for (stray, may) in [(&stray, true), (&deleted, false), (&other_type, false)] {
-        let both = [format!("{own}---\n{stray}"), format!("{stray}---\n{own}")];
+    for (orphan, may) in [(&orphan, true), (&deleted, false), (&other_type, false)] {
+        let both = [format!("{own}---\n{orphan}"), format!("{orphan}---\n{own}")];
         let [one, other] = both.map(|text| {
             let dir = dir("    - {version: 1.32.5}\n", &text);
             let state = retire(&dir, &["kubernetes", "1.32.5"])["state"].clone();
@@ -211,39 +215,42 @@ fn a_missing_child_has_a_parent_that_fits() {
             entries(&dir, &["p.yaml", "--with", "s.yaml"])
         });
         assert_eq!(one, other);
-        let open = one.iter().filter(|of| of["mayBeUsed"] == true);
-        let open: Vec<&str> = open.map(|of| of["name"].as_str().unwrap()).collect();
-        let expected = ["1.32.5", "gl", "2.1.0", "large"];
-        assert_eq!(open, expected[..if may { 4 } else { 0 }], "{stray}");
+        let open = one.iter().filter(|entry| entry["mayBeUsed"] == true);
+        let open: Vec<&str> = open.map(|entry| entry["name"].as_str().unwrap()).collect();
+        let expected = ["1.33.1", "1.32.5", "gl", "2.1.0", "1.4.0", "large"];
+        assert_eq!(open, expected[..if may { 6 } else { 0 }], "{orphan}");
     }
-    // What the profile does not list is no entry that may be used.
+    // An entry that the profile does not define is never marked as possibly used.
     let unlisted =
-        [&own, &stray].map(|of| of.replace("1.33.1", "1.30.0").replace("1.32.5", "1.30.0"));
+        [&own, &orphan].map(|text| text.replace("1.33.1", "1.30.0").replace("1.32.5", "1.30.0"));
     let dir = dir("    - {version: 1.32.5}\n", &unlisted.join("---\n"));
     let all = entries(&dir, &["p.yaml", "--with", "s.yaml"]);
-    let of = all.iter().find(|of| of["name"] == "1.30.0").unwrap();
+    let entry = all.iter().find(|entry| entry["name"] == "1.30.0").unwrap();
     assert_eq!(
-        (&of["presence"], &of["mayBeUsed"]),
+        (&entry["presence"], &entry["mayBeUsed"]),
         (&json!("missing"), &Value::Null)
     );
-    // The profile of another landscape is not meant.
+    // A profile in a different landscape is not affected.
     let land = Dir::with(&[
         ("a/p.yaml", PROFILE),
-        ("a/s.yaml", &stray),
+        ("a/s.yaml", &orphan),
         ("b/p.yaml", PROFILE),
     ]);
     for (place, may) in [("a/p.yaml", true), ("b/p.yaml", false)] {
-        let of = entries(&land, &[place, "--with", "."]);
-        assert_eq!(of.iter().any(|of| of["mayBeUsed"] == true), may, "{place}");
+        let listed = entries(&land, &[place, "--with", "."]);
+        assert_eq!(
+            listed.iter().any(|entry| entry["mayBeUsed"] == true),
+            may,
+            "{place}"
+        );
         let args = ["retire", "kubernetes", "1.32.5", "-p", place, "--with", "."];
         let dangling = json(&land, &args)["dangling"].as_array().unwrap().len();
         assert_eq!(dangling, usize::from(may), "{place}");
     }
 }
 
-/// Each reason to doubt is told, beside others.
 #[test]
-fn a_value_and_a_text_that_hide_users_are_both_told() {
+fn retire_reports_both_unreadable_fields_and_documents() {
     let own = shoot(OWN, "1.33.1", POOL);
     let marked = own
         .replace("name: web", "name: marked")
@@ -260,11 +267,11 @@ fn a_value_and_a_text_that_hide_users_are_both_told() {
     ] {
         let texts: Vec<&str> = texts.iter().map(|text| text.as_str()).collect();
         let dir = dir("    - {version: 1.32.5}\n", &texts.join("---\n"));
-        let said = told(&dir, &["kubernetes", "1.32.5"]);
+        let output = retire_text(&dir, &["kubernetes", "1.32.5"]);
         assert_eq!(
-            [said.contains(value), said.contains(text)],
+            [output.contains(value), output.contains(text)],
             expected,
-            "{said}"
+            "{output}"
         );
     }
 }

@@ -1,12 +1,12 @@
-//! The verdict of every command, in all of its formats, on changes of a repository with two
-//! landscapes of equal names.
+//! The verdict and exit code of each command and format, for changes in two landscapes with the
+//! same names.
 
 use crate::analysis::landscapes::{Change, Files, added, both, landscape, removed};
 use crate::common::diff::{PROFILE, SHOOT, without};
 use crate::common::formats;
 use serde_json::Value;
 
-/// The commands, by what the table below calls them.
+/// The commands, in the column order of `EXPECTED`.
 const COMMANDS: &[(&str, &[&str])] = &[
     (
         "lint --old",
@@ -23,7 +23,7 @@ const COMMANDS: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// A change with its name.
+/// A name and the old and new files.
 type Case = (&'static str, Files, Files);
 
 fn cases() -> Vec<Case> {
@@ -164,8 +164,8 @@ fn elsewhere() -> String {
     )
 }
 
-/// The expectation: the verdict of `diff`, its exit code without and with `--deny-unchecked`, and
-/// the exit codes of the other commands, in their order.
+/// The verdict of `diff`, its exit code without and with `--deny-unchecked`, and the exit codes of
+/// `COMMANDS`.
 const EXPECTED: &[(&str, &str, [i32; 2], [u8; 7])] = &[
     ("nothing changes", "accepted", [0, 0], [0, 0, 0, 0, 0, 0, 0]),
     ("one adds", "accepted", [0, 0], [0, 0, 0, 0, 0, 0, 0]),
@@ -239,9 +239,9 @@ const EXPECTED: &[(&str, &str, [i32; 2], [u8; 7])] = &[
 
 #[test]
 #[ignore = "slow sweep"]
-fn every_command_says_the_same_in_every_format() {
+fn exit_codes_agree_across_formats() {
     let cases = cases();
-    let mut told = Vec::new();
+    let mut reported = Vec::new();
     for (name, old, new) in &cases {
         let change = Change::new(old, new);
         let (verdict, code, _) = change.verdict(&[], &[]);
@@ -261,7 +261,7 @@ fn every_command_says_the_same_in_every_format() {
             );
             codes[0]
         });
-        told.push((*name, verdict, [code, denied], codes.collect::<Vec<u8>>()));
+        reported.push((*name, verdict, [code, denied], codes.collect::<Vec<u8>>()));
     }
     let expected: Vec<_> = EXPECTED
         .iter()
@@ -270,13 +270,12 @@ fn every_command_says_the_same_in_every_format() {
         })
         .collect();
     let names: Vec<&str> = COMMANDS.iter().map(|(name, ..)| *name).collect();
-    assert_eq!(told, expected, "the commands: {names:?}\n{told:#?}");
+    assert_eq!(reported, expected, "the commands: {names:?}\n{reported:#?}");
 }
 
-/// Paths choose what is judged, and the verdict is that of the landscape that they name.
 #[test]
 #[ignore = "slow sweep"]
-fn the_verdict_for_a_path_concerns_only_that_path() {
+fn paths_limit_the_scope_of_the_verdict() {
     let change = Change::new(&both(PROFILE, PROFILE), &both(&added(), &removed()));
     for (paths, verdict, code) in [
         (&["dev"][..], "accepted", 0),
@@ -286,28 +285,27 @@ fn the_verdict_for_a_path_concerns_only_that_path() {
         (&["dev", "live"], "refused", 1),
         (&["dev/profiles", "live/shoots"], "accepted", 0),
     ] {
-        let (said, found, report) = change.verdict(paths, &[]);
+        let (output, found, report) = change.verdict(paths, &[]);
         assert_eq!(
-            (said.as_str(), found),
+            (output.as_str(), found),
             (verdict, code),
             "{paths:?}: {report:#}"
         );
     }
-    // A Shoot alone is judged with its profile around it.
+    // A single Shoot is validated with its profile as context.
     let worse = SHOOT.replace("1592.9.0", "1.2.3");
     let mut new = both(PROFILE, PROFILE);
     new.iter_mut()
         .filter(|(at, _)| at == "live/shoots/web.yaml")
         .for_each(|(_, text)| text.clone_from(&worse));
     let change = Change::new(&both(PROFILE, PROFILE), &new);
-    let (said, code, report) = change.verdict(&["live/shoots/web.yaml"], &[]);
-    assert_eq!((said.as_str(), code), ("refused", 1), "{report:#}");
+    let (output, code, report) = change.verdict(&["live/shoots/web.yaml"], &[]);
+    assert_eq!((output.as_str(), code), ("refused", 1), "{report:#}");
 }
 
-/// The note and the heading of `diff` word the effect of a first vocabulary on image versions
-/// alike: with the flavors that the extension's webhook writes.
+/// `diff` and `lint` both account for the flavors that the provider webhook derives.
 #[test]
-fn a_first_vocabulary_is_told_alike() {
+fn the_first_migration_is_reported_consistently() {
     let flavors = |text: &str, names: &[&str], instead: &str| {
         let (mut text, mut at) = (text.to_owned(), 0);
         while let Some(found) = text[at..].find("      capabilityFlavors:\n") {
@@ -369,20 +367,20 @@ fn a_first_vocabulary_is_told_alike() {
     }
 }
 
-/// Every form of the answer, without its line breaks.
-fn forms(change: &Change, args: &[&str]) -> [String; 2] {
+/// The text and Markdown reports, unwrapped.
+fn reports(change: &Change, args: &[&str]) -> [String; 2] {
     ["human", "markdown"].map(|format| {
         let line = [&["diff", "old", "new", "-f", format], args].concat();
-        let said = change.plain.run(&line).stdout.replace('\\', "");
-        said.split_whitespace().collect::<Vec<_>>().join(" ")
+        let output = change.plain.run(&line).stdout.replace('\\', "");
+        output.split_whitespace().collect::<Vec<_>>().join(" ")
     })
 }
 
-/// What goes under worker pools is one entry and one impact; the server takes it, and who denies
-/// what is impossible, or what is removed, fails the run.
+/// Removing an entry that pools use is a single impact, which both `--deny-impact impossible` and
+/// `removed` match.
 #[test]
 #[ignore = "slow sweep"]
-fn what_goes_under_pools_is_told_once() {
+fn a_removal_in_use_is_reported_once() {
     let zoned = SHOOT.replace(
         "      minimum: 2\n",
         "      zones: [eu-a]\n      volume: {type: gp3, size: 50Gi}\n      minimum: 2\n",
@@ -428,23 +426,24 @@ fn what_goes_under_pools_is_told_once() {
         let (_, found, report) = change.verdict(&[], &[]);
         assert_eq!(found, code, "{report:#}");
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
-        let is_told = |of: &&Value| of["name"] == name && of["kind"] != "maintenance";
-        let told: Vec<&Value> = impacts.iter().filter(is_told).collect();
-        let [told] = told[..] else {
+        let is_reported =
+            |impact: &&Value| impact["name"] == name && impact["kind"] != "maintenance";
+        let reported: Vec<&Value> = impacts.iter().filter(is_reported).collect();
+        let [reported] = reported[..] else {
             panic!("{list} {name}: {report:#}");
         };
         assert_eq!(
             (
-                told["kind"].as_str(),
-                told["gone"].as_bool(),
-                told["pools"].as_array().unwrap().len()
+                reported["kind"].as_str(),
+                reported["gone"].as_bool(),
+                reported["pools"].as_array().unwrap().len()
             ),
             (Some("impossible"), Some(true), 2),
             "{report:#}"
         );
-        for said in forms(&change, &[]) {
-            assert_eq!(said.matches("removed:").count(), 1, "{said}");
-            assert!(!said.contains("no longer"), "{said}");
+        for output in reports(&change, &[]) {
+            assert_eq!(output.matches("removed:").count(), 1, "{output}");
+            assert!(!output.contains("no longer"), "{output}");
         }
         for (kind, code) in [("impossible", 1), ("removed", 1), ("flavor", code)] {
             let (_, found, report) = change.verdict(&[], &["--deny-impact", kind]);
@@ -453,9 +452,8 @@ fn what_goes_under_pools_is_told_once() {
     }
 }
 
-/// What cpcap does not judge of a Shoot is named wherever the verdict is.
 #[test]
-fn what_nobody_looks_at_is_named() {
+fn unchecked_shoot_fields_are_listed() {
     let shoot = |old: &str, new: &str| -> Files {
         let mut files = landscape("dev", PROFILE);
         files
@@ -507,21 +505,21 @@ fn what_nobody_looks_at_is_named() {
             .map(|field| field.as_str().unwrap())
             .collect();
         assert_eq!(named, fields, "{report:#}");
-        for said in forms(&change, &[]) {
+        for output in reports(&change, &[]) {
             assert!(
-                said.contains("accept this change (Shoot checks that need a cluster were not run)"),
-                "{said}"
+                output
+                    .contains("accept this change (Shoot checks that need a cluster were not run)"),
+                "{output}"
             );
-            // In the verdict, and with the Shoot.
-            let times = said.to_lowercase().matches("not analyzed").count();
-            assert_eq!(times, if fields.is_empty() { 0 } else { 2 }, "{said}");
+            // Once in the verdict and once under the Shoot.
+            let times = output.to_lowercase().matches("not analyzed").count();
+            assert_eq!(times, if fields.is_empty() { 0 } else { 2 }, "{output}");
         }
     }
 }
 
-/// A pool that the server refuses gets no other flavor: it gets nothing.
 #[test]
-fn a_pool_that_is_refused_gets_nothing() {
+fn a_rejected_pool_has_no_flavor_change() {
     let profile = PROFILE
         .replace(
             "    - version: 1592.9.0\n      cri",
@@ -529,7 +527,7 @@ fn a_pool_that_is_refused_gets_nothing() {
         )
         .replace("name: m4.large, cpu", "name: m4.large, usable: false, cpu");
     let shoot = SHOOT.replace("1592.9.0", "1877.2.0");
-    let of = |version: &str, machine: &str| {
+    let with_pool = |version: &str, machine: &str| {
         let green = shoot.find("    - name: green").unwrap();
         let own = shoot[green..].replace("1877.2.0", version);
         format!("{}{}", &shoot[..green], own.replace("m5.large", machine))
@@ -546,29 +544,28 @@ fn a_pool_that_is_refused_gets_nothing() {
         ("1.2.3", "m5.large"),
         ("1877.2.0", "x.large"),
     ] {
-        let change = Change::new(&files(&shoot), &files(&of(version, machine)));
+        let change = Change::new(&files(&shoot), &files(&with_pool(version, machine)));
         let (verdict, _, report) = change.verdict(&[], &[]);
         assert_eq!(verdict, "refused", "{report:#}");
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
         let kinds: Vec<&str> = impacts
             .iter()
-            .map(|of| of["kind"].as_str().unwrap())
+            .map(|impact| impact["kind"].as_str().unwrap())
             .collect();
         assert_eq!(kinds, ["changed", "impossible"], "{report:#}");
         assert_eq!(impacts[1]["refuses"], "change", "{report:#}");
     }
 }
 
-/// Objects of one name in two landscapes are told by their files, and counted one by one.
 #[test]
-fn namesakes_are_told_by_their_files() {
+fn objects_with_the_same_name_are_distinguished_by_file() {
     let flavors = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     let change = Change::new(&both(PROFILE, PROFILE), &both(&flavors, &flavors));
     let (_, _, report) = change.verdict(&[], &[]);
     let objects = report["objects"].as_array().unwrap();
     let files: Vec<&str> = objects
         .iter()
-        .map(|of| of["file"].as_str().unwrap())
+        .map(|object| object["file"].as_str().unwrap())
         .collect();
     assert_eq!(files, ["dev/profiles/aws.yaml", "live/profiles/aws.yaml"]);
     assert_eq!(
@@ -581,18 +578,21 @@ fn namesakes_are_told_by_their_files() {
     );
     for (object, name) in objects.iter().zip(["dev", "live"]) {
         let pools = object["impacts"].as_array().unwrap().iter();
-        let mut pools = pools.flat_map(|of| of["pools"].as_array().unwrap());
+        let mut pools = pools.flat_map(|impact| impact["pools"].as_array().unwrap());
         let file = format!("{name}/shoots/web.yaml");
-        assert!(pools.all(|of| of["file"] == file.as_str()), "{report:#}");
+        assert!(
+            pools.all(|pool| pool["file"] == file.as_str()),
+            "{report:#}"
+        );
     }
-    for said in forms(&change, &[]) {
+    for output in reports(&change, &[]) {
         for name in ["dev", "live"] {
             let title = format!("CloudProfile aws (new/{name}/profiles/aws.yaml)");
-            assert!(said.contains(&title), "{said}");
+            assert!(output.contains(&title), "{output}");
         }
         assert!(
-            said.contains("2 Shoots affected (2 worker pools)"),
-            "{said}"
+            output.contains("2 Shoots affected (2 worker pools)"),
+            "{output}"
         );
     }
     // One profile for both landscapes.
@@ -608,28 +608,28 @@ fn namesakes_are_told_by_their_files() {
     let lint = change.plain.run(&[
         "lint", "new", "--old", "old", "--select", "change", "-f", "compact",
     ]);
-    let said = forms(&change, &[]);
-    for said in said.iter().chain([&lint.stdout]) {
+    let output = reports(&change, &[]);
+    for output in output.iter().chain([&lint.stdout]) {
         assert!(
-            said.contains(
+            output.contains(
                 "Shoot `garden-shop/web` in new/dev/shoots/web.yaml and Shoot `garden-shop/web` \
                  in new/live/shoots/web.yaml still use it"
             ),
-            "{said}"
+            "{output}"
         );
     }
     let uses = |format: &str| change.plain.run(&["uses", "old", "-f", format]).stdout;
     for format in ["table", "markdown"] {
-        let said = uses(format)
+        let output = uses(format)
             .split_whitespace()
             .collect::<Vec<_>>()
             .join(" ");
         assert!(
-            said.contains(
+            output.contains(
                 "garden-shop/web (old/dev/shoots/web.yaml; blue), garden-shop/web \
                  (old/live/shoots/web.yaml; blue)"
             ),
-            "{said}"
+            "{output}"
         );
     }
     let csv = uses("csv");
@@ -640,13 +640,13 @@ fn namesakes_are_told_by_their_files() {
         assert_eq!(shoot["file"], file.as_str(), "{report:#}");
         assert!(csv.contains(&format!(",false,{file}\n")), "{csv}");
     }
-    for said in said {
+    for output in output {
         assert!(
-            said.contains(
+            output.contains(
                 "used by garden-shop/web (new/dev/shoots/web.yaml), garden-shop/web \
                  (new/live/shoots/web.yaml)"
             ),
-            "{said}"
+            "{output}"
         );
     }
     let none: Files = shared(PROFILE)
@@ -654,17 +654,16 @@ fn namesakes_are_told_by_their_files() {
         .filter(|(at, _)| at != "all/aws.yaml")
         .collect();
     let change = Change::new(&shared(PROFILE), &none);
-    for said in forms(&change, &[]) {
+    for output in reports(&change, &[]) {
         assert!(
-            said.contains("garden-shop/web (new/dev/shoots/web.yaml), garden-shop/web (new/live"),
-            "{said}"
+            output.contains("garden-shop/web (new/dev/shoots/web.yaml), garden-shop/web (new/live"),
+            "{output}"
         );
     }
 }
 
-/// What keeps a verdict from being known is what the text says.
 #[test]
-fn the_reason_is_what_happened() {
+fn unknown_verdicts_give_the_right_reason() {
     let cases = cases();
     for (name, says, not) in [
         (
@@ -683,15 +682,18 @@ fn the_reason_is_what_happened() {
             "may still exist",
         ),
     ] {
-        let (_, old, new) = cases.iter().find(|(of, ..)| *of == name).unwrap();
-        for said in forms(&Change::new(old, new), &[]) {
-            assert!(said.contains(says) && !said.contains(not), "{name}: {said}");
+        let (_, old, new) = cases.iter().find(|(case, ..)| *case == name).unwrap();
+        for output in reports(&Change::new(old, new), &[]) {
+            assert!(
+                output.contains(says) && !output.contains(not),
+                "{name}: {output}"
+            );
         }
     }
 }
 
 /// The profile without a version that its Shoot does not use.
-fn unused_goes() -> String {
+fn without_unused_version() -> String {
     PROFILE.replace("    - version: 1.33.1\n", "")
 }
 
@@ -703,16 +705,16 @@ fn dev(profile: &str, more: &[(&str, &str)]) -> Files {
     landscape("dev", profile).into_iter().chain(more).collect()
 }
 
-/// The reasons why a verdict is not known.
+/// The reasons for an unknown verdict.
 fn reasons(report: &Value) -> Vec<&str> {
     let all = report["notKnown"].as_array().unwrap().iter();
     all.map(|open| open["reason"].as_str().unwrap()).collect()
 }
 
-/// A document that cannot be read and stays as it is may hold a user of what goes.
+/// Even an unchanged unreadable document may contain a user of a removed entry.
 #[test]
 #[ignore = "slow sweep"]
-fn a_user_that_cannot_be_read_keeps_the_verdict_open() {
+fn an_unreadable_user_makes_the_verdict_unknown() {
     let head = "apiVersion: core.gardener.cloud/v1beta1\n";
     let broken = format!("{head}kind: Shoot\nmetadata: {{name: other, namespace: a}}\nspec: [\n");
     let child = format!(
@@ -724,45 +726,50 @@ fn a_user_that_cannot_be_read_keeps_the_verdict_open() {
     );
     for text in [&broken, &child, &template] {
         let side = |profile: &str| dev(profile, &[("dev/shoots/other.yaml", text)]);
-        let change = Change::new(&side(PROFILE), &side(&unused_goes()));
-        let (said, code, report) = change.verdict(&[], &[]);
-        assert_eq!((said.as_str(), code), ("notKnown", 2), "{report:#}");
+        let change = Change::new(&side(PROFILE), &side(&without_unused_version()));
+        let (output, code, report) = change.verdict(&[], &[]);
+        assert_eq!((output.as_str(), code), ("notKnown", 2), "{report:#}");
         let unreadable = report["unreadable"].as_array().unwrap();
         assert_eq!(unreadable.len(), 1, "{report:#}");
         let file = unreadable[0]["place"]["file"].as_str().unwrap();
         assert!(file.ends_with("dev/shoots/other.yaml"), "{report:#}");
-        for said in forms(&change, &[]) {
-            assert!(said.contains("shoots/other.yaml"), "{said}");
+        for output in reports(&change, &[]) {
+            assert!(output.contains("shoots/other.yaml"), "{output}");
         }
         for (args, expected) in [(&[][..], 0), (&["--deny-unchecked"], 1)] {
-            let (said, code, report) = change.verdict(&["dev/profiles"], args);
-            assert_eq!((said.as_str(), code), ("notKnown", expected), "{report:#}");
+            let (output, code, report) = change.verdict(&["dev/profiles"], args);
+            assert_eq!(
+                (output.as_str(), code),
+                ("notKnown", expected),
+                "{report:#}"
+            );
             assert_eq!(report["unchecked"].as_array().unwrap().len(), 1);
         }
         for new in [PROFILE.to_owned(), added()] {
-            let (said, code, report) = Change::new(&side(PROFILE), &side(&new)).verdict(&[], &[]);
-            assert_eq!((said.as_str(), code), ("accepted", 0), "{report:#}");
+            let (output, code, report) = Change::new(&side(PROFILE), &side(&new)).verdict(&[], &[]);
+            assert_eq!((output.as_str(), code), ("accepted", 0), "{report:#}");
         }
     }
-    // What no search is for has no users.
+    // Files of other tools contain no users.
     let stranger = "services: [\n";
     let side = |profile: &str| dev(profile, &[("dev/compose.yaml", stranger)]);
-    let (said, code, report) = Change::new(&side(PROFILE), &side(&unused_goes())).verdict(&[], &[]);
-    assert_eq!((said.as_str(), code), ("accepted", 0), "{report:#}");
+    let (output, code, report) =
+        Change::new(&side(PROFILE), &side(&without_unused_version())).verdict(&[], &[]);
+    assert_eq!((output.as_str(), code), ("accepted", 0), "{report:#}");
 }
 
-/// A Shoot of a NamespacedCloudProfile that is not among the files may use what goes from any
-/// CloudProfile, and no Shoot of a missing profile stands for those that are not there.
+/// A Shoot with a missing NamespacedCloudProfile may use any CloudProfile, and does not show that
+/// the other Shoots are present.
 #[test]
 #[ignore = "slow sweep"]
-fn a_shoot_of_a_missing_profile_keeps_the_verdict_open() {
-    let of = |kind: &str| {
+fn an_orphaned_shoot_makes_the_verdict_unknown() {
+    let referencing = |kind: &str| {
         SHOOT.replace("name: web,", "name: lost,").replace(
             "kind: CloudProfile, name: aws",
             &format!("kind: {kind}, name: own"),
         )
     };
-    let child = of("NamespacedCloudProfile");
+    let child = referencing("NamespacedCloudProfile");
     let both = |profile: &str| dev(profile, &[("dev/shoots/lost.yaml", &child)]);
     let alone = |shoot: &str| {
         let shoot = shoot.to_owned();
@@ -773,52 +780,51 @@ fn a_shoot_of_a_missing_profile_keeps_the_verdict_open() {
             ]
         }
     };
-    let (of_child, of_profile) = (alone(&child), alone(&of("CloudProfile")));
+    let (of_child, of_profile) = (alone(&child), alone(&referencing("CloudProfile")));
     for (before, after, more, expected) in [
         (
             both(PROFILE),
-            both(&unused_goes()),
+            both(&without_unused_version()),
             both(&added()),
             &["missingProfiles"][..],
         ),
         (
             of_child(PROFILE),
-            of_child(&unused_goes()),
+            of_child(&without_unused_version()),
             of_child(&added()),
             &["missingProfiles", "noShoots"],
         ),
         (
             of_profile(PROFILE),
-            of_profile(&unused_goes()),
+            of_profile(&without_unused_version()),
             of_profile(&added()),
             &["noShoots"],
         ),
     ] {
         for paths in [&[][..], &["dev/profiles"]] {
             let change = Change::new(&before, &after);
-            let (said, code, report) = change.verdict(paths, &[]);
-            assert_eq!((said.as_str(), code), ("notKnown", 0), "{report:#}");
+            let (output, code, report) = change.verdict(paths, &[]);
+            assert_eq!((output.as_str(), code), ("notKnown", 0), "{report:#}");
             assert_eq!(reasons(&report), expected, "{report:#}");
             let (_, code, _) = change.verdict(paths, &["--deny-unchecked"]);
             assert_eq!(code, 1);
             if expected[0] == "missingProfiles" {
-                for said in forms(&change, &[]) {
+                for output in reports(&change, &[]) {
                     assert!(
-                        said.contains("NamespacedCloudProfile garden-shop/own is not among"),
-                        "{said}"
+                        output.contains("NamespacedCloudProfile garden-shop/own is not among"),
+                        "{output}"
                     );
                 }
             }
-            let (said, _, report) = Change::new(&before, &more).verdict(paths, &[]);
-            assert_eq!(said, "accepted", "{report:#}");
+            let (output, _, report) = Change::new(&before, &more).verdict(paths, &[]);
+            assert_eq!(output, "accepted", "{report:#}");
         }
     }
 }
 
-/// A change after which the server refuses every update of a Shoot fails the run; one that only new
-/// pools notice does not.
+/// A change that only affects new pools does not fail the run.
 #[test]
-fn refusals_of_all_later_updates_fail_the_run() {
+fn blocking_all_shoot_updates_fails_the_run() {
     let sized = |size: &str| {
         PROFILE.replace(
             "  regions:\n",
@@ -857,19 +863,19 @@ fn refusals_of_all_later_updates_fail_the_run() {
         };
         let change = Change::new(&files(&old), &files(&new));
         let args = ["--provider-rules", "off"];
-        let (said, code, report) = change.verdict(&[], &args);
+        let (output, code, report) = change.verdict(&[], &args);
         let expected = if every.is_some() {
             ("refused", 1)
         } else {
             ("accepted", 0)
         };
-        assert_eq!((said.as_str(), code), expected, "{name}: {report:#}");
+        assert_eq!((output.as_str(), code), expected, "{name}: {report:#}");
         assert!(report["refused"].as_array().unwrap().is_empty());
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
         let refuses: Vec<&str> = impacts
             .iter()
-            .filter(|of| of["kind"] == "impossible")
-            .map(|of| of["refuses"].as_str().unwrap())
+            .filter(|impact| impact["kind"] == "impossible")
+            .map(|impact| impact["refuses"].as_str().unwrap())
             .collect();
         let refusal = if every.is_some() {
             "everyUpdate"
@@ -877,22 +883,24 @@ fn refusals_of_all_later_updates_fail_the_run() {
             "newPools"
         };
         assert_eq!(refuses, [refusal], "{name}: {report:#}");
-        for said in forms(&change, &args) {
+        for output in reports(&change, &args) {
             assert_eq!(
-                said.contains("blocks all further updates of 1 Shoot"),
+                output.contains("blocks all further updates of 1 Shoot"),
                 every.is_some(),
-                "{name}: {said}"
+                "{name}: {output}"
             );
-            assert!(every.is_none_or(|of| said.contains(of)), "{name}: {said}");
+            assert!(
+                every.is_none_or(|text| output.contains(text)),
+                "{name}: {output}"
+            );
         }
     }
 }
 
-/// Who is removed in the same change as what it uses is there until it is deleted, whether others
-/// stay or not, and whether or not the user asks about it.
+/// A removed Shoot remains a user until it is deleted, even if it is outside the compared paths.
 #[test]
 #[ignore = "slow sweep"]
-fn users_removed_with_what_they_use_keep_the_verdict_open() {
+fn removing_an_entry_together_with_its_users_is_reported() {
     let other = |version: &str| {
         SHOOT
             .replace("name: web,", "name: other,")
@@ -904,54 +912,51 @@ fn users_removed_with_what_they_use_keep_the_verdict_open() {
         ("1.32.5", &[]),
     ] {
         let old = dev(PROFILE, &[("dev/shoots/other.yaml", &other(version))]);
-        let change = Change::new(&old, &dev(&unused_goes(), &[]));
+        let change = Change::new(&old, &dev(&without_unused_version(), &[]));
         for paths in [&[][..], &["dev/profiles"], &["dev/profiles", "dev/shoots"]] {
-            let (said, code, report) = change.verdict(paths, &[]);
+            let (output, code, report) = change.verdict(paths, &[]);
             assert_eq!(reasons(&report), expected, "{report:#}");
             let known = expected.is_empty();
             assert_eq!(
-                (said.as_str(), code),
+                (output.as_str(), code),
                 (if known { "accepted" } else { "notKnown" }, 0),
                 "{report:#}"
             );
             let (_, code, _) = change.verdict(paths, &["--deny-unchecked"]);
             assert_eq!(code, i32::from(!known));
         }
-        for said in forms(&change, &[]) {
+        for output in reports(&change, &[]) {
             assert_eq!(
-                said.contains("Wait for the deletion to finish"),
+                output.contains("Wait for the deletion to finish"),
                 !expected.is_empty(),
-                "{said}"
+                "{output}"
             );
         }
     }
 }
 
-/// Compared files that stand beside two landscapes belong to none, whatever `--with` names.
 #[test]
-fn files_beside_two_landscapes_say_so() {
+fn files_outside_both_landscapes_belong_to_neither() {
     let change = Change::new(
         &[("all/aws.yaml".to_owned(), PROFILE.to_owned())],
-        &[("all/aws.yaml".to_owned(), unused_goes())],
+        &[("all/aws.yaml".to_owned(), without_unused_version())],
     );
     for (at, text) in both(PROFILE, PROFILE) {
         change.plain.write(&format!("with/{at}"), &text);
     }
-    for said in forms(&change, &["--with", "with"]) {
+    for output in reports(&change, &["--with", "with"]) {
         assert!(
-            said.contains("belong to a closer profile with the same name"),
-            "{said}"
+            output.contains("belong to a closer profile with the same name"),
+            "{output}"
         );
     }
-    for said in forms(&change, &[]) {
-        assert!(said.contains("; pass them with --with"), "{said}");
+    for output in reports(&change, &[]) {
+        assert!(output.contains("; pass them with --with"), "{output}");
     }
 }
 
-/// What a CloudProfile does to the Shoots of its NamespacedCloudProfiles is no change of a parent of
-/// its own.
 #[test]
-fn the_effects_on_children_have_words_of_their_own() {
+fn inherited_changes_are_not_called_parent_changes() {
     let shoot = SHOOT
         .replace(
             "kind: CloudProfile, name: aws",
@@ -959,11 +964,11 @@ fn the_effects_on_children_have_words_of_their_own() {
         )
         .replace("1.32.5", "1.33.1");
     let side = |profile: &str| dev(profile, &[("dev/shoots/web.yaml", &shoot)]);
-    for said in forms(&Change::new(&side(PROFILE), &side(&added())), &[]) {
+    for output in reports(&Change::new(&side(PROFILE), &side(&added())), &[]) {
         assert!(
-            said.contains("maintenance will update Kubernetes version 1.33.1"),
-            "{said}"
+            output.contains("maintenance will update Kubernetes version 1.33.1"),
+            "{output}"
         );
-        assert!(!said.contains("parent profile"), "{said}");
+        assert!(!output.contains("parent profile"), "{output}");
     }
 }

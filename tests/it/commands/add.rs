@@ -565,7 +565,7 @@ spec:
     let alone = run(&dir, &args);
     assert_eq!(i32::from(alone.exit.code()), 2);
     assert!(
-        alone.stderr.contains("give its file with --with"),
+        alone.stderr.contains("add its file with --with"),
         "{}",
         alone.stderr
     );

@@ -138,7 +138,7 @@ fn errors_name_the_missing_files() {
     let ran = dir.run(&["maintain", "shoot.yaml"]);
     assert!(
         ran.stderr
-            .contains("its CloudProfile `example` is not among the files"),
+            .contains("CloudProfile `example` is not in the input"),
         "{}",
         ran.stderr
     );

@@ -499,7 +499,8 @@ fn a_broken_profile_is_answered_from_what_was_read() {
         ran.stderr
     );
     assert!(
-        ran.stderr.contains("`cpcap lint broken.yaml` shows all"),
+        ran.stderr
+            .contains("run `cpcap lint broken.yaml` for details"),
         "{}",
         ran.stderr
     );
@@ -524,7 +525,7 @@ fn a_broken_profile_is_answered_from_what_was_read() {
     let ran = dir.run(&["match", "-m", "general-medium", "-p", "wrapped.yaml"]);
     assert!(ran.stderr.contains("wrapped.yaml:"), "{}", ran.stderr);
     assert!(
-        ran.stderr.contains("could not read spec.machineImages"),
+        ran.stderr.contains("cannot read spec.machineImages"),
         "{}",
         ran.stderr
     );
@@ -755,7 +756,7 @@ fn a_child_is_asked_merged() {
     assert_eq!((alone.exit.code(), alone.stdout.as_str()), (2, ""));
     assert!(
         alone.stderr.contains(
-            "its parent CloudProfile `example` is not among the files; give its file with --with"
+            "its parent CloudProfile `example` is not in the input; add its file with --with"
         ),
         "{}",
         alone.stderr

@@ -232,8 +232,8 @@ fn recorded_cases() {
         let plain = run(&[]);
         if plain.exit.code() == 2 {
             assert!(
-                plain.stderr.contains("is not in the files")
-                    || plain.stderr.contains("names no parent"),
+                plain.stderr.contains("is not in the input")
+                    || plain.stderr.contains("`spec.parent.name` is missing"),
                 "{id}: {}",
                 plain.stderr
             );
@@ -532,7 +532,7 @@ fn exit_codes() {
     assert_eq!(
         says(
             &["child.yaml", "orphan.yaml"],
-            "CloudProfile `exmple`, is not in the files"
+            "CloudProfile `exmple` is not in the input"
         ),
         fine.stdout
     );
@@ -553,7 +553,7 @@ fn exit_codes() {
         fine.stdout
     );
     assert_eq!(
-        says(&["foreign.yaml"], "there is no NamespacedCloudProfile"),
+        says(&["foreign.yaml"], "the input has no NamespacedCloudProfile"),
         ""
     );
     assert_eq!(says(&["parent.yaml"], "only 1 CloudProfile"), "");

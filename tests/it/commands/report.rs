@@ -118,11 +118,11 @@ fn what_was_not_judged_whole_is_not_known() {
     for (name, why) in [
         (
             "NamespacedCloudProfile garden-a/orphan",
-            "its parent CloudProfile `nowhere` is not among the files",
+            "its parent CloudProfile `nowhere` is not in the input",
         ),
         ("CloudProfile foreign", "does not know the provider `other`"),
-        ("CloudProfile unread", "cannot read this document"),
-        ("CloudProfile broken", "cannot read this document"),
+        ("CloudProfile unread", "cannot parse this document"),
+        ("CloudProfile broken", "cannot parse this document"),
     ] {
         let state = state(&dir, "site", name);
         let why = why.replace('`', "");
@@ -158,7 +158,7 @@ fn what_was_not_judged_whole_is_not_known() {
     dir.write("nothing.yaml", "kind: [\n");
     let ran = dir.run(&["report", "nothing.yaml", "-o", "none"]);
     assert!(
-        ran.stderr.contains("cpcap cannot read this document")
+        ran.stderr.contains("cannot parse this document")
             && !ran.stderr.contains("the inputs have no CloudProfile"),
         "{}",
         ran.stderr

@@ -128,7 +128,7 @@ fn migration_names_anchors_that_it_cannot_write_out() {
     );
     for (file, why) in [
         ("twice.yaml", "such as an aliased value"),
-        ("list.yaml", "is an item of a list"),
+        ("list.yaml", "is part of a List"),
     ] {
         let ran = write(file);
         assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{file}");
@@ -273,13 +273,13 @@ fn a_profile_that_cannot_be_used_is_complained_of_once() {
         );
         assert!(
             ran.stderr
-                .contains("its parent CloudProfile `gone` is not among the files"),
+                .contains("its parent CloudProfile `gone` is not in the input"),
             "{}",
             ran.stderr
         );
         assert!(
             ran.stderr
-                .contains("Shoot `garden-x/c`: its CloudProfile `nowhere` is not among the files"),
+                .contains("Shoot `garden-x/c`: CloudProfile `nowhere` is not in the input"),
             "{}",
             ran.stderr
         );
@@ -561,7 +561,7 @@ spec:
     };
     let (code, said, shoot) = run(text);
     assert_eq!(code, 2);
-    assert!(said.contains("could not read spec.kubernetes"), "{said}");
+    assert!(said.contains("cannot read spec.kubernetes"), "{said}");
     let pools = shoot["pools"].as_array().unwrap();
     assert_eq!(pools[0]["version"]["value"], "1.0.0");
     assert_eq!(

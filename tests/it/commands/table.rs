@@ -479,8 +479,8 @@ fn a_broken_profile_hides_no_other() {
     assert!(ran.stdout.contains("general-medium"), "{}", ran.stdout);
     for said in [
         "cpcap: broken.yaml:",
-        "list.yaml:5:12: cpcap cannot show CloudProfile `x`: the API server could not decode spec.regions; `cpcap lint` says why",
-        "old.yaml:1:13: cpcap cannot show a CloudProfile of core.gardener.cloud/v1alpha1",
+        "list.yaml:5:12: cannot show CloudProfile `x`: the API server cannot decode spec.regions; run `cpcap lint` for details",
+        "old.yaml:1:13: unrecognized apiVersion or kind",
     ] {
         assert!(ran.stderr.contains(said), "{}", ran.stderr);
     }
@@ -602,7 +602,7 @@ fn a_child_is_shown_merged() {
     assert_eq!((alone.exit.code(), alone.stdout.as_str()), (2, ""));
     assert!(
         alone.stderr.contains(
-            "its parent CloudProfile `example` is not among the files; give its file with --with"
+            "its parent CloudProfile `example` is not in the input; add its file with --with"
         ),
         "{}",
         alone.stderr

@@ -150,10 +150,10 @@ fn the_nearest_profile_is_meant() {
     );
 }
 
-/// A Shoot whose NamespacedCloudProfile is not in the input may use what it names of each
-/// CloudProfile, in every form; one whose CloudProfile is missing uses nothing of another.
+/// A missing NamespacedCloudProfile may override any version, and its Shoots may use the parent's
+/// types. A Shoot with a missing CloudProfile uses nothing of a different one.
 #[test]
-fn a_shoot_of_a_missing_child_may_use_what_it_names() {
+fn a_missing_child_makes_usage_unknown() {
     let profile = "\
 apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
@@ -168,14 +168,18 @@ spec:
     let named = "machine: {type: m1, image: {name: linux, version: 1.0.1}}, volume: {type: slow}";
     let begun = "machine: {type: m2, image: {name: linux}}";
     let (child, other) = ("kind: NamespacedCloudProfile, name: mine", "name: other");
-    let of_named = ["1.34.0", "linux", "1.0.1", "m1", "slow"];
+    let of_named = [
+        "1.34.2", "1.34.0", "1.33.1", "linux", "1.0.1", "1.0.0", "m1", "slow",
+    ];
     for (reference, version, worker, expected) in [
         (child, "1.34.0", named, &of_named[..]),
         (
             child,
             "\"1.34\"",
             begun,
-            &["1.34.2", "1.34.0", "linux", "1.0.1", "1.0.0", "m2"],
+            &[
+                "1.34.2", "1.34.0", "1.33.1", "linux", "1.0.1", "1.0.0", "m2",
+            ],
         ),
         (other, "1.34.0", named, &[]),
     ] {

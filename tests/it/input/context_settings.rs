@@ -206,12 +206,12 @@ fn a_manifest_that_is_lost_is_said() {
         let code = if args[0] == "lint" { 1 } else { 2 };
         assert_eq!(lost.exit.code(), code, "{args:?}: {said}");
         assert!(
-            said.contains("a second manifest begins here"),
+            said.contains("missing `---` before this manifest"),
             "{args:?}: {said}"
         );
         let whole = dir.run_with(args, &split, &[]);
         let told = [whole.stdout.as_str(), &whole.stderr].concat();
-        assert!(!told.contains("second manifest"), "{args:?}: {told}");
+        assert!(!told.contains("missing `---`"), "{args:?}: {told}");
     }
 }
 

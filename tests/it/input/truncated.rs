@@ -235,7 +235,12 @@ fn nothing_is_said_of_a_part_that_is_not_said_of_the_whole() {
                     if !new.is_empty() || ran.exit.code() == 1 || ran.stderr.is_empty() {
                         wrong.push(format!("{command}, {file}:{at}: {new:#?}\n{}", ran.stderr));
                     }
-                    let invented = ["metadata.name", "there is no", "names no parent", " lists "];
+                    let invented = [
+                        "metadata.name",
+                        "there is no",
+                        "`spec.parent.name` is missing",
+                        " lists ",
+                    ];
                     if invented.iter().any(|said| ran.stderr.contains(said)) {
                         wrong.push(format!("{command}, {file}:{at}: {}", ran.stderr));
                     }
@@ -283,7 +288,10 @@ fn what_is_asked_and_not_known_has_no_answer() {
                 ran.stderr
             );
             assert!(
-                ran.stderr.contains("read it only up to p.yaml:"),
+                ran.stderr
+                    .lines()
+                    .any(|line| line.starts_with("cpcap: p.yaml:")
+                        && line.contains("cannot parse the rest of")),
                 "{command}: {}",
                 ran.stderr
             );

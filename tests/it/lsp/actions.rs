@@ -35,7 +35,7 @@ fn the_page_of_a_rule_is_shown() {
     let mut client = Client::new(dir.path(), &can);
     let uri = client.open(&dir.path().join("profile.yaml"), PROFILE);
     let all = actions(&mut client, &uri, &at, 2);
-    let action = titled(&all, "show the page of schema/unknown-field").unwrap();
+    let action = titled(&all, "show documentation for schema/unknown-field").unwrap();
     let answer = client.ask("workspace/executeCommand", &action["command"]);
     assert_eq!(answer["result"], Value::Null, "{answer}");
     let shown = client.asked("window/showDocument");
@@ -176,7 +176,7 @@ fn versions_expire_as_by_retire() {
         ];
         let ran = dir.run(&[&["retire"], what, &now].concat());
         let retired = std::fs::read_to_string(dir.path().join("profile.yaml")).unwrap();
-        let action = titled(&all, "let ");
+        let action = titled(&all, "deprecate ");
         assert_eq!(
             action.is_some(),
             &retired != text,
@@ -201,7 +201,7 @@ fn versions_expire_as_by_retire() {
             &json!({"textDocument": {"uri": uri, "version": 2}, "contentChanges": [{"text": edited}]}),
         );
         let all = actions(&mut client, &uri, &after(&edited, mark), 1);
-        assert_eq!(titled(&all, "let "), None);
+        assert_eq!(titled(&all, "deprecate "), None);
     }
     assert!(offered >= 4, "{offered}");
 }
@@ -231,7 +231,7 @@ fn unsafe_fixes_are_marked() {
             assert_eq!(action["isPreferred"], false, "{action}");
             unsafe_fixes += 1;
         }
-        if let Some(all) = titled(all, "make all safe fixes") {
+        if let Some(all) = titled(all, "apply all safe cpcap fixes") {
             let edited = applied(text, &all["edit"]["changes"][&uri]);
             dir.run(&[
                 "lint",

@@ -82,7 +82,7 @@ fn a_folder_is_told_with_what_is_missing() {
             let [said, complaints] = [&ran.stdout, &ran.stderr].map(|text| shown(text));
             assert!(too_long(&said, width).is_empty(), "{said}");
             let complete = ran.exit == Exit::Success;
-            assert_eq!(complete, said.contains("finds everything"), "{said}");
+            assert_eq!(complete, said.contains("features are available"), "{said}");
             assert_eq!(complete, complaints.is_empty() && name != "nothing");
             if width == 100 {
                 writeln!(page, "# {name}: {:?}\n{said}{complaints}", ran.exit).unwrap();

@@ -157,7 +157,10 @@ fn healthy_pools_name_the_one_that_is_not() {
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("web.yaml"), &text);
     let told = joined(&hovered(&mut client, &uri, &text, "- name: bl", false));
-    assert!(told.contains("The server refuses the Shoot."), "{told}");
+    assert!(
+        told.contains("The API server would reject the Shoot."),
+        "{told}"
+    );
     let reason = "worker pool `red`: spec.provider.workers[1].machine.type: ";
     assert!(told.contains(reason), "{told}");
     let told = joined(&hovered(&mut client, &uri, &text, "{name: re", false));

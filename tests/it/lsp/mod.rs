@@ -303,7 +303,7 @@ fn silencing_comments_silence() {
     let actions = answer["result"].as_array().unwrap();
     let silences: Vec<&Value> = actions
         .iter()
-        .filter(|action| action["title"].as_str().unwrap().starts_with("silence "))
+        .filter(|action| action["title"].as_str().unwrap().starts_with("suppress "))
         .collect();
     assert_eq!(silences.len(), 2, "{answer}");
     let rules = |text: &str| {

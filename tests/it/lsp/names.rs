@@ -194,7 +194,7 @@ fn profiles_are_found_by_their_references() {
         answer["error"]["message"]
             .as_str()
             .unwrap()
-            .contains("cannot change"),
+            .contains("is immutable"),
         "{answer}"
     );
 }
@@ -209,6 +209,6 @@ fn an_empty_name_is_refused_in_words_of_its_own() {
         let params = json!({"textDocument": {"uri": uri}, "position": position, "newName": new});
         let answer = client.ask("textDocument/rename", &params);
         let said = answer["error"]["message"].as_str().unwrap();
-        assert_eq!(said, "`small` needs a name; an empty one is none");
+        assert_eq!(said, "the new name must not be empty");
     }
 }

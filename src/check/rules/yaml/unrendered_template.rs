@@ -1,4 +1,4 @@
-use crate::analysis::embedded::SYNCHRONIZED_IMAGES;
+use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, WITHHELD};
 use crate::analysis::messages::count;
 use crate::base::finding::Severity;
 use crate::base::yaml::Engine;
@@ -87,6 +87,12 @@ fn explain_generated_value(marker: &str) -> Option<(&'static str, &'static str)>
         return Some((
             "the images from `machineImageUpdates` are unknown, so checks that need them were skipped",
             "to check them, lint the CloudProfile from the cluster",
+        ));
+    }
+    if marker == WITHHELD {
+        return Some((
+            "this embedded manifest was not checked, because it may be mixed with secret data",
+            "separate the embedded manifests with `---`",
         ));
     }
     marker.starts_with("ENC[").then_some((
