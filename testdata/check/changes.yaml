@@ -12,7 +12,7 @@
 - name: add an image version with its AMI
   profile:
   - ["- {version: 2.0.0}", "- {version: 2.1.0}\n    - {version: 2.0.0}"]
-  - ["- version: 2.0.0", "- {version: 2.1.0, capabilityFlavors: [{regions: [{name: eu-west-1, ami: ami-0000003a}]}]}\n      - version: 2.0.0"]
+  - ["- version: 2.0.0", "- {version: 2.1.0, capabilityFlavors: [{capabilities: {architecture: [amd64]}, regions: [{name: eu-west-1, ami: ami-0000003a}]}]}\n      - version: 2.0.0"]
 - name: add a machine type
   profile: [["machineTypes:", "machineTypes:\n  - {name: m6.large, cpu: '2', gpu: '0', memory: 8Gi}"]]
 - name: add a zone
@@ -77,7 +77,7 @@
 - name: add an image version without an AMI in the Shoot's region
   profile:
   - ["- {version: 2.0.0}", "- {version: 2.1.0}\n    - {version: 2.0.0}"]
-  - ["- version: 2.0.0", "- {version: 2.1.0, capabilityFlavors: [{regions: [{name: us-east-1, ami: ami-0000003a}]}]}\n      - version: 2.0.0"]
+  - ["- version: 2.0.0", "- {version: 2.1.0, capabilityFlavors: [{capabilities: {architecture: [amd64]}, regions: [{name: us-east-1, ami: ami-0000003a}]}]}\n      - version: 2.0.0"]
   fails: noArtifact
 - name: expire a version in use in 13 days
   profile: [["1.32.9}", "1.32.9, expirationDate: '2026-12-10T00:00:00Z'}"]]

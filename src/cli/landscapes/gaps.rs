@@ -1,14 +1,15 @@
 //! Finds files that could affect a Gardener object but were not rendered or read.
 
 use crate::base::config::file::NAME;
+use crate::base::yaml;
 use crate::cli::inputs;
 use crate::cli::landscapes::inventory::{
     SourceInventory, has_profile_values, names_gardener_kind, top_level_value,
 };
 use crate::cli::landscapes::kustomize::Kustomization;
-use crate::cli::landscapes::loader::{ManifestLoader, SKIPPED, UNRENDERED};
+use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
 use crate::cli::landscapes::proposal::helm_sources;
-use crate::cli::repository::{FileTree, is_within};
+use crate::cli::repository::{FileTree, is_manifest_name, is_within};
 use crate::cli::settings::relative;
 
 const NOT_RENDERED: &str = "can affect Gardener objects, but was not rendered";
@@ -76,7 +77,7 @@ impl ManifestLoader<'_> {
                 || inventory
                     .charts
                     .iter()
-                    .any(|chart| chart.reads_values(&text))
+                    .any(|chart| chart.reads_values(path, &text))
             {
                 self.add_gap(path, UNRENDERED, NOT_RENDERED, CONFIGURE_HELM)
                     .is_blocking |= search.selects(path);
@@ -87,13 +88,40 @@ impl ManifestLoader<'_> {
                 let problem = "contains Gardener objects, but belongs to no landscape";
                 self.add_gap(
                     path,
-                    SKIPPED,
+                    UNRENDERED,
                     problem,
                     "add it to the sources of a landscape",
                 )
                 .is_blocking |= search.selects(path);
             }
         }
+    }
+
+    /// Like `is_changed`, but ignores the comments and formatting of a YAML file.
+    fn has_changed_data(&self, path: &str) -> bool {
+        let parse = |tree: &FileTree| -> Option<Vec<serde_json::Value>> {
+            let text = String::from_utf8(tree.read(path).ok()?).ok()?;
+            let documents = yaml::read(&text);
+            documents
+                .iter()
+                .map(|document| {
+                    Some(
+                        document.tree.to_json(
+                            document
+                                .tree
+                                .root()
+                                .filter(|_| document.problems.is_empty())?,
+                        ),
+                    )
+                })
+                .collect()
+        };
+        self.is_changed(path)
+            && (!is_manifest_name(path)
+                || self
+                    .base
+                    .and_then(parse)
+                    .is_none_or(|old| Some(old) != parse(self.head)))
     }
 
     fn is_unrendered(&self, path: &str) -> bool {
@@ -122,7 +150,7 @@ impl ManifestLoader<'_> {
                 && top_level_value(&text, "apiVersion").is_some_and(|version| {
                     version != "builtin" && !version.starts_with("kustomize.")
                 });
-            let is_changed = self.is_changed(path) && !targets_other_kind;
+            let is_changed = !targets_other_kind && self.has_changed_data(path);
             if !(is_changed || targets_gardener && search.mode == LoadMode::Plain) {
                 continue;
             }
@@ -157,7 +185,7 @@ impl ManifestLoader<'_> {
                 });
                 let landscapes: Vec<String> = sources
                     .iter()
-                    .map(|(name, source)| format!("{{name: {name}, sources: [{source}]}}"))
+                    .map(|(name, source)| format!("{{name: {name}, sources: [{{{source}}}]}}"))
                     .collect();
                 let help = format!(
                     "add `landscapes: [{}]` to {NAME} (`cpcap init` proposes a complete section)",

@@ -7,7 +7,7 @@ use crate::base::model::object::ObjectKind;
 use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::helm::{CHART_FILE, chart_inputs};
 use crate::cli::landscapes::kustomize::Kustomization;
-use crate::cli::repository::{FileTree, is_within, split_path};
+use crate::cli::repository::{FileTree, is_manifest_name, is_within, split_path};
 
 /// A chart that may produce Gardener objects.
 pub(super) struct GardenerChart {
@@ -53,9 +53,13 @@ impl GardenerChart {
     }
 
     /// Returns whether `text` looks like a values file for this chart.
-    pub fn reads_values(&self, text: &str) -> bool {
-        // `name` is too common to identify a values file: every GitHub workflow has it.
-        let is_read = |key: &str| !matches!(key, "" | "name") && self.value_keys.contains(key);
+    pub fn reads_values(&self, path: &str, text: &str) -> bool {
+        // Workflows and the settings of other tools have these keys too.
+        let is_common = |key: &str| {
+            matches!(key, "name" | "version" | "env" | "image") && !path.contains("values")
+        };
+        let is_read =
+            |key: &str| !key.is_empty() && !is_common(key) && self.value_keys.contains(key);
         top_level_value(text, "apiVersion").is_none() && text.lines().map(first_word).any(is_read)
     }
 }
@@ -120,7 +124,7 @@ impl SourceInventory {
             }
             if may_produce_gardener_objects(tree, &root) {
                 inventory.kustomizations.push(root);
-            } else if !root.problems.is_empty() {
+            } else if root.problems.iter().any(may_hide_manifests) {
                 inventory.incomplete_kustomizations.push(root);
             }
         }
@@ -132,6 +136,11 @@ impl SourceInventory {
             .iter()
             .any(|chart| is_within(path, chart.directory()))
     }
+}
+
+/// A missing generator input, such as an ignored `.env` file, cannot hide a manifest.
+fn may_hide_manifests(problem: &RenderError) -> bool {
+    !matches!(problem, RenderError::Missing(path) if split_path(path).1.contains('.') && !is_manifest_name(path))
 }
 
 fn may_produce_gardener_objects(tree: &FileTree, kustomization: &Kustomization) -> bool {

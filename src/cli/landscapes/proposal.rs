@@ -96,7 +96,7 @@ pub(super) fn helm_sources(
         let (parent, file) = split_path(path);
         let is_chart_content = defaults.as_deref() == Some(path)
             || is_within(path, chart.directory()) && !path.contains("values");
-        if !is_chart_content && chart.reads_values(&tree.read_lossy(path)) {
+        if !is_chart_content && chart.reads_values(path, &tree.read_lossy(path)) {
             let stem = file
                 .rsplit_once('.')
                 .map_or(file, |(stem, _)| stem)

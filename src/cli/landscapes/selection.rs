@@ -4,11 +4,11 @@ use std::collections::HashSet;
 use std::path::PathBuf;
 
 use crate::base::source::{FileId, Sources};
-use crate::cli::landscapes::loader::LandscapeManifests;
+use crate::cli::landscapes::loader::{LandscapeManifests, SKIPPED};
 use crate::cli::landscapes::workspace::{Workspace, open_work_tree};
 use crate::cli::paths::normal;
 use crate::cli::reader::Reader;
-use crate::cli::{CliResult, Io};
+use crate::cli::{CliError, CliResult, Io};
 
 pub(in crate::cli) struct LandscapeSelection {
     pub sources: Sources,
@@ -75,6 +75,9 @@ pub(in crate::cli) fn select_landscapes(
         return Ok(None);
     }
     for gap in landscapes.iter().flat_map(|landscape| &landscape.gaps) {
+        if gap.code == SKIPPED {
+            return Err(CliError::input(format!("{}; {}", gap.message, gap.help)));
+        }
         io.complain(&format!("warning: {}; {}", gap.message, gap.help));
     }
     if !selected.is_empty() {

@@ -104,6 +104,18 @@ fn compare_settings(path: &str, old: &Value, new: &Value, changes: &mut Vec<Stri
                 );
             }
         }
+        (Value::Array(old), Value::Array(new)) if path == "landscapes" => {
+            let [old, new] = [old, new].map(|landscapes| {
+                let by_name = |landscape: &Value| {
+                    (
+                        landscape["name"].to_string().replace('"', ""),
+                        landscape.clone(),
+                    )
+                };
+                Value::Object(landscapes.iter().map(by_name).collect())
+            });
+            compare_settings(path, &old, &new, changes);
+        }
         (Value::Array(old), Value::Array(new)) => {
             let count = changes.len();
             for (verb, items, others) in [("removed", old, new), ("added", new, old)] {

@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use crate::analysis::impact::Kind;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Sources, Span};
@@ -11,6 +12,17 @@ impl Diff<'_> {
     /// Reports the files that were not rendered or read, and traces rendered locations to their
     /// sources. `affects_users` is whether the verdict depends on knowing every Shoot.
     pub(super) fn with_rendering(mut self, sources: &Sources, affects_users: bool) -> Self {
+        let mut impacts = self
+            .objects
+            .iter()
+            .filter(|object| object.profiles.is_some())
+            .flat_map(|object| &object.impacts);
+        let may_harm_users = impacts.any(|impact| {
+            matches!(
+                impact.kind(),
+                Kind::Flavor | Kind::Artifact | Kind::Classification | Kind::Stuck
+            )
+        });
         for gap in &sources.gaps {
             let place = Place {
                 file: gap.file,
@@ -26,7 +38,7 @@ impl Diff<'_> {
                     gap.message.clone(),
                 )
             };
-            if gap.is_blocking || affects_users {
+            if gap.is_blocking || affects_users || may_harm_users {
                 self.unchecked.push(finding);
             } else {
                 self.notes.push(finding);

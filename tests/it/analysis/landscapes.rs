@@ -756,7 +756,14 @@ fn kustomize_patches_are_not_compared_as_objects() {
             let (verdict, code, report) = Change::new(old, &new).verdict(&[], &[]);
             assert_eq!(
                 (verdict.as_str(), code),
-                ("accepted", 0),
+                (
+                    if what == "the list changes" {
+                        "accepted"
+                    } else {
+                        "notKnown"
+                    },
+                    0
+                ),
                 "{directory}: {what}: {report:#}"
             );
             assert!(

@@ -2,7 +2,7 @@
 
 pub(crate) mod add;
 pub(crate) mod bastion;
-mod check;
+pub(crate) mod check;
 pub(crate) mod cli;
 pub(crate) mod completions;
 pub(crate) mod config;

@@ -104,6 +104,11 @@ fn quiet_prints_no_more_and_ends_alike() {
     assert_eq!(quiet.exit, usual.exit);
     assert!(usual.stdout.starts_with(&quiet.stdout) && usual.stdout != quiet.stdout);
     shorter.insert("lsp");
+    let change = crate::commands::check::rejected_change();
+    let [usual, quiet] = [change.run(&["check"]), change.run(&["check", "-q"])];
+    assert_eq!(quiet.exit, usual.exit);
+    assert!(usual.stdout.contains(&quiet.stdout) && usual.stdout != quiet.stdout);
+    shorter.insert("check");
     // What has remarks leaves some out; the rest is nothing but an answer.
     for command in cpcap::cli::Cli::command().get_subcommands() {
         let name = command.get_name();

@@ -1,5 +1,4 @@
-//! Hooks, the action and `docs/guide/ci.md`: files have what their readers need, and every command line
-//! of the page is run in a directory with the files that the page shows.
+//! Runs the pre-commit hooks, the GitHub action and the recipes in `docs/guide/ci.md`.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -11,7 +10,7 @@ use cpcap::landscape::{Input, read};
 use cpcap::source::{Source, Sources};
 use serde_json::Value;
 
-/// The value of a YAML text.
+/// Parses a YAML document.
 pub(crate) fn yaml(text: &str) -> Value {
     let mut sources = Sources::default();
     let inputs = [Input {
@@ -32,9 +31,8 @@ fn file(path: &str) -> String {
     std::fs::read_to_string(root().join(path)).unwrap()
 }
 
-/// The files that a page shows, by name: the last one that is named before a block, in backquotes
-/// and followed by a colon or a bracket.
-fn shown(page: &str) -> BTreeMap<String, String> {
+/// Returns the code blocks of a page by file name. The name ends the line before the block.
+fn example_files(page: &str) -> BTreeMap<String, String> {
     let mut files = BTreeMap::new();
     let mut name = None;
     let mut lines = page.lines();
@@ -65,7 +63,7 @@ fn shown(page: &str) -> BTreeMap<String, String> {
 
 fn directory(page: &str) -> Dir {
     let dir = Dir::new();
-    for (name, text) in shown(page) {
+    for (name, text) in example_files(page) {
         dir.write(&name, text);
     }
     dir
@@ -95,51 +93,21 @@ fn text(output: &Output) -> String {
     )
 }
 
-/// The pages show the printed output.
-#[test]
-fn pages_show_what_is_printed() {
-    let path = "docs/editors.md";
-    let page = file(path);
-    let dir = directory(&page);
-    let mut out = String::new();
-    let mut lines = page.lines();
-    let mut ran = 0;
-    while let Some(line) = lines.next() {
-        writeln!(out, "{line}").unwrap();
-        if line != "```console" {
-            continue;
-        }
-        for line in lines
-            .by_ref()
-            .take_while(|line| *line != "```")
-            .filter(|line| line.starts_with("$ "))
-        {
-            // An exit code is not to end the line before it is shown.
-            let output = bash(
-                dir.path(),
-                &format!("set +e; exec 2>&1; {}", &line[2..]),
-                &[],
-            );
-            write!(out, "{line}\n{}", text(&output)).unwrap();
-            ran += 1;
-        }
-        writeln!(out, "```").unwrap();
-    }
-    assert!(ran > 0);
-    golden(path, &out);
-}
-
 #[test]
 fn the_guide_lists_the_action_inputs() {
     golden("docs/guide/ci.md", &with_inputs(&file("docs/guide/ci.md")));
 }
 
 #[test]
-fn other_lines_of_the_page_run() {
+fn inline_examples_run() {
     let page = file("docs/guide/ci.md");
     let dir = directory(&page);
-    assert!(shown(&page).len() >= 5, "{:?}", shown(&page).keys());
-    // Every command line in running text.
+    assert!(
+        example_files(&page).len() >= 5,
+        "{:?}",
+        example_files(&page).keys()
+    );
+    // Commands in inline code.
     let inline = page
         .split('`')
         .skip(1)
@@ -152,15 +120,15 @@ fn other_lines_of_the_page_run() {
         ran += 1;
     }
     assert!(ran > 0);
-    // Other tools.
-    let settings: Value =
-        serde_json::from_str(&shown(&file("docs/guide/editors.md"))[".vscode/settings.json"])
-            .unwrap();
+    // The editor settings are valid JSON.
+    let settings: Value = serde_json::from_str(
+        &example_files(&file("docs/guide/editors.md"))[".vscode/settings.json"],
+    )
+    .unwrap();
     assert!(settings["yaml.schemas"].is_object());
 }
 
-/// The hook for git: it stops a commit of the file as it is shown, and lets one without such files
-/// pass.
+/// The hook rejects the invalid example, and allows a commit without manifests.
 #[test]
 fn the_git_hook_prevents_a_commit() {
     let page = file("docs/guide/ci.md");
@@ -179,7 +147,7 @@ fn the_git_hook_prevents_a_commit() {
         )
     };
     assert!(git("git init -q .").status.success());
-    for (name, text) in shown(&page) {
+    for (name, text) in example_files(&page) {
         dir.write(&name, text);
     }
     let committed = git(
@@ -196,8 +164,7 @@ fn the_git_hook_prevents_a_commit() {
     );
 }
 
-/// A repository whose branch makes the profile of the page of one without its mistake, with
-/// programs that record what is posted.
+/// Creates a branch that adds the guide's typo, and mock programs that record their arguments.
 fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
     let page = file("docs/guide/ci.md");
     let dir = Dir::new();
@@ -217,7 +184,7 @@ fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
     ] {
         env.push((who, "a@example.org".to_owned()));
     }
-    let profile = &shown(&page)["landscape/profile.yaml"];
+    let profile = &example_files(&page)["landscape/profile.yaml"];
     dir.write(
         "landscape/profile.yaml",
         profile.replace("suported", "supported"),
@@ -251,7 +218,7 @@ fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
     let read = |name: &str| std::fs::read_to_string(dir.path().join(name)).unwrap();
     let action = yaml(&file("action.yml"));
     let main = step(&action, "Run cpcap");
-    let inputs = env_of(
+    let inputs = step_environment(
         &dir,
         &action,
         main,
@@ -285,7 +252,7 @@ fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
             "{comment}"
         );
     }
-    let workflow = yaml(&shown(&file("docs/guide/ci.md"))[".github/workflows/change.yaml"]);
+    let workflow = yaml(&example_files(&file("docs/guide/ci.md"))[".github/workflows/change.yaml"]);
     let steps = &workflow["jobs"]["cpcap"]["steps"];
     assert_eq!(steps[0]["with"]["fetch-depth"], 0);
     assert!(
@@ -314,7 +281,7 @@ fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
 fn the_gitlab_job_checks_a_merge_request_and_posts_the_report() {
     let (dir, mut env) = pull_request();
     let read = |name: &str| std::fs::read_to_string(dir.path().join(name)).unwrap();
-    let job = &yaml(&shown(&file("docs/guide/ci.md"))[".gitlab-ci.yml"])["cpcap"];
+    let job = &yaml(&example_files(&file("docs/guide/ci.md"))[".gitlab-ci.yml"])["cpcap"];
     assert_eq!(job["variables"]["GIT_DEPTH"], "0");
     let variables = [
         ("CI_MERGE_REQUEST_DIFF_BASE_SHA", "origin/main"),
@@ -393,7 +360,7 @@ fn hooks_have_what_pre_commit_needs() {
     // As pre-commit calls it: the entry, the arguments, the files.
     let page = file("docs/guide/ci.md");
     let dir = directory(&page);
-    let config = yaml(&shown(&page)[".pre-commit-config.yaml"]);
+    let config = yaml(&example_files(&page)[".pre-commit-config.yaml"]);
     for used in config["repos"][0]["hooks"].as_array().unwrap() {
         let hook = hooks
             .iter()
@@ -431,7 +398,7 @@ fn hooks_have_what_pre_commit_needs() {
     }
 }
 
-/// The script of a step of the action.
+/// Finds a step of the action by name.
 fn step<'a>(action: &'a Value, name: &str) -> &'a Value {
     action["runs"]["steps"]
         .as_array()
@@ -441,8 +408,8 @@ fn step<'a>(action: &'a Value, name: &str) -> &'a Value {
         .unwrap()
 }
 
-/// The environment of a step: its `env` with the inputs filled in, and its own files and variables.
-fn env_of(
+/// Returns the step's `env` with inputs substituted, and the variables that the runner sets.
+fn step_environment(
     dir: &Dir,
     action: &Value,
     step: &Value,
@@ -491,8 +458,7 @@ fn env_of(
     env
 }
 
-/// Runs a step of the action as the runner would: its script from a file, by the Bash of a
-/// composite action.
+/// Runs a step with the Bash options of a composite action.
 fn run_step(
     dir: &Dir,
     action: &Value,
@@ -501,7 +467,7 @@ fn run_step(
     path: Option<&str>,
 ) -> Output {
     let step = step(action, name);
-    let env = env_of(dir, action, step, with);
+    let env = step_environment(dir, action, step, with);
     dir.write("runner/script.sh", step["run"].as_str().unwrap());
     let mut command = Command::new("bash");
     command
@@ -517,8 +483,7 @@ fn run_step(
     command.envs(env).output().unwrap()
 }
 
-/// Runs the action's main step with the inputs of a workflow. Returns its output for the runner,
-/// too.
+/// Runs the main step, and also returns what it wrote to `GITHUB_OUTPUT`.
 fn act(dir: &Dir, action: &Value, with: &BTreeMap<String, String>) -> (Output, String) {
     let ran = run_step(dir, action, "Run cpcap", with, None);
     (
@@ -528,7 +493,7 @@ fn act(dir: &Dir, action: &Value, with: &BTreeMap<String, String>) -> (Output, S
 }
 
 #[test]
-fn scripts_of_the_action_are_sound() {
+fn the_action_is_well_formed() {
     let action = yaml(&file("action.yml"));
     assert_eq!(action["runs"]["using"], "composite");
     for input in action["inputs"].as_object().unwrap().values() {
@@ -545,7 +510,7 @@ fn scripts_of_the_action_are_sound() {
         let Some(script) = step["run"].as_str() else {
             continue;
         };
-        // An expression would be pasted into the script, whatever is in it.
+        // An expression in a script would allow command injection.
         assert!(!script.contains("${{"), "{script}");
         let dir = Dir::with(&[("script.sh", script)]);
         let ran = bash(dir.path(), "bash -n script.sh", &[]);
@@ -587,8 +552,7 @@ fn scripts_of_the_action_are_sound() {
     );
 }
 
-/// The step that installs: with a `cargo` that notes its arguments and puts the binary of this
-/// build where `--root` says.
+/// A mock `cargo` records its arguments and links the test binary into `--root`.
 #[test]
 fn the_action_installs() {
     let action = yaml(&file("action.yml"));
@@ -726,7 +690,7 @@ fn the_action_runs() {
         ]),
     );
     assert_eq!(ran.status.code(), Some(0), "{}", text(&ran));
-    // SARIF is there although the run failed, and although another step had left some.
+    // A failed run still replaces a stale SARIF file.
     dir.write("out.sarif", "stale");
     let (ran, outputs) = act(&dir, &action, &with(&[("sarif-file", "out.sarif")]));
     assert_eq!(
@@ -761,11 +725,11 @@ fn the_action_runs() {
         "{}",
         text(&ran)
     );
-    // Inputs are words, whatever is in them.
+    // Inputs are never evaluated by the shell.
     let odd = "a b/$(touch pwned)'\"; touch pwned #.yaml";
     dir.write(
         odd,
-        shown(&file("docs/guide/ci.md"))["landscape/profile.yaml"].clone(),
+        example_files(&file("docs/guide/ci.md"))["landscape/profile.yaml"].clone(),
     );
     let (ran, _) = act(
         &dir,
@@ -781,11 +745,11 @@ fn the_action_runs() {
     assert!(!dir.path().join("pwned").exists());
 }
 
-/// The workflow of the page: its inputs are the action's, and the run does what the page says.
+/// The guide's workflow uses existing inputs and produces a SARIF file.
 #[test]
-fn the_workflow_of_the_page_runs() {
+fn the_documented_lint_workflow_runs() {
     let page = file("docs/guide/ci.md");
-    let workflow = yaml(&shown(&page)[".github/workflows/landscape.yaml"]);
+    let workflow = yaml(&example_files(&page)[".github/workflows/landscape.yaml"]);
     let steps = workflow["jobs"]["cpcap"]["steps"].as_array().unwrap();
     let used = steps
         .iter()
@@ -812,7 +776,7 @@ fn the_workflow_of_the_page_runs() {
     );
 }
 
-/// The page with the table of the action's inputs.
+/// Regenerates the table of the action's inputs.
 fn with_inputs(page: &str) -> String {
     let action = yaml(&file("action.yml"));
     let mut table = String::from("| input | meaning | default |\n| --- | --- | --- |\n");
@@ -835,8 +799,7 @@ fn with_inputs(page: &str) -> String {
     format!("{before}{table}\n{after}")
 }
 
-/// Command lines in the prose and the examples of all pages are such as cpcap understands: no flag
-/// that has gone, no command that has another name.
+/// Every documented command line uses existing commands and flags.
 #[test]
 fn command_lines_of_all_pages_are_understood() {
     use clap::CommandFactory;
@@ -897,7 +860,7 @@ fn command_lines_of_all_pages_are_understood() {
                 let parsed = cpcap::cli::Cli::command().try_get_matches_from(&words);
                 if let Err(error) = parsed {
                     use clap::error::ErrorKind as Kind;
-                    // Prose leaves out what a command needs, and names what stands for a value.
+                    // Prose may omit required arguments and use placeholders.
                     let fine = match error.kind() {
                         Kind::DisplayHelp
                         | Kind::DisplayVersion

@@ -112,7 +112,7 @@ impl Reader<'_, '_> {
                 _ => {
                     accepted.until =
                         self.parsed(node, &path, "a date such as 2027-01-31", |text| {
-                            Time::parse_now(text).ok()
+                            Time::parse(&format!("{text}T00:00:00Z")).ok()
                         });
                 }
             }

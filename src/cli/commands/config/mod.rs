@@ -57,6 +57,7 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     effective.add_server_settings(args, gates);
     effective.add_input_settings(args);
     effective.add_overrides();
+    effective.add_landscapes_and_policy();
     match format {
         ConfigFormat::Yaml => print(&effective, quiet, io),
         ConfigFormat::Json => {
@@ -235,6 +236,38 @@ impl EffectiveSettings<'_> {
         let origin = self.origin(flag, span);
         self.map.insert(name.to_owned(), value);
         self.record_origin(vec![key(name)], origin);
+    }
+
+    /// Adds the `landscapes` and `check` sections, which no flag overrides.
+    fn add_landscapes_and_policy(&mut self) {
+        let Some(config) = self.config else { return };
+        for document in config
+            .sources
+            .iter()
+            .flat_map(|(_, source)| yaml::read(source.text()))
+        {
+            let tree = &document.tree;
+            for name in ["landscapes", "check"] {
+                if let Some(entry) = tree.root().and_then(|root| tree.get(root, name)) {
+                    self.add_value(
+                        name,
+                        tree.to_json(entry.value),
+                        None,
+                        Some(tree.span(entry.key)),
+                    );
+                }
+            }
+        }
+        // As a number, an unquoted 1.150 would lose its last digit.
+        for (index, landscape) in config.file.landscapes.iter().enumerate() {
+            let shown = &mut self.map["landscapes"][index];
+            if let Some(minor) = landscape.gardener_minor {
+                shown["gardener-version"] = json!(format!("1.{}", minor.value));
+            }
+            for (name, value) in landscape.variables.iter().flatten() {
+                shown["variables"][name] = json!(value);
+            }
+        }
     }
 
     /// Adds a list with the values from the file, followed by `(value, flag)` pairs.

@@ -41,3 +41,20 @@
 #  ignore: [selection]
 #  severity:
 #    design: note
+
+# How manifests are applied: client, server, server-force or replace.
+#apply-mode: client
+
+# The policy of `cpcap check`: the notice that a forced upgrade needs, and intended risks.
+#check:
+#  forced-upgrade-days: 14
+#  accept:
+#  - {risk: artifactChanged, shoots: [garden-shop/*], until: 2027-01-31, reason: Rebuilt AMI}
+
+# Gardener installations and their sources. References resolve within one landscape.
+#landscapes:
+#- name: live
+#  sources:
+#  - helm: {chart: chart, values: [live/values.yaml]}
+#  - kustomize: overlays/live
+#  - path: live/projects

@@ -40,6 +40,7 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         with: &args.context.with,
         provider: Some(&args.provider),
         profiles_are_context: !args.of_profiles(),
+        per_landscape: args.format == Default::default(),
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

@@ -139,7 +139,14 @@ impl CheckReport {
             }
         }
         if let Some(name) = policy.landscape {
-            for entry in &mut report.entries {
+            // A file that was not read has neither an object nor a position, and may be in no landscape.
+            let is_about_file =
+                |entry: &ReportEntry| entry.group.is_some() && entry.location.is_empty();
+            for entry in report
+                .entries
+                .iter_mut()
+                .filter(|entry| !is_about_file(entry))
+            {
                 entry.object = format!("[{name}] {}", entry.object).trim_end().to_owned();
             }
         }
@@ -242,7 +249,10 @@ impl CheckReport {
             FindingCategory::Error | FindingCategory::Risk | FindingCategory::Unknown
         );
         self.findings.push(CheckFinding {
-            landscape: policy.landscape.map(str::to_owned),
+            landscape: policy
+                .landscape
+                .filter(|_| !finding.rule.starts_with("input/"))
+                .map(str::to_owned),
             category,
             fails,
             risk,

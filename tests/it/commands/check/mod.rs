@@ -57,8 +57,8 @@ fn failures(dir: &Dir) -> BTreeSet<String> {
     names
 }
 
-#[test]
-fn json_output_matches_its_schema() {
+/// Creates a repository whose work tree replaces a Kubernetes version in use.
+pub(crate) fn rejected_change() -> Dir {
     let profile = fixture("profile.yaml");
     let dir = Dir::with(&[
         ("profile.yaml", &profile),
@@ -66,6 +66,12 @@ fn json_output_matches_its_schema() {
     ]);
     commit(&dir);
     dir.write("profile.yaml", profile.replace("1.32.9", "1.32.10"));
+    dir
+}
+
+#[test]
+fn json_output_matches_its_schema() {
+    let dir = rejected_change();
     let json = |args: &[&str]| serde_json::from_str::<Value>(&dir.run(args).stdout).unwrap();
     let report = json(&["check", "-f", "json"]);
     assert_eq!(report["verdict"], "failed");

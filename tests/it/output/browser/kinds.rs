@@ -10,6 +10,7 @@ const KINDS: &[&str] = &[
     "table --format html testdata/artifacts testdata/regions --regions",
     "maintain --format html -p testdata/maintain/profile.yaml --with testdata/maintain/shoots.yaml",
     "maintain --format html testdata/maintain --until 2028-01-01",
+    "check --format html",
     "diff --format html testdata/diff/old.yaml testdata/diff/new.yaml --with testdata/diff/shoot.yaml",
     "diff --format html testdata/maintain/profile.yaml testdata/examples/valid.yaml",
 ];

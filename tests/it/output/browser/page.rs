@@ -6,10 +6,13 @@ use crate::common::{Dir, root, run_in};
 use crate::output::browser::Tab;
 use crate::output::browser::axe::assert_accessible;
 
-/// Runs a command in the repository root and saves its page.
+/// Runs a command in the repository root and saves its page. `check` gets its own repository.
 pub fn page(dir: &Dir, args: &str) -> PathBuf {
     let args: Vec<&str> = args.split_whitespace().collect();
-    page_of(dir, &root(), &args)
+    match args[0] {
+        "check" => page_of(dir, crate::commands::check::rejected_change().path(), &args),
+        _ => page_of(dir, &root(), &args),
+    }
 }
 
 /// Runs a command in the given directory and saves its page.

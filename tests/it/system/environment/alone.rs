@@ -130,30 +130,43 @@ fn the_language_server_does_nothing_else() {
     );
 }
 
-/// The sources name nothing of a network but addresses, and start one program in one place.
+/// The source uses no network API, and starts only git and the renderers.
 #[test]
 fn sources_start_git_and_open_no_connection() {
+    let addresses = regex::Regex::new(r"std::net::\{?(Ip(v[46])?Addr(, )?)+\}?;").unwrap();
+    let network = regex::Regex::new(r"std::net|os::unix::net|Socket(Addr|\b)|TcpStream").unwrap();
     let mut starts = Vec::new();
     for path in files_below("src") {
         if path.extension().is_none_or(|end| end != "rs") {
             continue;
         }
         let text = std::fs::read_to_string(&path).unwrap();
-        for line in text.lines().map(str::trim) {
-            let connects = line.replace("std::net::IpAddr;", "").contains("std::net")
-                || line.contains("os::unix::net")
-                || line.contains("Socket")
-                || line.contains("TcpStream");
-            assert!(!connects, "{}: {line}", path.display());
-            if line.contains("Command::new(") || line.contains("std::process::Command") {
-                let path = path.strip_prefix(root()).unwrap();
-                starts.push((path.display().to_string(), line.to_owned()));
-            }
+        let path = path.strip_prefix(root()).unwrap().display();
+        for line in text.lines().filter(|line| {
+            ["net", "Socket", "Tcp"]
+                .iter()
+                .any(|word| line.contains(word))
+        }) {
+            assert!(
+                !network.is_match(&addresses.replace(line, "")),
+                "{path}: {line}"
+            );
+        }
+        // clap has a `Command` too.
+        for call in text
+            .split("Command::new(")
+            .skip(1)
+            .filter(|_| text.contains("process::"))
+        {
+            starts.push(format!("{path}: {}", call.split(')').next().unwrap()));
         }
     }
-    let [(path, line)] = &starts[..] else {
-        panic!("{starts:?}");
-    };
-    assert_eq!(path, "src/cli/commands/diff/git.rs");
-    assert!(line.contains("Command::new(\"git\")"), "{line}");
+    starts.sort();
+    assert_eq!(
+        starts,
+        [
+            "src/cli/landscapes/render.rs: program",
+            "src/cli/repository/git.rs: \"git\""
+        ]
+    );
 }
