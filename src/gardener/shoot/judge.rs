@@ -30,7 +30,13 @@ pub struct Judged<'a> {
 
 impl<'a> Judged<'a> {
     /// Validates a partly defaulted Shoot that the mutator has rejected.
-    fn go_on(&mut self, offer: &Offer<'a>, old: Option<&Stored<'a>>, request: Request<'_, 'a>) {
+    fn go_on(
+        &mut self,
+        offer: &Offer<'a>,
+        old: Option<&Stored<'a>>,
+        request: Request<'_, 'a>,
+        is_update: bool,
+    ) {
         let mut shoot = self.shoot.clone();
         reference::store(&mut shoot, old.map(|old| &old.shoot));
         let mut faults = Faults::default();
@@ -38,6 +44,7 @@ impl<'a> Judged<'a> {
             &shoot,
             statics::Context {
                 old,
+                is_update,
                 gates: request.gates,
                 filled: true,
             },
@@ -127,6 +134,9 @@ pub fn judge<'a>(written: &Shoot<'a>, request: Request<'_, 'a>) -> Judged<'a> {
     default(&mut shoot);
     let stored = request.old.map(|(old, profile)| stored(old, profile));
     let old = stored.as_ref();
+    let is_update = request
+        .old
+        .is_some_and(|(old, _)| !std::ptr::eq(old, written));
     let mut mutation = Faults::default();
     reference::check(&shoot, request.create, &mut mutation);
     if mutation.list.is_empty()
@@ -163,6 +173,7 @@ pub fn judge<'a>(written: &Shoot<'a>, request: Request<'_, 'a>) -> Judged<'a> {
             shoot,
             statics::Context {
                 old,
+                is_update,
                 gates: request.gates,
                 filled,
             },
@@ -190,7 +201,7 @@ pub fn judge<'a>(written: &Shoot<'a>, request: Request<'_, 'a>) -> Judged<'a> {
         }
         judged.keep_new(later.into_all());
     } else if let Some(offer) = offer {
-        judged.go_on(offer, old, request);
+        judged.go_on(offer, old, request, is_update);
     }
     judged.old = stored;
     judged

@@ -101,7 +101,7 @@ fn unoffered_pool<'t>(
         *of_pool == *name || is_pattern(*of_pool)
     };
     let none_at_all = constraints.field("floatingPools").list(|_| ()).is_empty();
-    if none_at_all || is_pattern(*name) || pools.iter().any(matches) {
+    if none_at_all || pools.iter().any(matches) {
         return None;
     }
     let allowed = pools

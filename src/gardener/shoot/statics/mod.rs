@@ -25,6 +25,8 @@ use crate::gardener::shoot::request::Stored;
 pub(super) struct Context<'o, 'a> {
     /// The old Shoot, after defaulting.
     pub old: Option<&'o Stored<'a>>,
+    /// Whether `old` is a separate revision. An exported Shoot is its own old object.
+    pub is_update: bool,
     pub gates: Gates,
     /// Whether mutation has run. Without the profile, omitted values are unknown rather than
     /// missing.
@@ -33,7 +35,7 @@ pub(super) struct Context<'o, 'a> {
 
 pub(super) fn validate<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'a>) {
     let spec = Path::new("spec");
-    reference::validate(shoot, context.old.is_some(), faults);
+    reference::validate(shoot, context.is_update, faults);
     if shoot.region.is_empty() {
         faults.at(
             Required,
@@ -53,7 +55,7 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: 
     }
     provider(shoot, faults);
     workers(shoot, context, faults);
-    if let Some(old) = context.old {
+    if let Some(old) = context.old.filter(|_| context.is_update) {
         update::validate(shoot, old, context, faults);
     }
 }

@@ -139,7 +139,7 @@ fn a_floating_pool_is_one_of_the_region() {
         ("{name: 'f*'}", "other", true),
         ("{name: '~^f.*$'}", "other", true),
         ("{name: 'f*', region: us}", "fp", false),
-        ("{name: fp}", "'*'", true),
+        ("{name: fp}", "'*'", false),
         // The webhook also looks up an empty name. A list fails decoding instead.
         ("{name: fp}", "''", false),
         ("{name: fp}", "null", false),

@@ -1,0 +1,3 @@
+resources: [../export.yaml]
+patches:
+- path: patch.yaml
