@@ -32,7 +32,7 @@ pub(super) struct InputArgs {
     ///
     /// Applies `exclude` to files named on the command line, and ignores syntax errors in those that
     /// contain no Gardener objects. Intended for pre-commit hooks.
-    #[arg(long, hide_short_help = true, help_heading = "Input")]
+    #[arg(long, help_heading = "Input")]
     pub skip_unrelated: bool,
     #[command(flatten)]
     pub landscapes: LandscapeArgs,
@@ -50,15 +50,10 @@ pub(super) struct LandscapeArgs {
     #[arg(long, help_heading = "Input")]
     pub render: bool,
     /// Let Kustomize download remote bases.
-    #[arg(long, hide_short_help = true, help_heading = "Input")]
+    #[arg(long, help_heading = "Input")]
     pub allow_remote: bool,
     /// Time limit for each renderer [default: 120].
-    #[arg(
-        long,
-        value_name = "SECONDS",
-        hide_short_help = true,
-        help_heading = "Input"
-    )]
+    #[arg(long, value_name = "SECONDS", help_heading = "Input")]
     pub render_timeout: Option<u32>,
 }
 

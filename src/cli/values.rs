@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 use std::fmt;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::analysis::uses::{Key, What};
 use crate::base::config::{self, ProviderRules};
@@ -283,6 +283,7 @@ pub(super) fn entry<'a>(
     what: What,
     words: &'a [String],
     usage: &str,
+    cwd: &Path,
 ) -> CliResult<(Key<'a>, Vec<PathBuf>)> {
     let mut words = words.iter().map(String::as_str);
     let first = words.next().unwrap_or_default();
@@ -295,6 +296,20 @@ pub(super) fn entry<'a>(
             })?,
         _ => ("", first),
     };
+    // Catch a second version or machine type before the first one is edited.
+    let is_path = |word: &str| {
+        word == "-"
+            || word.contains(['/', '*', '?', '['])
+            || [".yaml", ".yml", ".json"]
+                .iter()
+                .any(|extension| word.ends_with(*extension))
+            || cwd.join(word).exists()
+    };
+    if let Some(word) = words.clone().find(|word| !is_path(word)) {
+        return Err(CliError::usage(format!(
+            "`{word}` is not a file or directory; specify one entry at a time"
+        )));
+    }
     Ok((
         Key { what, image, name },
         words.map(PathBuf::from).collect(),

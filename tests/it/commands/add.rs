@@ -617,7 +617,7 @@ fn what_has_no_answer_is_told() {
                 "-p",
                 "profile.yaml",
             ],
-            "only `image` takes two names",
+            "is not a file or directory; specify one entry at a time",
         ),
         (
             &[

@@ -1,4 +1,4 @@
-//! The command line from the outside: inputs, exit codes, streams and the JSON contract.
+//! End-to-end tests of inputs, exit codes, streams and the JSON contract.
 
 use crate::common::{Dir, formats, run_to};
 use serde_json::Value;
@@ -100,7 +100,7 @@ fn an_empty_directory_is_an_error() {
 }
 
 #[test]
-fn directories_globs_and_what_git_ignores() {
+fn searches_directories_and_globs_and_honours_gitignore() {
     let dir = Dir::with(&[
         ("a.yaml", VALID),
         ("sub/b.yml", VALID),
@@ -158,7 +158,7 @@ fn directories_globs_and_what_git_ignores() {
     assert!(
         skipped
             .stderr
-            .contains("skipped: sub/c.json (document 0): Secret of v1"),
+            .contains("skipped: sub/c.json (document 0): Secret (v1)"),
         "{}",
         skipped.stderr
     );
@@ -213,25 +213,25 @@ fn the_order_of_arguments_does_not_matter() {
 #[test]
 fn bad_flags_say_what_was_expected() {
     let dir = Dir::with(&[("valid.yaml", VALID)]);
-    let refused = |args: &[&str], wanted: &[&str]| {
+    let assert_rejected = |args: &[&str], wanted: &[&str]| {
         let ran = dir.run(args);
         assert_eq!(ran.exit.code(), 2, "{args:?}");
         for text in wanted {
             assert!(ran.stderr.contains(text), "{args:?}: {}", ran.stderr);
         }
     };
-    refused(&["lint", "--formt", "json"], &["--format"]);
-    refused(&["lint", "--now", "tomorrow"], &["2027-01-31T00:00:00Z"]);
-    refused(
+    assert_rejected(&["lint", "--formt", "json"], &["--format"]);
+    assert_rejected(&["lint", "--now", "tomorrow"], &["2027-01-31T00:00:00Z"]);
+    assert_rejected(
         &["lint", "--feature-gate", "CloudProfileCapabilitys=true"],
         &["CloudProfileCapabilities"],
     );
-    refused(
+    assert_rejected(
         &["lint", "--feature-gate", "CloudProfileCapabilities"],
         &["NAME=true"],
     );
-    refused(&["lint", "--gardener-version", "latest"], &["1.145"]);
-    refused(
+    assert_rejected(&["lint", "--gardener-version", "latest"], &["1.145"]);
+    assert_rejected(
         &[
             "lint",
             "--gardener-version",
@@ -241,29 +241,29 @@ fn bad_flags_say_what_was_expected() {
         ],
         &["exists from 1.117"],
     );
-    refused(
+    assert_rejected(
         &["lint", "--select", "cloudprofile/mising-type"],
         &["cloudprofile/missing-type"],
     );
-    refused(
+    assert_rejected(
         &["lint", "--severity", "cloudprofile=fatal"],
-        &["error, warning and note"],
+        &["(available: error, warning, note)"],
     );
-    refused(&["lint", "--max-file-size", "big"], &["128MiB"]);
-    refused(
+    assert_rejected(&["lint", "--max-file-size", "big"], &["128MiB"]);
+    assert_rejected(
         &["lint", "--max-file-size", "2GiB"],
         &["too large", "less than 2GiB"],
     );
-    refused(
+    assert_rejected(
         &["lint", "--max-file-size", "4294967294"],
         &["less than 2GiB"],
     );
-    refused(
+    assert_rejected(
         &["explain", "cloudprofile/mising-type"],
         &["cloudprofile/missing-type"],
     );
-    refused(&["lnt"], &["lint"]);
-    refused(&["valid.yaml"], &["cpcap lint valid.yaml"]);
+    assert_rejected(&["lnt"], &["lint"]);
+    assert_rejected(&["valid.yaml"], &["cpcap lint valid.yaml"]);
 }
 
 #[test]
@@ -348,7 +348,7 @@ fn colour_is_decided_once() {
         &["lint", "wrong.yaml", "-f", "json"],
         &[("CLICOLOR_FORCE", "1")]
     ));
-    // `CLICOLOR=0` says no more than a stream that is no terminal.
+    // `CLICOLOR=0` has the same effect as writing to a pipe.
     assert!(escapes(
         &["lint", "wrong.yaml"],
         &[("CLICOLOR_FORCE", "1"), ("CLICOLOR", "0")]
@@ -369,7 +369,7 @@ fn many_findings_are_counted_not_hidden() {
 }
 
 #[test]
-fn output_goes_to_the_file_that_was_asked_for() {
+fn output_is_written_to_the_requested_file() {
     let dir = Dir::with(&[("wrong.yaml", WRONG)]);
     let ran = dir.run(&["lint", "wrong.yaml", "-f", "json", "-o", "out.json"]);
     assert_eq!((ran.exit.code(), ran.stdout.as_str()), (1, ""));
@@ -384,7 +384,7 @@ fn output_goes_to_the_file_that_was_asked_for() {
 }
 
 #[test]
-fn machine_formats_keep_standard_output_to_themselves() {
+fn machine_formats_print_the_summary_to_stderr() {
     let dir = Dir::with(&[("valid.yaml", VALID)]);
     let ran = dir.run(&["lint", "valid.yaml", "-f", "compact", "--ignore", "design"]);
     assert_eq!(ran.stdout, "");
@@ -436,7 +436,7 @@ fn crlf_and_bom_are_read() {
     assert_eq!(windows.len(), unix.len());
 }
 
-/// The rules that report something of a profile, with their fields.
+/// Returns the rule and field of each finding for a profile with this spec.
 fn reported(spec: &str, args: &[&str]) -> Vec<String> {
     let head = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: \
         {name: x}\nspec:\n  type: example\n  regions: [{name: r}]\n";
@@ -510,7 +510,7 @@ fn quantities_count_as_kubectl_sends_them() {
 }
 
 #[test]
-fn a_create_counts_versions_without_those_that_it_drops() {
+fn create_ignores_dropped_versions() {
     let expired = "version: 1.0.0, expirationDate: '2020-01-01T00:00:00Z'";
     let images = |first: &str, second: &str| {
         format!(
@@ -519,7 +519,8 @@ fn a_create_counts_versions_without_those_that_it_drops() {
         )
     };
     let create = &["--operation", "create"][..];
-    // Faults of the dropped version hide nothing of the one that replaces it, and
+    // Errors in a dropped version must not hide those of its replacement, and each is reported
+    // once.
     let wrong = reported(&images("architectures: 5", "architectures: [foo]"), create);
     let expected = [
         "schema/wrong-type spec.machineImages[0].versions[0].architectures",
@@ -558,7 +559,7 @@ fn an_input_is_never_overwritten() {
     assert_eq!(dir.run(&["lint", "a.yaml"]).exit.code(), 0);
 }
 
-/// The rules and places of the findings about a profile that differs from a valid one in one text.
+/// Replaces `from` with `to` in a valid profile, and returns the rule and position of each finding.
 fn changed(from: &str, to: &str) -> Vec<String> {
     assert!(VALID.contains(from), "{from}");
     let dir = Dir::with(&[("a.yaml", &VALID.replacen(from, to, 1))]);
@@ -615,7 +616,7 @@ fn one_typing_mistake_is_one_error() {
 }
 
 #[test]
-fn a_misspelt_vocabulary_counts_as_present() {
+fn a_misspelt_capabilities_key_counts_as_present() {
     assert_eq!(
         changed("machineCapabilities:", "machineCapabilites:"),
         ["11:3 [schema/unknown-field]"]
@@ -623,7 +624,7 @@ fn a_misspelt_vocabulary_counts_as_present() {
 }
 
 #[test]
-fn nothing_of_the_input_reaches_the_terminal_as_a_command() {
+fn terminal_escapes_in_the_input_are_neutralised() {
     let text = VALID
         .replace("name: local", "name: \"lo\\e]0;x\\acal\"")
         .replace("type: local", "typo: \"\u{202e}\"");
@@ -644,9 +645,9 @@ fn nothing_of_the_input_reaches_the_terminal_as_a_command() {
     }
 }
 
-/// A list that a create empties is missing for the server: one finding says it.
+/// If a create drops all entries of a list, the empty list is reported once.
 #[test]
-fn an_emptied_list_is_said_once() {
+fn an_emptied_list_is_reported_once() {
     let profile = VALID.replace(
         "- version: 1.36.0",
         "- version: 1.36.0\n      classification: deprecated\n      expirationDate: \
@@ -736,13 +737,13 @@ fn a_misspelt_group_is_an_error() {
 }
 
 #[test]
-fn skipped_documents_are_named_in_every_form() {
+fn skipped_documents_are_listed_in_every_format() {
     let dir = Dir::with(&[("a.yaml", "apiVersion: v1\nkind: Secret\n---\nfoo: 1\n")]);
     for format in ["human", "compact", "json", "github"] {
         let ran = dir.run(&["lint", "-v", "a.yaml", "-f", format]);
         assert!(
             ran.stderr
-                .contains("skipped: a.yaml (document 0): Secret of v1\n"),
+                .contains("skipped: a.yaml (document 0): Secret (v1)\n"),
             "{format}: {}",
             ran.stderr
         );
@@ -772,7 +773,7 @@ fn skipped_documents_are_named_in_every_form() {
 }
 
 #[test]
-fn a_binary_file_is_no_template() {
+fn a_binary_file_is_not_mistaken_for_a_template() {
     let dir = Dir::with(&[]);
     dir.write("a.yaml", b"\x7fELF\0\xff<%= x %>\n");
     let out = dir.run(&["lint", "a.yaml"]).stdout;
@@ -783,7 +784,7 @@ fn a_binary_file_is_no_template() {
 }
 
 #[test]
-fn a_day_means_its_begin() {
+fn a_date_means_midnight_utc() {
     let dir = Dir::with(&[("valid.yaml", VALID)]);
     let lint = |now: &str| dir.run(&["lint", "valid.yaml", "-f", "json", "--now", now]);
     assert_eq!(
@@ -799,7 +800,7 @@ fn a_day_means_its_begin() {
 }
 
 #[test]
-fn settings_beyond_what_is_known_are_said() {
+fn unsupported_versions_and_gates_are_reported() {
     let dir = Dir::with(&[("valid.yaml", VALID)]);
     let ran = dir.run(&["lint", "valid.yaml", "--gardener-version", "1.999"]);
     assert!(
@@ -820,7 +821,7 @@ fn settings_beyond_what_is_known_are_said() {
 }
 
 #[test]
-fn a_word_that_reads_as_a_path_is_explained() {
+fn confusing_a_path_with_a_keyword_gives_a_hint() {
     let ran = Dir::with(&[("valid.yaml", VALID)]).run(&[
         "table",
         "--availability",
@@ -838,7 +839,7 @@ fn a_word_that_reads_as_a_path_is_explained() {
 }
 
 #[test]
-fn a_broken_configuration_file_is_no_manifest() {
+fn configuration_errors_do_not_mention_kubectl() {
     let dir = Dir::with(&[
         (".cpcap.yaml", "deny: [a\nselect: }\n"),
         ("valid.yaml", VALID),
@@ -853,7 +854,7 @@ fn a_broken_configuration_file_is_no_manifest() {
     );
 }
 
-/// A file that a link leads to is judged under its own name, and a link to nothing is called so.
+/// A symlink's target is reported under its own name, and a broken symlink is an error.
 #[cfg(unix)]
 #[test]
 fn links_are_followed() {
@@ -937,7 +938,7 @@ fn nothing_to_check_is_a_failure() {
 }
 
 #[test]
-fn times_are_days_times_or_spans_from_now() {
+fn now_accepts_dates_timestamps_and_durations() {
     let dir = Dir::with(&[(
         "profile.yaml",
         include_str!("../../../testdata/examples/valid.yaml"),
@@ -970,22 +971,22 @@ fn times_are_days_times_or_spans_from_now() {
         assert_eq!(ran.exit.code(), 2, "{wrong}");
         assert!(ran.stderr.contains("(90d, 2w, 12h)"), "{}", ran.stderr);
     }
-    // The first fault, or only the forms that there are.
-    for (wrong, said) in [
+    // The error names the first invalid component, or else lists the accepted formats.
+    for (wrong, message) in [
         ("2027-02-30", "there is no day 30 in 2027-02"),
         ("2027-02-30T00:00:00Z", "there is no day 30 in 2027-02"),
-        ("yesterday", "'--now <TIME>': expected a date such as"),
-        ("+90d", "'--now <TIME>': expected a date such as"),
+        ("yesterday", "'--now <TIME>': expected a date ("),
+        ("+90d", "'--now <TIME>': expected a date ("),
     ] {
         let ran = dir.run(&["lint", &format!("--now={wrong}"), "profile.yaml"]);
         assert_eq!(ran.exit.code(), 2, "{wrong}");
-        assert!(ran.stderr.contains(said), "{wrong}: {}", ran.stderr);
+        assert!(ran.stderr.contains(message), "{wrong}: {}", ran.stderr);
     }
     assert_ne!(lint("2w").exit.code(), 2);
 }
 
 #[test]
-fn sizes_are_said_as_people_write_them() {
+fn sizes_are_printed_with_units() {
     let dir = Dir::with(&[("large.yaml", &"#".repeat(2048))]);
     let ran = dir.run(&["lint", "--max-file-size", "1KiB", "large.yaml"]);
     assert!(

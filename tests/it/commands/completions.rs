@@ -1,5 +1,4 @@
-//! Completion scripts and manual pages are fresh, and what scripts ask is answered from the profile
-//! at hand.
+//! Tests of shell completion, and checks that the committed scripts and man pages are up to date.
 
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -77,7 +76,7 @@ fn offered(dir: &Dir, line: &[&str], env: &[(&str, &str)]) -> Vec<String> {
 }
 
 #[test]
-fn names_come_from_the_profile_at_hand() {
+fn completes_names_from_the_profile() {
     let other = PROFILE.replace("general-medium", "special-medium");
     let dir = Dir::with(&[
         ("profile.yaml", PROFILE),
@@ -128,7 +127,7 @@ fn names_come_from_the_profile_at_hand() {
         ),
         ["special-medium"]
     );
-    // An unreadable document has no findings.
+    // An unparsable document yields no candidates and no errors.
     here.write("profile.yaml", "a: b: c");
     assert_eq!(offered(&here, &["match", "-m", ""], &[]), [""; 0]);
 }
@@ -234,7 +233,7 @@ fn revisions_of_the_repository_are_offered() {
 }
 
 #[test]
-fn files_are_offered_behind_a_form() {
+fn completes_files_after_a_format() {
     let dir = Dir::with(&[("findings.sarif", ""), ("other.txt", "")]);
     assert_eq!(
         offered(&dir, &["lint", "--format", "sarif=f"], &[]),
@@ -258,10 +257,11 @@ fn flags() -> Vec<(String, Vec<String>)> {
             .map(|name| format!("--{name}"))
             .collect::<Vec<_>>()
     };
-    let of = cli
+    let commands = cli
         .get_subcommands()
         .filter(|command| command.get_name() != "help");
-    of.map(|command| (command.get_name().to_owned(), long(command)))
+    commands
+        .map(|command| (command.get_name().to_owned(), long(command)))
         .collect()
 }
 
@@ -321,8 +321,7 @@ fn every_name_of_a_schema_is_offered() {
     known.for_each(|name| assert!(offered.contains(&name), "{name}: {offered:?}"));
 }
 
-/// Runs a line in a real shell, in a directory with a profile and the shell's script; none where
-/// there is no such shell.
+/// Runs a real shell in a directory that contains a profile and the completion script.
 fn in_shell(shell: &str, args: &[&str], script: &str) -> String {
     let special = PROFILE.replace("arm-medium", &format!("\"{SPECIAL_NAME}\""));
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("my profile.txt", &special)]);
@@ -363,9 +362,9 @@ fn bash_completes() {
     );
 }
 
-/// Bash parts words at `=`, and takes the last part for the whole word.
+/// Bash splits words at `=` and completes only the last part.
 #[test]
-fn bash_completes_behind_equals_signs() {
+fn bash_completes_after_equals_signs() {
     for (words, current, expected) in [
         ("cpcap lint --format = sar", "sar", "sarif"),
         (
@@ -401,10 +400,9 @@ fn zsh_completes() {
     );
 }
 
-/// A name that wants a value gets no space after it.
 #[test]
 #[ignore = "requires zsh"]
-fn zsh_leaves_room_for_values() {
+fn zsh_adds_no_space_after_an_equals_sign() {
     let line = "autoload -Uz compinit; compinit -u -d ./dump; source ./_cpcap; _describe() \
         { print -- \"${(P)3}\" ${@[4,-1]} }; words=(cpcap lint --severity suppression/un); \
         CURRENT=4; ${_comps[cpcap]}; words[4]=suppression/unused=n; ${_comps[cpcap]}";
@@ -431,7 +429,7 @@ fn fish_completes() {
 }
 
 #[test]
-fn completions_leave_out_entries_that_a_list_has() {
+fn omits_entries_that_are_already_listed() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let all = offered(&dir, &["lint", "--select", "lifecycle,"], &[]);
     assert!(
@@ -453,7 +451,7 @@ fn completions_leave_out_entries_that_a_list_has() {
 }
 
 #[test]
-fn versions_are_those_of_the_image_on_the_line() {
+fn completes_versions_of_the_selected_image() {
     let dir = Dir::with(&[(
         "landscape/profile.yaml",
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: a}\nspec:\n  \

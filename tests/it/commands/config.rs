@@ -1,4 +1,4 @@
-//! The configuration file: its search, its settings, its faults, and the commands around it.
+//! Tests of configuration discovery and validation, `cpcap config` and `cpcap init`.
 
 use crate::common::{Dir, golden};
 use serde_json::Value;
@@ -40,7 +40,7 @@ fn json(text: &str) -> Value {
 }
 
 #[test]
-fn the_nearest_file_upwards_is_taken() {
+fn uses_the_nearest_configuration_file() {
     let dir = Dir::with(&[
         ("profile.yaml", PROFILE),
         ("sub/profile.yaml", PROFILE),
@@ -81,7 +81,7 @@ fn the_nearest_file_upwards_is_taken() {
 }
 
 #[test]
-fn a_misnamed_file_is_said() {
+fn warns_about_a_misnamed_file() {
     let dir = Dir::with(&[
         (".cpcap.yml", "select: [lifecycle]\n"),
         ("sub/valid.yaml", VALID),
@@ -137,7 +137,7 @@ fn flags_win_over_the_file() {
 }
 
 #[test]
-fn paths_choose_files() {
+fn exclude_and_overrides_match_paths() {
     let dir = Dir::with(&[
         ("a.yaml", PROFILE),
         ("legacy/b.yaml", PROFILE),
@@ -256,7 +256,7 @@ fn the_configuration_file_chooses_the_rules_of_provider_configs() {
 }
 
 #[test]
-fn a_wrong_file_is_shown_with_an_excerpt() {
+fn invalid_settings_are_shown_with_an_excerpt() {
     let dir = Dir::with(&[("valid.yaml", VALID)]);
     let mut shown = String::new();
     for wrong in [
@@ -295,7 +295,7 @@ fn a_wrong_file_is_shown_with_an_excerpt() {
 }
 
 #[test]
-fn settings_are_shown_with_where_they_come_from() {
+fn shows_the_source_of_each_setting() {
     let dir = Dir::with(&[(".cpcap.yaml", ALL), ("context/profile.yaml", VALID)]);
     let flags = [
         "config",
@@ -319,7 +319,7 @@ fn settings_are_shown_with_where_they_come_from() {
         "testdata/golden/config/effective.txt",
         &outputs.map(|ran| ran.stdout).join("\n"),
     );
-    // The output is a file with the same meaning.
+    // The output is an equivalent configuration file.
     for args in [&["config"][..], &flags] {
         let printed = dir.run(args).stdout;
         let again = Dir::with(&[(".cpcap.yaml", &printed)]).run(&["config"]);
@@ -357,7 +357,7 @@ fn settings_are_shown_as_json() {
             .map(|error| format!("{}: {error}", error.instance_path()))
             .collect();
         assert!(errors.is_empty(), "{errors:?}");
-        // The same settings as in the other form.
+        // JSON and YAML contain the same settings.
         let text = dir.run(&[&["config"], flags].concat()).stdout;
         let documents = cpcap::yaml::read(&text);
         let tree = &documents[0].tree;
@@ -366,7 +366,7 @@ fn settings_are_shown_as_json() {
             printed.get("file").and_then(Value::as_str),
             text.contains("from .cpcap.yaml").then_some(".cpcap.yaml")
         );
-        // Each named place says something.
+        // Each origin points to an existing setting.
         for origin in printed["origins"].as_array().unwrap() {
             let at = origin["path"].as_array().unwrap().iter().fold(
                 &printed["settings"],
@@ -408,10 +408,9 @@ fn settings_are_shown_as_json() {
     );
 }
 
-/// The file that `init` writes sets nothing; with its examples taken in, it has every setting, and
-/// all of them are right.
+/// The template sets nothing. Once uncommented, it is valid and covers every setting.
 #[test]
-fn init_writes_a_file_to_begin_with() {
+fn init_writes_a_complete_template() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let before = dir.run(&["lint", "profile.yaml"]).stdout;
     let ran = dir.run(&["init"]);

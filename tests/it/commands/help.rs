@@ -1,4 +1,4 @@
-//! Help and pages of rules at every width: nothing is too wide, and examples stay commands.
+//! Tests of the layout of help and rule pages at several terminal widths.
 
 use std::fmt::Write as _;
 
@@ -12,7 +12,7 @@ fn printed(args: &[&str], width: usize) -> String {
 }
 
 #[test]
-fn pages_of_rules_and_groups_fit() {
+fn rule_pages_fit_the_terminal() {
     let (mut wrong, mut names) = (String::new(), Vec::new());
     for rule in cpcap::rules::all() {
         names.extend([rule.name, rule.group()]);
@@ -29,7 +29,7 @@ fn pages_of_rules_and_groups_fit() {
     assert!(wrong.is_empty(), "lines that are too long:\n{wrong}");
 }
 
-/// The commands among the examples of a help, as a shell reads them.
+/// Extracts the example commands from a help text, joining continuation lines.
 fn examples(help: &str) -> Vec<String> {
     let Some((_, examples)) = help.split_once("Examples:\n") else {
         return Vec::new();
@@ -64,9 +64,9 @@ fn narrow_examples_are_the_same_commands() {
     assert!(examples(&printed(&["lint", "--help"], 100)).len() > 8);
 }
 
-/// Paragraphs flow: a line ends where the width does, or a sentence.
+/// clap wraps paragraphs, so their source must not break lines within a sentence.
 #[test]
-fn paragraphs_have_no_line_ends_of_their_own() {
+fn paragraphs_have_no_hard_line_breaks() {
     let all = cpcap::cli::Cli::command();
     for command in all.get_subcommands() {
         let after = command

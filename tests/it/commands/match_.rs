@@ -364,11 +364,11 @@ fn exit_codes_and_near_names() {
     };
     refused(
         &["-m", "m5.larg", "-i", "gardenlinux"],
-        "there is no machine type `m5.larg`; did you mean `m5.large`?",
+        "unknown machine type `m5.larg`; did you mean `m5.large`?",
     );
     refused(
         &["-m", "m5.large", "-i", "gardenlinx"],
-        "there is no image `gardenlinx`; did you mean `gardenlinux`?",
+        "unknown image `gardenlinx`; did you mean `gardenlinux`?",
     );
     refused(
         &[
@@ -379,7 +379,7 @@ fn exit_codes_and_near_names() {
             "--version",
             "v1592.9.0",
         ],
-        "there is no version `v1592.9.0`; did you mean `1592.9.0`?",
+        "unknown version `v1592.9.0`; did you mean `1592.9.0`?",
     );
     // Another number is not a misspelling.
     refused(
@@ -391,11 +391,11 @@ fn exit_codes_and_near_names() {
             "--version",
             "1592.9.1",
         ],
-        "there is no version `1592.9.1`; there is 1877.2.0, 1592.9.0",
+        "unknown version `1592.9.1` (available: 1877.2.0, 1592.9.0",
     );
     refused(
         &["-m", "x*"],
-        "no machine type matches `x*`; there is m5.large, m6g.large",
+        "no machine type matches `x*` (available: m5.large, m6g.large",
     );
     refused(&["-m", "m5["], "`m5[` is not a glob");
     refused(&[], "--machine-type");
@@ -437,9 +437,9 @@ fn which_profile() {
     let several = dir.run(&ask);
     assert_eq!((several.exit.code(), several.stdout.as_str()), (2, ""));
     for wanted in [
-        "2 CloudProfiles",
-        "example  --profile only.yaml",
-        "tie-break  --profile sub/second.yaml",
+        "2 profiles match",
+        "\n  example (only.yaml)\n",
+        "\n  tie-break (sub/second.yaml)\n",
         "CPCAP_PROFILE",
     ] {
         assert!(several.stderr.contains(wanted), "{}", several.stderr);
@@ -473,7 +473,7 @@ fn which_profile() {
     assert!(
         empty
             .stderr
-            .contains("there is no CloudProfile below the current directory"),
+            .contains("no CloudProfile found below the current directory"),
         "{}",
         empty.stderr
     );
@@ -958,9 +958,9 @@ fn a_version_without_artifact_in_a_region_does_not_fit_there() {
     };
     refused(
         "eu-wset-1",
-        "there is no region `eu-wset-1`; did you mean `eu-west-1`?",
+        "unknown region `eu-wset-1`; did you mean `eu-west-1`?",
     );
-    refused("cn-north-1", "there is no region `cn-north-1`; there is ");
+    refused("cn-north-1", "unknown region `cn-north-1` (available: ");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! cpcap as a plugin of kubectl, and what kubectl prints as its input.
+//! Tests of kubectl plugin mode, and of `kubectl get` output as input.
 
 use std::process::{Command, Output, Stdio};
 
@@ -77,7 +77,7 @@ fn both_names_give_the_same_output() {
 }
 
 #[test]
-fn usage_shows_the_name_of_the_call() {
+fn usage_shows_the_invoked_name() {
     let dir = installed();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
     let help = text(run(&dir, "kubectl-cpcap", &["--help"]).stdout);
@@ -209,7 +209,7 @@ fn fields_that_the_server_adds_change_nothing() {
         findings(&dir, &["-"], &printed),
         findings(&dir, &["profile.yaml"], "")
     );
-    // A fault there is found, too.
+    // Errors in server-populated fields are reported too.
     let wrong = printed.replace("  type: local\n", "  type: \"\"\n");
     assert_ne!(printed, wrong);
     dir.write(
@@ -221,7 +221,7 @@ fn fields_that_the_server_adds_change_nothing() {
     assert_eq!(found, findings(&dir, &["profile.yaml"], ""));
 }
 
-/// kubectl asks `kubectl_complete-cpcap`, in its own words; shells ask the name that is typed.
+/// kubectl calls `kubectl_complete-cpcap` with its own protocol; shells call the typed name.
 #[test]
 fn completions_work_under_both_names() {
     let dir = installed();

@@ -136,7 +136,7 @@ fn a_provider_part_of_an_unknown_provider() {
     assert!(
         left_out
             .stderr
-            .contains("everything (own.yaml): cpcap leaves out `providerConfig`"),
+            .contains("everything (own.yaml): `providerConfig` is omitted"),
         "{}",
         left_out.stderr
     );
@@ -518,7 +518,7 @@ fn exit_codes() {
     assert!(
         refused
             .stderr
-            .contains("the server refuses the object with"),
+            .contains("the API server would reject the object with"),
         "{}",
         refused.stderr
     );
@@ -560,7 +560,7 @@ fn exit_codes() {
     assert_eq!(
         says(
             &["--provenance", "-f", "json", "child.yaml"],
-            "which JSON does not have"
+            "JSON has no comments"
         ),
         ""
     );
@@ -739,7 +739,7 @@ fn looks_and_remarks() {
     let plain = run(&["--diff"], &[]);
     assert!(
         plain.stderr.contains(
-            "2 CloudProfiles have the name `example`; cpcap takes the nearest, in b/parent.yaml"
+            "2 CloudProfiles are named `example`; using the nearest one, in b/parent.yaml"
         ),
         "{}",
         plain.stderr

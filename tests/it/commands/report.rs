@@ -159,7 +159,7 @@ fn what_was_not_judged_whole_is_not_known() {
     let ran = dir.run(&["report", "nothing.yaml", "-o", "none"]);
     assert!(
         ran.stderr.contains("cannot parse this document")
-            && !ran.stderr.contains("the inputs have no CloudProfile"),
+            && !ran.stderr.contains("the input has no CloudProfile"),
         "{}",
         ran.stderr
     );

@@ -31,7 +31,7 @@ fn golden_files() {
     assert_eq!(ran.exit.code(), 1);
     assert!(
         ran.stderr
-            .contains("the server refuses spec.provider.workers[2].machine.image"),
+            .contains("the API server would reject spec.provider.workers[2].machine.image"),
         "{}",
         ran.stderr
     );

@@ -663,7 +663,10 @@ fn what_has_no_answer_is_told() {
             "lists machine type `othr`; did you mean `other`?",
         ),
         (&["image", "linux"], "cpcap retire image NAME VERSION"),
-        (&["machine-type", "a", "b"], "only `image` takes two names"),
+        (
+            &["machine-type", "a", "b"],
+            "is not a file or directory; specify one entry at a time",
+        ),
         (
             &["kubernetes", "1.32.3", "--notice", "2020-01-01"],
             "is in the past",

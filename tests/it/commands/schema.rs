@@ -1,6 +1,6 @@
-//! The JSON Schemas for editors against strict decoding: what a schema refuses the decoder refuses
-//! too, on real objects, recorded ones and mutated ones; and where only types and names of fields
-//! are wrong, the other way round.
+//! Compares the editor schemas with strict decoding on real, recorded and mutated objects. The
+//! decoder must reject whatever a schema rejects. For wrong types and field names, the converse
+//! holds too.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,21 +32,20 @@ impl Schemas {
         )
     }
 
-    /// The first error by the schema of the object's kind.
+    /// Returns the first error from the schema for the object's kind.
     fn says(&self, object: &Value) -> Result<(), String> {
         let kind = object["kind"].as_str().unwrap().to_lowercase();
         let said = self.0[&kind]
             .validate(object)
             .map_err(|error| format!("{}: {error}", error.instance_path()));
-        // The schema for all kinds says the same.
+        // The combined schema must agree.
         let manifest = self.0["manifest"].is_valid(object);
         assert_eq!(said.is_ok(), manifest, "{said:?}\n{object}");
         said
     }
 }
 
-/// The decoder's faults of an object, and whether a schema must know them all: types and names of
-/// fields.
+/// Returns an object's decoding errors, and whether a schema can detect all of them.
 struct Decoded {
     accepts: bool,
     plain: bool,
@@ -76,7 +75,7 @@ fn decoded(item: &Item<'_>, sources: &Sources) -> Decoded {
         let part = Part::read(tree, text, item.object.node, provider);
         if let Some(part) = part {
             refused = part.undecodable(Webhook::Validator).is_some();
-            // Without its header a schema cannot know whose it is.
+            // Without `apiVersion` and `kind`, a schema cannot identify the provider.
             let header = &tree.to_json(item.object.node)["spec"]["providerConfig"];
             if header["apiVersion"] == provider.api_version
                 && header["kind"] == "CloudProfileConfig"
@@ -97,8 +96,7 @@ fn decoded(item: &Item<'_>, sources: &Sources) -> Decoded {
     }
 }
 
-/// By the type of the profile; of a child, whose parent is not at hand, by what its `providerConfig`
-/// calls itself.
+/// Finds the provider by `spec.type` or, for a NamespacedCloudProfile, by its `providerConfig`.
 fn provider_of(item: &Item<'_>) -> Option<&'static Provider> {
     let json = item.document.tree.to_json(item.object.node);
     match item.body {
@@ -116,8 +114,7 @@ fn provider_of(item: &Item<'_>) -> Option<&'static Provider> {
     }
 }
 
-/// Compares the two on each object of a text; gives how many there are, and how many of them are
-/// refused by both.
+/// Compares schema and decoder on each object. Returns the total and the number that both reject.
 fn compare(schemas: &Schemas, name: &str, text: &str) -> (usize, usize) {
     let mut sources = Sources::default();
     let inputs = [Input {
@@ -129,7 +126,7 @@ fn compare(schemas: &Schemas, name: &str, text: &str) -> (usize, usize) {
     let mut counts = (0, 0);
     for item in &landscape.items {
         let object = item.document.tree.to_json(item.object.node);
-        // An entry of a typed list may leave out what the list says.
+        // Items of a typed List may omit `apiVersion` and `kind`.
         if object["kind"].is_null() || object["apiVersion"].is_null() {
             continue;
         }
@@ -151,7 +148,7 @@ fn compare(schemas: &Schemas, name: &str, text: &str) -> (usize, usize) {
     counts
 }
 
-/// The objects that Gardener gave answers for.
+/// Returns the manifests of the recorded Gardener responses.
 fn recorded_texts() -> Vec<(String, String)> {
     let mut found = Vec::new();
     for name in recorded::names() {
@@ -180,7 +177,6 @@ fn recorded_objects() {
     assert!(counts.0 > 1000 && counts.1 > 5, "{counts:?}");
 }
 
-/// The files of landscapes that people wrote, where they are at hand.
 #[test]
 #[ignore = "requires CPCAP_REAL"]
 fn schemas_agree_with_the_decoder_on_public_files() {
@@ -204,8 +200,7 @@ fn schemas_agree_with_the_decoder_on_public_files() {
     assert!(counts.0 > 20, "{counts:?}");
 }
 
-/// Every value of an object replaced by values of every other type, and an unknown field in every
-/// map.
+/// Replaces each value with one of every other type, and adds an unknown field to each map.
 #[test]
 #[ignore = "slow sweep"]
 fn mutated_objects() {
@@ -232,7 +227,7 @@ fn mutated_objects() {
             let object = item.document.tree.to_json(item.object.node);
             let mut paths = Vec::new();
             pointers(&object, String::new(), &mut paths);
-            // The header decides what an object is at all.
+            // Changing `apiVersion` or `kind` would select a different schema.
             for path in paths
                 .iter()
                 .filter(|path| !["", "/kind", "/apiVersion"].contains(&path.as_str()))
@@ -306,7 +301,7 @@ fn mutants(value: &Value) -> Vec<Value> {
     mutants
 }
 
-/// Texts with a syntax of their own are refused only where the decoder refuses them.
+/// A schema may reject a formatted string only if the decoder does.
 #[test]
 fn texts() {
     let schemas = Schemas::new();
@@ -353,8 +348,8 @@ fn patterns(schema: &Value, found: &mut BTreeSet<String>) {
     }
 }
 
-/// Validators in Go and Rust have no look-around, and those in JavaScript no flags and classes of
-/// Perl and Rust. What is left is the same everywhere.
+/// Patterns must be portable: Go and Rust lack look-around, and JavaScript lacks inline flags and
+/// some character classes.
 #[test]
 fn patterns_are_for_every_validator() {
     let mut found = BTreeSet::new();
@@ -376,8 +371,7 @@ fn patterns_are_for_every_validator() {
     }
 }
 
-/// The pattern of quantities accepts what is read as one, and nothing else: all short texts of
-/// the characters that matter, and those that Gardener gave answers for.
+/// Compares the quantity pattern with the parser on all short strings and the recorded values.
 #[test]
 fn the_pattern_of_quantities_is_exact() {
     let schema = editor::find("cloudprofile").unwrap();
@@ -419,7 +413,7 @@ fn the_pattern_of_quantities_is_exact() {
     }
 }
 
-/// In a file with several kinds each object is judged by its kind, in lists too.
+/// The combined schema validates each object by its kind, including List items.
 #[test]
 fn manifests() {
     let schemas = Schemas::new();
@@ -440,7 +434,7 @@ fn manifests() {
     )));
 }
 
-/// Lists of words are offered, and what else stands there is left to `lint`.
+/// Schemas suggest the known values of an enumeration, and leave validation to `lint`.
 #[test]
 fn closed_lists_of_values_are_offered() {
     let schema = editor::find("cloudprofile").unwrap();

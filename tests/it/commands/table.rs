@@ -490,7 +490,7 @@ fn a_broken_profile_hides_no_other() {
     let none = dir.run(&["table", "secret.yaml"]);
     assert_eq!(none.exit.code(), 2);
     assert!(
-        none.stderr.contains("have no CloudProfile"),
+        none.stderr.contains("has no CloudProfile"),
         "{}",
         none.stderr
     );

@@ -241,15 +241,12 @@ fn what_is_missing_is_said_with_its_reason() {
                 "none",
                 "the directory contains no *.yaml, *.yml or *.json files",
             ),
-            ("left", "`exclude` of the configuration file leaves out all"),
+            ("left", "all manifests in the directory match `exclude`"),
             (
                 "held",
-                "hidden, or git ignores them; --no-ignore reads them",
+                "hidden or git-ignored; use --no-ignore to read them",
             ),
-            (
-                "mixed",
-                "leaves out some, and the others are hidden, or git",
-            ),
+            ("mixed", "hidden, git-ignored or excluded"),
             ("gone.yaml", "no such file or directory"),
             (
                 "HEAD:set/aws.yaml",

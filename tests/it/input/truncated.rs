@@ -307,7 +307,7 @@ fn what_is_asked_and_not_known_has_no_answer() {
         );
         assert!(
             ran.stderr
-                .contains("could not read spec.regions, so the answer leaves out artifacts"),
+                .contains("cannot read spec.regions; image references are omitted"),
             "{}",
             ran.stderr
         );

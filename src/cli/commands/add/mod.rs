@@ -3,7 +3,7 @@
 pub(in crate::cli) mod args;
 
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::analysis::uses::{Key, What};
 use crate::base::model::lifecycle::Classification;
@@ -35,7 +35,7 @@ struct Answer {
 }
 
 pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
-    let (entry, paths) = entry(args)?;
+    let (entry, paths) = entry(args, &io.cwd)?;
     let request = InputRequest {
         profiles: &args.profile.profiles,
         with: &args.context.with,
@@ -110,7 +110,7 @@ fn execute(
 }
 
 /// The version that is meant.
-fn entry(args: &AddArgs) -> CliResult<(Key<'_>, Vec<PathBuf>)> {
+fn entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(Key<'a>, Vec<PathBuf>)> {
     let what = match args.what {
         AddWhat::Kubernetes => What::KubernetesVersion,
         AddWhat::Image => What::ImageVersion,
@@ -119,6 +119,7 @@ fn entry(args: &AddArgs) -> CliResult<(Key<'_>, Vec<PathBuf>)> {
         what,
         &args.names,
         "cpcap add image NAME VERSION --like VERSION",
+        cwd,
     )
 }
 

@@ -16,7 +16,7 @@ use crate::check::fix::Job;
 use crate::check::lint::Outcome;
 use crate::cli::destination::{Destination, destinations, find_checkout};
 use crate::cli::flags::OperationArg;
-use crate::cli::inputs::Failure;
+
 use crate::cli::landscapes::require_one_landscape;
 use crate::cli::progress;
 use crate::cli::runner::{self, InputRequest, LoadedInputs};

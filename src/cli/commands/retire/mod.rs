@@ -3,7 +3,7 @@
 pub(in crate::cli) mod args;
 
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::analysis::uses::{Key, What};
 use crate::base::model::time::Time;
@@ -44,7 +44,7 @@ struct Answer {
 }
 
 pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
-    let (entry, paths) = entry(args)?;
+    let (entry, paths) = entry(args, &io.cwd)?;
     let now = When::or_now(args.clock.now, io.now);
     let notice = args.notice.unwrap_or(When::In(NOTICE)).from(now);
     if notice < now {
@@ -139,13 +139,13 @@ fn execute(
 }
 
 /// The entry that is meant.
-fn entry(args: &RetireArgs) -> CliResult<(Key<'_>, Vec<PathBuf>)> {
+fn entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(Key<'a>, Vec<PathBuf>)> {
     let what = match args.what {
         WhatArg::Kubernetes => What::KubernetesVersion,
         WhatArg::Image => What::ImageVersion,
         WhatArg::MachineType => What::MachineType,
     };
-    values::entry(what, &args.names, "cpcap retire image NAME VERSION")
+    values::entry(what, &args.names, "cpcap retire image NAME VERSION", cwd)
 }
 
 /// The texts that the edit changes that is due.

@@ -341,9 +341,7 @@ fn denied_impacts_are_named_and_the_heading_agrees() {
     );
     let wrong = diff(PROFILE, &new, &[], &["--deny-impact", "nothing"]);
     assert!(
-        wrong
-            .stderr
-            .contains("there is no such kind of impact; there are: any, impossible"),
+        wrong.stderr.contains("(available: impossible, noArtifact"),
         "{}",
         wrong.stderr
     );
