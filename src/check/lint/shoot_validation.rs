@@ -109,6 +109,7 @@ pub(super) fn add_violations(
         || findings.iter().any(|finding| {
             finding.error_type.is_some() && finding.stage == Some(Stage::Validation)
         });
+    let start = findings.len();
     for violation in &outcome.violations {
         if !is_invalid || violation.phase != ValidationPhase::Warning {
             report_violation(
@@ -119,5 +120,9 @@ pub(super) fn add_violations(
                 findings,
             );
         }
+    }
+    // The checks have skipped whatever depends on an unknown value, whichever rule reports them.
+    for finding in &mut findings[start..] {
+        finding.needs = vec![finding.field.clone()];
     }
 }

@@ -82,7 +82,10 @@ impl Sight<'_> {
         {
             return false;
         }
-        if rule.scope == Scope::Part {
+        // Shoot validation tracks its own inputs, and marks its findings as needing only their field.
+        let is_tracked = self.item.object.kind == ObjectKind::Shoot
+            && finding.needs == std::slice::from_ref(&finding.field);
+        if rule.scope == Scope::Part || is_tracked {
             return true;
         }
         let beside = || rules::beside(rule, &path);

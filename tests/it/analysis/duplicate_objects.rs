@@ -146,6 +146,9 @@ metadata: {name: web, namespace: garden-a}
 spec:
   cloudProfile: {kind: CloudProfile, name: example}
   region: eu
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: example
     workers:

@@ -44,6 +44,9 @@ spec:
     kind: CloudProfile
     name: example
   region: eu
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: example
     workers:

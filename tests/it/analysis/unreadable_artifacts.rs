@@ -13,6 +13,8 @@ spec:
   - name: gl
     versions: [{version: 2.0.0, cri: [{name: containerd}], architectures: [amd64]}]
   machineTypes: [{name: small, cpu: '2', gpu: '0', memory: 8Gi}]
+  volumeTypes:
+  - {name: gp3, class: standard}
   regions: [{name: eu, zones: [{name: eu-a}]}]
   providerConfig:
     apiVersion: aws.provider.extensions.gardener.cloud/v1alpha1
@@ -32,9 +34,18 @@ spec:
   cloudProfile: {kind: CloudProfile, name: aws}
   region: eu
   kubernetes: {version: 1.33.1}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
+    nodes: 10.250.0.0/16
   provider:
     type: aws
-    infrastructureConfig: {}
+    infrastructureConfig:
+      apiVersion: aws.provider.extensions.gardener.cloud/v1alpha1
+      kind: InfrastructureConfig
+      networks:
+        vpc: {cidr: 10.250.0.0/16}
+        zones: [{name: eu-a, workers: 10.250.0.0/19}]
     workers:
     - name: w
       minimum: 1

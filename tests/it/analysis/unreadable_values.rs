@@ -422,6 +422,9 @@ spec:
   cloudProfile: {name: p}
   region: r
   kubernetes: {version: 1.33.1}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: example
     workers: [{name: w, minimum: 1, maximum: 1, zones: [z], machine: {type: m, image: {name: i, version: 1.0.0}}}]

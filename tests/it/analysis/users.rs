@@ -35,6 +35,9 @@ spec:
   cloudProfile: {{{reference}}}
   region: eu
   kubernetes: {{version: \"{kubernetes}\"}}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: example
     workers:

@@ -381,15 +381,12 @@ fn reports(change: &Change, args: &[&str]) -> [String; 2] {
 #[test]
 #[ignore = "slow sweep"]
 fn a_removal_in_use_is_reported_once() {
-    let zoned = SHOOT.replace(
-        "      minimum: 2\n",
-        "      zones: [eu-a]\n      volume: {type: gp3, size: 50Gi}\n      minimum: 2\n",
-    );
+    let zoned = SHOOT.to_owned();
     let profile = PROFILE
         .replace("[{name: eu-a}]", "[{name: eu-a}, {name: eu-b}]")
         .replace(
             "  regions:\n",
-            "  volumeTypes:\n  - {name: gp3, class: standard}\n  - {name: io1, class: premium}\n  regions:\n",
+            "  - {name: io1, class: premium}\n  regions:\n",
         );
     let region = "  - name: us\n    zones: [{name: us-a}]\n";
     for (list, name, new, code) in [
@@ -825,17 +822,9 @@ fn an_orphaned_shoot_makes_the_verdict_unknown() {
 /// A change that only affects new pools does not fail the run.
 #[test]
 fn blocking_all_shoot_updates_fails_the_run() {
-    let sized = |size: &str| {
-        PROFILE.replace(
-            "  regions:\n",
-            &format!("  volumeTypes:\n  - {{name: gp3, class: standard{size}}}\n  regions:\n"),
-        )
-    };
+    let sized = |size: &str| PROFILE.replace("class: standard", &format!("class: standard{size}"));
     let constraint = "    - version: 1592.9.0\n      kubeletVersionConstraint: \">= 1.33\"\n";
-    let shoot = SHOOT.replace(
-        "      minimum: 2\n",
-        "      zones: [eu-a]\n      volume: {type: gp3, size: 50Gi}\n      minimum: 2\n",
-    );
+    let shoot = SHOOT.to_owned();
     let old = sized("");
     for (name, new, every) in [
         (

@@ -31,6 +31,10 @@ spec:
   region: eu
   kubernetes: {version: \"1.31.4\"}
   maintenance: {autoUpdate: {kubernetesVersion: true, machineImageVersion: true}}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
+    nodes: 10.250.0.0/16
   provider:
     type: aws
     workers:

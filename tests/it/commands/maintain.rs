@@ -687,7 +687,9 @@ fn shoot(version: &str, auto_update: bool) -> String {
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: a, namespace: \
          garden-x}}\nspec:\n  cloudProfile: {{name: example}}\n  region: europe\n  kubernetes: \
          {{version: 1.33.1}}\n  maintenance: {{autoUpdate: {{kubernetesVersion: true, \
-         machineImageVersion: {auto_update}}}}}\n  provider:\n    type: example\n    \
+         machineImageVersion: {auto_update}}}}}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: example\n    \
          workers:\n    - {{name: pool, minimum: 1, maximum: 2, machine: {{type: small, image: \
          {{name: gardenlinux, version: {version}}}}}}}\n"
     )

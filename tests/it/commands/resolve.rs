@@ -103,7 +103,9 @@ fn written_out_values_are_complete() {
 fn migration_names_anchors_that_it_cannot_write_out() {
     let shoot = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: \
         {name: a, namespace: garden-x}\nspec:\n  cloudProfile: {name: example}\n  region: \
-        europe\n  kubernetes: {version: 1.34.2}\n  provider:\n    type: example\n    \
+        europe\n  kubernetes: {version: 1.34.2}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: example\n    \
         workers:\n    - name: one\n      minimum: 1\n      maximum: 2\n      machine: \
         &machine\n        type: m5.large\n";
     let twice =
@@ -341,7 +343,9 @@ fn a_pool_that_was_not_judged_is_not_admitted() {
         change(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: \
              {name: a, namespace: garden-x}\nspec:\n  cloudProfile: {name: example}\n  region: \
-             europe\n  kubernetes: {version: 1.34.2}\n  provider:\n    type: example\n    \
+             europe\n  kubernetes: {version: 1.34.2}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n    nodes: 10.250.0.0/16\n  \
+         provider:\n    type: example\n    \
              workers:\n    - \
              {name: one, minimum: 1, maximum: 2, machine: {type: m5.large, image: {name: gardenlinux}}}\n    - {name: two, minimum: 1, maximum: 2, machine: {type: m5.large}}\n",
         )
@@ -455,7 +459,9 @@ fn a_pool_that_was_not_judged_is_not_admitted() {
 fn a_silenced_refusal_still_counts_against_admission() {
     let text = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: \
         {name: a, namespace: garden-x}\nspec:\n  cloudProfile: {name: example}\n  region: \
-        europe\n  kubernetes: {version: 1.34.2}\n  provider:\n    type: example\n    \
+        europe\n  kubernetes: {version: 1.34.2}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
+         provider:\n    type: example\n    \
         workers:\n    # cpcap: ignore shoot/unknown-machine-type, it comes soon\n    - \
         {name: one, minimum: 1, maximum: 2, machine: {type: m5.larger}}\n";
     let profile = std::fs::read_to_string(root().join(PROFILE)).unwrap();
@@ -488,6 +494,9 @@ spec:
   cloudProfile: {kind: CloudProfile, name: p}
   region: other
   kubernetes: {version: 1.29.0}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: foo
     workers:
@@ -547,6 +556,9 @@ spec:
   cloudProfile: {kind: CloudProfile, name: p}
   region: other
   kubernetes: {version: \"1.34\"}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: foo
     workers:

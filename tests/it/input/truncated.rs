@@ -128,6 +128,10 @@ spec:
   cloudProfile: {kind: CloudProfile, name: aws}
   region: eu-west-1
   kubernetes: {version: 1.32.5}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
+    nodes: 10.250.0.0/16
   provider:
     type: aws
     workers:

@@ -13,6 +13,7 @@ pub fn shoot(name: &str, profile: &str, provider: &str, region: &str, machine: &
     format!(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, namespace: garden-x}}\nspec:\n  \
          cloudProfile: {{kind: CloudProfile, name: {profile}}}\n  region: {region}\n  kubernetes: {{version: \"1.34\"}}\n  \
+         credentialsBindingName: cloud\n  networking:\n    type: calico\n  \
          provider:\n    type: {provider}\n    workers:\n    \
          - {{annotations: {{team: \"ü😀\"}}, name: blue, machine: {{type: {machine}}}, minimum: 1, maximum: 2}}\n"
     )

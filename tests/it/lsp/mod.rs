@@ -114,6 +114,9 @@ spec:
   region: eu
   kubernetes:
     version: 1.32.0
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: local
     workers:

@@ -15,6 +15,9 @@ spec:
   cloudProfile: {kind: CloudProfile, name: shop}
   region: eu
   kubernetes: {version: 1.32.0}
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: local
     workers:

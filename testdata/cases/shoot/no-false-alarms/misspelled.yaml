@@ -5,7 +5,9 @@ spec:
   cloudProfile: {name: example}
   credentialBindingName: cloud
   region: eu
+  kubernetes: {version: 1.34.2}
   networkng: {type: calico}
+  networking: {type: calico}
   provider:
     type: example
     workers: [{name: main, minimum: 1, maximum: 3, machine: {type: small}}]
