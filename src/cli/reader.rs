@@ -189,6 +189,17 @@ impl<'a> Reader<'a> {
                 failure.path, failure.reason
             )));
         }
+        // A failed `kubectl get > FILE` leaves an empty file, which must not pass for a live state.
+        if let Some(empty) = exports
+            .iter()
+            .map(|input| sources.get(input.file))
+            .find(|source| source.text().trim().is_empty())
+        {
+            return Err(CliError::input(format!(
+                "the export {} is empty",
+                empty.name()
+            )));
+        }
         let deployment = sources.deployment_mut();
         deployment.apply_mode = mode
             .apply_mode

@@ -2,7 +2,9 @@
 
 use std::collections::HashMap;
 
+use crate::analysis::messages::quoted;
 use crate::base::model::object::ObjectKind;
+use crate::base::source::Place;
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::store::{ApplyStatus, Store};
@@ -151,4 +153,52 @@ pub(super) fn reapply_shoots<'a>(
         }
     }
     next
+}
+
+/// Where a rejected profile points to a Shoot's partial or omitted version, says which version that
+/// Shoot is assumed to run.
+pub(super) fn explain_assumed_versions<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
+    let profiles = results
+        .iter_mut()
+        .filter(|result| result.is_rejected() && result.request.kind() != ObjectKind::Shoot);
+    let mut labels: HashMap<Place, Vec<&mut String>> = HashMap::new();
+    for label in profiles
+        .flat_map(|result| &mut result.findings)
+        .flat_map(|finding| &mut finding.related)
+    {
+        labels.entry(label.place).or_default().push(&mut label.text);
+    }
+    if labels.is_empty() {
+        return;
+    }
+    for (_, shoot) in store
+        .iter()
+        .filter(|(_, object)| object.kind() == ObjectKind::Shoot && object.has_resolved_versions())
+    {
+        let content = shoot.content();
+        let written = ShootVersions::read(shoot.base.cursor());
+        for stored in &ShootVersions::read(content.cursor()).fields {
+            let place = Place {
+                file: shoot.base.file,
+                span: stored.version.span,
+            };
+            for text in labels.remove(&place).unwrap_or_default() {
+                let version = quoted(*stored.version);
+                match written.get(stored) {
+                    Some(written) if written.is_complete() => {}
+                    Some(written) => {
+                        *text += &format!(
+                            ": {} resolves to {version} in the old profile",
+                            quoted(*written.version)
+                        )
+                    }
+                    None => {
+                        *text += &format!(
+                            ": the omitted version is assumed to be {version}; confirm with `--stored`"
+                        )
+                    }
+                }
+            }
+        }
+    }
 }

@@ -9,9 +9,7 @@ use crate::base::model::cursor::Cursor;
 use crate::base::yaml;
 use crate::check::apply::object::{ApplyRequest, MergedRequest, StoredObject};
 use crate::check::rules::change::field_conflict;
-use crate::gardener::apply::{ShootVersions, retained_fields};
-
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+use crate::gardener::apply::{LAST_APPLIED, ShootVersions, retained_fields};
 
 /// Merges a manifest into the stored object. Also returns the field ownership conflicts.
 pub(super) fn merge_request<'a>(

@@ -130,6 +130,7 @@ pub(crate) fn simulate<'a>(
     if is_merging {
         if objects.iter().any(AppliedObject::is_rejected) {
             advice::explain_retained_fields(&mut objects, &store);
+            drift::explain_assumed_versions(&mut objects, &store);
             advice::explain_dependencies(&mut objects, &store);
             advice::explain_profile_restrictions(&mut objects, &before);
         } else {

@@ -12,7 +12,8 @@ use crate::base::config::Settings;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
-use crate::check::lint::{Outcome, lint_among};
+use crate::check::apply::lint_applied;
+use crate::check::lint::Outcome;
 
 pub use crate::edit::patch::Patch;
 pub use crate::edit::verify::is_kept;
@@ -176,7 +177,14 @@ pub fn fix(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
 }
 
 fn judged(sources: &Sources, job: Job<'_>) -> Outcome {
-    lint_among(sources, job.judged, job.context, job.old, job.settings)
+    lint_applied(
+        sources,
+        job.judged,
+        job.context,
+        job.old,
+        job.settings,
+        &mut |_, _| {},
+    )
 }
 
 /// Counts the errors per file and rule.

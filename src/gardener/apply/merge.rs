@@ -12,6 +12,9 @@ use crate::base::source::Span;
 use crate::base::yaml::Value;
 use crate::gardener::apply::overlay::FieldOverlay;
 
+/// The annotation in which client-side apply records the manifest.
+pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+
 /// The field that identifies an entry of the list named `list`. Other lists are replaced whole, and
 /// so are the zones of a worker pool, which are strings.
 #[must_use]
@@ -33,7 +36,7 @@ pub(super) fn is_opaque(field: &str) -> bool {
     )
 }
 
-/// Returns the fields of the stored `spec` that survive when `manifest` is applied.
+/// Returns the fields of the stored `spec` and the annotations that survive when `manifest` is applied.
 #[must_use]
 pub fn retained_fields<'t>(
     stored: Cursor<'t>,
@@ -46,6 +49,7 @@ pub fn retained_fields<'t>(
         retained: FieldOverlay::default(),
     };
     if mode != ApplyMode::Replace {
+        merge.merge_annotations(stored, last_applied, manifest);
         let last_applied = last_applied.map(|object| object.field("spec"));
         merge.merge_fields(
             stored.field("spec"),
@@ -79,6 +83,35 @@ struct ThreeWayMerge {
 }
 
 impl ThreeWayMerge {
+    /// Annotations are merged by key, even if the manifest has none.
+    fn merge_annotations<'t>(
+        &mut self,
+        stored: Cursor<'t>,
+        last_applied: Option<Cursor<'t>>,
+        manifest: Cursor<'t>,
+    ) {
+        let annotations = |object: Cursor<'t>| {
+            object
+                .field("metadata")
+                .field("annotations")
+                .map(|name, value| (*name, value))
+                .value
+        };
+        let managed: HashMap<_, _> = last_applied
+            .into_iter()
+            .chain([manifest])
+            .flat_map(annotations)
+            .collect();
+        for (name, value) in annotations(stored) {
+            if name != LAST_APPLIED && !managed.contains_key(name) {
+                self.retain(
+                    value,
+                    &Path::new("metadata").field("annotations").field(name),
+                );
+            }
+        }
+    }
+
     fn merge_fields<'t>(
         &mut self,
         stored: Cursor<'t>,

@@ -7,7 +7,7 @@ mod size;
 mod versions;
 
 pub use defaults::{add_profile_defaults, add_shoot_defaults, remove_dropped_versions};
-pub use merge::{RepeatedKey, merge_key, repeated_keys, retained_fields};
+pub use merge::{LAST_APPLIED, RepeatedKey, merge_key, repeated_keys, retained_fields};
 pub use overlay::FieldOverlay;
 pub use size::{defaults_size, managed_fields_size};
 pub use versions::{ShootVersions, VersionField, has_unresolved_versions};

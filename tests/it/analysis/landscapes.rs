@@ -607,7 +607,7 @@ fn prefixes_resolve_against_the_old_profile() {
             .iter()
             .find(|finding| finding["rule"] == "change/removed-in-use")
             .unwrap();
-        let output = format!("of `{}` the old profile makes `{}`", what[0], what[1]);
+        let output = format!("`{}` resolves to `{}` in the old profile", what[0], what[1]);
         assert!(
             refusal["related"]
                 .as_array()

@@ -171,10 +171,11 @@ spec:
 /// The API server accepts the removal, but the pool is still affected.
 #[test]
 fn a_pool_uses_its_own_kubernetes_version() {
-    for own in ["1.32.5", "1.32"] {
+    // The prefix no longer resolves, so the next apply of the Shoot is rejected.
+    for (own, expected) in [("1.32.5", "accepted"), ("1.32", "refused")] {
         let pool = format!("{POOL}, kubernetes: {{version: \"{own}\"}}");
         let dir = dir("    - {version: 1.32.5}\n", &shoot(OWN, "1.33.1", &pool));
-        assert_eq!(verdict(&dir), "accepted", "{own}");
+        assert_eq!(verdict(&dir), expected, "{own}");
         let report = json(&dir, &["diff", "p.yaml", "q.yaml", "--with", "s.yaml"]);
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
         let removed = impacts
