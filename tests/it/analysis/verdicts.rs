@@ -640,7 +640,7 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
     for output in output {
         assert!(
             output.contains(
-                "used by garden-shop/web (new/dev/shoots/web.yaml), garden-shop/web \
+                "affects: garden-shop/web (new/dev/shoots/web.yaml), garden-shop/web \
                  (new/live/shoots/web.yaml)"
             ),
             "{output}"

@@ -1,5 +1,5 @@
-//! The states of profiles in a report: what is hidden changes none, and nothing is said of what was
-//! not judged.
+//! Profile statuses in `cpcap report`: hiding findings never changes them, and incomplete
+//! validation is `unknown`.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -32,7 +32,7 @@ fn page(dir: &Dir, site: &str, name: &str) -> String {
     std::fs::read_to_string(dir.path().join(site).join(name)).unwrap()
 }
 
-/// The file and the cell of the state of each profile.
+/// Returns the page name and status cell of each profile.
 fn states(dir: &Dir, site: &str) -> BTreeMap<String, (String, String)> {
     let index = page(dir, site, "index.html");
     let row = Regex::new(
@@ -152,7 +152,7 @@ fn what_was_not_judged_whole_is_not_known() {
         state_off.starts_with("? unknown") && state_off.contains("--provider-rules is off"),
         "{state_off}"
     );
-    // Alone, too, it has a row.
+    // It also has a row when it is the only input.
     dir.run(&["report", "in/broken.yaml", "-o", "alone"]);
     assert!(state(&dir, "alone", "CloudProfile broken").starts_with("? unknown"));
     dir.write("nothing.yaml", "kind: [\n");
@@ -165,7 +165,7 @@ fn what_was_not_judged_whole_is_not_known() {
     );
 }
 
-/// A list of entries, each an object.
+/// Wraps objects in a List.
 fn list(objects: &[String]) -> String {
     let mut text = "apiVersion: v1\nkind: List\nitems:\n".to_owned();
     for object in objects {
@@ -194,7 +194,7 @@ fn findings_belong_to_the_right_one_of_a_list() {
         refused.starts_with("✗ rejected") && clean.starts_with("✓ clean"),
         "{rows:?}"
     );
-    // The refusal is of the first entry, and stands where its table has the value, too.
+    // The rejection belongs to the first item.
     let pages = [bad, good].map(|file| text(&page(&dir, "site", file)));
     assert!(pages[0].contains("items[0].spec.machineTypes[0].cpu"));
     assert!(!pages[1].contains("items[0]"));
@@ -269,7 +269,7 @@ fn what_a_run_left_in_the_middle_goes() {
         let ran = dir.run(&["report", "in", "-o", "site"]);
         assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
     };
-    // The list was not yet there when the run ended.
+    // Simulate a run that was interrupted before it wrote its page list.
     let [old, young] = halves(0);
     run();
     assert!(!old.exists());
@@ -304,7 +304,7 @@ fn ascii_is_refused_for_pages() {
     );
 }
 
-/// A date that is not drawn has no place in a drawing.
+/// Dates outside the drawn range produce no shapes.
 #[test]
 fn calendars_draw_nothing_beyond_their_time() {
     let dir = Dir::new();
@@ -329,7 +329,7 @@ fn calendars_draw_nothing_beyond_their_time() {
     assert!(chart.contains(">later</text>"), "{chart}");
 }
 
-/// The sign of a page of a change says no more than its verdict.
+/// An unknown verdict keeps its symbol even if it fails the run.
 #[test]
 fn a_verdict_that_is_not_known_has_the_sign_of_that() {
     let dir = Dir::new();

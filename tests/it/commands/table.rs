@@ -1,4 +1,4 @@
-//! `cpcap table`: every printed form, filters, and the message when nothing is left.
+//! `cpcap table`: output formats, filters and error messages.
 
 use crate::common::{Dir, Ran, golden, root, run_at};
 use serde_json::Value;
@@ -13,7 +13,7 @@ const OPENSTACK: &str = "testdata/regions/openstack.yaml";
 const GCP: &str = "testdata/regions/gcp.yaml";
 const CHILD: &str = "testdata/regions/child.yaml";
 
-/// Every form: the name of its golden file, the profile and the arguments.
+/// The golden file name, profile and arguments of each case.
 const FORMS: &[(&str, &str, &[&str])] = &[
     ("guide", VALID, &[]),
     ("guide-by-flavor", VALID, &["--by", "flavor"]),
@@ -64,7 +64,7 @@ fn json(text: &str) -> Value {
     serde_json::from_str(text).unwrap()
 }
 
-/// A line without escapes for colours.
+/// Strips colour codes.
 fn plain(line: &str) -> String {
     let mut parts = line.split('\u{1b}');
     let first = parts.next().unwrap_or_default().to_owned();
@@ -189,7 +189,7 @@ fn json_keeps_its_contract() {
     );
 }
 
-/// Grouping changes only the form: the same pairs have the same answers, in any format.
+/// Merging rows and columns never changes a result.
 #[test]
 fn grouping_changes_no_answer() {
     for path in [VALID, FLAVORS, LEGACY, MANY, NAMES] {
@@ -382,7 +382,7 @@ fn a_filter_that_matches_nothing_is_said() {
     refused(&["--image", "[a"], &["`[a` is not a glob"]);
     refused(
         &["--by", "image", "--version", "1.*"],
-        &["--version has no effect here: with --by image"],
+        &["--version has no effect here: --by image"],
     );
     refused(
         &["--availability", "--image", "trial"],
@@ -392,7 +392,7 @@ fn a_filter_that_matches_nothing_is_said() {
     refused(&["--now", "tomorrow"], &["2027-01-31T00:00:00Z"]);
 }
 
-/// With several patterns each must match somewhere; what the others match is shown.
+/// An unmatched pattern is an error, but the other patterns' matches are still shown.
 #[test]
 fn a_pattern_that_matches_nowhere_is_said_beside_the_table() {
     let ran = table(None, FLAVORS, &["--machine-type", "any.large,any.lagre"]);
@@ -533,7 +533,7 @@ fn symbols_need_neither_colour_nor_unicode() {
     );
 }
 
-/// The narrowest terminals, and texts of all kinds, do no harm.
+/// Very narrow terminals and unusual names must not cause a failure.
 #[test]
 fn narrow_terminals() {
     for path in [
@@ -616,7 +616,7 @@ fn a_child_is_shown_merged() {
     );
 }
 
-/// The cells of a table by regions: `image version, what it is for, region: cell`.
+/// Flattens a region table to `image version, flavor, region: cell`.
 fn cells(printed: &Value) -> Vec<String> {
     let table = &printed["tables"][0]["table"];
     let columns = table["columns"].as_array().unwrap();
@@ -640,8 +640,7 @@ fn cells(printed: &Value) -> Vec<String> {
     all
 }
 
-/// Versions that look the same stand together, and nothing else changes; each cell with an artifact
-/// has one in the list.
+/// Merging versions changes no cell, and every available cell has a listed artifact.
 #[test]
 fn grouping_changes_no_artifact() {
     for path in [AWS, OPENSTACK] {
@@ -692,8 +691,7 @@ fn grouping_changes_no_artifact() {
     }
 }
 
-/// The table agrees with the artifacts of workers: the look-up of `match` finds one just where the
-/// table has one.
+/// `match` finds an artifact exactly where the table shows one.
 #[test]
 fn the_table_by_regions_agrees_with_match() {
     let printed = json(
@@ -831,7 +829,7 @@ fn a_table_by_regions_needs_a_provider_part_that_can_be_read() {
     refused(&["gcp.yaml", "--usable"], "--usable has no effect here");
     refused(&["gcp.yaml", "--by", "image"], "--by");
     refused(&["gcp.yaml", "--availability"], "--availability");
-    // Artifacts that are the same in all regions need none.
+    // Global artifacts need no regions.
     assert_eq!(
         dir.run(&["table", "--regions", "empty.yaml"]).exit.code(),
         0

@@ -928,7 +928,7 @@ fn a_report_changes_only_its_own_files() {
     assert_eq!(ran.exit.code(), 2);
     assert!(
         ran.stderr
-            .contains("mine is not empty, and no report of cpcap"),
+            .contains("mine is not empty and does not contain a cpcap report"),
         "{}",
         ran.stderr
     );
@@ -961,8 +961,7 @@ fn a_report_changes_only_its_own_files() {
     let ran = run("site");
     assert_eq!(ran.exit.code(), 2);
     assert!(
-        ran.stderr
-            .contains("site has a file c.html that cpcap did not write"),
+        ran.stderr.contains("site/c.html was not created by cpcap"),
         "{}",
         ran.stderr
     );

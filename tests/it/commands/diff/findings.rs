@@ -294,7 +294,7 @@ fn a_first_migration_that_changes_nothing_else_says_so() {
         .collect::<Vec<_>>()
         .join(" ");
     assert!(
-        said.contains("from this manifest fails because it lacks flavors"),
+        said.contains("from this manifest fails because flavors are missing"),
         "{said}"
     );
 }

@@ -469,7 +469,7 @@ fn stuck_pools_depend_on_kubernetes_and_on_updates_in_place() {
     let text = diff(&ends, &kubelet, &with, &["--expand"]).stdout;
     assert!(
         text.contains(
-            "no upgrade path for image version gardenlinux 1592.9.0 on m4.large, m5.large with Kubernetes 1.32.5:"
+            "no upgrade path for image version gardenlinux 1592.9.0 on m4.large, m5.large with Kubernetes\n      1.32.5:"
         ),
         "{text}"
     );

@@ -1,4 +1,4 @@
-//! What holds for every kind of page.
+//! Checks that apply to every kind of page.
 
 use crate::common::{Dir, root, run_in};
 use crate::output::browser::page::{assert_quiet, assert_usable, page, page_of};
@@ -15,7 +15,7 @@ const KINDS: &[&str] = &[
     "diff --format html testdata/maintain/profile.yaml testdata/examples/valid.yaml",
 ];
 
-/// Every form `html` of a command is among the kinds.
+/// `KINDS` must cover every command with `--format html`.
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn all_commands_with_pages_are_known() {
@@ -80,7 +80,7 @@ fn pages_print_and_read_without_script() {
     });
 }
 
-/// Writes a report and gives its pages.
+/// Generates a report and returns its pages.
 fn report(out: &Dir, cwd: &std::path::Path, paths: &[&str]) -> Vec<std::path::PathBuf> {
     let site = out.path().join("site");
     let args = [&["report", "-o", site.to_str().unwrap()], paths].concat();
@@ -149,7 +149,7 @@ fn an_index_fits_a_window() {
     });
 }
 
-/// Texts that would do something in a page that takes them as more than texts.
+/// Strings that would execute or render as markup if they were not escaped.
 const HOSTILE: &[&str] = &[
     "<img src=x onerror=\"window.hacked = 1\">",
     "</script><script>window.hacked = 1</script>",
@@ -159,7 +159,7 @@ const HOSTILE: &[&str] = &[
     "</style></title></textarea>",
 ];
 
-/// A profile and a Shoot whose every name is such a text.
+/// Returns a profile and a Shoot that use these strings for every name.
 fn hostile() -> Dir {
     let long = "x<b>".repeat(2_500);
     let names: Vec<&str> = HOSTILE.iter().copied().chain([long.as_str()]).collect();
@@ -261,7 +261,7 @@ const HOSTILE_KINDS: &[&[&str]] = &[
     ],
 ];
 
-/// Opens everything of a page that opens.
+/// Expands every collapsible element.
 fn touch(tab: &mut Tab<'_>) {
     tab.eval(
         "(() => { for (const e of document.querySelectorAll('td, summary, button, \
