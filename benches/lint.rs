@@ -1,5 +1,5 @@
 //! `cargo bench --locked`: scanning, reading, decoding, judging and printing a large profile, each stage for
-//! itself; and one bench for each goal of `docs/performance.md`.
+//! itself; and one bench for each goal of `docs/reference/performance.md`.
 #![allow(clippy::unwrap_used)]
 
 use cpcap::config::Settings;

@@ -1,26 +1,23 @@
-//! `cpcap` checks Gardener `CloudProfile`s, `NamespacedCloudProfile`s and `Shoot`s offline.
+//! Validates Gardener `CloudProfile`, `NamespacedCloudProfile` and `Shoot` manifests offline.
 //!
-//! Texts become objects ([`landscape`]), references are resolved among them ([`resolution`]), and
-//! each question is a function over what was read. None of them reads files, the clock or the
-//! environment, prints, or panics on bad input:
+//! These entry points take manifest text, settings and a reference time. They do not read files, the
+//! clock or the environment, do not print, and do not panic on invalid input.
 //!
-//! | question | answer |
+//! | Task | Function |
 //! | --- | --- |
-//! | what the server would refuse, and what else is wrong | [`lint::lint`] |
-//! | which of that can be fixed, and how | [`fix::fix`] |
-//! | what a change does | [`diff::diff`] |
-//! | which images fit which machine types | [`matching::ask`] |
-//! | what the server makes of Shoots, and whether it admits them | [`resolve::resolve`] |
-//! | what maintenance does to Shoots | [`maintain::shoots`] |
-//! | what a profile alone says about maintenance | [`maintain::profiles`] |
-//! | who uses what of a profile | [`uses::collect`] |
-//! | how an entry leaves a profile | [`retire::retire`] |
-//! | what a `NamespacedCloudProfile` becomes | [`resolution::rendered::render`] |
+//! | Validate manifests | [`lint::lint`] |
+//! | Apply automatic fixes | [`fix::fix`] |
+//! | Compare two revisions | [`diff::diff`] |
+//! | Match images to machine types | [`matching::ask`] |
+//! | Default and admit Shoots | [`resolve::resolve`] |
+//! | Simulate maintenance | [`maintain::shoots`], [`maintain::profiles`] |
+//! | Find the Shoots that use each profile entry | [`uses::collect`] |
+//! | Plan the removal of an entry | [`retire::retire`] |
+//! | Merge a `NamespacedCloudProfile` with its parent | [`resolution::rendered::render`] |
 //!
-//! The names above, and the types in their signatures, are what this library promises. Other
-//! modules are public only as far as the binary and the tests need them, are left out of this
-//! documentation, and change without notice. The order of the modules and the way data flows
-//! through them are described in `docs/design.md`.
+//! These functions and the types in their signatures are the stable API. Modules hidden from this
+//! documentation exist for the binary and the tests. `docs/development/architecture.md` describes
+//! the layers.
 
 pub mod analysis;
 pub mod base;
@@ -42,8 +39,7 @@ pub use compat::*;
 pub use gardener::{effective, maintenance, matching};
 pub use ops::{diff, maintain, resolve, retire};
 
-/// The page of a rule, for builds that name a place (`CPCAP_DOCS_URL` at compile time); `cpcap
-/// explain` always has the pages.
+/// The URL of a rule's documentation, if `CPCAP_DOCS_URL` was set at compile time.
 #[must_use]
 pub fn docs_url(rule: &str) -> Option<String> {
     option_env!("CPCAP_DOCS_URL").map(|base| format!("{}/{rule}", base.trim_end_matches('/')))

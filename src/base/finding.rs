@@ -1,5 +1,5 @@
 //! Findings: what cpcap has to say about an object, as plain values. Printing them is the work of
-//! `report`, deciding on them that of `rules`. The parts are those of `docs/output.md`.
+//! `report`, deciding on them that of `rules`. The parts are those of `docs/reference/output-formats.md`.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -23,7 +23,7 @@ pub enum Severity {
     Error,
 }
 
-/// Who reports a finding, or whose judgement it is (`docs/output.md`).
+/// Who reports a finding, or whose judgement it is (`docs/reference/output-formats.md`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Origin {
     /// The API server's strict decoding.

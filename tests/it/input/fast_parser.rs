@@ -96,7 +96,7 @@ fn nearly_all_real_documents_need_one_pass() {
     );
 }
 
-/// The statements of `docs/reading.md` about texts for one pass.
+/// The statements of `docs/reference/yaml.md` about texts for one pass.
 #[test]
 fn common_documents_need_one_pass() {
     for text in [

@@ -1,5 +1,5 @@
 //! Texts made to break parsers, and what is said of each. Their time and memory are measured in
-//! `docs/performance.md`; here it matters that they end and what they say.
+//! `docs/reference/performance.md`; here it matters that they end and what they say.
 
 use crate::common::Dir;
 

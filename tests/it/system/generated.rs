@@ -411,6 +411,6 @@ fn help() {
         };
         write!(short, "\n# {title}\n\n{}", trimmed(&dir.run(&args).stdout)).unwrap();
     }
-    golden("docs/cli.md", &text);
+    golden("docs/reference/cli.md", &text);
     golden("testdata/golden/help.txt", &short);
 }

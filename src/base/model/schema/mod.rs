@@ -1,5 +1,5 @@
 //! The field tables of the three kinds and of everything that they contain, as data.
-//! The tables are generated from `testdata/schema.json`; see `docs/design.md`, "The schema".
+//! The tables are generated from `testdata/schema.json`; see `docs/development/decisions.md`, "The schema".
 
 mod preview;
 #[rustfmt::skip]

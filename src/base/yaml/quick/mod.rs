@@ -1,5 +1,5 @@
 //! Reads what people write in one pass over the bytes, into the same tree as the parser
-//! (`docs/reading.md#in-one-pass`). At the first thing that it does not know for sure it gives the
+//! (`docs/reference/yaml.md#fast-parser`). At the first thing that it does not know for sure it gives the
 //! document up, and the parser reads it: so it never has an opinion of its own.
 
 mod block;

@@ -1,4 +1,4 @@
-//! Limits of the process: memory, stack and threads. `docs/reliability.md` has the bounds.
+//! Limits of the process: memory, stack and threads. `docs/reference/guarantees.md` has the bounds.
 
 use clap::CommandFactory as _;
 
