@@ -10,6 +10,7 @@ mod baseline;
 mod commands;
 mod destination;
 mod disk;
+mod edits;
 mod error;
 mod fixes;
 mod flags;

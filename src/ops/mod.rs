@@ -4,6 +4,7 @@
 pub mod add;
 pub(crate) mod check;
 pub mod diff;
+pub(crate) mod editing;
 pub mod maintain;
 #[doc(hidden)]
 pub mod migrate;

@@ -1,11 +1,11 @@
-//! The artifacts to fill in: of each its place, and what it is for.
+//! Locates the image references of a new version.
 
 use crate::analysis::landscape::Item;
 use crate::analysis::resolution::written::{Slot, lists};
 use crate::base::source::Place;
 use crate::gardener::provider::config::Fields;
 
-/// An artifact of the new version that a person must fill in.
+/// An image reference that the user has to fill in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ToFill {
     /// The empty value in the new text.
@@ -14,34 +14,39 @@ pub struct ToFill {
     pub path: String,
     /// The name of the field.
     pub field: &'static str,
-    /// The region of the artifact; none where it is the same everywhere.
+    /// The region, or `None` for a global image.
     pub region: Option<String>,
-    /// The capabilities of its flavor, or in the legacy format its architecture, if entries state
-    /// it.
+    /// The flavor's capabilities, or the architecture in the legacy format.
     pub of: Option<String>,
-    /// The value of the other version.
+    /// The value in the copied version.
     pub before: String,
 }
 
-/// The artifacts of the new version. `like`: the profile before, and the version that has them.
-pub(super) fn of(
+/// Returns the image reference fields of a version.
+pub(super) fn reference_slots<'t>(
+    item: &'t Item<'_>,
+    fields: Option<&Fields>,
+    image: &str,
+    version: &str,
+) -> Vec<Slot<'t>> {
+    fields
+        .into_iter()
+        .flat_map(|fields| lists(item, fields, image))
+        .flat_map(|list| list.versions)
+        .filter(|listed| listed.version == version)
+        .flat_map(|listed| listed.slots)
+        .collect()
+}
+
+/// Pairs the references of the new version with those of the copied version `like`.
+pub(super) fn blank_references(
     new: &Item<'_>,
     fields: Option<&Fields>,
     (image, version): (&str, &str),
     (old, like): (&Item<'_>, &str),
 ) -> Vec<ToFill> {
-    let Some(fields) = fields else {
-        return Vec::new();
-    };
-    let all = |item, version: &str| -> Vec<Slot<'_>> {
-        lists(item, fields, image)
-            .into_iter()
-            .flat_map(|list| list.versions)
-            .filter(|listed| listed.version == version)
-            .flat_map(|listed| listed.slots)
-            .collect()
-    };
-    let (new_slots, old_slots) = (all(new, version), all(old, like));
+    let new_slots = reference_slots(new, fields, image, version);
+    let old_slots = reference_slots(old, fields, image, like);
     new_slots
         .into_iter()
         .zip(old_slots)

@@ -1,14 +1,16 @@
-//! The entries of a new version in the text of a profile: copies of those of another one.
+//! Inserts a new version by copying the entries of an existing one.
 
 use std::cmp::Ordering;
+use std::collections::HashMap;
 
 use serde_json::json;
 
+use super::selection::superseded_versions;
 use super::{LeftOut, Request};
 use crate::analysis::landscape::Item;
 use crate::analysis::resolution::provided::Provided;
 use crate::analysis::resolution::written::{Listed, lists};
-use crate::analysis::uses::{What, versions};
+use crate::analysis::uses::{Key, What, versions};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::model::path::FieldPath;
@@ -16,12 +18,13 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, ItemCopy, ObjectEditor, list};
+use crate::ops::retire::deprecate_version;
 
 const CLASSIFICATION: &str = "classification";
 const LIFECYCLE: &str = "lifecycle";
 const EXPIRATION: &str = "expirationDate";
 
-pub(super) struct Job<'a> {
+pub(super) struct VersionCopier<'a> {
     item: &'a Item<'a>,
     spec: &'a CloudProfile<'a>,
     provided: Option<&'a Provided<'a>>,
@@ -29,9 +32,13 @@ pub(super) struct Job<'a> {
     /// How the new version is classified.
     classification: Classification,
     pub left_out: Vec<LeftOut>,
+    /// The existing versions to deprecate.
+    pub deprecated: Vec<&'a str>,
+    expiration: Option<Time>,
+    now: Time,
 }
 
-impl<'a> Job<'a> {
+impl<'a> VersionCopier<'a> {
     pub fn new(
         item: &'a Item<'a>,
         spec: &'a CloudProfile<'a>,
@@ -40,24 +47,36 @@ impl<'a> Job<'a> {
         now: Time,
     ) -> Self {
         let like = versions(spec, request.entry).find(|known| *known.version == request.like);
-        let of_like = like.map(|like| like.classification_at(now));
-        let classification = request.classification.unwrap_or(match of_like {
+        let copied = like.map(|like| like.classification_at(now));
+        let classification = request.classification.unwrap_or(match copied {
             Some(Current::Known(Classification::Preview)) => Classification::Preview,
             _ => Classification::Supported,
         });
-        let mut job = Self {
+        let mut copier = Self {
             item,
             spec,
             provided,
             request,
             classification,
             left_out: Vec::new(),
+            deprecated: Vec::new(),
+            expiration: None,
+            now,
         };
-        job.left_out = like.map_or_else(Vec::new, |like| job.changes(like));
-        job
+        copier.left_out = like.map_or_else(Vec::new, |like| copier.changes(like));
+        copier
     }
 
-    /// Whether the new version may need entries in a `providerConfig` that cpcap does not know.
+    /// Also deprecates the superseded versions, if `enabled`.
+    pub fn deprecating(mut self, enabled: bool, expiration: Option<Time>) -> Self {
+        if enabled {
+            self.deprecated = superseded_versions(self.spec, self.request.entry, self.now);
+            self.expiration = expiration;
+        }
+        self
+    }
+
+    /// Whether `providerConfig` may need an entry, but the provider is unsupported.
     pub fn is_part_unknown(&self) -> bool {
         let tree = &self.item.document.tree;
         let has_part = tree
@@ -66,7 +85,7 @@ impl<'a> Job<'a> {
         self.request.entry.what == What::ImageVersion && has_part && self.provided.is_none()
     }
 
-    /// What of the life of the other version the new one does not get.
+    /// Returns the lifecycle fields that differ from the copied version.
     fn changes(&self, like: &ExpirableVersion<'_>) -> Vec<LeftOut> {
         let word = self.classification.as_str();
         let mut changes = Vec::new();
@@ -106,17 +125,25 @@ impl<'a> Job<'a> {
         changes
     }
 
-    /// The text with the new version. `blank`: its artifacts are to fill in.
-    pub fn text(&self, blank: bool) -> Option<String> {
+    /// Returns the edited file. `references` replaces image references in the copy.
+    pub fn text(&self, references: &HashMap<FieldPath, String>) -> Option<String> {
         let mut editor = ObjectEditor::new(self.item)?;
-        self.core(&mut editor)?;
+        // This must come first, because the insertion shifts list indices.
+        for name in &self.deprecated {
+            let entry = Key {
+                name,
+                ..self.request.entry
+            };
+            deprecate_version(&mut editor, self.item, entry, self.expiration, self.now)?;
+        }
+        self.add_to_spec(&mut editor)?;
         if self.request.entry.what == What::ImageVersion {
-            self.part(&mut editor, blank)?;
+            self.add_to_provider_config(&mut editor, references)?;
         }
         editor.finish()
     }
 
-    fn core(&self, editor: &mut ObjectEditor<'_>) -> Option<()> {
+    fn add_to_spec(&self, editor: &mut ObjectEditor<'_>) -> Option<()> {
         let tree = &self.item.document.tree;
         let like = self.request.like;
         let spec = tree.get(self.item.object.node, "spec")?.value;
@@ -145,16 +172,16 @@ impl<'a> Job<'a> {
         let at = known.iter().position(|of| *of.version == like)?;
         let names: Vec<&str> = known.iter().map(|of| *of.version).collect();
         let item = *tree.items(list).get(at)?;
-        let copy = self.copy_of_core(&path.clone().index(at), item)?;
+        let copy = self.copy_spec_entry(&path.clone().index(at), item)?;
         editor.insert(
             &path,
             list,
-            place_among(&names, self.request.entry.name),
+            insertion_index(&names, self.request.entry.name),
             vec![copy],
         )
     }
 
-    fn copy_of_core(&self, at: &FieldPath, item: NodeId) -> Option<ItemCopy> {
+    fn copy_spec_entry(&self, at: &FieldPath, item: NodeId) -> Option<ItemCopy> {
         let mut scratch = ObjectEditor::new(self.item)?;
         let node = scratch.layout.tree.target(item);
         for change in &self.left_out {
@@ -182,7 +209,7 @@ impl<'a> Job<'a> {
         self.copy(scratch, at, item)
     }
 
-    /// A copy with another version, and with what a editor has changed already.
+    /// Completes a copy by setting its version. `scratch` holds its other changes.
     fn copy(
         &self,
         mut scratch: ObjectEditor<'_>,
@@ -201,7 +228,11 @@ impl<'a> Job<'a> {
         })
     }
 
-    fn part(&self, editor: &mut ObjectEditor<'_>, blank: bool) -> Option<()> {
+    fn add_to_provider_config(
+        &self,
+        editor: &mut ObjectEditor<'_>,
+        references: &HashMap<FieldPath, String>,
+    ) -> Option<()> {
         let Some(provided) = self.provided.filter(|of| of.part.is_some()) else {
             return Some(());
         };
@@ -210,31 +241,41 @@ impl<'a> Job<'a> {
             let mut copies = Vec::new();
             for (at, listed) in list.versions.iter().enumerate() {
                 if listed.version == self.request.like {
-                    copies.push(self.copy_of_part(&list.path.clone().index(at), listed, blank)?);
+                    copies.push(self.copy_provider_entry(
+                        &list.path.clone().index(at),
+                        listed,
+                        references,
+                    )?);
                 }
             }
             if copies.is_empty() {
                 continue;
             }
             let names: Vec<&str> = list.versions.iter().map(|of| of.version).collect();
-            let at = place_among(&names, entry.name);
+            let at = insertion_index(&names, entry.name);
             editor.insert(&list.path, list.node, at, copies)?;
         }
         Some(())
     }
 
-    fn copy_of_part(&self, at: &FieldPath, listed: &Listed<'_>, blank: bool) -> Option<ItemCopy> {
+    fn copy_provider_entry(
+        &self,
+        at: &FieldPath,
+        listed: &Listed<'_>,
+        references: &HashMap<FieldPath, String>,
+    ) -> Option<ItemCopy> {
         let mut scratch = ObjectEditor::new(self.item)?;
-        for slot in listed.slots.iter().filter(|_| blank) {
-            scratch.set_string(&slot.path, slot.node, "")?;
+        for slot in &listed.slots {
+            if let Some(value) = references.get(&slot.path) {
+                scratch.set_string(&slot.path, slot.node, value)?;
+            }
         }
         self.copy(scratch, at, listed.node)
     }
 }
 
-/// Where a version belongs in a list: beside the next lower one, or the next higher one, in the
-/// order of the list.
-fn place_among(names: &[&str], new: &str) -> usize {
+/// Returns the index next to the nearest version, following the list's sort order.
+fn insertion_index(names: &[&str], new: &str) -> usize {
     let Some(new) = Version::parse(new) else {
         return names.len();
     };
@@ -245,11 +286,11 @@ fn place_among(names: &[&str], new: &str) -> usize {
         .collect();
     let order = |a: &Version<'_>, b: &Version<'_>| a.cmp_precedence(b);
     let nearest = |side: Ordering| {
-        let of_side = known.iter().filter(|(_, of)| order(of, &new) == side);
+        let on_side = known.iter().filter(|(_, of)| order(of, &new) == side);
         if side == Ordering::Greater {
-            of_side.min_by(|(_, a), (_, b)| order(a, b))
+            on_side.min_by(|(_, a), (_, b)| order(a, b))
         } else {
-            of_side.max_by(|(_, a), (_, b)| order(a, b))
+            on_side.max_by(|(_, a), (_, b)| order(a, b))
         }
     };
     let (lower, higher) = (nearest(Ordering::Less), nearest(Ordering::Greater));
@@ -263,8 +304,8 @@ fn place_among(names: &[&str], new: &str) -> usize {
         (Some(lower), Some(higher)) => lower.0 < higher.0,
         _ => steps(Ordering::Less) >= steps(Ordering::Greater),
     };
-    // Entries of one version stand together.
-    let alike = |of: &Version<'_>| {
+    // Keep the entries of one version together.
+    let index_range = |of: &Version<'_>| {
         let all = known
             .iter()
             .filter(|(_, known)| order(known, of).is_eq())
@@ -272,20 +313,20 @@ fn place_among(names: &[&str], new: &str) -> usize {
         (all.clone().min().unwrap_or(0), all.max().unwrap_or(0))
     };
     match (lower, higher) {
-        (Some((_, lower)), _) if ascends => alike(lower).1 + 1,
-        (Some((_, lower)), _) => alike(lower).0,
-        (None, Some((_, higher))) if ascends => alike(higher).0,
-        (None, Some((_, higher))) => alike(higher).1 + 1,
+        (Some((_, lower)), _) if ascends => index_range(lower).1 + 1,
+        (Some((_, lower)), _) => index_range(lower).0,
+        (None, Some((_, higher))) if ascends => index_range(higher).0,
+        (None, Some((_, higher))) => index_range(higher).1 + 1,
         (None, None) => names.len(),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::place_among;
+    use super::insertion_index;
 
     #[test]
-    fn a_version_stands_where_its_neighbours_would_put_it() {
+    fn insertion_follows_the_existing_order() {
         for (names, new, at) in [
             (&["1.0.0", "1.1.0", "1.2.0"][..], "1.1.5", 2),
             (&["1.2.0", "1.1.0", "1.0.0"], "1.1.5", 1),
@@ -300,7 +341,7 @@ mod tests {
             (&["1.0.0", "1.0.0", "2.0.0"], "1.5.0", 2),
             (&["one", "1.0.0"], "x", 2),
         ] {
-            assert_eq!(place_among(names, new), at, "{names:?} {new}");
+            assert_eq!(insertion_index(names, new), at, "{names:?} {new}");
         }
     }
 }

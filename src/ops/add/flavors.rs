@@ -1,4 +1,4 @@
-//! The flavors of a version that win, by the machine types that get them.
+//! Groups machine types by the flavor that a new version selects for them.
 
 use crate::analysis::landscape::Item;
 use crate::analysis::messages;
@@ -9,15 +9,14 @@ use crate::base::source::Sources;
 use crate::gardener::capability::Selected;
 use crate::gardener::matching::{Matcher, Verdict};
 
-/// The machine types that get one flavor.
+/// The machine types that select the same flavor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Winner {
-    /// The positions of the flavors in the profile; several where selection cannot choose; none in
-    /// the legacy format.
+    /// The flavor's index. Has several entries if ambiguous, and none in the legacy format.
     pub flavors: Vec<usize>,
     /// Their capabilities, or the architecture in the legacy format.
     pub of: Vec<String>,
-    /// Whether the version fits these machine types at all.
+    /// Whether the version is compatible with these machine types.
     pub fits: bool,
     pub machine_types: Vec<String>,
 }

@@ -1,8 +1,8 @@
-//! The first edit of the way out: a profile says that an entry goes.
+//! Deprecates a version, or marks a machine type as unusable.
 
 use serde_json::json;
 
-use super::version_of;
+use super::{expiration, version_of};
 use crate::analysis::landscape::Item;
 use crate::analysis::uses::{Key, What, versions};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
@@ -13,14 +13,14 @@ use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, ObjectEditor, list};
 
-/// Whether new pools cannot have a machine type.
+/// Whether a machine type has `usable: false`.
 pub(super) fn is_unusable(spec: &CloudProfile<'_>, name: &str) -> bool {
     spec.machine_types
         .iter()
         .any(|of| *of.name == name && of.usable.value == Some(false))
 }
 
-/// The positions of an entry in its lists.
+/// Returns the index of an entry, or for an image version the indices of image and version.
 fn position(spec: &CloudProfile<'_>, entry: Key<'_>) -> Option<(usize, Option<usize>)> {
     match entry.what {
         What::KubernetesVersion => {
@@ -44,7 +44,7 @@ fn position(spec: &CloudProfile<'_>, entry: Key<'_>) -> Option<(usize, Option<us
     }
 }
 
-/// The bytes that name an entry.
+/// Returns the span of an entry's name.
 pub(super) fn place(spec: &CloudProfile<'_>, entry: Key<'_>) -> Span {
     let mut types = spec.machine_types.iter();
     match version_of(spec, entry) {
@@ -55,8 +55,7 @@ pub(super) fn place(spec: &CloudProfile<'_>, entry: Key<'_>) -> Span {
     }
 }
 
-/// The text after the edit: a version is deprecated and expires at a date, new pools cannot have a
-/// machine type.
+/// Returns the file with the version expiring on `date`, or the machine type marked as unusable.
 pub(super) fn edit(
     item: &Item<'_>,
     spec: &CloudProfile<'_>,
@@ -64,60 +63,85 @@ pub(super) fn edit(
     date: Time,
     now: Time,
 ) -> Option<String> {
-    let Located { map, path, .. } = locate(item, spec, entry)?;
     let mut editor = ObjectEditor::new(item)?;
-    let mut set = |name: &'static str, value: Fragment, after: &str| {
-        editor.set(&path, map, name, value, (after, false))
-    };
-    match version_of(spec, entry) {
-        None => set("usable", Fragment::Flow(json!(false)), "name")?,
-        Some(version) if !is_by_stages(spec, entry, version) => {
-            let is_later = |word: &str| rank(word) >= Classification::Deprecated;
-            if !version.classification.value.is_some_and(is_later) {
-                set(
-                    "classification",
-                    Fragment::Flow(json!("deprecated")),
-                    "version",
-                )?;
-            }
-            let after = if version.classification.value.is_some() {
-                "classification"
-            } else {
-                "version"
-            };
-            set(
-                "expirationDate",
-                Fragment::Flow(json!(date.to_string())),
-                after,
-            )?;
-        }
-        Some(version) => set("lifecycle", stages(version, date, now), "version")?,
+    if entry.what == What::MachineType {
+        let EntryLocation { map, path } = locate(item, spec, entry)?;
+        editor.set(
+            &path,
+            map,
+            "usable",
+            Fragment::Flow(json!(false)),
+            ("name", false),
+        )?;
+    } else {
+        deprecate_version(&mut editor, item, entry, Some(date), now)?;
     }
     editor.finish()
 }
 
-/// Whether the way out of a version is told by stages: it has some, or it says nothing yet, and
-/// another version of its list has some.
-fn is_by_stages(spec: &CloudProfile<'_>, entry: Key<'_>, version: &ExpirableVersion<'_>) -> bool {
-    let is_silent = version.classification.value.is_none() && !version.expiration_date.is_set();
-    let mut others = versions(spec, entry);
-    !version.stages().is_empty() || is_silent && others.any(|of| !of.stages().is_empty())
+/// Deprecates a version. Without a `date`, its current expiration date is kept.
+pub(crate) fn deprecate_version(
+    editor: &mut ObjectEditor<'_>,
+    item: &Item<'_>,
+    entry: Key<'_>,
+    date: Option<Time>,
+    now: Time,
+) -> Option<()> {
+    let spec = item.body.profile()?;
+    let EntryLocation { map, path } = locate(item, spec, entry)?;
+    let version = version_of(spec, entry)?;
+    let mut set = |name, value, after| editor.set(&path, map, name, value, (after, false));
+    if uses_lifecycle(spec, entry, version) {
+        return set(
+            "lifecycle",
+            stages(version, date.or(expiration(version)), now),
+            "version",
+        );
+    }
+    let classification = version.classification.value;
+    if classification.is_none_or(|name| rank(name) < Classification::Deprecated) {
+        set(
+            "classification",
+            Fragment::Flow(json!("deprecated")),
+            "version",
+        )?;
+    }
+    if let Some(date) = date {
+        set(
+            "expirationDate",
+            Fragment::Flow(json!(date.to_string())),
+            classification.map_or("version", |_| "classification"),
+        )?;
+    }
+    Some(())
 }
 
-/// An entry in the text.
-pub(super) struct Located {
+/// Whether to use `lifecycle`: the version has one, or is unclassified while its siblings have one.
+fn uses_lifecycle(spec: &CloudProfile<'_>, entry: Key<'_>, version: &ExpirableVersion<'_>) -> bool {
+    let is_unclassified =
+        version.classification.value.is_none() && !version.expiration_date.is_set();
+    let mut others = versions(spec, entry);
+    !version.stages().is_empty() || is_unclassified && others.any(|of| !of.stages().is_empty())
+}
+
+/// The node and path of an entry.
+pub(super) struct EntryLocation {
     map: NodeId,
     /// The path of the entry in the object.
     pub path: FieldPath,
 }
 
-pub(super) fn locate(item: &Item<'_>, spec: &CloudProfile<'_>, entry: Key<'_>) -> Option<Located> {
+pub(super) fn locate(
+    item: &Item<'_>,
+    spec: &CloudProfile<'_>,
+    entry: Key<'_>,
+) -> Option<EntryLocation> {
     let tree = &item.document.tree;
     let node = tree.get(item.object.node, "spec")?.value;
     let (at, within) = position(spec, entry)?;
     let in_list = |map: NodeId, name: &str, at: usize, path: FieldPath| {
         let list = tree.get(map, name)?.value;
-        Some(Located {
+        Some(EntryLocation {
             map: *tree.items(list).get(at)?,
             path: path.field(name).index(at),
         })
@@ -135,8 +159,8 @@ pub(super) fn locate(item: &Item<'_>, spec: &CloudProfile<'_>, entry: Key<'_>) -
     }
 }
 
-/// The stages that have begun, and then those of the way out.
-fn stages(version: &ExpirableVersion<'_>, date: Time, now: Time) -> Fragment {
+/// Keeps the stages that have started, and appends deprecation and expiration.
+fn stages(version: &ExpirableVersion<'_>, date: Option<Time>, now: Time) -> Fragment {
     let has_begun = |start: Option<Time>| start.is_none_or(|start| start < now);
     let mut all: Vec<(&str, Option<Time>)> = version
         .stages()
@@ -147,7 +171,7 @@ fn stages(version: &ExpirableVersion<'_>, date: Time, now: Time) -> Fragment {
     if !all.iter().any(|(word, _)| *word == "deprecated") {
         all.push(("deprecated", Some(now)));
     }
-    all.push(("expired", Some(date)));
+    all.extend(date.map(|date| ("expired", Some(date))));
     list(all.into_iter().map(|(word, start)| {
         let mut pairs = vec![FragmentEntry::New(
             "classification",

@@ -1,16 +1,18 @@
-//! The effects of the edit that is due: on those who use something else.
+//! The effects of retiring an entry on Shoots that use other versions.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use crate::analysis::impact::{Impact, Kind};
-use crate::analysis::landscape::{Input, read};
-use crate::base::source::{FileId, Sources};
-use crate::ops::diff::Revisions;
+use crate::analysis::uses::{How, Key, ProfileUses, What, versions};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::object::qualified;
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
 use crate::ops::retire::Retirement;
 
 impl<'a> Retirement<'a> {
-    /// What fails from the edit that is due on: maintenance of those who run another version, which
-    /// find no target any more.
+    /// The maintenance failures that the next edit causes for other versions.
     pub fn fails(&self) -> impl Iterator<Item = &'a Impact<'a>> {
         let objects = self.diff.into_iter().flat_map(|diff| &diff.objects);
         let counts = |impact: &&Impact<'_>| !impact.pools.is_empty() || !self.knows_shoots;
@@ -30,22 +32,43 @@ impl<'a> Retirement<'a> {
     }
 }
 
-/// The texts before and after an edit; none where nothing changes.
-pub(super) fn revisions<'s>(
-    inputs: &[Input],
-    edited: &BTreeMap<FileId, Input>,
-    sources: &'s Sources,
-) -> Option<Revisions<'s>> {
-    let new: Vec<Input> = edited.values().copied().collect();
-    let (old, around): (Vec<Input>, Vec<Input>) = inputs
-        .iter()
-        .partition(|input| edited.contains_key(&input.file));
-    (!new.is_empty()).then(|| Revisions {
-        sources,
-        old: read(sources, &old),
-        new: read(sources, &new),
-        context: read(sources, &around),
-        are_files: false,
-        asked: None,
-    })
+/// Returns the Shoots on lower versions that can no longer be upgraded once `entry` is removed.
+pub(super) fn lost_upgrade_paths(
+    profile: &ProfileUses<'_>,
+    spec: &CloudProfile<'_>,
+    entry: Key<'_>,
+    now: Time,
+) -> Vec<String> {
+    // Maintenance never selects a preview version, but does pass through expired ones.
+    let mut targets: Vec<Version<'_>> = versions(spec, entry)
+        .filter(|version| version.classification_at(now) != Classification::Preview)
+        .filter_map(|version| Version::parse(*version.version))
+        .collect();
+    let Some(removed) = Version::parse(entry.name).filter(|version| targets.contains(version))
+    else {
+        return Vec::new();
+    };
+    targets.retain(|target| *target != removed);
+    let highest = targets.iter().max().copied();
+    // Kubernetes upgrades cannot skip a minor version.
+    let leaves_gap = entry.what == What::KubernetesVersion
+        && !targets
+            .iter()
+            .any(|target| (target.major, target.minor) == (removed.major, removed.minor));
+    let mut shoots = BTreeSet::new();
+    for used in &profile.entries {
+        let is_stranded = (used.key.what, used.key.image) == (entry.what, entry.image)
+            && Version::parse(used.key.name).is_some_and(|version| {
+                version < removed && (leaves_gap || highest <= Some(version))
+            });
+        for user in used
+            .users
+            .iter()
+            .filter(|user| is_stranded && matches!(user.how, How::Shoot { .. }))
+        {
+            let (_, namespace, name) = user.item.key();
+            shoots.insert(qualified(namespace, name));
+        }
+    }
+    shoots.into_iter().collect()
 }

@@ -1,18 +1,18 @@
-//! The date at which a version expires, for those who set no more than that.
+//! Sets an expiration date without computing a full retirement plan.
 
 use super::{announce, expiration, spec_of, version_of};
-use crate::analysis::landscape::{Input, Item, ReadFile, read};
+use crate::analysis::landscape::{Item, ReadFile};
 use crate::analysis::uses::Key;
 use crate::base::config::Settings;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::{SECONDS_PER_DAY, Time};
 use crate::base::source::Sources;
-use crate::check::lint::{brought, errors_as_update};
+use crate::ops::editing::EditedFiles;
 
-/// The time that users get by default, in seconds: 90 days.
+/// The default notice period of 90 days, in seconds.
 pub const NOTICE: i64 = 90 * SECONDS_PER_DAY;
 
-/// The first midnight that is not before a time: people read days.
+/// Rounds a time up to midnight UTC.
 #[must_use]
 pub fn next_midnight(time: Time) -> Time {
     let is_later = time.unix().rem_euclid(SECONDS_PER_DAY) > 0;
@@ -20,8 +20,8 @@ pub fn next_midnight(time: Time) -> Time {
     Time::from_unix(days.saturating_mul(SECONDS_PER_DAY))
 }
 
-/// The text of a CloudProfile that says that a version expires at a date; none where it expires
-/// already, the text does not let it say so, or the server would refuse it. `files`: all texts.
+/// Returns the profile's file with the version deprecated and expiring on `date`. Returns `None` if
+/// it already expires, cannot be edited, or would be rejected.
 #[must_use]
 pub fn announced(
     item: &Item<'_>,
@@ -36,11 +36,9 @@ pub fn announced(
         return None;
     }
     let text = announce::edit(item, spec, entry, date, now)?;
-    let mut after = sources.clone();
-    let file = after.add(sources.get(item.file).with_text(text.as_str()));
-    let new = read(&after, &[Input { file, fault: None }]);
-    let own = files.iter().find(|file| file.file == item.file)?;
-    let before = errors_as_update(sources, files, own, item, settings);
-    let errors = errors_as_update(&after, files, new.first()?, item, settings);
-    brought(&before, errors).is_empty().then_some(text)
+    let edited = EditedFiles::new(sources, [(item.file, text.as_str())]);
+    edited
+        .new_errors(files, settings)
+        .is_empty()
+        .then_some(text)
 }

@@ -1,4 +1,4 @@
-//! A new version in a profile: as JSON, a contract with a version, and for people.
+//! Renders the result of `cpcap add`.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -6,27 +6,27 @@ use serde::Serialize;
 use crate::analysis::messages::{self, count};
 use crate::analysis::uses::{self, What};
 use crate::base::finding::Finding;
-use crate::ops::add::{Addition, Winner};
+use crate::base::model::time::Time;
+use crate::ops::add::{Addition, RelatedChanges, Winner};
 use crate::ops::diff::Verdict;
 use crate::output::views::diff::{self, Changes, DiffReport, Extent};
 use crate::output::views::retire::{Object, capital};
 use crate::output::{Block, Document, Table, Widths};
 
-/// The version of the contract.
+/// The version of the JSON format.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// Maximum number of impacts shown to people.
 const MOST_IMPACTS: usize = 50;
-/// Maximum number of machine types named to people for each flavor.
+/// The maximum number of machine types listed per flavor.
 const NAMED: usize = 20;
 
-/// What `cpcap add --format json` prints.
+/// The output of `cpcap add --format json`. With `--all-profiles`, it is an array of these.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct AddReport<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     pub schema_version: u32,
-    /// The list that gets the version.
+    /// The kind of version.
     #[schemars(extend("enum" = ["kubernetes", "image"]))]
     pub what: &'static str,
     /// The image of an image version.
@@ -35,88 +35,98 @@ pub struct AddReport<'a> {
     pub image: &'a str,
     /// The new version.
     pub name: &'a str,
-    /// The version that it is like.
+    /// The copied version.
     pub like: &'a str,
     /// The profile.
     pub profile: Object<'a>,
-    /// The line of the new version in the new text, from 1.
+    /// The one-based line of the new version in the edited file.
     pub line: u32,
-    /// How the new version is classified now.
+    /// The new version's current classification.
     pub classification: &'a str,
-    /// The fields of the other version that the new one does not get as they are.
+    /// The lifecycle fields that differ from the copied version.
     pub left_out: Vec<LeftOut<'a>>,
-    /// The artifacts to fill in, in the order of the new text.
+    /// The blank image references, in file order.
     pub artifacts: Vec<Artifact<'a>>,
-    /// Whether cpcap cannot say which entries `providerConfig` needs.
+    /// Whether the provider is unsupported, so that `providerConfig` was not updated.
     pub provider_unknown: bool,
-    /// The machine types by the flavor that they get of the version; empty for Kubernetes versions.
+    /// The machine types, grouped by selected flavor. Empty for Kubernetes versions.
     pub flavors: Vec<Flavor<'a>>,
-    /// Whether the exit code is 1: the server refuses the update, also for errors that the profile
-    /// has already, or the version brings an error.
+    /// Whether the edit introduces errors, or the API server would reject the profile. The exit
+    /// code is then 1.
     pub refused: bool,
-    /// The errors that the version brings to the profile once its artifacts are filled in, also
-    /// those that are cpcap's own judgement. `diff` says what the server does.
+    /// The errors that the edit introduces, apart from blank image references. `diff` shows which
+    /// of them the API server reports.
     pub errors: &'a [String],
-    /// Whether it would bring no error in preview; `false` where it brings none, or is in preview.
+    /// Whether `--classification preview` would resolve the errors.
     pub preview_helps: bool,
-    /// What `cpcap diff` says of the profile with the version.
+    /// Whether `--deprecate-previous` would resolve the errors.
+    pub deprecation_helps: bool,
+    /// The versions that `--deprecate-previous` deprecates.
+    pub deprecated: Vec<String>,
+    /// Their expiration date, from `--notice`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub deprecated_until: Option<Time>,
+    /// The number of image references taken from `--artifacts`.
+    pub filled_artifacts: usize,
+    /// The `cpcap diff` report for the edit.
     pub diff: DiffReport<'a>,
 }
 
-/// A field that the new version does not get as it is.
+/// A lifecycle field that is not copied verbatim.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonLeftOut")]
 pub struct LeftOut<'a> {
     /// The field.
     #[schemars(extend("enum" = ["classification", "expirationDate", "lifecycle"]))]
     pub field: &'a str,
-    /// Its value in the other version; empty where that has none.
+    /// The value in the copied version. Empty if unset.
     pub before: &'a str,
-    /// Its value in the new version; left out where that has none.
+    /// The value in the new version. Omitted if unset.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<&'a str>,
 }
 
-/// An artifact to fill in.
+/// A blank image reference.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonToFill")]
 pub struct Artifact<'a> {
     /// The path of the field in the object.
     pub path: &'a str,
-    /// The line of the empty value in the new text, from 1.
+    /// The one-based line in the edited file.
     pub line: u32,
     /// Its column in characters, from 1.
     pub column: u32,
     /// The name of the field.
     pub field: &'a str,
-    /// The region; left out where the artifact is the same everywhere.
+    /// The region. Omitted for a global image.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub region: Option<&'a str>,
     /// The capabilities of the flavor, or the architecture in the legacy format.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub of: Option<&'a str>,
-    /// The artifact of the other version.
+    /// The value in the copied version.
     pub like: &'a str,
 }
 
-/// Machine types that get the same of the new version.
+/// The machine types that select the same flavor.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonWinner")]
 pub struct Flavor<'a> {
-    /// The positions of the flavors in `capabilityFlavors`, from 0: several where selection cannot
-    /// choose; none in the legacy format.
+    /// The zero-based index in `capabilityFlavors`. Has several entries if ambiguous, and none in
+    /// the legacy format.
     pub flavors: &'a [usize],
     /// Their capabilities, or the architecture.
     pub of: &'a [String],
-    /// Whether the version fits these machine types.
+    /// Whether the version is compatible with these machine types.
     pub fits: bool,
     /// The machine types.
     pub machine_types: &'a [String],
 }
 
 impl<'a> AddReport<'a> {
-    /// The answer.
+    /// Builds the report.
     #[must_use]
     pub fn new(of: &'a Addition<'a>, changes: &'a Changes<'a>) -> Self {
         let sources = of.sources;
@@ -167,11 +177,68 @@ impl<'a> AddReport<'a> {
             refused: !of.errors.is_empty() || of.diff.verdict() == Verdict::Refused,
             errors: of.errors,
             preview_helps: of.preview_helps,
+            deprecation_helps: false,
+            deprecated: Vec::new(),
+            deprecated_until: None,
+            filled_artifacts: 0,
             diff: diff::json(changes.view()),
         }
     }
 
-    /// The artifacts to fill in, each as a line with its place.
+    pub(crate) fn with_related(self, related: RelatedChanges) -> Self {
+        Self {
+            deprecation_helps: related.deprecation_helps,
+            deprecated: related.deprecated,
+            deprecated_until: related.expiration,
+            filled_artifacts: related.filled_references,
+            ..self
+        }
+    }
+
+    /// Describes the edit in the past tense, for `--write`.
+    pub(crate) fn describe_edit(&self, addition: &Addition<'_>) -> Vec<String> {
+        let mut lines = vec![format!(
+            "added {} to {} ({}, copied from {})",
+            uses::title(addition.entry),
+            messages::object(addition.profile),
+            self.classification,
+            self.like
+        )];
+        if self.filled_artifacts > 0 {
+            lines.push(format!(
+                "set {}",
+                count(self.filled_artifacts, "image reference")
+            ));
+        }
+        lines.extend(
+            self.deprecations()
+                .map(|version| format!("deprecated {version}")),
+        );
+        lines
+    }
+
+    fn deprecations(&self) -> impl Iterator<Item = String> {
+        let expires = self
+            .deprecated_until
+            .map(|date| format!(" (expires {})", messages::day(date)))
+            .unwrap_or_default();
+        self.deprecated
+            .iter()
+            .map(move |version| format!("{version}{expires}"))
+    }
+
+    /// Returns the options that were verified to resolve the errors.
+    pub(crate) fn remedies(&self) -> impl Iterator<Item = &'static str> {
+        let deprecate =
+            "help: use `--deprecate-previous` to deprecate the previous version in the same edit";
+        let preview = "help: use `--classification preview` to add the version as a preview";
+        self.deprecation_helps
+            .then_some(deprecate)
+            .into_iter()
+            .chain(self.preview_helps.then_some(preview))
+    }
+
+    /// Returns one line for each blank image reference.
     #[must_use]
     pub fn to_fill(&self) -> Vec<String> {
         let file = self.profile.place.file;
@@ -188,13 +255,13 @@ impl<'a> AddReport<'a> {
         self.artifacts.iter().map(line).collect()
     }
 
-    /// The answer for people.
+    /// Renders the report as a document.
     pub(crate) fn document(&self, of: &'a Addition<'a>, changes: &'a Changes<'a>) -> Document {
         let mut out = Document::default();
         let title = plain(&uses::title(of.entry));
         let profile = plain(&messages::object(of.profile));
         out.heading(format!(
-            "{} in {profile} like {} ({}:{})",
+            "{} in {profile}, copied from {} ({}:{})",
             capital(&title),
             self.like,
             self.profile.place.file,
@@ -203,34 +270,31 @@ impl<'a> AddReport<'a> {
         out.wrapped(0, self.summary());
         let refused: Vec<String> = of.diff.refused.iter().map(Finding::told).collect();
         if self.errors.iter().any(|error| refused.contains(error)) {
-            out.wrapped(0, "The server refuses it: see below.");
+            out.wrapped(0, "The API server would reject this edit (see below).");
         }
         for error in self.errors.iter().filter(|error| !refused.contains(error)) {
-            out.wrapped(0, format!("cpcap reports: {error}"));
+            out.wrapped(0, format!("Error: {error}"));
         }
-        if self.preview_helps {
-            out.wrapped(0, "With `--classification preview` it brings no error.");
+        for remedy in self.remedies() {
+            out.wrapped(0, remedy);
         }
         if self.provider_unknown {
             out.wrapped(
                 0,
-                "cpcap does not know the provider, so add what `providerConfig` needs by hand.",
+                "The provider is not supported, so `providerConfig` must be updated manually.",
             );
         }
         if !self.artifacts.is_empty() {
             out.blank();
-            let all = count(self.artifacts.len(), "artifact");
+            let all = count(self.artifacts.len(), "image reference");
             let reported = if of.are_reported {
-                ", which `cpcap lint` reports as errors"
+                " (`cpcap lint` reports blanks as errors)"
             } else {
                 ""
             };
             out.wrapped(
                 0,
-                format!(
-                    "{all} to fill in; the new entries of `providerConfig` have \"\" \
-                     there{reported}:"
-                ),
+                format!("Fill in {all} in `providerConfig`, or use --artifacts{reported}:"),
             );
             out.push(Block::Table(self.artifact_table()));
         }
@@ -248,13 +312,16 @@ impl<'a> AddReport<'a> {
     }
 
     fn summary(&self) -> String {
-        let mut text = format!("Its classification is `{}`.", self.classification);
+        let mut text = format!(
+            "The new version is classified as `{}`.",
+            self.classification
+        );
         let mut parts = Vec::new();
         for of in &self.left_out {
             parts.push(match (of.before, of.after) {
-                ("", Some(after)) => format!("has the {} {after}", of.field),
+                ("", Some(after)) => format!("has {} {after}", of.field),
                 (before, Some(after)) => {
-                    format!("has the {} {after} instead of {before}", of.field)
+                    format!("has {} {after} instead of {before}", of.field)
                 }
                 (before, None) => format!("has no {} ({before})", of.field),
             });
@@ -266,9 +333,18 @@ impl<'a> AddReport<'a> {
                 messages::and(&parts)
             ));
         }
-        if self.what == "image" && self.artifacts.is_empty() && !self.provider_unknown {
+        for version in self.deprecations() {
+            text.push_str(&format!(" The edit also deprecates {version}."));
+        }
+        if self.filled_artifacts > 0 {
             text.push_str(&format!(
-                " `providerConfig` names no artifact of {}, so there is none to fill in.",
+                " It has {} from --artifacts.",
+                count(self.filled_artifacts, "image reference")
+            ));
+        } else if self.what == "image" && self.artifacts.is_empty() && !self.provider_unknown {
+            text.push_str(&format!(
+                " {} has no image references in `providerConfig`, so there are none to fill \
+                 in.",
                 self.like
             ));
         }
@@ -276,8 +352,8 @@ impl<'a> AddReport<'a> {
     }
 
     fn artifact_table(&self) -> Table {
-        let like = format!("In {}", self.like);
-        let mut table = Table::new(["Artifact", "For", &like], Widths::Within);
+        let like = format!("Value in {}", self.like);
+        let mut table = Table::new(["Field", "Region and flavor", &like], Widths::Within);
         for of in &self.artifacts {
             let artifact = format!("{}:{} {}", of.line, of.column, of.field);
             table.row([artifact, what(of), of.like.to_owned()]);
@@ -286,13 +362,13 @@ impl<'a> AddReport<'a> {
     }
 
     fn flavor_table(&self) -> Table {
-        let mut table = Table::new(["Flavor that wins", "Machine types"], Widths::Within);
+        let mut table = Table::new(["Selected flavor", "Machine types"], Widths::Within);
         for of in &self.flavors {
             let flavor = match (of.fits, of.of) {
-                (false, _) => "— (does not fit)".to_owned(),
+                (false, _) => "— (incompatible)".to_owned(),
                 (true, []) => "—".to_owned(),
                 (true, [one]) => one.clone(),
-                (true, several) => format!("tie: {}", several.join(" | ")),
+                (true, several) => format!("ambiguous: {}", several.join(" | ")),
             };
             let shown = of.machine_types.len().min(NAMED);
             let more = match of.machine_types.len() - shown {
@@ -308,13 +384,13 @@ impl<'a> AddReport<'a> {
     }
 }
 
-/// What an artifact is for: its region, and its flavor or architecture.
+/// Describes the region and flavor of an image reference.
 fn what(of: &Artifact<'_>) -> String {
     let parts: Vec<&str> = of.region.into_iter().chain(of.of).collect();
     parts.join(", ")
 }
 
-/// The words of a sentence as a heading has them.
+/// Removes code formatting, for headings.
 fn plain(quoted: &str) -> String {
     quoted.replace('`', "")
 }

@@ -1,17 +1,21 @@
 //! The arguments of `cpcap add`.
 
+use std::path::PathBuf;
+
 use clap::{Args, ValueEnum};
 
 use crate::cli::flags::{
-    ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs, ProviderArgs,
+    ApplyModeArgs, ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs,
+    ProviderArgs,
 };
 use crate::cli::settings::args::GateArgs;
+use crate::cli::values::{self, When};
 
 /// Add a Kubernetes or image version to a profile.
 ///
 /// Copies an existing version with its flavors, architectures and regions, including its
 /// `providerConfig` entry. The expiration date and image references such as AMIs are not copied;
-/// `cpcap lint` reports missing references until you fill them in.
+/// pass them with `--artifacts`, or fill in the blanks afterwards.
 ///
 /// Shows the flavor selected for each machine type, changed defaults, and the Shoots that
 /// maintenance will upgrade.
@@ -27,8 +31,24 @@ pub(in crate::cli) struct AddArgs {
     #[arg(value_name = "NAME", required = true, num_args = 1..)]
     pub names: Vec<String>,
     /// Existing version to copy.
+    ///
+    /// Defaults to the nearest lower version.
     #[arg(long, value_name = "VERSION")]
-    pub like: String,
+    pub like: Option<String>,
+    /// Read image references from a CSV, YAML or JSON file.
+    ///
+    /// Needs one row for each region and flavor of the copied version. The columns are `region`,
+    /// the capabilities, and the provider's field, such as `ami`.
+    #[arg(long, value_name = "FILE")]
+    pub artifacts: Option<PathBuf>,
+    /// Deprecate the previous version in the same edit.
+    #[arg(long)]
+    pub deprecate_previous: bool,
+    /// Expire the previous version after this period (90d).
+    ///
+    /// Also takes a date. Without this option, the expiration date is not changed.
+    #[arg(long, value_name = "TIME", value_parser = values::time, requires = "deprecate_previous")]
+    pub notice: Option<When>,
     /// Classification of the new version.
     ///
     /// Defaults to preview if the copied version is in preview, and to supported otherwise.
@@ -42,12 +62,19 @@ pub(in crate::cli) struct AddArgs {
     /// Takes NAME or NAMESPACE/NAME.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub profile_name: Option<String>,
+    /// Edit every matching CloudProfile.
+    ///
+    /// All edits are validated before any file is written. JSON output becomes an array.
+    #[arg(long, conflicts_with = "profile_name", help_heading = "Input")]
+    pub all_profiles: bool,
     #[command(flatten)]
     pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
     #[command(flatten)]
     pub gates: GateArgs,
+    #[command(flatten)]
+    pub apply: ApplyModeArgs,
     #[command(flatten)]
     pub provider: ProviderArgs,
 
@@ -108,5 +135,6 @@ Exit codes:
 
 Examples:
   cpcap add image gardenlinux 1877.3.0 --like 1877.2.0 -p profile.yaml --with landscape/
-  cpcap add image gardenlinux 1877.3.0 --like 1877.2.0 -p profile.yaml --write
+  cpcap add image gardenlinux 1877.3.0 -p profile.yaml --artifacts amis.csv --write
+  cpcap add kubernetes 1.34.4 --all-profiles --deprecate-previous --notice 90d --write
   cpcap add kubernetes 1.34.1 --like 1.33.4 -p profile.yaml --classification preview --diff";

@@ -1,38 +1,26 @@
-//! `cpcap add`: a new version like another one, and the text with it.
+//! `cpcap add`: adds a version to one or all profiles.
 
 pub(in crate::cli) mod args;
 
-use std::io;
 use std::path::{Path, PathBuf};
 
+use crate::analysis::messages;
 use crate::analysis::uses::{Key, What};
 use crate::base::model::lifecycle::Classification;
-use crate::cli::fixes::Change;
+use crate::base::source::Sources;
+use crate::cli::edits::{PendingEdits, expiration_date, focus_inputs};
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values;
-use crate::cli::{CliError, CliResult, Exit, Io, fixes};
-use crate::ops::add::{Request, Texts, add};
-use crate::ops::diff::Verdict;
+use crate::cli::{CliError, CliResult, Io};
+use crate::cli::{inputs, shoots};
+use crate::ops::add::{AddError, AddOptions, Addition, ArtifactTable, Request, Texts, add_version};
+use crate::ops::editing::{EditTarget, edit_targets};
 use crate::output::json;
 use crate::output::views::add::AddReport;
 use crate::output::views::diff::Changes;
 
 use args::{AddArgs, AddFormat, AddWhat, NewClassification};
-
-/// The new text, and what is printed.
-struct Answer {
-    /// What becomes of the profile's file.
-    edit: Change,
-    text: String,
-    /// The artifacts to fill in, each with its place.
-    to_fill: Vec<String>,
-    /// Whether the version brings errors.
-    brings_errors: bool,
-    is_refused: bool,
-    /// Whether no more than cpcap's own judgement speaks against it.
-    is_accepted: bool,
-}
 
 pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
     let (entry, paths) = entry(args, &io.cwd)?;
@@ -40,6 +28,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         profiles: &args.profile.profiles,
         with: &args.context.with,
         gates: Some(&args.gates),
+        apply: args.apply,
         provider: Some(&args.provider),
         now: args.clock.now,
         ..InputRequest::new(&args.input, &paths)
@@ -53,98 +42,178 @@ fn execute(
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let sources = &loaded.sources;
-
-    let inputs = loaded.all();
-
-    let broken = check_before_editing(AnalysisCommand::Add, loaded, io);
-    let texts = Texts {
-        sources,
-        inputs: &inputs,
-        asked: loaded.primary.len(),
+    let is_incomplete = check_before_editing(AnalysisCommand::Add, loaded, io);
+    let artifacts = args
+        .artifacts
+        .as_deref()
+        .map(|path| read_artifacts(path, args, io))
+        .transpose()?;
+    let options = AddOptions {
+        artifacts: artifacts.as_ref(),
+        deprecate_previous: args.deprecate_previous,
+        expiration: args
+            .notice
+            .map(|notice| expiration_date(notice, loaded.settings.now))
+            .transpose()?,
     };
-    let request = Request {
-        entry,
-        like: &args.like,
-        classification: args.classification.map(|word| match word {
-            NewClassification::Preview => Classification::Preview,
-            NewClassification::Supported => Classification::Supported,
-        }),
-        profile: args
-            .profile_name
-            .as_deref()
-            .or(loaded.selection.single_name()),
-    };
-    let stdin = loaded.stdin;
-    let told = add(texts, request, &loaded.settings, |of| {
-        let changes = Changes::new(of.diff, of.sources);
-        let report = AddReport::new(of, &changes);
-        let document = || report.document(of, &changes);
-        let text = match args.format {
-            AddFormat::Table => io.page(document(), args.display.quiet, args.display.color),
-            AddFormat::Markdown => document().quiet(args.display.quiet).markdown(),
-            AddFormat::Json => json::text(&report)?,
+    let mut edits = PendingEdits::new(&loaded.sources, loaded.stdin);
+    // An unreadable file may contain one of the profiles.
+    edits.is_blocked = args.all_profiles && (is_incomplete || !loaded.failures.is_empty());
+    let mut is_rejected = false;
+    for target in select_targets(args, entry, options, loaded, io)? {
+        let (inputs, asked) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
+        let texts = Texts {
+            sources: &edits.sources.clone(),
+            inputs: &inputs,
+            asked,
         };
-        let source = of.sources.get(of.profile.file);
-        io::Result::Ok(Answer {
-            edit: Change::new(source, of.text, Some(of.profile.file) == stdin),
-            text,
-            to_fill: report.to_fill(),
-            brings_errors: !of.errors.is_empty(),
-            is_refused: report.refused,
-            is_accepted: of.diff.verdict() != Verdict::Refused,
-        })
-    });
-    let answer = told.map_err(CliError::operation)??;
-    if !(args.edit.write || args.edit.diff) {
-        io.stdout.write_all(answer.text.as_bytes())?;
-    } else {
-        hand_out(args, &answer, io)?;
+        let request = Request {
+            entry,
+            like: args.like.as_deref().unwrap_or_default(),
+            classification: args.classification.map(|choice| match choice {
+                NewClassification::Preview => Classification::Preview,
+                NewClassification::Supported => Classification::Supported,
+            }),
+            profile: target
+                .as_ref()
+                .map(|target| target.name.as_str())
+                .or(args.profile_name.as_deref())
+                .or(loaded.selection.single_name()),
+        };
+        let result = add_version(
+            texts,
+            request,
+            options,
+            &loaded.settings,
+            |addition, related| {
+                let changes = Changes::new(addition.diff, addition.sources);
+                let report = AddReport::new(addition, &changes).with_related(related);
+                let document = || report.document(addition, &changes);
+                edits.reports.push(match args.format {
+                    AddFormat::Table => io.page(document(), args.display.quiet, args.display.color),
+                    AddFormat::Markdown => document().quiet(args.display.quiet).markdown(),
+                    AddFormat::Json => json::text(&report)?,
+                });
+                record_edit(args, addition, &report, &mut edits);
+                CliResult::Ok(report.refused)
+            },
+        );
+        match (&result, &target) {
+            (Err(AddError::Artifacts { errors, .. }), _) => errors
+                .iter()
+                .for_each(|error| io.complain(&error.to_string())),
+            (Err(_), Some(target)) => io.complain(&format!(
+                "cannot edit CloudProfile `{}`; no files were changed",
+                target.name
+            )),
+            _ => {}
+        }
+        is_rejected |= result.map_err(CliError::operation)??;
     }
-    let is_whole = !broken;
-    Ok(match (is_whole, answer.is_refused) {
-        (false, _) => Exit::Failure,
-        (true, true) => Exit::Findings,
-        (true, false) => Exit::Success,
-    })
+    if args.all_profiles && args.format == AddFormat::Json {
+        edits.combine_json_reports();
+    }
+    edits.is_blocked |= args.all_profiles && is_rejected;
+    edits.finish(&args.edit, &args.display, io)?;
+    Ok(shoots::exit(!is_incomplete, is_rejected))
 }
 
-/// The version that is meant.
+/// Returns the profiles to edit. `None` leaves the choice, or the error, to [`add_version`].
+fn select_targets(
+    args: &AddArgs,
+    entry: Key<'_>,
+    options: AddOptions<'_>,
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+) -> CliResult<Vec<Option<EditTarget>>> {
+    if !args.all_profiles {
+        return Ok(vec![None]);
+    }
+    let mut targets = edit_targets(&loaded.sources, &loaded.primary, entry, &|item| {
+        loaded.selection.includes(item)
+    });
+    targets.retain(|target| target.is_incomplete || !target.entries.is_empty());
+    if targets.is_empty() {
+        return Ok(vec![None]);
+    }
+    if let Some(table) = options.artifacts {
+        let names: Vec<&str> = targets.iter().map(|target| target.name.as_str()).collect();
+        table
+            .require_known_profiles(&names)
+            .map_err(CliError::operation)?;
+    }
+    targets.retain(|target| {
+        let exists = target.entries.iter().any(|name| name == entry.name);
+        if exists {
+            io.complain(&format!(
+                "skipped CloudProfile `{}`, which already lists {}",
+                target.name, entry.name
+            ));
+        }
+        !exists
+    });
+    Ok(targets.into_iter().map(Some).collect())
+}
+
+fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<ArtifactTable> {
+    if args.what != AddWhat::Image {
+        return Err(CliError::usage(
+            "--artifacts only applies to `cpcap add image`",
+        ));
+    }
+    let name = inputs::name(path);
+    let bytes = inputs::read_path(&io.cwd.join(path), args.input.max_file_size)
+        .map_err(|error| CliError::input(format!("cannot read {name}: {error}")))?;
+    let mut sources = Sources::default();
+    let input = inputs::add(name.clone(), bytes, false, &mut sources);
+    if input.fault.is_some() {
+        return Err(CliError::input(format!(
+            "cannot read {name}: expected UTF-8 or UTF-16 text"
+        )));
+    }
+    ArtifactTable::parse(sources.get(input.file)).map_err(CliError::operation)
+}
+
+/// Parses the positional arguments into a version and paths.
 fn entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(Key<'a>, Vec<PathBuf>)> {
     let what = match args.what {
         AddWhat::Kubernetes => What::KubernetesVersion,
         AddWhat::Image => What::ImageVersion,
     };
-    values::entry(
-        what,
-        &args.names,
-        "cpcap add image NAME VERSION --like VERSION",
-        cwd,
-    )
+    values::entry(what, &args.names, "cpcap add image NAME VERSION ", cwd)
 }
 
-/// Prints or makes the change.
-fn hand_out(args: &AddArgs, answer: &Answer, io: &mut Io<'_>) -> CliResult<()> {
-    if answer.brings_errors {
-        io.complain(if answer.is_accepted {
-            "the version brings errors to the profile; run the command without --write and \
-                 --diff to see them"
-        } else {
-            "the server refuses the profile with this version; run the command without \
-                 --write and --diff to see why"
-        });
+fn record_edit(
+    args: &AddArgs,
+    addition: &Addition<'_>,
+    report: &AddReport<'_>,
+    edits: &mut PendingEdits<'_>,
+) {
+    let profile = messages::object(addition.profile);
+    edits.record(
+        addition.profile.file,
+        addition.text,
+        report.describe_edit(addition),
+    );
+    edits.reject(&profile, addition.errors);
+    let warnings = &mut edits.warnings;
+    warnings.extend(report.remedies().map(|remedy| format!("  {remedy}")));
+    if report.refused && addition.errors.is_empty() {
+        warnings.push(format!(
+            "the API server would reject {profile} because of existing errors; run `cpcap lint`"
+        ));
     }
-    if answer.brings_errors && !args.edit.diff {
-        return Ok(());
+    if args.deprecate_previous && report.deprecated.is_empty() {
+        warnings.push(format!(
+            "warning: {profile} has no previous version to deprecate"
+        ));
     }
-    let show = args
-        .edit
-        .diff
-        .then(|| io.color(io.stdout_terminal, args.display.color));
-    fixes::hand_out(&answer.edit, show, args.display.quiet, io)?;
-    // What the profile lacks is no remark, so it is said with --quiet, too.
-    for line in &answer.to_fill {
-        io.complain(line);
+    if report.provider_unknown {
+        warnings.push(format!(
+            "warning: unsupported provider; update `providerConfig` of {profile} manually"
+        ));
     }
-    Ok(())
+    if args.edit.diff || addition.errors.is_empty() {
+        warnings.extend(report.to_fill());
+    }
 }

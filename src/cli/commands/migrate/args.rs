@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use clap::{ArgAction, Args, ValueEnum};
 
 use crate::cli::flags::{
-    ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs, ProviderArgs,
+    ApplyModeArgs, ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs,
+    ProviderArgs,
 };
 use crate::cli::settings::args::GateArgs;
 use crate::ops::migrate::{Axis, Given, Step};
@@ -79,6 +80,8 @@ pub(in crate::cli) struct MigrateArgs {
     pub input: InputArgs,
     #[command(flatten)]
     pub gates: GateArgs,
+    #[command(flatten)]
+    pub apply: ApplyModeArgs,
     #[command(flatten)]
     pub provider: ProviderArgs,
     #[command(flatten)]

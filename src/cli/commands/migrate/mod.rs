@@ -1,15 +1,15 @@
-//! `cpcap migrate`: which texts are migrated, and where to they go.
+//! `cpcap migrate`: migrates profiles and prints the verification.
 
 pub(in crate::cli) mod args;
 
 use std::collections::BTreeSet;
 
-use crate::cli::fixes::Change;
+use crate::cli::edits::PendingEdits;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::{CliError, CliResult, Exit, Io, fixes};
+use crate::cli::{CliError, CliResult, Exit, Io};
 use crate::ops::migrate::{Plan, Request, Step, Suggested, Texts, plan};
-use crate::output::views::migrate as table;
+use crate::output::views::migrate as view;
 
 use args::{MigrateArgs, MigrateFormat};
 
@@ -18,6 +18,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         profiles: &args.profile.profiles,
         with: &args.context.with,
         gates: Some(&args.gates),
+        apply: args.apply,
         provider: Some(&args.provider),
         now: args.clock.now,
         ..InputRequest::new(&args.input, &args.paths)
@@ -30,8 +31,8 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
     let sources = &loaded.sources;
     let (inputs, context, settings) = (&loaded.primary, &loaded.context, &loaded.settings);
 
-    // A NamespacedCloudProfile that cannot be read may need more of the vocabulary.
-    let broken = check_before_editing(AnalysisCommand::Migrate, loaded, io);
+    // An unreadable NamespacedCloudProfile may need further capability values.
+    let is_incomplete = check_before_editing(AnalysisCommand::Migrate, loaded, io);
     let texts = Texts {
         sources,
         inputs,
@@ -62,9 +63,9 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
             .iter()
             .for_each(|line| io.complain(&format!("  {line}")));
     }
-    let failed = !plan.refused.is_empty() || broken || !loaded.failures.is_empty();
+    let failed = !plan.refused.is_empty() || is_incomplete || !loaded.failures.is_empty();
     if plan.profiles.is_empty() && !failed {
-        io.complain("the inputs have no CloudProfile and no NamespacedCloudProfile");
+        io.complain("no CloudProfile or NamespacedCloudProfile found in the input");
     }
     if plan.profiles.is_empty() && args.format != MigrateFormat::Json {
         return Ok(Exit::Failure);
@@ -76,25 +77,25 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
         .filter(|of| !args.display.quiet || !of.holds())
     {
         io.complain(&format!("{}: {}", name(of.input), of.title));
-        table::lines(of)
+        view::lines(of)
             .iter()
             .for_each(|line| io.complain(&format!("  {line}")));
     }
     if let Some(pools) = &plan.pools {
         let lines = if args.display.quiet && pools.holds() {
-            // What the proof does not cover is no part of a success.
-            table::unjudged_line(pools).into_iter().collect()
+            // Unverified Shoots are reported even with `--quiet`.
+            view::unjudged_line(pools).into_iter().collect()
         } else {
-            table::pool_lines(pools)
+            view::pool_lines(pools)
         };
         lines.iter().for_each(|line| io.complain(line));
     }
     if args.format == MigrateFormat::Json {
-        io.json(&table::json(&plan, name))?;
+        io.json(&view::json(&plan, name))?;
     } else if !holds && !args.force {
-        io.complain("cpcap writes nothing, because the proof fails; --force writes it anyway");
+        io.complain("verification failed, so nothing was written; use --force to migrate anyway");
     } else {
-        hand_out(args, &plan, loaded, io)?;
+        emit_migration(args, &plan, loaded, io)?;
     }
     Ok(match (failed || plan.profiles.is_empty(), holds) {
         (true, _) => Exit::Failure,
@@ -103,8 +104,8 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
     })
 }
 
-/// Prints or writes the texts.
-fn hand_out(
+/// Prints or writes the migrated files.
+fn emit_migration(
     args: &MigrateArgs,
     plan: &Plan,
     loaded: &LoadedInputs<'_>,
@@ -116,30 +117,30 @@ fn hand_out(
         .into_iter()
         .filter_map(|input| Some((input, plan.texts.get(input)?.as_str())))
         .collect();
-    let source = |file: usize| inputs.get(file).map(|input| sources.get(input.file));
     if !args.edit.diff && !args.edit.write {
         let [(_, text)] = texts[..] else {
             return Err(CliError::Input(format!(
-                "there are {} files with profiles; show the changes with --diff, or make \
-                 them with --write",
+                "{} files contain profiles; use --diff to preview the changes, or --write to \
+                 apply them",
                 texts.len()
             )));
         };
         return Ok(io.stdout.write_all(text.as_bytes())?);
     }
 
-    let show = args
-        .edit
-        .diff
-        .then(|| io.color(io.stdout_terminal, args.display.color));
-    for (file, text) in texts {
-        let Some(source) = source(file).filter(|source| source.text() != text) else {
-            continue;
-        };
-        let is_stdin = inputs.get(file).map(|input| input.file) == stdin;
-        let change = Change::new(source, text, is_stdin);
-        // A summary names all files.
-        fixes::hand_out(&change, show, true, io)?;
+    let mut edits = PendingEdits::new(sources, stdin);
+    for (input, text) in texts {
+        let migrated = plan
+            .profiles
+            .iter()
+            .filter(|profile| profile.input == input && profile.migrated.text.is_some());
+        edits.record(
+            inputs[input].file,
+            text,
+            migrated
+                .map(|profile| format!("migrated {}", profile.title))
+                .collect(),
+        );
     }
-    Ok(())
+    edits.finish(&args.edit, &args.display, io)
 }

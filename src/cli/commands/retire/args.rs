@@ -3,7 +3,8 @@
 use clap::{Args, ValueEnum};
 
 use crate::cli::flags::{
-    ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs, ProviderArgs,
+    ApplyModeArgs, ClockArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProfileArgs,
+    ProviderArgs,
 };
 use crate::cli::settings::args::GateArgs;
 use crate::cli::values::{self, When};
@@ -12,7 +13,7 @@ use crate::cli::values::{self, When};
 ///
 /// Shows the Shoots that use the entry, a sequence of edits that the API server accepts, and when
 /// maintenance upgrades each Shoot. A version first gets an expiration date. Run the command again
-/// after that date to remove it.
+/// after that date to remove it. A prefix such as 1.32 covers all of its patch versions.
 ///
 /// With `--write`, applies the next edit. This may also modify NamespacedCloudProfiles, including
 /// those read with `--with`. A version that other Shoots need as an upgrade target is not removed.
@@ -33,6 +34,11 @@ pub(in crate::cli) struct RetireArgs {
     /// CloudProfile to edit if several match.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub profile_name: Option<String>,
+    /// Edit every matching CloudProfile.
+    ///
+    /// All edits are validated before any file is written. JSON output becomes an array.
+    #[arg(long, conflicts_with = "profile_name", help_heading = "Input")]
+    pub all_profiles: bool,
     #[command(flatten)]
     pub context: ContextArgs,
     #[command(flatten)]
@@ -40,11 +46,14 @@ pub(in crate::cli) struct RetireArgs {
     #[command(flatten)]
     pub gates: GateArgs,
     #[command(flatten)]
+    pub apply: ApplyModeArgs,
+    #[command(flatten)]
     pub provider: ProviderArgs,
 
     /// Notice period (90d) or expiration date.
     ///
-    /// Without this option, an existing expiration date is kept. [default: 90d]
+    /// With this option, the entry is never removed, even if it is unused. Without it, an existing
+    /// expiration date is kept. [default: 90d]
     #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Time")]
     pub notice: Option<When>,
     #[command(flatten)]
@@ -98,4 +107,5 @@ Exit codes:
 Examples:
   cpcap retire kubernetes 1.31.14 --profile profile.yaml --with landscape/
   cpcap retire image gardenlinux 1592.2.0 -p profile.yaml --notice 30d --write
+  cpcap retire kubernetes 1.32 --all-profiles --notice 90d --write
   cpcap retire machine-type m5.large -p profile.yaml --with shoots/ -f markdown";

@@ -1,68 +1,34 @@
-//! `cpcap retire`: the way out of a profile's entry, and the edit that is due.
+//! `cpcap retire`: plans the retirement of profile entries and applies the next edit.
 
 pub(in crate::cli) mod args;
 
-use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::uses::{Key, What};
+use crate::analysis::messages;
+use crate::analysis::uses::{Key, What, title};
 use crate::base::model::time::Time;
-use crate::base::source::FileId;
-use crate::cli::fixes::Change;
+use crate::cli::edits::{PendingEdits, expiration_date, focus_inputs};
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values::{self, When};
-use crate::cli::{CliError, CliResult, Exit, Io, fixes};
-use crate::ops::retire::{NOTICE, Request, Retirement, Texts, next_midnight, retire};
+use crate::cli::{CliError, CliResult, Io, shoots};
+use crate::ops::editing::{EditTarget, edit_targets};
+use crate::ops::retire::{NOTICE, Request, Retirement, State, Texts, plan_retirement};
 use crate::output::json;
 use crate::output::views::diff::Changes;
 use crate::output::views::retire::{ADD_VERSION, RetireReport, refused_already};
 
 use args::{RetireArgs, RetireFormat, WhatArg};
 
-/// The last midnight that RFC 3339 can say: 9999-12-31.
-const LATEST: i64 = 253_402_214_400;
-
-/// The edit that is due, and what is printed.
-struct Answer {
-    /// The texts that the edit changes that is due.
-    edits: Vec<Change>,
-    text: String,
-    is_editable: bool,
-    is_refused: bool,
-    /// Why the server refuses an edit that brings no error itself.
-    refused_already: Option<String>,
-    /// Why no edit is due.
-    why_nothing: String,
-    /// Why an edit that the server accepts is not made yet.
-    held: Option<String>,
-    /// The comments that the edit loses.
-    lost: Vec<String>,
-    /// Maintenance cannot move some Shoot.
-    is_stuck: bool,
-    is_whole: bool,
-}
-
 pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
     let (entry, paths) = entry(args, &io.cwd)?;
     let now = When::or_now(args.clock.now, io.now);
-    let notice = args.notice.unwrap_or(When::In(NOTICE)).from(now);
-    if notice < now {
-        return Err(CliError::usage(format!(
-            "--notice {} is in the past",
-            notice.date()
-        )));
-    }
-    if notice > Time::from_unix(LATEST) {
-        return Err(CliError::usage(format!(
-            "--notice {} is too late: times end with the year 9999",
-            notice.date()
-        )));
-    }
+    let notice = expiration_date(args.notice.unwrap_or(When::In(NOTICE)), now)?;
     let request = InputRequest {
         profiles: &args.profile.profiles,
         with: &args.context.with,
         gates: Some(&args.gates),
+        apply: args.apply,
         provider: Some(&args.provider),
         now: args.clock.now,
         ..InputRequest::new(&args.input, &paths)
@@ -79,66 +45,132 @@ fn execute(
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let sources = &loaded.sources;
-
-    let inputs = loaded.all();
-
-    let broken = check_before_editing(AnalysisCommand::Retire, loaded, io);
-    let texts = Texts {
-        sources,
-        inputs: &inputs,
-        asked: loaded.primary.len(),
-    };
-    let request = Request {
-        entry,
-        profile: args
-            .profile_name
-            .as_deref()
-            .or(loaded.selection.single_name()),
-        notice: next_midnight(notice),
-        replaces: args.notice.is_some(),
-    };
-    let stdin = loaded.stdin;
-    let told = retire(texts, request, &loaded.settings, |of| {
-        let changes = of.diff.map(|diff| Changes::new(diff, of.sources));
-        let report = RetireReport::new(of, changes.as_ref(), loaded.settings.now);
-        let document = || report.document(of, changes.as_ref());
-        let text = match args.format {
-            RetireFormat::Table => io.page(document(), args.display.quiet, args.display.color),
-            RetireFormat::Markdown => document().quiet(args.display.quiet).markdown(),
-            RetireFormat::Json => json::text(&report)?,
+    let mut is_complete = !check_before_editing(AnalysisCommand::Retire, loaded, io);
+    let profile = args
+        .profile_name
+        .as_deref()
+        .or(loaded.selection.single_name());
+    let targets = select_targets(args, entry, profile, loaded)?;
+    let is_batch = targets.iter().any(Option::is_some);
+    let mut edits = PendingEdits::new(&loaded.sources, loaded.stdin);
+    // An unreadable file may contain one of the profiles.
+    edits.is_blocked = args.all_profiles && !(is_complete && loaded.failures.is_empty());
+    let mut fails = false;
+    for target in &targets {
+        let (inputs, asked) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
+        let names = target
+            .as_ref()
+            .filter(|target| !target.is_incomplete)
+            .map_or_else(|| vec![entry.name], |target| target.matching(entry));
+        let requests: Vec<_> = names
+            .into_iter()
+            .map(|name| Request {
+                entry: Key { name, ..entry },
+                profile: target
+                    .as_ref()
+                    .map(|target| target.name.as_str())
+                    .or(profile),
+                notice,
+                replaces: args.notice.is_some(),
+            })
+            .collect();
+        let original = Texts {
+            sources: &loaded.sources,
+            inputs: &inputs,
+            asked,
         };
-        io::Result::Ok(Answer {
-            edits: edits(of, stdin),
-            text,
-            is_editable: of.is_editable,
-            is_refused: !of.refused.is_empty()
-                || of.removal.as_ref().is_some_and(|of| !of.refused.is_empty()),
-            refused_already: refused_already(of.remaining, report.children_removal.is_some()),
-            why_nothing: report.why_nothing(),
-            held: report.held(),
-            lost: of.lost.clone(),
-            is_stuck: report.fails,
-            // A plan whose edit cpcap cannot make says the same as an attempt to make it.
-            is_whole: of.unjudged.is_empty() && of.is_editable,
-        })
-    });
-    let answer = told.map_err(CliError::operation)??;
-    if !(args.edit.write || args.edit.diff) {
-        io.stdout.write_all(answer.text.as_bytes())?;
-    } else {
-        hand_out(args, &answer, io)?;
+        // While one patch version is in its notice period, the others remain as upgrade targets.
+        let needs_notice = |request: &Request<'_>| {
+            let state = plan_retirement(original, *request, true, &loaded.settings, |plan, _| {
+                plan.state
+            });
+            matches!(state, Ok(State::Announce | State::Wait(_)))
+        };
+        let allow_removal =
+            args.notice.is_none() && (requests.len() == 1 || !requests.iter().any(needs_notice));
+        for request in requests {
+            let texts = Texts {
+                sources: &edits.sources.clone(),
+                inputs: &inputs,
+                asked,
+            };
+            plan_retirement(
+                texts,
+                request,
+                allow_removal,
+                &loaded.settings,
+                |plan, stranded| {
+                    let changes = plan.diff.map(|diff| Changes::new(diff, plan.sources));
+                    let mut report = RetireReport::new(plan, changes.as_ref(), loaded.settings.now);
+                    report.lost_upgrade_paths = stranded;
+                    let document = || report.document(plan, changes.as_ref());
+                    edits.reports.push(match args.format {
+                        RetireFormat::Table => {
+                            io.page(document(), args.display.quiet, args.display.color)
+                        }
+                        RetireFormat::Markdown => document().quiet(args.display.quiet).markdown(),
+                        RetireFormat::Json => json::text(&report)?,
+                    });
+                    record_edit(args, plan, &report, &mut edits);
+                    edits.is_blocked |= args.all_profiles && plan.remaining > 0;
+                    is_complete &= plan.unjudged.is_empty() && plan.is_editable;
+                    fails |= report.fails || plan.remaining > 0;
+                    CliResult::Ok(())
+                },
+            )
+            .map_err(CliError::operation)??;
+        }
     }
-    let is_whole = answer.is_whole && !broken;
-    let is_refused = answer.is_refused || answer.refused_already.is_some();
-    Ok(match (is_whole, is_refused || answer.is_stuck) {
-        (false, _) => Exit::Failure,
-        (true, true) => Exit::Findings,
-        (true, false) => Exit::Success,
-    })
+    if is_batch && args.format == RetireFormat::Json {
+        edits.combine_json_reports();
+    }
+    edits.finish(&args.edit, &args.display, io)?;
+    Ok(shoots::exit(is_complete, fails || edits.is_blocked))
 }
 
-/// The entry that is meant.
+/// Returns the profiles for `--all-profiles` or a version prefix. `None` leaves the choice, or the
+/// error, to [`plan_retirement`].
+fn select_targets(
+    args: &RetireArgs,
+    entry: Key<'_>,
+    profile: Option<&str>,
+    loaded: &LoadedInputs<'_>,
+) -> CliResult<Vec<Option<EditTarget>>> {
+    let mut targets = edit_targets(&loaded.sources, &loaded.primary, entry, &|item| {
+        loaded.selection.includes(item) && profile.is_none_or(|name| item.is_called(name))
+    });
+    targets.retain(|target| {
+        (args.all_profiles && target.is_incomplete) || !target.matching(entry).is_empty()
+    });
+    let is_exact = targets
+        .iter()
+        .any(|target| target.matching(entry) == [entry.name]);
+    if targets.is_empty() || (is_exact && !args.all_profiles) {
+        return Ok(vec![None]);
+    }
+    if targets.len() > 1 && !args.all_profiles {
+        return Err(CliError::Ambiguous {
+            message: format!(
+                "{} profiles list {}; use --all-profiles, or select one:",
+                targets.len(),
+                title(entry)
+            ),
+            candidates: targets
+                .iter()
+                .map(|target| {
+                    format!(
+                        "--profile {} --profile-name {}",
+                        loaded.sources.get(target.file).name(),
+                        target.name
+                    )
+                })
+                .collect(),
+        });
+    }
+    Ok(targets.into_iter().map(Some).collect())
+}
+
+/// Parses the positional arguments into an entry and paths.
 fn entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(Key<'a>, Vec<PathBuf>)> {
     let what = match args.what {
         WhatArg::Kubernetes => What::KubernetesVersion,
@@ -148,60 +180,71 @@ fn entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(Key<'a>, Vec<PathBu
     values::entry(what, &args.names, "cpcap retire image NAME VERSION", cwd)
 }
 
-/// The texts that the edit changes that is due.
-fn edits(of: &Retirement<'_>, stdin: Option<FileId>) -> Vec<Change> {
-    let first = of.text.iter().map(|text| (of.profile.file, text));
-    let removed = of.removal.iter().flat_map(|of| of.texts.iter().flatten());
-    first
-        .chain(removed.map(|(file, text)| (*file, text)))
-        .map(|(file, new)| Change::new(of.sources.get(file), new, Some(file) == stdin))
-        .collect()
-}
-
-/// Prints or makes the edit that is due.
-fn hand_out(args: &RetireArgs, answer: &Answer, io: &mut Io<'_>) -> CliResult<()> {
-    if !answer.is_editable {
-        return Err(CliError::Input(
-            "the text of the profile cannot be edited without changing something else, most \
-             likely through an anchor; edit it by hand"
-                .to_owned(),
+fn record_edit(
+    args: &RetireArgs,
+    plan: &Retirement<'_>,
+    report: &RetireReport<'_>,
+    edits: &mut PendingEdits<'_>,
+) {
+    let (name, profile) = (plan.entry.name, messages::object(plan.profile));
+    if !plan.is_editable {
+        edits.is_blocked = true;
+        return edits.warnings.push(format!(
+            "cannot edit {profile} without changing other values, probably because of a YAML \
+             anchor; edit it manually"
         ));
     }
-    if answer.edits.is_empty() {
-        io.complain(&format!("nothing changes: {}", answer.why_nothing));
-        return Ok(());
-    }
-    if answer.is_refused {
-        io.complain(
-            "the server refuses the edit; run the command without --write and --diff to see why",
-        );
-    }
-    if let Some(reason) = &answer.refused_already {
-        io.complain(reason);
-    }
-    for comment in &answer.lost {
-        io.complain(&format!("not kept: the comment `{comment}`"));
-    }
-    if !args.edit.diff && answer.is_refused {
-        return Ok(());
-    }
-    if let (false, Some(reason)) = (args.edit.diff, &answer.held) {
-        io.complain(&format!(
-            "nothing changes: {reason}; first {ADD_VERSION}, or make the edit that --diff prints"
+    if plan.text.is_none() && plan.removal.is_none() {
+        edits.warnings.push(format!(
+            "{name} in {profile} is unchanged: {}",
+            report.why_nothing()
         ));
-        return Ok(());
+        if args.notice.is_some() && matches!(plan.state, State::Removable | State::InUse) {
+            edits
+                .warnings
+                .push("  help: omit --notice to remove an unused entry".to_owned());
+        }
+        return;
     }
-    if !args.edit.diff && answer.is_stuck {
-        io.complain(
-            "maintenance then fails for some users; run the command without --write to see for whom",
-        );
+    let removed = plan
+        .removal
+        .iter()
+        .flat_map(|removal| removal.texts.iter().flatten());
+    for (file, text) in plan
+        .text
+        .iter()
+        .map(|text| (&plan.profile.file, text))
+        .chain(removed)
+    {
+        edits.record(*file, text, vec![report.describe_edit(plan, *file)]);
     }
-    let show = args
-        .edit
-        .diff
-        .then(|| io.color(io.stdout_terminal, args.display.color));
-    for change in &answer.edits {
-        fixes::hand_out(change, show, args.display.quiet, io)?;
+    let errors = plan
+        .removal
+        .as_ref()
+        .map_or(&plan.refused, |removal| &removal.refused);
+    edits.reject(&profile, errors);
+    let warnings = &mut edits.warnings;
+    warnings.extend(refused_already(
+        plan.remaining,
+        report.children_removal.is_some(),
+    ));
+    warnings.extend(
+        plan.lost
+            .iter()
+            .map(|comment| format!("the edit deletes the comment `{comment}`")),
+    );
+    warnings.extend(report.upgrade_path_warning());
+    if let Some(reason) = report.held() {
+        edits.is_blocked = true;
+        warnings.push(format!("{name} is still needed in {profile}: {reason}"));
+        warnings.push(format!(
+            "  help: first {ADD_VERSION}, or apply the output of --diff"
+        ));
+    } else if report.fails && errors.is_empty() {
+        warnings.push(format!(
+            "warning: retiring {name} from {profile} makes maintenance fail for {}",
+            report.failing_shoots()
+        ));
+        warnings.push(format!("  help: {ADD_VERSION}"));
     }
-    Ok(())
 }

@@ -1,4 +1,4 @@
-//! The way out of a profile's entry: as JSON, a contract with a version, and for people.
+//! Renders the plan of `cpcap retire`.
 
 mod effects;
 mod steps;
@@ -23,16 +23,14 @@ use crate::ops::retire::{Mover, Retirement, State};
 use crate::output::views::diff::{self, Changes, DiffReport, Extent};
 use crate::output::{Block, Document, Mark, Paragraph, Table, Widths};
 
-/// The version of the contract.
+/// The version of the JSON format.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// Maximum number of other versions named to people.
+/// The maximum number of versions or Shoots listed in a sentence.
 const NAMED: usize = 8;
-/// Maximum number of untold values named to people.
-const UNTOLD: usize = 3;
-/// What maintenance needs before an entry goes from which it cannot move somebody.
-pub(crate) const ADD_VERSION: &str = "add a version to move to (`cpcap add`)";
-/// Maximum number of impacts shown to people.
+const MAX_UNREADABLE_FIELDS: usize = 3;
+/// The remedy for a missing upgrade path.
+pub(crate) const ADD_VERSION: &str = "add a version to upgrade to (`cpcap add`)";
 const MOST_IMPACTS: usize = 50;
 
 codes!(State {
@@ -42,13 +40,14 @@ codes!(State {
     Self::Removable => "removable",
 });
 
-/// What `cpcap retire --format json` prints.
+/// The output of `cpcap retire --format json`. With `--all-profiles` or a version prefix, it is an
+/// array of these.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RetireReport<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     pub schema_version: u32,
-    /// The list that has the entry.
+    /// The kind of entry.
     #[schemars(extend("enum" = ["kubernetes", "image", "machine-type"]))]
     pub what: &'static str,
     #[serde(skip)]
@@ -61,84 +60,84 @@ pub struct RetireReport<'a> {
     pub name: &'a str,
     /// The profile that lists it.
     pub profile: Object<'a>,
-    /// The line of the entry in the file of the profile, from 1.
+    /// The one-based line of the entry.
     pub line: u32,
-    /// The classification of a version now.
+    /// The version's current classification.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub classification: Option<&'a str>,
-    /// The date at which the version expires, as the profile says now.
+    /// The version's current expiration date.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub expires: Option<Time>,
-    /// `announce`: the first edit is due; `wait`: the version expires later; `inUse`: it is gone for
-    /// new Shoots, and an object still uses it, or may; `removable`: the files hold Shoots, and
-    /// nothing in them uses it.
+    /// `announce`: the entry has to be deprecated. `wait`: it expires later. `inUse`: it is expired
+    /// or unusable, but may still be in use. `removable`: the input contains Shoots, and nothing
+    /// uses it.
     #[schemars(with = "String", extend("enum" = State::CODES))]
     pub state: State,
-    /// The date at which the version expires after the first edit.
+    /// The expiration date after deprecation.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub date: Option<Time>,
-    /// The end of the time that the answers of `cpcap maintain` cover: the latest date of the version,
-    /// also in NamespacedCloudProfiles. Left out where that is past.
+    /// The end of the maintenance forecast: the latest expiration date, including those in
+    /// NamespacedCloudProfiles. Omitted if it has passed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub until: Option<Time>,
-    /// The first edit; left out where it is made already.
+    /// The deprecation, if that is the next edit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub edit: Option<Edit<'a>>,
     /// The NamespacedCloudProfiles that list the entry too.
     pub namespaced_cloud_profiles: Vec<Object<'a>>,
     /// The Shoots that use it.
     pub shoots: Vec<User<'a>>,
-    /// The Shoots that use it and cannot be judged.
+    /// The Shoots that use it, but whose maintenance cannot be simulated.
     pub unjudged: Vec<Object<'a>>,
-    /// The Shoots whose NamespacedCloudProfile is not among the files: they may use it.
+    /// The Shoots that may use it through a missing NamespacedCloudProfile.
     pub dangling: Vec<Object<'a>>,
-    /// Whether something may use it that cpcap could not read, or that does not say so.
+    /// Whether unreadable input may use it.
     pub hides_users: bool,
-    /// Whether any Shoot is among the files that is not nearer to another profile of the name.
+    /// Whether the input contains Shoots from the profile's landscape.
     pub knows_shoots: bool,
-    /// Whether Shoots that name no version, or only its beginning, may have it.
+    /// Whether Shoots with an omitted or partial version may use it.
     pub may_be_used: bool,
-    /// The other versions of the list that are supported, for moves by hand.
+    /// The other supported versions, as targets for a manual upgrade.
     pub others: &'a [&'a str],
-    /// The removal from the NamespacedCloudProfiles, where nobody else uses the entry after its date;
-    /// left out where it is not due.
+    /// The removal from NamespacedCloudProfiles, if that is the next edit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub children_removal: Option<Edit<'a>>,
-    /// The removal, where nobody uses the entry; left out where it is not due.
+    /// The removal from the CloudProfile, if that is the next edit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub removal: Option<Edit<'a>>,
-    /// The steps that are left, in the order that the server accepts.
+    /// The remaining steps, in an order that the API server accepts.
     pub steps: Vec<Step>,
-    /// For whom maintenance finds no way on from the version once it expires, whether or not a Shoot
-    /// has it; as the profile is after the first edit.
+    /// The configurations without an upgrade path once the version expires, whether or not a Shoot
+    /// uses them.
     pub stuck: &'a [StuckAnswer<'a>],
-    /// Whether maintenance fails on the way: of a Shoot that uses the entry, of any user where no
-    /// Shoot is known, or of others from the edit that is due on. Then the exit code is 1.
+    /// Whether the plan makes maintenance fail for a Shoot or, if no Shoots are known, for any
+    /// configuration. The exit code is then 1.
     pub fails: bool,
-    /// The Shoots for which maintenance fails from the edit that is due on.
+    /// The Shoots on lower versions that have no upgrade path once the entry is removed.
+    pub lost_upgrade_paths: Vec<String>,
+    /// The Shoots on other versions whose maintenance fails after the next edit.
     #[serde(skip)]
     lost: Vec<String>,
-    /// What `cpcap diff` says of the edit that is due; left out where none is due, or it cannot be
-    /// made.
+    /// The `cpcap diff` report for the next edit, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub diff: Option<DiffReport<'a>>,
 }
 
-/// What a step is.
+/// The kind of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// The first edit.
+    /// Deprecate the entry.
     Announce,
-    /// Nothing is to be done until a date.
+    /// Wait for the expiration date.
     Wait,
-    /// The users move.
+    /// Update the remaining Shoots.
     Move,
-    /// NamespacedCloudProfiles give the entry up.
+    /// Remove the entry from NamespacedCloudProfiles.
     Children,
-    /// The entry goes.
+    /// Remove the entry from the CloudProfile.
     Remove,
 }
 
@@ -150,24 +149,24 @@ codes!(Action {
     Self::Remove => "remove",
 });
 
-/// A step of the way out.
+/// A step of the plan.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonStep")]
 pub struct Step {
-    /// What it is: `announce`: the first edit; `wait` until the date; `move`: the users move;
-    /// `children`: NamespacedCloudProfiles; `remove`.
+    /// `announce`: deprecate the entry. `wait`: wait for its expiration. `move`: update the Shoots.
+    /// `children`: remove it from NamespacedCloudProfiles. `remove`: remove it from the
+    /// CloudProfile.
     #[schemars(with = "String", extend("enum" = Action::CODES))]
     pub code: Action,
-    /// The time from which it can be done, or until which to wait; left out where that is now, or
-    /// not known.
+    /// The earliest date for the step, or the end of the wait. Omitted if immediate or unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub date: Option<Time>,
-    /// The same for people.
+    /// A description of the step.
     pub text: String,
 }
 
-/// An object of a run.
+/// An object in the input.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonObject")]
 pub struct Object<'a> {
@@ -179,7 +178,7 @@ pub struct Object<'a> {
     pub namespace: &'a str,
     /// Its name.
     pub name: &'a str,
-    /// Its place.
+    /// Its location.
     #[serde(flatten)]
     pub place: Place<'a>,
 }
@@ -200,22 +199,21 @@ impl<'a> Object<'a> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonEdit")]
 pub struct Edit<'a> {
-    /// Whether cpcap can make it without changing something else in the text.
+    /// Whether the file can be edited without side effects.
     pub possible: bool,
-    /// Whether it is possible and the server accepts the object with it: it brings no error, and
-    /// none stays.
+    /// Whether the edit is possible and the API server would accept it.
     pub accepted: bool,
-    /// The errors that it brings.
+    /// The errors that it introduces.
     pub errors: &'a [String],
-    /// How many errors there are already and stay: for these, too, the server refuses it.
+    /// The number of existing errors that remain, and also get the edit rejected.
     pub remaining: usize,
 }
 
 impl Edit<'_> {
-    /// Why it is not made, below its step.
+    /// Explains why the edit cannot be applied.
     fn say(&self, step: Action, is_last: bool, out: &mut Document) {
         for error in self.errors {
-            out.wrapped(3, format!("The server refuses it: {error}"));
+            out.wrapped(3, format!("The API server would reject this edit: {error}"));
         }
         if let Some(refusal) = refused_already(self.remaining, step == Action::Children) {
             out.wrapped(3, capital(&refusal));
@@ -224,13 +222,13 @@ impl Edit<'_> {
             let rest = if is_last {
                 ""
             } else {
-                " What follows is without it."
+                " The forecast below does not include this edit."
             };
             out.wrapped(
                 3,
                 format!(
-                    "Make it by hand: cpcap cannot edit the text without changing something else, \
-                     most likely through an anchor.{rest}"
+                    "Make this edit manually. cpcap cannot make it without changing other \
+                     values, probably because of a YAML anchor.{rest}"
                 ),
             );
         }
@@ -242,16 +240,16 @@ impl Edit<'_> {
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonUser")]
 pub struct User<'a> {
-    /// Whether the Shoot as a whole uses it: its control plane.
+    /// Whether the control plane uses it.
     pub control_plane: bool,
     /// The worker pools that use it.
     pub pools: &'a [&'a str],
-    /// What `cpcap maintain --settle` says of it, from now until the version has expired.
+    /// The result of `cpcap maintain --settle` from now until the version expires.
     pub maintenance: ShootAnswer<'a>,
 }
 
 impl<'a> RetireReport<'a> {
-    /// The answer. `now`: the time of the question.
+    /// Builds the report as of `now`.
     #[must_use]
     pub fn new(of: &'a Retirement<'a>, changes: Option<&'a Changes<'a>>, now: Time) -> Self {
         let sources = of.sources;
@@ -304,6 +302,7 @@ impl<'a> RetireReport<'a> {
             steps: Vec::new(),
             stuck: &of.stuck,
             fails: false,
+            lost_upgrade_paths: Vec::new(),
             lost: effects::lost(of),
             diff: changes.map(|changes| diff::json(changes.view())),
         };
@@ -323,7 +322,7 @@ impl<'a> RetireReport<'a> {
         }
     }
 
-    /// The answer for people.
+    /// Renders the report as a document.
     pub(crate) fn document(&self, of: &Retirement<'_>, changes: Option<&Changes<'_>>) -> Document {
         let mut out = Document::default();
         let (title, profile) = (
@@ -337,6 +336,9 @@ impl<'a> RetireReport<'a> {
             self.line
         ));
         out.wrapped(0, self.summary(of));
+        if let Some(warning) = self.upgrade_path_warning() {
+            out.wrapped(0, format!("{}.", capital(&warning)));
+        }
         for (at, step) in self.steps.iter().enumerate() {
             out.blank();
             out.item(Mark::Number(at + 1), |out| {
@@ -358,18 +360,24 @@ impl<'a> RetireReport<'a> {
             out.push(Block::Table(self.table()));
         }
         if let Some(changes) = changes.filter(|_| self.changes_others(of)) {
-            out.wrapped(0, "What this edit changes, as `cpcap diff` says:");
+            out.wrapped(0, "Impact of this edit:");
             out.append(changes.view().text(Extent {
                 expand: false,
                 max_impacts: MOST_IMPACTS,
                 only_impacts: true,
             }));
         }
+        self.add_caveats(of, &mut out);
+        out
+    }
+
+    /// Lists what could not be determined from the input.
+    fn add_caveats(&self, of: &Retirement<'_>, out: &mut Document) {
         for shoot in &of.unjudged {
             let shoot = plain(&messages::object(shoot));
             out.wrapped(
                 0,
-                format!("{shoot} uses it too, and cpcap cannot say what maintenance does to it."),
+                format!("{shoot} also uses it, but its maintenance cannot be simulated."),
             );
         }
         for object in &of.dangling {
@@ -377,33 +385,33 @@ impl<'a> RetireReport<'a> {
             out.wrapped(
                 0,
                 format!(
-                    "{object} refers to a NamespacedCloudProfile that is not among the files. This \
-                     profile may be its parent, and the entry may be in use there. Give it with --with."
+                    "{object} may use it through a NamespacedCloudProfile that is not in the \
+                     input. Pass that profile with --with."
                 ),
             );
         }
         if !of.untold.is_empty() {
             let values: Vec<String> = of.untold.iter().map(|value| untold(value, of)).collect();
-            let values = messages::first(&values, UNTOLD, UNTOLD);
+            let values = messages::first(&values, MAX_UNREADABLE_FIELDS, MAX_UNREADABLE_FIELDS);
             out.wrapped(
                 0,
                 format!(
-                    "No file tells {values}: it may be in use there. Mend that, or leave the \
-                     file out."
+                    "Cannot determine {values}, so the entry may be in use. Fix or exclude \
+                     the file."
                 ),
             );
         }
         if of.hides_objects || self.hides_users && of.untold.is_empty() {
             out.wrapped(
                 0,
-                "What cpcap could not read may use it too: mend that, or leave the file out.",
+                "Unreadable documents may also use it. Fix or exclude those files.",
             );
         }
         if of.errors > 0 && of.remaining == 0 {
             let errors = count(of.errors, "error");
             out.wrapped(
                 0,
-                format!("The profile has {errors} already; `cpcap lint` names them."),
+                format!("The profile already has {errors}; run `cpcap lint` for details."),
             );
         }
         if of.are_elsewhere {
@@ -411,15 +419,15 @@ impl<'a> RetireReport<'a> {
         } else if !self.knows_shoots {
             out.wrapped(
                 0,
-                "The files have no Shoot of this profile or of another one that is known, so its \
-                 users are not known: give them with --with.",
+                "The input contains no Shoots from this profile's landscape, so usage is \
+                 unknown. Pass them with --with.",
             );
         }
         if self.may_be_used {
             out.wrapped(
                 0,
-                "Shoots that name no version, or only its beginning, may have it: the files do not \
-                 say what they got.",
+                "Shoots with an omitted or partial version may also use it; their manifests \
+                 do not show the stored version.",
             );
         }
         if !self.others.is_empty() && !self.shoots.is_empty() {
@@ -429,27 +437,26 @@ impl<'a> RetireReport<'a> {
                 more => format!(" and {more} more"),
             };
             let names = self.others[..shown].join(", ");
-            out.remark(|out| out.wrapped(0, format!("Supported beside it: {names}{more}.")));
+            out.remark(|out| out.wrapped(0, format!("Other supported versions: {names}{more}.")));
         }
-        out
     }
 
     fn summary(&self, of: &Retirement<'_>) -> String {
         let now = match (self.classification, self.expires) {
             (Some(now), Some(date)) if now != "expired" => {
-                format!("Now {now}; expires on {}. ", messages::day(date))
+                format!("Currently {now}; expires on {}. ", messages::day(date))
             }
-            (Some(now), _) if now != "expired" => format!("Now {now}, without expiration date. "),
+            (Some(now), _) if now != "expired" => {
+                format!("Currently {now}, with no expiration date. ")
+            }
             (Some(_), Some(date)) => format!("It expired on {}. ", messages::day(date)),
             (Some(_), None) => "It is expired. ".to_owned(),
             (None, _) => String::new(),
         };
         let users = match (self.users(), self.namespaced_cloud_profiles.len()) {
             (shoots, 0) if shoots.is_empty() && self.state == State::Removable => self.free(of),
-            (shoots, 0) if shoots.is_empty() && of.is_open => {
-                "No user is known for certain.".to_owned()
-            }
-            (shoots, 0) if shoots.is_empty() => "No user is known.".to_owned(),
+            (shoots, 0) if shoots.is_empty() && of.is_open => "It may be in use.".to_owned(),
+            (shoots, 0) if shoots.is_empty() => "No Shoot in the input uses it.".to_owned(),
             (shoots, 0) => format!("Used by {shoots}."),
             (shoots, children) => {
                 let children = count(children, "NamespacedCloudProfile");
@@ -463,7 +470,7 @@ impl<'a> RetireReport<'a> {
         format!("{now}{users}")
     }
 
-    /// The edit of a step, where it is due.
+    /// Returns a step's edit, if it is the next one.
     fn edit_of(&self, step: Action) -> Option<&Edit<'a>> {
         match step {
             Action::Announce => self.edit.as_ref(),
@@ -474,7 +481,10 @@ impl<'a> RetireReport<'a> {
     }
 
     fn table(&self) -> Table {
-        let mut table = Table::new(["Shoot", "Pools", "When", "To", "How"], Widths::Within);
+        let mut table = Table::new(
+            ["Shoot", "Pools", "Date", "Target", "Update"],
+            Widths::Within,
+        );
         for user in &self.shoots {
             let of = &user.maintenance;
             let name = qualified(of.namespace.unwrap_or_default(), of.name);
@@ -493,15 +503,15 @@ impl<'a> RetireReport<'a> {
             let [when, to, how] = match self.fate(user) {
                 Fate::Moves(window, to, how) => [when(window), to.to_owned(), how.to_owned()],
                 Fate::Fails(window, why) => [when(window), none(), format!("fails: {why}")],
-                Fate::Stays if self.is_version() => [none(), none(), "stays".to_owned()],
-                Fate::Stays => [none(), none(), "by hand".to_owned()],
+                Fate::Stays if self.is_version() => [none(), none(), "unchanged".to_owned()],
+                Fate::Stays => [none(), none(), "manual".to_owned()],
             };
             table.row([name, pools, when, to, how]);
         }
         table
     }
 
-    /// What becomes of a user of a version: the first window that moves it, or fails.
+    /// Finds the first maintenance window that updates a Shoot or fails.
     fn fate<'u>(&self, user: &'u User<'_>) -> Fate<'u> {
         let is_meant = |version: &VersionAnswer<'_>| {
             version.before.version == self.name
@@ -526,7 +536,7 @@ impl<'a> RetireReport<'a> {
     }
 }
 
-/// The removal that is due in a state.
+/// Returns the removal if the retirement is in `state`.
 fn removal<'a>(of: &'a Retirement<'a>, state: State) -> Option<Edit<'a>> {
     let removal = of.removal.as_ref().filter(|_| of.state == state)?;
     let possible = removal.texts.is_some();
@@ -538,44 +548,44 @@ fn removal<'a>(of: &'a Retirement<'a>, state: State) -> Option<Edit<'a>> {
     })
 }
 
-/// What becomes of a user of a version.
+/// The maintenance forecast for a Shoot.
 enum Fate<'u> {
-    /// It moves in a window to a version, automatically or forced.
+    /// The window, the target version and the kind of update.
     Moves(&'u WindowAnswer<'u>, &'u str, &'u str),
-    /// A window must move it and cannot: why.
+    /// The failing window and the reason.
     Fails(&'u WindowAnswer<'u>, &'u str),
     Stays,
 }
 
-/// Why the server refuses an edit that brings no error itself.
+/// Explains that existing errors get the edit rejected.
 pub(crate) fn refused_already(remaining: usize, is_of_children: bool) -> Option<String> {
     let who = if is_of_children {
-        "these NamespacedCloudProfiles have"
+        "these NamespacedCloudProfiles already have"
     } else {
-        "the profile has"
+        "the profile already has"
     };
     (remaining > 0).then(|| {
         format!(
-            "{who} {} already, so the server refuses this edit too; `cpcap lint` shows {}.",
+            "{who} {}, so the API server would reject this edit; run `cpcap lint` to see {}.",
             count(remaining, "error"),
             if remaining == 1 { "it" } else { "them" },
         )
     })
 }
 
-/// A sentence with a capital letter in front.
+/// Capitalises the first letter.
 pub(super) fn capital(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().map(|first| first.to_ascii_uppercase());
     first.into_iter().chain(letters).collect()
 }
 
-/// The words of a sentence as a heading has them.
+/// Removes code formatting, for headings.
 fn plain(quoted: &str) -> String {
     quoted.replace('`', "")
 }
 
-/// A value that no file tells, of an object that may use the entry.
+/// Describes an unreadable field that may refer to the entry.
 fn untold((item, path): &(&Item<'_>, FieldPath), of: &Retirement<'_>) -> String {
     let place = hidden::place(item, path);
     let source = of.sources.get(place.file);

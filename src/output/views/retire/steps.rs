@@ -1,4 +1,4 @@
-//! The steps that are left of the way out of an entry, and why none is due.
+//! Describes the remaining steps of a retirement.
 
 use super::{ADD_VERSION, Action, Fate, NAMED, RetireReport, Step};
 use crate::analysis::messages;
@@ -8,24 +8,15 @@ use crate::base::model::object::qualified;
 use crate::base::model::time::Time;
 use crate::ops::retire::{Retirement, State};
 
-/// How to make the edit of a step.
 const WRITES: &str = " `--write` makes this edit.";
 
 impl RetireReport<'_> {
-    /// What is left to do.
+    /// Returns the remaining steps.
     pub(super) fn steps(&self, of: &Retirement<'_>) -> Vec<Step> {
         let title = uses::title(of.entry);
         let profile = messages::object(of.profile);
         let day = self.date.map(messages::day).unwrap_or_default();
-        // What has to be there before a removal.
-        let now = match self.held() {
-            Some(_) => format!("First {ADD_VERSION}. Then"),
-            None => "Now".to_owned(),
-        };
         let mut steps = Vec::new();
-        let step = |steps: &mut Vec<Step>, code, date, text| steps.push(Step { code, date, text });
-        let end = self.end();
-        let after = end.map_or_else(String::new, |end| format!("after {}, ", messages::day(end)));
         match (self.state, self.is_version()) {
             (State::Announce, true) => {
                 let before = match self.expires {
@@ -34,9 +25,9 @@ impl RetireReport<'_> {
                 };
                 let what = match of.classification {
                     Some(Current::Known(Classification::Deprecated)) => {
-                        format!("let {title} in {profile}")
+                        format!("set {title} in {profile} to")
                     }
-                    _ => format!("deprecate {title} in {profile}, and let it"),
+                    _ => format!("deprecate {title} in {profile} and set it to"),
                 };
                 step(
                     &mut steps,
@@ -53,8 +44,8 @@ impl RetireReport<'_> {
                 Action::Announce,
                 None,
                 format!(
-                    "Now: set `usable: false` for {title} in {profile}, so that new worker pools \
-                     cannot take it.{}",
+                    "Now: set `usable: false` for {title} in {profile}, so that new worker \
+                     pools cannot use it.{}",
                     self.write(Action::Announce)
                 ),
             ),
@@ -82,12 +73,23 @@ impl RetireReport<'_> {
                 &mut steps,
                 Action::Move,
                 None,
-                "Then: the owners of the Shoots move their worker pools to another machine type. \
-                 Maintenance never does this."
+                "Then: Shoot owners switch their worker pools to a different machine type. \
+                 Maintenance does not change machine types."
                     .to_owned(),
             ),
             _ => {}
         }
+        self.with_removal_steps(of, steps)
+    }
+
+    fn with_removal_steps(&self, of: &Retirement<'_>, mut steps: Vec<Step>) -> Vec<Step> {
+        let (title, profile) = (uses::title(of.entry), messages::object(of.profile));
+        let now = match self.held() {
+            Some(_) => format!("First {ADD_VERSION}. Then"),
+            None => "Now".to_owned(),
+        };
+        let end = self.end();
+        let after = end.map_or_else(String::new, |end| format!("after {}, ", messages::day(end)));
         if !self.namespaced_cloud_profiles.is_empty() && self.is_version() {
             let names: Vec<String> = of
                 .children
@@ -104,7 +106,8 @@ impl RetireReport<'_> {
                 Action::Children,
                 end,
                 format!(
-                    "{when}: remove it from {}. Otherwise the server refuses the next step.{write}",
+                    "{when}: remove it from {}. Otherwise the API server rejects the next \
+                     step.{write}",
                     messages::and(&names)
                 ),
             );
@@ -112,8 +115,8 @@ impl RetireReport<'_> {
         let is_only = steps.is_empty();
         let last = match self.state {
             State::Removable => now,
-            _ if is_only => format!("Once nobody uses it{}", after.trim_end_matches(", ")),
-            _ => format!("Last, {after}when nobody uses it"),
+            _ if is_only => format!("Once it is unused{}", after.trim_end_matches(", ")),
+            _ => format!("Finally, {after}once it is unused"),
         };
         let write = self.write(Action::Remove);
         let part = match of.entry.what {
@@ -122,10 +125,10 @@ impl RetireReport<'_> {
         };
         let refusal = match of.entry.what {
             What::MachineType => {
-                "The server does not check whether a worker pool still uses it (`cpcap explain \
-                 change/machine-type-in-use`)."
+                "The API server does not check whether a worker pool still uses it (`cpcap \
+                 explain change/machine-type-in-use`)."
             }
-            _ => "The server refuses this while a Shoot uses it.",
+            _ => "The API server rejects this while a Shoot uses it.",
         };
         step(
             &mut steps,
@@ -136,7 +139,7 @@ impl RetireReport<'_> {
         steps
     }
 
-    /// How to make the edit of a step, where cpcap makes it.
+    /// Mentions `--write` if it would apply this step.
     fn write(&self, step: Action) -> &'static str {
         match self.edit_of(step) {
             Some(_) if self.held().is_some() => "",
@@ -145,9 +148,9 @@ impl RetireReport<'_> {
         }
     }
 
-    /// What maintenance does with the users of a version that expires.
+    /// Describes what happens before and after the expiration date.
     fn forced(&self, day: &str) -> String {
-        let by_hand = "users move by hand";
+        let by_hand = "Shoots are upgraded manually";
         let (mut stuck, mut others) = (Vec::new(), !self.unjudged.is_empty());
         for user in &self.shoots {
             let of = &user.maintenance;
@@ -162,7 +165,7 @@ impl RetireReport<'_> {
                 .iter()
                 .map(|of| {
                     format!(
-                        "maintenance fails for {}, since {}",
+                        "maintenance fails for {} because {}",
                         of.who(false),
                         of.reason
                     )
@@ -175,29 +178,29 @@ impl RetireReport<'_> {
         }
         if stuck.is_empty() {
             return format!(
-                "Until {day}: {by_hand}, or a maintenance window moves them. After {day}, \
-                 maintenance forces those who are left."
+                "Until {day}: {by_hand} or by automatic updates. After {day}, maintenance \
+                 force-updates the remaining Shoots."
             );
         }
         let names = messages::some(stuck.iter().map(String::as_str), NAMED);
         let rest = if others {
-            ", or a maintenance window moves them"
+            " or by automatic updates"
         } else {
             ""
         };
         format!(
-            "Until {day}: {by_hand}{rest}. After {day}, maintenance cannot move {names}: first \
+            "Until {day}: {by_hand}{rest}. After {day}, maintenance fails for {names}: first \
              {ADD_VERSION}."
         )
     }
 
-    /// When the last Shoot must have moved; none where that is past.
+    /// Returns the end of the notice period, unless it has passed.
     fn end(&self) -> Option<Time> {
         let announced = matches!(self.state, State::Announce | State::Wait(_));
         self.until.or(self.date.filter(|_| announced))
     }
 
-    /// How the users of an expired version move, as the table says; and when, if only later.
+    /// Describes how Shoots leave an expired version, with a date if that happens later.
     fn moves(&self) -> (Option<Time>, String) {
         let (mut next, mut later, mut by_hand) = (Vec::new(), false, Vec::new());
         for user in &self.shoots {
@@ -213,17 +216,17 @@ impl RetireReport<'_> {
         let mut parts = Vec::new();
         if !next.is_empty() {
             parts.push(format!(
-                "Now: the next maintenance window moves {}.",
+                "Now: the next maintenance window upgrades {}.",
                 names(&next)
             ));
         }
         if !by_hand.is_empty() {
             parts.push(format!(
-                "{} {} by hand: maintenance does not move {}.",
+                "{} {} manually, because maintenance will not upgrade {}.",
                 if parts.is_empty() {
-                    "Now: move"
+                    "Now: upgrade"
                 } else {
-                    "Move"
+                    "Upgrade"
                 },
                 names(&by_hand),
                 if by_hand.len() == 1 { "it" } else { "them" },
@@ -237,12 +240,12 @@ impl RetireReport<'_> {
             });
         }
         if parts.is_empty() {
-            parts.push("Now: look after the Shoots that cpcap cannot judge.".to_owned());
+            parts.push("Now: review the Shoots whose maintenance cannot be simulated.".to_owned());
         }
         (date, parts.join(" "))
     }
 
-    /// Why no edit is due.
+    /// Explains why there is nothing to edit.
     pub(crate) fn why_nothing(&self) -> String {
         match (self.state, self.end()) {
             (State::InUse, _) if !self.users().is_empty() => {
@@ -250,18 +253,23 @@ impl RetireReport<'_> {
                 let verb = if users == 1 { "uses" } else { "use" };
                 format!("{} still {verb} it", self.users())
             }
-            (_, Some(end)) => format!("the next edit waits until {}", messages::day(end)),
+            (State::Removable, _) => "it is already unavailable to new Shoots".to_owned(),
+            (_, Some(end)) => format!("the notice period runs until {}", messages::day(end)),
             _ if !self.knows_shoots => {
-                "no Shoot is among the files, so its users are not known".to_owned()
+                "the input contains no Shoots, so usage is unknown".to_owned()
             }
-            _ => "the files do not say whether a Shoot uses it".to_owned(),
+            _ => "cannot determine whether a Shoot uses it".to_owned(),
         }
     }
 }
 
+fn step(steps: &mut Vec<Step>, code: Action, date: Option<Time>, text: String) {
+    steps.push(Step { code, date, text });
+}
+
 fn own_dates(until: Time) -> String {
     format!(
-        "Shoots of a NamespacedCloudProfile with a date of its own follow by {}.",
+        "Shoots whose NamespacedCloudProfile extends the version are upgraded by {}.",
         messages::day(until)
     )
 }

@@ -1,0 +1,267 @@
+//! Assigns the rows of an artifact table to the regions and flavors of the copied version.
+
+use std::collections::HashMap;
+
+use super::artifact_table::{ArtifactError, ArtifactRow, ArtifactTable};
+use crate::analysis::landscape::Item;
+use crate::analysis::resolution::written::Slot;
+use crate::base::model::cloudprofile::CapabilityDefinition;
+use crate::base::model::path::FieldPath;
+use crate::base::yaml::Value;
+use crate::gardener::capability::ARCHITECTURE;
+
+type CapabilityValues<'a> = Vec<(&'a str, Vec<&'a str>)>;
+
+/// A combination of region and flavor, which needs exactly one row.
+struct ArtifactTarget<'a> {
+    slots: &'a [Slot<'a>],
+    capabilities: CapabilityValues<'a>,
+    /// The line of the row that was assigned to it.
+    line: Option<u32>,
+}
+
+fn contains(names: &[&str], name: &str) -> bool {
+    names.iter().any(|known| known.eq_ignore_ascii_case(name))
+}
+
+fn values_of<'a>(capabilities: &'a CapabilityValues<'a>, name: &str) -> Option<&'a [&'a str]> {
+    capabilities
+        .iter()
+        .find(|(known, _)| known.eq_ignore_ascii_case(name))
+        .map(|(_, values)| &values[..])
+}
+
+fn describe(region: Option<&str>, capabilities: &CapabilityValues<'_>) -> String {
+    let region = region.map_or_else(
+        || "the global image".to_owned(),
+        |name| format!("region {name}"),
+    );
+    capabilities.iter().fold(region, |text, (name, values)| {
+        format!("{text}, {name}={}", values.join(" "))
+    })
+}
+
+impl<'a> ArtifactTarget<'a> {
+    fn new(item: &'a Item<'_>, slots: &'a [Slot<'a>]) -> Self {
+        let tree = &item.document.tree;
+        let mut node = Some(item.object.node);
+        let flavor = slots[0].path.steps().iter().find_map(|step| {
+            node = step.node(tree, node?);
+            tree.get(node?, "capabilities")
+        });
+        let strings = |list| {
+            tree.items(list)
+                .iter()
+                .filter_map(|value| match tree.value(*value) {
+                    Value::String(text) => Some(text),
+                    _ => None,
+                })
+        };
+        let capabilities = match flavor {
+            Some(flavor) => tree
+                .entries(flavor.value)
+                .map(|entry| (tree.key(entry.key), strings(entry.value).collect()))
+                .collect(),
+            None => slots[0]
+                .of
+                .iter()
+                .map(|name| (ARCHITECTURE, vec![name.as_str()]))
+                .collect(),
+        };
+        Self {
+            slots,
+            capabilities,
+            line: None,
+        }
+    }
+
+    /// Whether the flavor has all requested values. An omitted capability has every defined value.
+    fn supports(&self, requested: &CapabilityValues<'_>, defined: &CapabilityValues<'_>) -> bool {
+        requested.iter().all(|(name, values)| {
+            let supported =
+                values_of(&self.capabilities, name).or_else(|| values_of(defined, name));
+            supported.is_none_or(|supported| values.iter().all(|value| contains(supported, value)))
+        })
+    }
+
+    /// Whether a flavor that supports the requested values lists exactly those.
+    fn is_exactly(&self, requested: &CapabilityValues<'_>) -> bool {
+        self.capabilities.len() == requested.len()
+            && requested.iter().all(|(name, values)| {
+                values_of(&self.capabilities, name).is_some_and(|own| own.len() == values.len())
+            })
+    }
+}
+
+struct ArtifactMatcher<'a> {
+    table: &'a ArtifactTable,
+    targets: Vec<ArtifactTarget<'a>>,
+    /// Indices into `targets`, by lower-case region.
+    regions: HashMap<Option<String>, Vec<usize>>,
+    defined: CapabilityValues<'a>,
+    /// The provider's reference fields, such as `ami`.
+    fields: Vec<&'a str>,
+    values: HashMap<FieldPath, String>,
+}
+
+impl ArtifactMatcher<'_> {
+    fn assign(&mut self, row: &ArtifactRow) -> Result<(), ArtifactError> {
+        let table = self.table;
+        let error = |message: String| table.error(Some(row.line), message);
+        let cells = row.cells.iter().filter(|(name, _)| {
+            !contains(&["profile", "region"], name) && !contains(&self.fields, name)
+        });
+        let requested: CapabilityValues<'_> = cells
+            .map(|(name, values)| {
+                (
+                    name.as_str(),
+                    values
+                        .split([',', ';', ' '])
+                        .filter(|value| !value.is_empty())
+                        .collect(),
+                )
+            })
+            .collect();
+        let region = row.get("region");
+        let key = describe(region, &requested);
+        let mut candidates = self
+            .regions
+            .get(&region.map(str::to_lowercase))
+            .cloned()
+            .unwrap_or_default();
+        candidates.retain(|index| self.targets[*index].supports(&requested, &self.defined));
+        let exact = candidates
+            .iter()
+            .find(|index| self.targets[**index].is_exactly(&requested));
+        let target = match (exact, &candidates[..]) {
+            (Some(index), _) | (None, [index]) => &mut self.targets[*index],
+            (None, []) => {
+                return Err(error(format!(
+                    "unknown row: the copied version has no entry for {key}"
+                )));
+            }
+            (None, several) => {
+                return Err(error(format!(
+                    "ambiguous row: {key} matches {} flavors; add their capability values",
+                    several.len()
+                )));
+            }
+        };
+        if let Some(first) = target.line {
+            return Err(error(format!(
+                "duplicate row for {key} (first on line {first})"
+            )));
+        }
+        target.line = Some(row.line);
+        for field in &self.fields {
+            match (
+                target.slots.iter().find(|slot| slot.field == *field),
+                row.get(field),
+            ) {
+                (Some(slot), Some(value)) => {
+                    self.values.insert(slot.path.clone(), value.to_owned());
+                }
+                (Some(slot), None) if !slot.value.is_empty() => {
+                    return Err(error(format!("missing `{field}` for {key}")));
+                }
+                (None, Some(_)) => {
+                    return Err(error(format!(
+                        "the copied version has no `{field}` for {key}"
+                    )));
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Returns the new value of each slot, or all problems with the table.
+pub(super) fn match_artifacts(
+    table: &ArtifactTable,
+    item: &Item<'_>,
+    slots: &[Slot<'_>],
+    definitions: &[CapabilityDefinition<'_>],
+) -> Result<HashMap<FieldPath, String>, Vec<ArtifactError>> {
+    let profile = *item.object.meta.name;
+    let rows: Vec<_> = table
+        .rows
+        .iter()
+        .filter(|row| {
+            row.get("profile")
+                .is_none_or(|name| name.eq_ignore_ascii_case(profile))
+        })
+        .collect();
+    if slots.is_empty() && !rows.is_empty() {
+        return Err(vec![table.error(None, "the copied version has no image references in `providerConfig`, or the provider is not supported")]);
+    }
+    let defined = definitions
+        .iter()
+        .map(|definition| {
+            (
+                *definition.name,
+                definition.values.iter().map(|value| value.value).collect(),
+            )
+        })
+        .collect();
+    let mut matcher = ArtifactMatcher {
+        table,
+        targets: Vec::new(),
+        regions: HashMap::new(),
+        defined,
+        fields: Vec::new(),
+        values: HashMap::new(),
+    };
+    for group in slots.chunk_by(|left, right| left.path.parent() == right.path.parent()) {
+        matcher
+            .regions
+            .entry(group[0].region.map(str::to_lowercase))
+            .or_default()
+            .push(matcher.targets.len());
+        matcher.targets.push(ArtifactTarget::new(item, group));
+        for slot in group {
+            if !matcher.fields.contains(&slot.field) {
+                matcher.fields.push(slot.field);
+            }
+        }
+    }
+    let mut columns = vec!["profile", "region", ARCHITECTURE];
+    columns.extend(
+        definitions
+            .iter()
+            .map(|definition| *definition.name)
+            .filter(|name| *name != ARCHITECTURE),
+    );
+    columns.extend(matcher.fields.iter().copied());
+    for row in &rows {
+        if let Some((name, _)) = row.cells.iter().find(|(name, _)| !contains(&columns, name)) {
+            return Err(vec![table.error(
+                Some(row.line),
+                format!(
+                    "unknown column `{name}` (available: {})",
+                    columns.join(", ")
+                ),
+            )]);
+        }
+    }
+    let mut errors: Vec<_> = rows
+        .iter()
+        .filter_map(|row| matcher.assign(row).err())
+        .collect();
+    for target in &matcher.targets {
+        if target.line.is_none() && target.slots.iter().any(|slot| !slot.value.is_empty()) {
+            errors.push(table.error(
+                None,
+                format!(
+                    "missing row for {}",
+                    describe(target.slots[0].region, &target.capabilities)
+                ),
+            ));
+        }
+    }
+    if errors.is_empty() {
+        Ok(matcher.values)
+    } else {
+        Err(errors)
+    }
+}

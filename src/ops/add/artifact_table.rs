@@ -1,0 +1,217 @@
+//! Parses a table of image references from CSV, YAML or JSON.
+
+use std::fmt;
+
+use crate::base::source::Source;
+use crate::base::yaml::{self, Kind, NodeId, Tree, Value};
+
+/// The image references of a new version.
+#[derive(Debug)]
+pub(crate) struct ArtifactTable {
+    pub(super) file: String,
+    pub(super) rows: Vec<ArtifactRow>,
+}
+
+#[derive(Debug)]
+pub(super) struct ArtifactRow {
+    pub line: u32,
+    /// The non-empty cells, with their column names.
+    pub cells: Vec<(String, String)>,
+}
+
+impl ArtifactRow {
+    pub fn get(&self, column: &str) -> Option<&str> {
+        let cell = self
+            .cells
+            .iter()
+            .find(|(name, _)| name.eq_ignore_ascii_case(column));
+        cell.map(|(_, value)| value.as_str())
+    }
+}
+
+/// A problem in an artifact table.
+#[derive(Debug)]
+pub(crate) struct ArtifactError {
+    file: String,
+    line: Option<u32>,
+    message: String,
+}
+
+impl fmt::Display for ArtifactError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.line {
+            Some(line) => write!(f, "{}:{line}: {}", self.file, self.message),
+            None => write!(f, "{}: {}", self.file, self.message),
+        }
+    }
+}
+
+impl std::error::Error for ArtifactError {}
+
+impl ArtifactTable {
+    /// Parses a table. The format is detected from the content, so that pipes work too.
+    pub fn parse(source: &Source) -> Result<Self, ArtifactError> {
+        let mut table = Self {
+            file: source.name().to_owned(),
+            rows: Vec::new(),
+        };
+        let text = source.text().trim_start_matches('\u{feff}');
+        let first_line = text
+            .trim_start()
+            .split(['\n', '\r'])
+            .next()
+            .unwrap_or_default();
+        if first_line.starts_with(['-', '[', '{', '#']) || first_line.contains(':') {
+            table.parse_yaml(source)?;
+        } else {
+            table.parse_csv(&text.replace("\r\n", "\n").replace('\r', "\n"))?;
+        }
+        if table.rows.is_empty() {
+            return Err(table.error(None, "the file has no rows"));
+        }
+        Ok(table)
+    }
+
+    /// Fails if a row's `profile` is not one of `names`.
+    pub fn require_known_profiles(&self, names: &[&str]) -> Result<(), ArtifactError> {
+        for row in &self.rows {
+            if let Some(profile) = row.get("profile")
+                && !names.iter().any(|name| name.eq_ignore_ascii_case(profile))
+            {
+                return Err(self.error(
+                    Some(row.line),
+                    format!("no profile named `{profile}` has this image"),
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn error(&self, line: Option<u32>, message: impl Into<String>) -> ArtifactError {
+        ArtifactError {
+            file: self.file.clone(),
+            line,
+            message: message.into(),
+        }
+    }
+
+    fn push_row(
+        &mut self,
+        line: u32,
+        mut cells: Vec<(String, String)>,
+    ) -> Result<(), ArtifactError> {
+        cells.retain(|(_, value)| !value.is_empty());
+        let mut seen = std::collections::HashSet::new();
+        if let Some((name, _)) = cells
+            .iter()
+            .find(|(name, _)| !seen.insert(name.to_lowercase()))
+        {
+            return Err(self.error(Some(line), format!("duplicate column `{name}`")));
+        }
+        if !cells.is_empty() {
+            self.rows.push(ArtifactRow { line, cells });
+        }
+        Ok(())
+    }
+
+    fn parse_yaml(&mut self, source: &Source) -> Result<(), ArtifactError> {
+        let line = |offset| source.position(offset).line;
+        for document in yaml::read(source.text()) {
+            if let Some(problem) = document
+                .problems
+                .iter()
+                .find(|problem| problem.kind.rejects())
+            {
+                return Err(self.error(Some(line(problem.span.start)), "invalid YAML or JSON"));
+            }
+            let tree = &document.tree;
+            let Some(root) = tree.root().filter(|root| tree.value(*root) != Value::Null) else {
+                continue;
+            };
+            let rows = match tree.node(root).kind {
+                Kind::Sequence(rows) => rows,
+                _ => std::slice::from_ref(&root),
+            };
+            for row in rows {
+                let line = line(tree.span(*row).start);
+                let cells = yaml_cells(tree, *row).ok_or_else(|| {
+                    self.error(
+                        Some(line),
+                        "expected a list of rows such as `- {region: eu-west-1, ami: ami-123}`",
+                    )
+                })?;
+                self.push_row(line, cells)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn parse_csv(&mut self, text: &str) -> Result<(), ArtifactError> {
+        let delimiter = text
+            .trim_start()
+            .lines()
+            .next()
+            .and_then(|line| line.chars().find(|c| matches!(c, ',' | ';' | '\t')))
+            .unwrap_or(',');
+        let mut header = Vec::new();
+        for (line, record) in (1..).zip(text.lines()) {
+            let cells = split_record(record, delimiter)
+                .ok_or_else(|| self.error(Some(line), "unclosed quote"))?;
+            // Excel reads an initial `sep=;` line as the delimiter.
+            if cells.iter().all(String::is_empty) || (line == 1 && record.starts_with("sep=")) {
+                continue;
+            }
+            if header.is_empty() {
+                header = cells;
+            } else if cells.iter().skip(header.len()).any(|cell| !cell.is_empty()) {
+                return Err(self.error(Some(line), "the row has more cells than the header"));
+            } else {
+                self.push_row(line, header.iter().cloned().zip(cells).collect())?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Splits a CSV line into trimmed cells. No valid value contains a line break.
+fn split_record(line: &str, delimiter: char) -> Option<Vec<String>> {
+    let mut cells = vec![String::new()];
+    let mut is_quoted = false;
+    let mut characters = line.chars().peekable();
+    while let Some(character) = characters.next() {
+        match character {
+            '"' if is_quoted && characters.next_if_eq(&'"').is_some() => {
+                cells.last_mut()?.push('"')
+            }
+            '"' => is_quoted = !is_quoted,
+            _ if character == delimiter && !is_quoted => cells.push(String::new()),
+            _ => cells.last_mut()?.push(character),
+        }
+    }
+    (!is_quoted).then(|| cells.iter().map(|cell| cell.trim().to_owned()).collect())
+}
+
+/// Flattens a row, including its `capabilities` map. Lists become comma-separated values.
+fn yaml_cells(tree: &Tree<'_>, row: NodeId) -> Option<Vec<(String, String)>> {
+    let scalar = |node: &NodeId| match tree.node(tree.target(*node)).kind {
+        _ if tree.value(*node) == Value::Null => Some(String::new()),
+        Kind::Scalar { text, .. } => Some(text.trim().to_owned()),
+        _ => None,
+    };
+    if !matches!(tree.node(tree.target(row)).kind, Kind::Mapping(_)) {
+        return None;
+    }
+    let mut cells = Vec::new();
+    for entry in tree.entries(row) {
+        let name = tree.key(entry.key);
+        if name == "capabilities" {
+            cells.extend(yaml_cells(tree, entry.value)?);
+        } else if tree.value(entry.value) == Value::Sequence {
+            let values: Option<Vec<String>> = tree.items(entry.value).iter().map(scalar).collect();
+            cells.push((name.to_owned(), values?.join(",")));
+        } else {
+            cells.push((name.to_owned(), scalar(&entry.value)?));
+        }
+    }
+    Some(cells)
+}

@@ -1,0 +1,185 @@
+//! Selects the profile to edit, the version to copy and the versions to deprecate.
+
+use std::collections::BTreeSet;
+
+use super::{Refused, Request, Texts};
+use crate::analysis::landscape::{Body, Item};
+use crate::analysis::resolution::provided::Provided;
+use crate::analysis::resolution::written::lists;
+use crate::analysis::uses::{Key, What, may_list, title, versions};
+use crate::analysis::{Snapshot, messages};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
+use crate::base::source::FileId;
+use crate::check::lint::describe_uncertainty;
+use crate::gardener::provider::part::Webhook;
+
+/// Returns the profile and the version to copy. A CloudProfile takes precedence over the
+/// NamespacedCloudProfiles that override its versions.
+pub(super) fn select_template<'a>(
+    snapshot: &Snapshot<'a>,
+    texts: Texts<'_>,
+    request: Request<'_>,
+) -> Result<(&'a Item<'a>, &'a str), Refused> {
+    let primary: BTreeSet<FileId> = texts
+        .inputs
+        .iter()
+        .take(texts.asked)
+        .map(|input| input.file)
+        .collect();
+    let profiles: Vec<&Item<'_>> = snapshot
+        .input
+        .items
+        .iter()
+        .filter(|item| primary.contains(&item.file) && item.body.profile().is_some())
+        .filter(|item| request.profile.is_none_or(|name| item.is_called(name)))
+        .collect();
+    if profiles.is_empty() {
+        let name = request
+            .profile
+            .map(|name| format!(" `{name}`"))
+            .unwrap_or_default();
+        return Err(format!("no profile{name} found in the input"));
+    }
+    let like = Key {
+        name: request.like,
+        ..request.entry
+    };
+    let wanted = match request.like {
+        "" => format!("a version lower than {}", title(request.entry)),
+        _ => title(like),
+    };
+    let found: Vec<_> = profiles
+        .iter()
+        .filter_map(|item| Some((*item, template_version(item.body.profile()?, request)?)))
+        .collect();
+    let parents: Vec<_> = found
+        .iter()
+        .copied()
+        .filter(|(item, _)| matches!(item.body, Body::CloudProfile(_)))
+        .collect();
+    match (&found[..], &parents[..]) {
+        ([one], _) | (_, [one]) => Ok(*one),
+        ([], _) => {
+            if let Some(unreadable) = profiles.iter().find(|item| may_list(item, like)) {
+                return Err(messages::undecodable(&messages::object(unreadable)));
+            }
+            let known: BTreeSet<&str> = profiles
+                .iter()
+                .filter_map(|item| item.body.profile())
+                .flat_map(|spec| versions(spec, like))
+                .map(|known| *known.version)
+                .collect();
+            let hint = match request.like {
+                "" if !known.is_empty() => "; use --like to select the version to copy".to_owned(),
+                name => messages::instead(name, "versions", &known),
+            };
+            Err(format!("no profile in the input lists {wanted}{hint}"))
+        }
+        _ => {
+            let items: Vec<_> = found.iter().map(|(item, _)| *item).collect();
+            Err(messages::name_one(&wanted, &items, texts.sources))
+        }
+    }
+}
+
+/// Returns the requested version, or else the nearest lower one. Suffixes often mark variants such
+/// as `-gen2`, so a version with the same suffix is preferred.
+fn template_version<'t>(spec: &CloudProfile<'t>, request: Request<'_>) -> Option<&'t str> {
+    let mut names = versions(spec, request.entry).map(|version| *version.version);
+    if !request.like.is_empty() {
+        return names.find(|name| *name == request.like);
+    }
+    let new = Version::parse(request.entry.name)?;
+    names
+        .filter_map(|name| Some((Version::parse(name)?, name)))
+        .filter(|(version, _)| *version <= new)
+        .max_by_key(|(version, _)| (version.pre == new.pre, *version))
+        .map(|(_, name)| name)
+}
+
+/// Returns the versions that a new one supersedes: the nearest lower active version, and any lower
+/// patch version that is explicitly supported. A Kubernetes version only supersedes its own minor.
+pub(super) fn superseded_versions<'t>(
+    spec: &CloudProfile<'t>,
+    entry: Key<'_>,
+    now: Time,
+) -> Vec<&'t str> {
+    let Some(new) = Version::parse(entry.name) else {
+        return Vec::new();
+    };
+    let mut lower = Vec::new();
+    for listed in versions(spec, entry) {
+        let Some(version) = Version::parse(*listed.version) else {
+            continue;
+        };
+        let current = listed.classification_at(now);
+        let same_minor = (version.major, version.minor) == (new.major, new.minor);
+        if version < new
+            && version.pre == new.pre
+            && current.is_active()
+            && current != Classification::Preview
+            && (same_minor || entry.what == What::ImageVersion)
+        {
+            lower.push((
+                version,
+                *listed.version,
+                same_minor && listed.classification.value == Some("supported"),
+            ));
+        }
+    }
+    let nearest = lower.iter().map(|(version, ..)| *version).max();
+    lower
+        .into_iter()
+        .filter(|(version, _, conflicts)| *conflicts || Some(*version) == nearest)
+        .map(|(_, name, _)| name)
+        .collect()
+}
+
+/// Checks that the version can be added, and returns the profile's spec and provider configuration.
+pub(super) fn check_profile<'a>(
+    item: &'a Item<'a>,
+    snapshot: &Snapshot<'a>,
+    entry: Key<'_>,
+) -> Result<(&'a CloudProfile<'a>, Option<Provided<'a>>), Refused> {
+    let name = messages::object(item);
+    let spec = item
+        .body
+        .profile()
+        .filter(|_| item.is_decoded())
+        .ok_or_else(|| messages::undecodable(&name))?;
+    if let Some(copies) = snapshot.input.unclear_with(item) {
+        return Err(messages::unclear(&copies, snapshot.sources));
+    }
+    if versions(spec, entry).any(|known| *known.version == entry.name) {
+        return Err(format!("{name} already lists {}", title(entry)));
+    }
+    if matches!(item.body, Body::NamespacedCloudProfile(_)) {
+        snapshot
+            .parent_of(item)
+            .map_err(|reason| describe_uncertainty(&reason, snapshot.sources))?;
+    }
+    let provided = snapshot.parents().provided(item, snapshot.sources);
+    if let Some(provided) = &provided {
+        if provided.undecodable(Webhook::Validator).is_some() {
+            return Err(messages::undecodable(&format!(
+                "`providerConfig` of {name}"
+            )));
+        }
+        let lists = lists(item, &provided.provider.fields, entry.image);
+        if lists
+            .iter()
+            .flat_map(|list| &list.versions)
+            .any(|listed| listed.version == entry.name)
+        {
+            return Err(format!(
+                "`providerConfig` of {name} already lists {}, but `spec.machineImages` does not; \
+                 remove it from `providerConfig`, or add the version manually",
+                title(entry)
+            ));
+        }
+    }
+    Ok((spec, provided))
+}

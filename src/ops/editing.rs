@@ -1,0 +1,149 @@
+//! Shared by `add` and `retire`: selects the profiles to edit, and validates an edit.
+
+use std::collections::BTreeMap;
+
+use crate::analysis::Manifests;
+use crate::analysis::landscape::{Body, Input, Item, ReadFile, read};
+use crate::analysis::uses::{Key, What, may_list, versions};
+use crate::base::config::Settings;
+use crate::base::finding::Finding;
+use crate::base::model::version::Version;
+use crate::base::source::{FileId, Sources};
+use crate::check::apply::rejections_caused_by;
+use crate::ops::diff::Revisions;
+
+/// A CloudProfile that an edit may apply to.
+pub(crate) struct EditTarget {
+    pub file: FileId,
+    pub name: String,
+    /// The names in the edited list, highest version first.
+    pub entries: Vec<String>,
+    /// Whether part of that list is unreadable.
+    pub is_incomplete: bool,
+}
+
+impl EditTarget {
+    /// Returns `entry` if the profile lists it, and otherwise the versions that it is a prefix of.
+    pub fn matching(&self, entry: Key<'_>) -> Vec<&str> {
+        let names = self.entries.iter().map(String::as_str);
+        if let Some(exact) = names.clone().find(|name| *name == entry.name) {
+            return vec![exact];
+        }
+        // A Kubernetes major version would match everything.
+        let is_prefix = entry.what == What::ImageVersion
+            || (entry.what == What::KubernetesVersion && entry.name.contains('.'));
+        let prefix = format!("{}.", entry.name);
+        names
+            .filter(|name| is_prefix && name.starts_with(&prefix))
+            .collect()
+    }
+}
+
+/// Lists the selected CloudProfiles in `inputs`, with their entries of the same kind as `entry`.
+pub(crate) fn edit_targets(
+    sources: &Sources,
+    inputs: &[Input],
+    entry: Key<'_>,
+    is_selected: &dyn Fn(&Item<'_>) -> bool,
+) -> Vec<EditTarget> {
+    let files = read(sources, inputs);
+    let manifests = Manifests::new(&files, &[]);
+    let mut targets = Vec::new();
+    for item in manifests
+        .input
+        .items
+        .iter()
+        .filter(|item| is_selected(item))
+    {
+        let Body::CloudProfile(spec) = &item.body else {
+            continue;
+        };
+        let mut names: Vec<&str> = match entry.what {
+            What::MachineType => spec
+                .machine_types
+                .iter()
+                .map(|machine| *machine.name)
+                .collect(),
+            _ => versions(spec, entry)
+                .map(|version| *version.version)
+                .collect(),
+        };
+        names.sort_unstable_by(|left, right| Version::parse(right).cmp(&Version::parse(left)));
+        targets.push(EditTarget {
+            file: item.file,
+            name: (*item.object.meta.name).to_owned(),
+            entries: names.into_iter().map(str::to_owned).collect(),
+            is_incomplete: may_list(item, entry),
+        });
+    }
+    targets
+}
+
+/// The original files, together with edited copies of some of them.
+pub(super) struct EditedFiles {
+    pub sources: Sources,
+    /// The edited copies, by the ID of their original.
+    pub copies: BTreeMap<FileId, Input>,
+}
+
+impl EditedFiles {
+    pub fn new<'t>(original: &Sources, texts: impl IntoIterator<Item = (FileId, &'t str)>) -> Self {
+        let (mut sources, mut copies) = (original.clone(), BTreeMap::new());
+        for (id, text) in texts {
+            let file = sources.add(original.get(id).with_text(text));
+            copies.insert(id, Input { file, fault: None });
+        }
+        Self { sources, copies }
+    }
+
+    /// Parses the edited copies.
+    pub fn parse(&self) -> Vec<ReadFile<'_>> {
+        read(
+            &self.sources,
+            &self.copies.values().copied().collect::<Vec<_>>(),
+        )
+    }
+
+    /// Returns the errors that applying the edit to the deployed `files` causes, in any object.
+    pub fn new_errors(&self, files: &[ReadFile<'_>], settings: &Settings) -> Vec<Finding> {
+        let edited = self.parse();
+        rejections_caused_by(
+            &self.sources,
+            files,
+            &edited.iter().collect::<Vec<_>>(),
+            |file| self.copies.contains_key(&file),
+            settings,
+        )
+    }
+
+    /// Formats errors, with the location of those outside the edited files.
+    pub fn describe(&self, errors: &[Finding]) -> Vec<String> {
+        let describe = |error: &Finding| {
+            if self
+                .copies
+                .values()
+                .any(|copy| copy.file == error.place.file)
+            {
+                error.told()
+            } else {
+                format!("{}: {}", self.sources.place_of(error.place), error.told())
+            }
+        };
+        errors.iter().map(describe).collect()
+    }
+
+    /// Returns the two sides to pass to `diff`.
+    pub fn revisions(&self, inputs: &[Input]) -> Revisions<'_> {
+        let (old, context): (Vec<Input>, Vec<Input>) = inputs
+            .iter()
+            .partition(|input| self.copies.contains_key(&input.file));
+        Revisions {
+            sources: &self.sources,
+            old: read(&self.sources, &old),
+            new: self.parse(),
+            context: read(&self.sources, &context),
+            are_files: false,
+            asked: None,
+        }
+    }
+}
