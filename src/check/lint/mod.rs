@@ -287,6 +287,7 @@ fn check_snapshot<'a>(
         findings.append(&mut batch.findings);
         partial.extend(batch.partial);
     }
+    rules::size::add_size_budgets(&mut findings, snapshot, settings.now);
 
     Judged {
         findings,

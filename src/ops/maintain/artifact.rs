@@ -1,4 +1,4 @@
-//! The artifacts that the pools of a Shoot get.
+//! Looks up the image references of a Shoot's worker pools.
 
 use crate::analysis::messages::artifacts;
 use crate::analysis::resolution::prepared::Prepared;
@@ -6,11 +6,10 @@ use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::Demand;
 use crate::gardener::provider::lookup::Missing;
 
-/// Names the provider's artifact that a pool gets of an image version, or says why it gets none; by
-/// position of the pool, and in `Matcher::versions`.
+/// Returns the image reference for a pool index and an index into `Matcher::versions`.
 pub type Artifact<'v> = Box<dyn Fn(usize, usize) -> Result<String, Missing> + 'v>;
 
-/// Names the artifacts that the pools of a Shoot get, as the server stores it.
+/// Creates the lookup for a defaulted Shoot, if the provider is supported.
 #[must_use]
 pub fn artifact<'v>(profile: &'v Prepared<'v>, stored: &Shoot<'v>) -> Option<Artifact<'v>> {
     let catalog = profile.catalog.as_ref()?;

@@ -1,4 +1,4 @@
-//! The questions.
+//! Runs the maintenance simulation for all Shoots or profiles in the input.
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{Item, Landscape};
@@ -12,22 +12,21 @@ use crate::gardener::matching::Matcher;
 use crate::gardener::shoot::Fault;
 use crate::ops::maintain::{Asked, MaintainReport, profile, shoot};
 
-/// The answer of [`shoots`] and [`profiles`].
+/// The result of [`shoots`] and [`profiles`].
 #[derive(Debug)]
 pub struct Maintained<'v> {
-    /// What people and machines read.
+    /// The report.
     pub report: MaintainReport<'v>,
-    /// The profiles that the answer is about.
+    /// The profiles involved.
     pub profiles: Vec<&'v Usable<'v>>,
-    /// The Shoots that the answer is about, each with what the server cannot fill in.
+    /// The simulated Shoots, each with its defaulting errors.
     pub shoots: Vec<(&'v Item<'v>, Vec<Fault<'v>>)>,
-    /// The objects that have no answer.
+    /// The objects that could not be simulated.
     pub unanswered: Vec<Unanswered<'v>>,
 }
 
-/// Works out what the next windows of maintenance do to the Shoots of a landscape. `around`: what
-/// they may refer to as well. The answer borrows what is prepared in between, so it is handed to
-/// `tell`, whose result outlives it.
+/// Simulates the maintenance of all Shoots in `landscape`, resolving references in `around` too.
+/// The result borrows temporary data, so it is passed to `tell`.
 ///
 /// ```
 /// use cpcap::config::ProviderRules;
@@ -100,9 +99,8 @@ pub fn shoots<T>(
     })
 }
 
-/// Works out what the profiles of a landscape alone say about maintenance: which versions change
-/// their classification in a range of time, both ends included, and which have no way on. `now`:
-/// the start of the time in which versions can get stuck.
+/// Lists each profile's classification changes within the inclusive `range`, and the versions that
+/// lack an upgrade path from `now` onwards.
 pub fn profiles<T>(
     landscape: &Landscape<'_>,
     around: &Landscape<'_>,

@@ -1,5 +1,4 @@
-//! The lives of all versions of a profile, with what a profile alone says about maintenance, and the
-//! differences between two revisions.
+//! Builds and compares the version calendars of profiles.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,42 +13,42 @@ use crate::gardener::matching::Matcher;
 use crate::ops::maintain::ProfileAnswer;
 use crate::ops::maintain::profile::profile;
 
-/// A profile through time.
+/// The lifecycles of a profile's versions.
 #[derive(Debug)]
 pub(crate) struct Calendar<'v> {
-    /// The profile as it was read.
+    /// The manifest.
     pub item: &'v Item<'v>,
     pub profile: ProfileAnswer<'v>,
     /// Its versions: Kubernetes first, then image by image, in the order of the profile.
     pub lives: Vec<Life<'v>>,
 }
 
-/// A version through time.
+/// The lifecycle of one version.
 #[derive(Debug)]
 pub(crate) struct Life<'v> {
     /// The image; none for Kubernetes.
     pub image: Option<&'v str>,
     pub version: &'v str,
-    /// Its classification before all dates.
+    /// Its initial classification.
     pub first: Current<'v>,
     /// When it changes, and to what.
     pub changes: Vec<(Time, Current<'v>)>,
-    /// When it expires, where that is to come and moves somebody.
+    /// Its future expiration date, if that forces updates.
     pub ends: Option<Time>,
-    /// Where maintenance moves who runs it once it is expired.
+    /// The targets of those forced updates.
     pub targets: Vec<Target<'v>>,
-    /// What the change does to it, in a calendar of one of two revisions.
+    /// How it differs from the other revision, after [`compare`].
     pub fate: Option<Fate>,
 }
 
-/// What a change does to a version.
+/// How a version differs between two revisions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Fate {
     /// Only the new revision lists it.
     Added,
     /// Only the old revision lists it.
     Removed,
-    /// It has other classifications, or has them at other dates.
+    /// Its classifications or their dates differ.
     Changed,
 }
 
@@ -65,17 +64,17 @@ impl Fate {
     }
 }
 
-/// A version that maintenance moves to.
+/// The target of a forced update.
 #[derive(Debug)]
 pub(crate) struct Target<'v> {
     pub version: &'v str,
-    /// The machine types of the pools that move there; none where these are all, and for Kubernetes.
+    /// The machine types that get this target. Empty if all do.
     pub machine_types: Vec<&'v str>,
-    /// The Kubernetes versions of these pools; empty: it does not matter.
+    /// The Kubernetes versions that get this target. Empty if all do.
     pub kubernetes: Vec<&'v str>,
 }
 
-/// The calendar of a profile. `range`: the time in which versions change, both ends included.
+/// Builds a profile's calendar for the inclusive `range`.
 pub(crate) fn calendar<'v>(
     usable: &Usable<'v>,
     now: Time,
@@ -112,8 +111,7 @@ pub(crate) fn calendar<'v>(
     }
 }
 
-/// Compares the calendars of two revisions: each keeps the lists in which a version or a date
-/// differs. None where they say the same.
+/// Reduces two calendars to the version lists that differ. Returns `None` if they are equal.
 pub(crate) fn compare<'v>(
     mut old: Calendar<'v>,
     mut new: Calendar<'v>,
@@ -135,12 +133,12 @@ pub(crate) fn compare<'v>(
     (!lists.is_empty()).then_some([old, new])
 }
 
-/// A version: its image, its name, and how many before it have that name.
+/// Identifies a version by image, name and, for duplicates, occurrence.
 pub(crate) type Numbered<'v> = (Option<&'v str>, &'v str, usize);
 type Stages<'v> = (Current<'v>, Vec<(Time, Current<'v>)>);
 
 impl<'v> Calendar<'v> {
-    /// Its versions with what tells each from the others.
+    /// Returns the versions with their unique keys.
     pub fn numbered(&self) -> Vec<(Numbered<'v>, &Life<'v>)> {
         let mut known: BTreeMap<(Option<&str>, &str), usize> = BTreeMap::new();
         let number = |life: &'_ Life<'v>| {
@@ -152,8 +150,7 @@ impl<'v> Calendar<'v> {
         keys.into_iter().zip(&self.lives).collect()
     }
 
-    /// Marks the versions that differ from those of the other revision. `alone`: what becomes of
-    /// those that it does not list.
+    /// Marks the versions that differ from `other`. Those missing there are marked with `alone`.
     fn mark(&mut self, other: &BTreeMap<Numbered<'v>, Stages<'v>>, alone: Fate) {
         let fate = |(key, life): (Numbered<'v>, &Life<'v>)| match other.get(&key) {
             None => Some(alone),
@@ -166,7 +163,7 @@ impl<'v> Calendar<'v> {
         }
     }
 
-    /// Drops all other versions, and what is said of them.
+    /// Keeps only the selected versions.
     pub fn keep(&mut self, kept: impl Fn(&Life<'v>) -> bool) {
         self.lives.retain(kept);
         let lives = self.lives.iter();

@@ -1,7 +1,7 @@
-//! What maintenance does to Shoots, and what profiles alone say about it. The answers are JSON, a
-//! contract with a version; fields that only people read are skipped there. Reads no files and
-//! prints nothing.
+//! Simulates Shoot maintenance and checks the upgrade paths of profiles. The result types define
+//! the versioned JSON format.
 
+mod admission;
 mod artifact;
 mod ask;
 mod calendar;
@@ -20,17 +20,17 @@ use crate::gardener::maintenance::{
     Absence, Cause, Fault, Filter, How, ImagesFault, Outcome, Stay, Transition,
 };
 
+pub(crate) use admission::UPDATE_REJECTED;
 pub(crate) use artifact::{Artifact, artifact};
 pub use ask::{Maintained, profiles, shoots};
 pub(crate) use calendar::{Calendar, Fate, Life, calendar, compare};
 pub(crate) use profile::stuck;
 pub use shoot::{Asked, shoot};
 
-/// The version of the contract. It rises when a part changes its meaning or goes; parts may come
-/// without it.
+/// The version of the JSON format. Adding fields does not change it.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// Where an object stands.
+/// The location of an object.
 #[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonPlace")]
 pub struct Place<'v> {
@@ -40,30 +40,29 @@ pub struct Place<'v> {
     pub document: usize,
 }
 
-/// The windows of an answer.
+/// The kind of simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// The next one.
+    /// Only the next window.
     Next,
-    /// One at the start and one at every date that changes the answer, each for the Shoot as it is.
+    /// Independent windows at the start and on each date that changes the result.
     Timeline,
-    /// One after the other, until nothing moves.
+    /// Consecutive windows until no updates remain.
     Settled,
 }
 
 codes!(Kind { Self::Next => "next", Self::Timeline => "timeline", Self::Settled => "settled" });
 
-/// What `cpcap maintain --format json` prints: what windows do to Shoots, or what profiles alone
-/// say.
+/// The output of `cpcap maintain --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MaintainReport<'a> {
-    /// The version of this contract.
+    /// The version of this format.
     pub schema_version: u32,
-    /// The Shoots that were asked about.
+    /// The simulated Shoots.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub shoots: Vec<ShootAnswer<'a>>,
-    /// The profiles that were asked about alone.
+    /// The profiles, if the input contains no Shoots.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub profiles: Vec<ProfileAnswer<'a>>,
 }
@@ -78,80 +77,79 @@ pub struct ShootAnswer<'a> {
     pub namespace: Option<&'a str>,
     /// Its name.
     pub name: &'a str,
-    /// Where it stands.
+    /// Its location.
     #[serde(flatten)]
     pub place: Place<'a>,
     /// Its profile.
     pub profile: ProfileName<'a>,
-    /// Which versions move without need.
+    /// Its automatic update settings.
     pub auto_update: Automatic,
-    /// `next`: one window; `timeline`: one at the start and one at each date that changes the
-    /// answer, each for the Shoot as it is; `settled`: one after the other, until nothing moves.
+    /// `next`: only the next window. `timeline`: independent windows at the start and on each date
+    /// that changes the result. `settled`: consecutive windows until no updates remain.
     #[schemars(with = "String", extend("enum" = Kind::CODES))]
     pub windows_are: Kind,
     /// The windows.
     pub windows: Vec<WindowAnswer<'a>>,
-    /// Where its profile stands.
+    /// The location of its profile.
     #[serde(skip)]
     pub profile_place: Place<'a>,
     /// Whether it has worker pools.
     #[serde(skip)]
     pub has_pools: bool,
-    /// The first date after the windows that moves something, or makes it fail.
+    /// The date of the first update or failure after these windows.
     #[serde(skip)]
     pub later: Option<Time>,
 }
 
-/// Which versions move without need.
+/// The automatic update settings of a Shoot.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonAutoUpdate")]
 pub struct Automatic {
-    /// Those of Kubernetes.
+    /// Whether Kubernetes is updated automatically.
     pub kubernetes_version: bool,
-    /// Those of machine images.
+    /// Whether machine images are updated automatically.
     pub machine_image_version: bool,
 }
 
-/// A window.
+/// A maintenance window.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonWindow")]
 pub struct WindowAnswer<'a> {
-    /// The date in the profile that it follows; left out for the first ones. What starts then has
-    /// begun just after it.
+    /// The lifecycle date that this window immediately follows. Omitted for the initial windows.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub date: Option<Time>,
-    /// When it is.
+    /// The time of the window.
     #[schemars(with = "String")]
     pub at: Time,
-    /// Whether a version must move and cannot.
+    /// Whether maintenance fails.
     pub fails: bool,
-    /// The versions of the Shoot, and what becomes of them: the control plane's, then pool by pool.
+    /// The result for the control plane, followed by those for the worker pools.
     pub versions: Vec<VersionAnswer<'a>>,
 }
 
-/// Whose a version is.
+/// The component that a version belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VersionOf {
-    /// Of the control plane, or of the kubelets of a worker pool.
+    /// The control plane, or the kubelets of a worker pool.
     Kubernetes,
-    /// Of the machine image of a worker pool.
+    /// The machine image of a worker pool.
     Image,
 }
 
 codes!(VersionOf { Self::Kubernetes => "kubernetes", Self::Image => "image" });
 
-/// What a window does with a version.
+/// The result of a window for one version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
-    /// Nothing.
+    /// The version is unchanged.
     Stays,
-    /// It moves without need.
+    /// The version is updated automatically.
     Automatic,
-    /// It must move, and does.
+    /// The version is force-updated.
     Forced,
-    /// It must move, and cannot.
+    /// The update fails.
     Fails,
 }
 
@@ -162,7 +160,7 @@ codes!(Step { Self::Stays => "stays", Self::Automatic => "automatic", Self::Forc
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonVersion")]
 pub struct VersionAnswer<'a> {
-    /// Whose it is: `kubernetes` without a `pool` is the control plane's.
+    /// The component. `kubernetes` without a `pool` is the control plane.
     #[schemars(with = "String", extend("enum" = VersionOf::CODES))]
     pub what: VersionOf,
     /// The worker pool.
@@ -171,23 +169,23 @@ pub struct VersionAnswer<'a> {
     /// The image.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub image: Option<&'a str>,
-    /// How the profile has the image updated.
+    /// The image's update strategy.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(extend("enum" = ["patch", "minor", "major"]))]
     pub strategy: Option<&'static str>,
     /// Before the window.
     pub before: Side<'a>,
-    /// After it, where the version moves.
+    /// After the window, if the version is updated.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<Side<'a>>,
-    /// `stays`; moves `automatic`ally or `forced`; or `fails`: it must move and cannot.
+    /// The result: unchanged (`stays`), an `automatic` or `forced` update, or a failure (`fails`).
     #[schemars(with = "String", extend("enum" = Step::CODES))]
     pub outcome: Step,
-    /// Why it stays.
+    /// Why it is unchanged.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = ["autoUpdateOff", "upToDate"]))]
     pub stays: Option<Stay>,
-    /// Why it is to move.
+    /// What triggers the update.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = Cause::CODES))]
     pub cause: Option<Cause<'a>>,
@@ -198,22 +196,22 @@ pub struct VersionAnswer<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = How::CODES))]
     pub chosen: Option<How>,
-    /// Why it cannot move. `unknownMachineType` and `unknownImage` are about some pool, and keep
-    /// the images of all from moving.
+    /// Why the update fails. `unknownMachineType` and `unknownImage` in any pool block the image
+    /// updates of all pools. `updateRejected` means that the API server rejects the updated Shoot.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(extend("enum" = [
-        "noHigherMinor", "noHigherMajor", "cannotForce", "noNextMinor", "notAVersion", "unknownMachineType", "unknownImage"
+        "noHigherMinor", "noHigherMajor", "cannotForce", "noNextMinor", "notAVersion", "unknownMachineType", "unknownImage", "updateRejected"
     ]))]
     pub fault: Option<&'static str>,
-    /// The same for people.
+    /// An explanation of the result.
     pub reason: String,
-    /// The versions of the image, and what keeps each from being chosen automatically.
+    /// The image's versions, each with the reason that rules out an automatic update.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub candidates: Vec<Candidate<'a>>,
-    /// What becomes of it; an error where the images of all pools are left alone.
+    /// The planned outcome. An error means that no pool's image is updated.
     #[serde(skip)]
     pub becomes: Result<Outcome<'a>, ImagesFault>,
-    /// Whether it moves to a version that the pool gets no artifact of.
+    /// Whether the target version has no image reference for the pool.
     #[serde(skip)]
     pub moves_to_nothing: bool,
     /// The number among the pools with this name, from 1.
@@ -221,26 +219,26 @@ pub struct VersionAnswer<'a> {
     pub nth: usize,
 }
 
-/// A version on one side of a window.
+/// A version before or after a window.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonSide")]
 pub struct Side<'a> {
     /// The version.
     pub version: &'a str,
-    /// How it is classified then; left out where the profile does not list it.
+    /// Its classification at that time. Omitted if the profile does not list it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub classification: Option<&'a str>,
-    /// The flavor that the pool gets of it, by position.
+    /// The index of the selected flavor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub flavor: Option<usize>,
-    /// The flavors that selection cannot tell apart: creating machines fails.
+    /// The ambiguous flavors, which make machine creation fail.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub tied_flavors: Vec<usize>,
-    /// The provider's artifact.
+    /// The image reference.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub artifact: Option<String>,
-    /// Why the pool gets no artifact, for people.
+    /// Why there is no image reference.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub no_artifact: Option<String>,
 }
@@ -250,8 +248,8 @@ pub struct Side<'a> {
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonMissing")]
 pub struct Missing<'a> {
-    /// `unlisted`; `otherCase`: the profile writes the image's name in another case; `filtered`: a
-    /// filter removes it.
+    /// `unlisted`: the profile does not list it. `otherCase`: the image name differs in letter
+    /// case. `filtered`: a filter excludes it.
     #[schemars(extend("enum" = Absence::CODES))]
     pub why: &'a str,
     /// The filter.
@@ -264,39 +262,39 @@ pub struct Missing<'a> {
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonFilter")]
 pub struct FilterAnswer<'a> {
-    /// Which one.
+    /// The filter's name.
     #[schemars(extend("enum" = Filter::CODES))]
     pub name: &'a str,
-    /// What decides it: the supported architectures, the container runtimes that are lacking, the
-    /// constraint, or the version from which on it can be reached in place.
+    /// The relevant values: supported architectures, missing container runtimes, the kubelet
+    /// constraint, or the minimum version for in-place updates.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub values: Vec<&'a str>,
 }
 
-/// A version of an image, and what keeps it from being chosen automatically.
+/// A potential target of an automatic image update.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonCandidate")]
 pub struct Candidate<'a> {
     /// The version.
     pub version: &'a str,
-    /// How it is classified then.
+    /// Its classification at that time.
     pub classification: &'a str,
-    /// `candidate`: nothing; the name of a filter; or what else.
+    /// The filter or reason that excludes it, or `candidate` if it is eligible.
     #[schemars(extend("enum" = [
         "candidate", "architecture", "capabilities", "cri", "containerRuntimes", "kubelet", "inPlace", "current", "lower", "preview",
         "expired", "beyondStrategy"
     ]))]
     pub removed_by: &'a str,
-    /// What decides a filter.
+    /// The values relevant to the filter.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub values: Vec<&'a str>,
-    /// The same for people: the rest of a sentence that begins with the version.
+    /// An explanation, to be printed after the version.
     #[serde(skip)]
     pub message: String,
 }
 
-/// A profile alone.
+/// The version lifecycle of a profile.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonProfile")]
@@ -304,59 +302,58 @@ pub struct ProfileAnswer<'a> {
     /// Its kind, namespace and name.
     #[serde(flatten)]
     pub name: ProfileName<'a>,
-    /// Where it stands.
+    /// Its location.
     #[serde(flatten)]
     pub place: Place<'a>,
-    /// The start of the range in which versions can get stuck.
+    /// The time from which upgrade paths are checked.
     #[schemars(with = "String")]
     pub now: Time,
     /// The changes of classifications, by date.
     pub transitions: Vec<Transition<'a>>,
-    /// The versions that are expired, or expire, without a way on for some who run them.
+    /// The versions that expire without an upgrade path for some configuration.
     pub stuck: Vec<StuckAnswer<'a>>,
-    /// The range of time in which versions change, both ends included; `Time::MIN` and `Time::MAX`
-    /// where it is open.
+    /// The inclusive time range, with `Time::MIN` or `Time::MAX` for an open end.
     #[serde(skip)]
     pub range: (Time, Time),
-    /// Whether any version is expired, or expires until the end of the range.
+    /// Whether any version is expired by the end of the range.
     #[serde(skip)]
     pub expires: bool,
 }
 
-/// A version without a way on.
+/// A version without an upgrade path.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonStuck")]
 pub struct StuckAnswer<'a> {
-    /// The date at which it expires; left out where it is expired already.
+    /// Its expiration date. Omitted if it has already expired.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub date: Option<Time>,
-    /// The image; left out for Kubernetes.
+    /// The image. Omitted for Kubernetes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub image: Option<&'a str>,
     /// The version.
     pub version: &'a str,
-    /// The machine types of the pools that are stuck.
+    /// The affected machine types.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub machine_types: Vec<&'a str>,
-    /// The Kubernetes versions of these pools; left out where it does not matter.
+    /// The affected Kubernetes versions. Omitted if all are affected.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub kubernetes: Vec<&'a str>,
-    /// Only pools that are updated in place: others find a way.
+    /// Whether only pools with in-place updates are affected.
     pub in_place: bool,
-    /// Why.
+    /// Why there is no upgrade path.
     #[schemars(with = "String", extend("enum" = Fault::CODES))]
     pub fault: Fault,
-    /// The same for people.
+    /// An explanation of `fault`.
     pub reason: String,
-    /// Whether these are all machine types that can be used.
+    /// Whether all usable machine types are affected.
     #[serde(skip)]
     pub of_every_machine_type: bool,
 }
 
 impl<'a> Place<'a> {
-    /// The place of an object.
+    /// Returns the location of an object.
     #[must_use]
     pub fn of(item: &Item<'_>, sources: &'a Sources) -> Self {
         Self {
@@ -377,7 +374,7 @@ impl Default for MaintainReport<'_> {
 }
 
 impl ShootAnswer<'_> {
-    /// Whether a window fails, or moves a pool to a version without an artifact for it.
+    /// Whether a window fails, or selects a version without an image reference.
     #[must_use]
     pub fn fails(&self) -> bool {
         self.windows.iter().any(|window| {
@@ -389,7 +386,7 @@ impl ShootAnswer<'_> {
         })
     }
 
-    /// The worst that a window does to it.
+    /// The most severe result in any window.
     pub(crate) fn worst(&self) -> Step {
         let versions = self.windows.iter().flat_map(|window| &window.versions);
         match self.fails() {

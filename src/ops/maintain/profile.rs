@@ -1,4 +1,4 @@
-//! What a profile alone says about maintenance.
+//! Finds the classification changes and missing upgrade paths of a profile.
 
 use crate::analysis::messages::Names;
 use crate::analysis::messages::maintenance::no_way;
@@ -10,8 +10,7 @@ use crate::base::source::Sources;
 use crate::gardener::maintenance::{Maintenance, Stuck, StuckOn};
 use crate::ops::maintain::{Place, ProfileAnswer, StuckAnswer};
 
-/// The answer about a profile alone. `range`: the time in which versions change, both ends
-/// included.
+/// Reports on a profile for the inclusive `range`.
 #[must_use]
 pub(super) fn profile<'v>(
     usable: &Usable<'v>,
@@ -46,7 +45,7 @@ pub(super) fn profile<'v>(
     }
 }
 
-/// The versions that are expired, or expire, without a way on for some who run them.
+/// Returns the versions that expire without an upgrade path for some configuration.
 pub(crate) fn stuck<'v>(
     maintenance: &Maintenance<'_, '_, 'v>,
     now: Time,

@@ -1,5 +1,6 @@
-//! What maintenance does to a Shoot.
+//! ShootComponent maintenance does to a Shoot.
 
+use super::admission::{reject_window, rejection};
 use crate::analysis::landscape::Item;
 use crate::analysis::messages::maintenance::{self, InPool, end, no_way, since};
 use crate::analysis::messages::{Names, artifacts, day};
@@ -20,21 +21,20 @@ use crate::ops::maintain::{
     VersionAnswer, VersionOf, WindowAnswer, artifact,
 };
 
-/// The windows of a question.
+/// Selects the maintenance windows to simulate.
 #[derive(Clone, Copy, Debug)]
 pub struct Asked {
-    /// When the first one is.
+    /// The time of the first window.
     pub start: Time,
-    /// Until when later ones matter; none: they do not.
+    /// The end of the timeline, if one is requested.
     pub until: Option<Time>,
-    /// Whether windows follow each other until nothing moves.
+    /// Whether to simulate consecutive windows until no updates remain.
     pub settle: bool,
-    /// Whether to give the reason for every version that maintenance does not choose; else only
-    /// where a window fails.
+    /// Whether to explain every rejected candidate. Failures are always explained.
     pub explain: bool,
 }
 
-/// The windows of a Shoot. `stored`: the same as the server stores it; `profile`: its profile.
+/// Simulates the maintenance of a Shoot. `stored` is the Shoot after defaulting.
 #[must_use]
 pub fn shoot<'v>(
     item: &'v Item<'v>,
@@ -53,11 +53,24 @@ pub fn shoot<'v>(
             maintenance.settle_over(&cluster, start, until),
         ),
     };
-    let teller = Teller {
+    let reporter = WindowReporter {
         maintenance,
         artifact: artifact(profile, stored),
         explain: asked.explain,
     };
+    let mut answers = Vec::new();
+    for window in &windows {
+        let mut answer = reporter.window(window);
+        let error = rejection(stored, window, profile, start);
+        if let Some(error) = &error {
+            reject_window(&mut answer, error);
+        }
+        answers.push(answer);
+        // Later windows assume that this one succeeded.
+        if error.is_some() && windows_are == Kind::Settled {
+            break;
+        }
+    }
     let meta = &item.object.meta;
     ShootAnswer {
         namespace: Some(*meta.namespace).filter(|namespace| !namespace.is_empty()),
@@ -69,7 +82,7 @@ pub fn shoot<'v>(
             machine_image_version: cluster.auto_update.images,
         },
         windows_are,
-        windows: windows.iter().map(|window| teller.window(window)).collect(),
+        windows: answers,
         profile_place: Place::of(profile.usable.item, sources),
         has_pools: !cluster.pools.is_empty(),
         later: windows
@@ -78,38 +91,38 @@ pub fn shoot<'v>(
     }
 }
 
-/// The context in which a form writes the answers about a Shoot.
-struct Teller<'v> {
+/// Converts simulated windows into report entries.
+struct WindowReporter<'v> {
     maintenance: &'v Maintenance<'v, 'v, 'v>,
-    /// The look-up of artifacts, where the provider is known.
+    /// Looks up image references, if the provider is supported.
     artifact: Option<Artifact<'v>>,
     explain: bool,
 }
 
 /// A version of a Shoot in a window.
-struct Row<'w, 'v> {
+struct VersionRow<'w, 'v> {
     window: &'w Window<'v>,
-    /// The worker pool and its position; none for the control plane.
+    /// The worker pool and its index, or `None` for the control plane.
     pool: Option<(usize, &'w Pool<'v>)>,
-    what: What<'v>,
+    what: ShootComponent<'v>,
     version: &'v str,
-    /// Its position in its list, where the profile has it.
+    /// The version's index in the profile, if it is listed.
     index: Option<usize>,
-    /// The outcome; an error where maintenance leaves the images of all pools alone.
+    /// An error means that no pool's image is updated.
     outcome: Result<&'w Outcome<'v>, ImagesFault>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum What<'t> {
+enum ShootComponent<'t> {
     Kubernetes,
-    /// An image, and how it is updated; not known of an image that the profile does not have.
+    /// An image and, if the profile lists it, its update strategy.
     Image(&'t str, Option<Strategy>),
 }
 
-impl<'v> Teller<'v> {
+impl<'v> WindowReporter<'v> {
     fn window(&self, window: &Window<'v>) -> WindowAnswer<'v> {
         let pools = &window.cluster.pools;
-        let nth = |row: &Row<'_, 'v>| {
+        let nth = |row: &VersionRow<'_, 'v>| {
             row.pool.map_or(1, |(at, pool)| {
                 let before = pools.iter().take(at);
                 1 + before.filter(|other| other.name == pool.name).count()
@@ -130,10 +143,10 @@ impl<'v> Teller<'v> {
         }
     }
 
-    fn version(&self, row: &Row<'_, 'v>) -> VersionAnswer<'v> {
+    fn version(&self, row: &VersionRow<'_, 'v>) -> VersionAnswer<'v> {
         let (image, strategy) = match row.what {
-            What::Kubernetes => (None, None),
-            What::Image(name, strategy) => (Some(name), strategy.map(Strategy::as_str)),
+            ShootComponent::Kubernetes => (None, None),
+            ShootComponent::Image(name, strategy) => (Some(name), strategy.map(Strategy::as_str)),
         };
         let (outcome, stays, fault) = match row.outcome {
             Err(fault) => (Step::Fails, None, Some(fault.code())),
@@ -152,8 +165,8 @@ impl<'v> Teller<'v> {
         });
         VersionAnswer {
             what: match row.what {
-                What::Kubernetes => VersionOf::Kubernetes,
-                What::Image(..) => VersionOf::Image,
+                ShootComponent::Kubernetes => VersionOf::Kubernetes,
+                ShootComponent::Image(..) => VersionOf::Image,
             },
             pool: row.pool.map(|(_, pool)| pool.name),
             image,
@@ -182,7 +195,7 @@ impl<'v> Teller<'v> {
         }
     }
 
-    fn side(&self, row: &Row<'_, 'v>, version: &'v str, index: Option<usize>) -> Side<'v> {
+    fn side(&self, row: &VersionRow<'_, 'v>, version: &'v str, index: Option<usize>) -> Side<'v> {
         let listed = index.and_then(|index| self.listed(row.what, index));
         let (artifact, no_artifact) = match self.artifact(row, index) {
             None => (None, None),
@@ -204,44 +217,45 @@ impl<'v> Teller<'v> {
     }
 
     /// The version of a list at a position.
-    fn listed(&self, what: What<'_>, index: usize) -> Option<&'v ExpirableVersion<'v>> {
+    fn listed(&self, what: ShootComponent<'_>, index: usize) -> Option<&'v ExpirableVersion<'v>> {
         let matcher = self.maintenance.matcher();
         match what {
-            What::Kubernetes => matcher.profile().kubernetes_versions.get(index),
-            What::Image(..) => matcher
+            ShootComponent::Kubernetes => matcher.profile().kubernetes_versions.get(index),
+            ShootComponent::Image(..) => matcher
                 .versions()
                 .get(index)
                 .map(|version| &version.version.expirable),
         }
     }
 
-    /// The flavor that a pool gets of an image version; nothing where flavors play no part.
-    fn flavor(&self, row: &Row<'_, '_>, index: Option<usize>) -> Option<&Selected> {
+    /// Returns the flavor selected for a pool, if the version has flavors.
+    fn flavor(&self, row: &VersionRow<'_, '_>, index: Option<usize>) -> Option<&Selected> {
         let matcher = self.maintenance.matcher();
         let version = matcher.versions().get(index?)?;
-        let (_, pool) = row.pool.filter(|_| row.what != What::Kubernetes)?;
+        let (_, pool) = row
+            .pool
+            .filter(|_| row.what != ShootComponent::Kubernetes)?;
         let machine = self.maintenance.machine(pool.machine_type)?;
         let plays = !matcher.vocabulary().is_empty() && !version.flavors.is_empty();
         plays.then(|| &matcher.answer_for(machine, version, pool.demand).selected)
     }
 
-    /// The provider's artifact that the pool of a row gets of an image version, or why it gets
-    /// none.
+    /// Looks up the image reference for a row's worker pool.
     fn artifact(
         &self,
-        row: &Row<'_, '_>,
+        row: &VersionRow<'_, '_>,
         index: Option<usize>,
     ) -> Option<Result<String, lookup::Missing>> {
         let artifact = self
             .artifact
             .as_ref()
-            .filter(|_| row.what != What::Kubernetes)?;
+            .filter(|_| row.what != ShootComponent::Kubernetes)?;
         Some(artifact(row.pool?.0, index?))
     }
 
-    /// The versions of the image of a row, and what keeps each from being chosen automatically.
-    fn candidates(&self, row: &Row<'_, 'v>) -> Vec<Candidate<'v>> {
-        let (What::Image(_, Some(strategy)), Some((at, pool)), Ok(steps)) =
+    /// Lists the image's versions, each with the reason that rules out an automatic update.
+    fn candidates(&self, row: &VersionRow<'_, 'v>) -> Vec<Candidate<'v>> {
+        let (ShootComponent::Image(_, Some(strategy)), Some((at, pool)), Ok(steps)) =
             (row.what, row.pool, &row.window.plan.images)
         else {
             return Vec::new();
@@ -250,7 +264,7 @@ impl<'v> Teller<'v> {
         let candidate = |(index, removed): (usize, Option<Removed<'v>>)| {
             let version = &self.maintenance.matcher().versions()[index].version;
             let (removed_by, values, message) = match &removed {
-                None if moves => ("candidate", Vec::new(), "may be chosen".to_owned()),
+                None if moves => ("candidate", Vec::new(), "is eligible".to_owned()),
                 None => ("candidate", Vec::new(), "passes every filter".to_owned()),
                 Some(removed) => {
                     let message =
@@ -277,9 +291,8 @@ impl<'v> Teller<'v> {
             .collect()
     }
 
-    /// The reason for the outcome of a version: one sentence without an end. `nothing`: the reason
-    /// why it moves to one without an artifact for the pool.
-    fn why(&self, row: &Row<'_, '_>, nothing: Option<&lookup::Missing>) -> String {
+    /// Explains an outcome. `nothing` is set if the target has no image reference.
+    fn why(&self, row: &VersionRow<'_, '_>, nothing: Option<&lookup::Missing>) -> String {
         let outcome = match row.outcome {
             Err(fault) => return blocked(row.window, fault),
             Ok(outcome) => outcome,
@@ -287,7 +300,7 @@ impl<'v> Teller<'v> {
         let why = match outcome {
             Outcome::Stays(Stay::Nothing) => String::new(),
             Outcome::Stays(Stay::NotAsked) => "automatic updates are off".to_owned(),
-            Outcome::Stays(Stay::UpToDate) => format!("no better version {}", within(row.what)),
+            Outcome::Stays(Stay::UpToDate) => format!("no eligible update {}", within(row.what)),
             Outcome::Moves(to) if to.cause.forces() => {
                 format!("{}; {}", self.because(row, &to.cause), self.chosen(row, to))
             }
@@ -300,15 +313,15 @@ impl<'v> Teller<'v> {
         };
         let nothing = nothing.map(|missing| {
             format!(
-                "; without an artifact: {}",
+                "; the target has no image reference: {}",
                 artifacts::means(missing.webhook)
             )
         });
         why + &nothing.unwrap_or_default()
     }
 
-    /// The reason that forces a version to move.
-    fn because(&self, row: &Row<'_, '_>, cause: &Cause<'_>) -> String {
+    /// Explains why an update is forced.
+    fn because(&self, row: &VersionRow<'_, '_>, cause: &Cause<'_>) -> String {
         let since = row
             .index
             .and_then(|index| since(self.listed(row.what, index)?, row.window.at));
@@ -316,34 +329,38 @@ impl<'v> Teller<'v> {
     }
 
     /// Why this version was chosen.
-    fn chosen(&self, row: &Row<'_, '_>, to: &Move<'_>) -> String {
+    fn chosen(&self, row: &VersionRow<'_, '_>, to: &Move<'_>) -> String {
         let mut text = match to.how {
             How::Automatic(Reach::Minor) => "the highest patch version".to_owned(),
             How::Automatic(Reach::Major) => {
-                "the highest version of its major, because no patch version is higher".to_owned()
+                "the highest version of the same major, because there is no newer patch".to_owned()
             }
             How::Automatic(Reach::Everything) => {
-                "the highest version, because no patch version is higher".to_owned()
+                "the highest version, because there is no newer patch".to_owned()
             }
-            How::Forced(Next::Minor) => "the highest of the next minor that has any".to_owned(),
-            How::Forced(Next::Major) => "the highest of the next major that has any".to_owned(),
-            How::Capped => "the control plane's, which no worker pool exceeds".to_owned(),
+            How::Forced(Next::Minor) => {
+                "the highest version of the next available minor".to_owned()
+            }
+            How::Forced(Next::Major) => {
+                "the highest version of the next available major".to_owned()
+            }
+            How::Capped => "limited to the control plane version".to_owned(),
         };
         match to.state {
             Some(Current::Known(Classification::Deprecated)) => {
                 text.push_str(match to.how {
-                    How::Automatic(_) => "; deprecated, because there is no better one",
+                    How::Automatic(_) => "; deprecated, because no supported version qualifies",
                     How::Forced(_) | How::Capped => "; deprecated",
                 });
                 let end = to
                     .index
                     .and_then(|index| end(self.listed(row.what, index)?, row.window.at));
                 if let Some(end) = end {
-                    text.push_str(&format!(", and expired after {}", day(end)));
+                    text.push_str(&format!("; expires {}", day(end)));
                 }
             }
             Some(Current::Known(Classification::Expired)) => {
-                text.push_str("; expired itself, because there is no other target");
+                text.push_str("; also expired, because there is no other target");
             }
             Some(Current::Known(Classification::Unavailable)) => {
                 text.push_str("; not available yet, which maintenance accepts");
@@ -355,11 +372,11 @@ impl<'v> Teller<'v> {
 }
 
 /// The versions of the Shoot in a window: the control plane, then pool by pool.
-fn rows<'w, 'v>(window: &'w Window<'v>) -> Vec<Row<'w, 'v>> {
+fn rows<'w, 'v>(window: &'w Window<'v>) -> Vec<VersionRow<'w, 'v>> {
     let (cluster, plan) = (&window.cluster, &window.plan);
     let kubernetes = |pool, version, step: &'w KubernetesStep<'v>| {
-        let (what, index, outcome) = (What::Kubernetes, step.current, Ok(&step.outcome));
-        Row {
+        let (what, index, outcome) = (ShootComponent::Kubernetes, step.current, Ok(&step.outcome));
+        VersionRow {
             window,
             pool,
             what,
@@ -372,10 +389,10 @@ fn rows<'w, 'v>(window: &'w Window<'v>) -> Vec<Row<'w, 'v>> {
     for (at, pool) in cluster.pools.iter().enumerate() {
         if let Some(image) = pool.image {
             let step = plan.images.as_ref().map(|steps| &steps[at]);
-            rows.push(Row {
+            rows.push(VersionRow {
                 window,
                 pool: Some((at, pool)),
-                what: What::Image(image.name, step.ok().map(|step| step.strategy)),
+                what: ShootComponent::Image(image.name, step.ok().map(|step| step.strategy)),
                 version: image.version,
                 index: step.ok().and_then(|step| step.current),
                 outcome: step.map(|step| &step.outcome).map_err(|fault| *fault),
@@ -412,16 +429,18 @@ fn values<'v>(filter: &Filter<'v>) -> Vec<&'v str> {
     }
 }
 
-/// How far automatic updates look.
-fn within(what: What<'_>) -> &'static str {
+/// Describes the range of automatic updates.
+fn within(what: ShootComponent<'_>) -> &'static str {
     match what {
-        What::Kubernetes | What::Image(_, Some(Strategy::Patch)) => "in its minor",
-        What::Image(_, Some(Strategy::Minor)) => "in its major",
-        What::Image(_, _) => "above it",
+        ShootComponent::Kubernetes | ShootComponent::Image(_, Some(Strategy::Patch)) => {
+            "within the minor version"
+        }
+        ShootComponent::Image(_, Some(Strategy::Minor)) => "within the major version",
+        ShootComponent::Image(_, _) => "in the profile",
     }
 }
 
-fn in_pool<'w, 'v>(row: &Row<'w, 'v>) -> InPool<'w, 'v> {
+fn in_pool<'w, 'v>(row: &VersionRow<'w, 'v>) -> InPool<'w, 'v> {
     InPool {
         pool: row.pool.map(|(_, pool)| pool),
         kubernetes: row.window.cluster.kubernetes,

@@ -47,7 +47,9 @@ pub(super) fn select_profile<'u, 'a>(
     let candidates = || {
         profiles
             .iter()
-            .filter(|candidate| files.contains(&candidate.item.file) && spec_of(candidate.item).is_some())
+            .filter(|candidate| {
+                files.contains(&candidate.item.file) && spec_of(candidate.item).is_some()
+            })
             .filter(|candidate| profile.is_none_or(|name| candidate.item.is_called(name)))
     };
     let title = title(entry);

@@ -337,8 +337,23 @@ fn provider_page() {
 fn json_schemas() {
     let dir = crate::common::Dir::new();
     let outputs = [
-        "add", "baseline", "check", "config", "diff", "lint", "maintain", "match", "migrate",
-        "resolve", "retire", "rules", "settings", "table", "uses", "verbs",
+        "add",
+        "baseline",
+        "check",
+        "config",
+        "diff",
+        "lint",
+        "maintain",
+        "maintain-summary",
+        "match",
+        "migrate",
+        "resolve",
+        "retire",
+        "rules",
+        "settings",
+        "table",
+        "uses",
+        "verbs",
     ]
     .map(str::to_owned);
     let editors: Vec<String> = cpcap::editor::names()

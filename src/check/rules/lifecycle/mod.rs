@@ -9,6 +9,7 @@ mod expiring_latest_version;
 mod missing_start_time;
 mod mixed_lifecycle;
 mod no_lasting_version;
+mod no_upgrade_path;
 mod repeated_stage;
 mod several_effectively_supported;
 mod several_supported;
@@ -32,6 +33,7 @@ pub static RULES: &[&Rule] = &[
     &expiring_latest_version::RULE,
     &several_effectively_supported::RULE,
     &no_lasting_version::RULE,
+    &no_upgrade_path::RULE,
     &deprecated_above_supported::RULE,
     &dropped_on_create::RULE,
 ];

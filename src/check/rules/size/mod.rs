@@ -1,10 +1,13 @@
 //! The `size` rules.
 
+mod budget;
 mod client_side_apply;
 mod large_status;
 pub(super) mod measure;
 mod near_limit;
 mod too_large;
+
+pub(crate) use budget::add_size_budgets;
 
 use crate::check::rules::Rule;
 

@@ -66,6 +66,12 @@ pub(in crate::cli) struct MaintainArgs {
         help_heading = "Output"
     )]
     pub format: MaintainFormat,
+    /// Group the updates of all Shoots by version and date.
+    ///
+    /// Shows failures first. With `--until`, implies `--settle`. Supports the table, Markdown and
+    /// JSON formats (see `cpcap schema maintain-summary`).
+    #[arg(long, help_heading = "Output")]
+    pub summary: bool,
     /// Explain why other versions were not selected.
     ///
     /// JSON always includes the explanations.
@@ -86,6 +92,7 @@ Exit codes:
 
 Examples:
   cpcap maintain shoot.yaml --profile profile.yaml
+  cpcap maintain landscape/ --summary --until 90d
   cpcap maintain shoots/ --with landscape/ --now 2027-01-01
   cpcap maintain shoot.yaml -p profile.yaml --until 2028-01-01  # Show a timeline
   cpcap maintain shoot.yaml -p profile.yaml --settle            # Show the final versions

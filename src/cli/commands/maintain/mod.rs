@@ -1,5 +1,4 @@
-//! `cpcap maintain`: what maintenance does to the Shoots among the inputs, or what profiles alone
-//! say about it.
+//! `cpcap maintain`: simulates Shoot maintenance, or checks the upgrade paths of profiles.
 
 pub(in crate::cli) mod args;
 
@@ -7,6 +6,7 @@ use std::io;
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::Landscape;
+use crate::analysis::messages;
 use crate::analysis::resolution::prepared::Unanswered;
 use crate::analysis::uses::collect_in_full;
 use crate::base::config::Preview;
@@ -23,6 +23,11 @@ use crate::output::views::maintain as table;
 use args::{MaintainArgs, MaintainFormat};
 
 pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
+    if args.summary && matches!(args.format, MaintainFormat::Html | MaintainFormat::Csv) {
+        return Err(CliError::usage(
+            "--summary supports the table, markdown and json formats",
+        ));
+    }
     let start = When::or_now(args.from.or(args.at), io.now);
     let resolved = |when: Option<When>| when.map(|when| when.from(io.now));
     if let Some(until) = resolved(args.until).filter(|until| *until < start) {
@@ -67,7 +72,7 @@ fn execute(
 
     let (landscape, context) = (snapshot.input, snapshot.context);
     let rules = &loaded.settings.provider_rules;
-    let run = Run {
+    let run = MaintainCommand {
         args,
         sources,
         landscapes: [landscape, context],
@@ -81,6 +86,11 @@ fn execute(
             .all(|item| item.body.profile().is_some())
         && input_errors::files_with_syntax_problems(&[landscape]).is_empty();
     if args.of_profiles() || only_profiles {
+        if args.summary {
+            return Err(CliError::input(
+                "--summary requires Shoots; pass their files",
+            ));
+        }
         let asked = (start, run.range());
         maintain::profiles(landscape, context, sources, rules, asked, |answer| {
             for reason in &answer.unanswered {
@@ -96,8 +106,8 @@ fn execute(
         let asked = Asked {
             start,
             until: run.until(),
-            settle: args.settle,
-            explain: args.explain || args.format == MaintainFormat::Json,
+            settle: args.settle || (args.summary && args.is_timeline()),
+            explain: !args.summary && (args.explain || args.format == MaintainFormat::Json),
         };
         maintain::shoots(landscape, context, sources, rules, asked, |answer| {
             for reason in &answer.unanswered {
@@ -108,20 +118,40 @@ fn execute(
     }
 }
 
-struct Run<'r> {
+/// `kubectl apply` keeps a defaulted `kubernetesVersion: true` that no manifest ever mentioned.
+fn warn_about_retained_auto_update(answer: &Maintained<'_>, io: &mut Io<'_>) {
+    let uncertain = answer.shoots.iter().filter(|(item, _)| {
+        item.shoot().is_some_and(|shoot| {
+            shoot
+                .auto_update
+                .as_ref()
+                .is_some_and(|settings| settings.kubernetes_version.is_none())
+        })
+    });
+    let names: Vec<String> = uncertain.map(|(item, _)| messages::object(item)).collect();
+    if !names.is_empty() {
+        io.complain(&format!(
+            "note: `autoUpdate` omits `kubernetesVersion` in {}; assuming false, but the stored \
+             value is true if the Shoot was created without `autoUpdate`",
+            messages::first(&names, 3, 3)
+        ));
+    }
+}
+
+struct MaintainCommand<'r> {
     args: &'r MaintainArgs,
     sources: &'r Sources,
     landscapes: [&'r Landscape<'r>; 2],
-    /// The time that is asked about.
+    /// The time of the first window.
     start: Time,
     now: Time,
 }
 
-impl Run<'_> {
+impl MaintainCommand<'_> {
     fn shoots(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> CliResult {
         if answer.shoots.is_empty() && answer.unanswered.is_empty() {
             return Err(CliError::input(
-                "the inputs have no Shoot; name one, or pass only a profile with --profile FILE",
+                "no Shoot found in the input; pass a Shoot, or only a profile",
             ));
         }
         shoots::complain_of_shapes(&answer.profiles, self.sources, io);
@@ -136,6 +166,7 @@ impl Run<'_> {
             return Ok(Exit::Failure);
         }
         self.print(answer, io)?;
+        warn_about_retained_auto_update(answer, io);
         let fails = answer.report.shoots.iter().any(ShootAnswer::fails);
         Ok(if fails { Exit::Findings } else { Exit::Success })
     }
@@ -143,7 +174,7 @@ impl Run<'_> {
     fn profiles(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> CliResult {
         if answer.profiles.is_empty() && answer.unanswered.is_empty() {
             return Err(CliError::input(
-                "there is no CloudProfile and no NamespacedCloudProfile in the files of --profile",
+                "no CloudProfile or NamespacedCloudProfile found in the input",
             ));
         }
 
@@ -164,7 +195,7 @@ impl Run<'_> {
             .or(self.args.is_timeline().then_some(Time::MAX))
     }
 
-    /// The time in which versions of profiles change.
+    /// The time range for classification changes.
     fn range(&self) -> (Time, Time) {
         let from = if self.args.is_timeline() {
             self.start
@@ -174,7 +205,7 @@ impl Run<'_> {
         (from, self.until().unwrap_or(Time::MAX))
     }
 
-    /// The page, also with the calendars of the profiles of Shoots.
+    /// Renders the HTML report, with a calendar for each profile.
     fn page(&self, answer: &Maintained<'_>) -> String {
         let [asked, around] = self.landscapes;
         let mut uses = collect_in_full(asked, around, self.sources, self.now);
@@ -199,7 +230,18 @@ impl Run<'_> {
 
     fn print(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> io::Result<()> {
         let (args, report) = (self.args, &answer.report);
+        let summary = || table::MaintenanceSummary::new(&report.shoots, answer.unanswered.len());
         let text = match args.format {
+            MaintainFormat::Table if args.summary => io.page(
+                summary().document(!args.explain),
+                args.display.quiet,
+                args.display.color,
+            ),
+            MaintainFormat::Markdown if args.summary => summary()
+                .document(false)
+                .quiet(args.display.quiet)
+                .markdown(),
+            MaintainFormat::Json if args.summary => return io.json(&summary()),
             MaintainFormat::Table => io.page(
                 report.text(args.explain),
                 args.display.quiet,

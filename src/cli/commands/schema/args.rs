@@ -61,6 +61,8 @@ pub(in crate::cli) enum SchemaOf {
     Check,
     /// Output of `cpcap maintain --format json`
     Maintain,
+    /// Output of `cpcap maintain --summary --format json`
+    MaintainSummary,
     /// Output of `cpcap migrate --format json`
     Migrate,
     /// Output of `cpcap resolve --format json`

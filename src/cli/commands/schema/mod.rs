@@ -36,6 +36,9 @@ pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
         SchemaOf::Check => generator.into_root_schema_for::<views::check::CheckJson<'static>>(),
         SchemaOf::Diff => generator.into_root_schema_for::<views::diff::DiffReport<'static>>(),
         SchemaOf::Maintain => generator.into_root_schema_for::<MaintainReport<'static>>(),
+        SchemaOf::MaintainSummary => {
+            generator.into_root_schema_for::<views::maintain::MaintenanceSummary<'static>>()
+        }
         SchemaOf::Migrate => {
             generator.into_root_schema_for::<views::migrate::MigrateReport<'static>>()
         }

@@ -1,4 +1,4 @@
-//! The dates of a calendar and what follows them, for a page that also draws them.
+//! Builds the tables below the HTML version calendar.
 
 use std::collections::BTreeMap;
 
@@ -7,18 +7,18 @@ use crate::ops::maintain::{Calendar, Fate, Life};
 use crate::output::views::maintain::document::{named, who};
 use crate::output::{Block, Document, Table, Widths};
 
-const CHANGES: [&str; 5] = ["Of", "Version", "Change", "Before", "After"];
-const MOVES: [&str; 5] = ["After", "Of", "Version", "To", "For"];
+const CHANGES: [&str; 5] = ["Component", "Version", "Change", "Before", "After"];
+const MOVES: [&str; 5] = ["Date", "Component", "Version", "Target", "Applies to"];
 
 impl Calendar<'_> {
-    /// When versions change, and which have no target. `explain`: everything is named, instead of some.
+    /// Lists the classification changes and the missing upgrade paths.
     pub(crate) fn dates(&self, explain: bool) -> Document {
         let mut out = Document::default();
         self.profile.dates(explain, &mut out);
         out
     }
 
-    /// The moves that the ends of versions bring.
+    /// Lists the forced updates that follow each expiration.
     pub(crate) fn moves(&self, explain: bool) -> Document {
         let mut out = Document::default();
         let mut lives: Vec<_> = self
@@ -32,8 +32,9 @@ impl Calendar<'_> {
         lives.sort_by_key(|life| life.ends);
         out.wrapped(
             0,
-            "Once a version is expired, maintenance moves who runs it. Worker pools with container \
-             runtimes or with updates in place may move to other versions.",
+            "When a version expires, maintenance force-updates the Shoots that run it. \
+             Worker pools with additional container runtimes or in-place updates may get a \
+             different target.",
         );
         let mut table = Table::new(MOVES, Widths::Natural);
         for life in lives {
@@ -63,7 +64,7 @@ impl Calendar<'_> {
     }
 }
 
-/// The old and the new life of a version.
+/// The old and new lifecycle of a version.
 type Row<'c, 'v> = (Option<&'c Life<'v>>, Option<&'c Life<'v>>);
 
 /// The versions that differ between two revisions, list by list.

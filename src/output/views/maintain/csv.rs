@@ -1,5 +1,4 @@
-//! The answers as comma-separated values: one line for each version of a Shoot and window, or for
-//! each record of a profile; quoted as RFC 4180 says.
+//! Renders the maintenance report as CSV.
 
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::Cause;
@@ -11,7 +10,7 @@ const SHOOTS: &str = "file,namespace,shoot,profile,date,at,pool,what,image,strat
 const PROFILES: &str =
     "file,profile,record,date,image,version,from,to,machine_types,kubernetes,in_place,reason";
 
-/// The windows of Shoots as CSV.
+/// Writes one row per Shoot, window and component.
 #[must_use]
 pub fn shoots(shoots: &[ShootAnswer<'_>]) -> String {
     let mut out = format!("{SHOOTS}\n");
@@ -67,8 +66,7 @@ pub fn shoots(shoots: &[ShootAnswer<'_>]) -> String {
     out
 }
 
-/// The answers about profiles alone: a `transition` for each change of a version, and a `stuck` for
-/// each version without a way on.
+/// Writes a `transition` row per classification change and a `stuck` row per missing upgrade path.
 #[must_use]
 pub fn profiles(profiles: &[ProfileAnswer<'_>]) -> String {
     let mut out = format!("{PROFILES}\n");

@@ -1,5 +1,4 @@
-//! The answers for people: on a terminal, and as Markdown, which has no room for a sentence below
-//! each version.
+//! Renders the maintenance report as terminal text and Markdown.
 
 use crate::analysis::messages::{self, Names, first};
 use crate::base::model::lifecycle::Classification;
@@ -7,28 +6,35 @@ use crate::base::model::time::Time;
 use crate::base::sanitize::named as clean;
 use crate::gardener::maintenance::Transition;
 use crate::ops::maintain::{
-    Kind, MaintainReport, ProfileAnswer, ShootAnswer, Side, Step, StuckAnswer, VersionAnswer,
-    WindowAnswer,
+    Kind, MaintainReport, ProfileAnswer, ShootAnswer, Side, Step, StuckAnswer, UPDATE_REJECTED,
+    VersionAnswer, WindowAnswer,
 };
+use crate::output::views::short_artifact_name;
 use crate::output::{
     Block, Cell, Color, Document, Grid, Paragraph, Row as Line, Span, Style, Table, Widths,
 };
 
-/// Maximum number of versions of a reason named before the rest is counted.
+/// The maximum number of versions listed per reason.
 const NAMED: usize = 4;
 const HEADING: [&str; 7] = [
-    "Pool", "What", "Before", "After", "Flavor", "Artifact", "How",
+    "Pool",
+    "Component",
+    "Before",
+    "After",
+    "Flavor",
+    "Image ID",
+    "Update",
 ];
-const TRANSITIONS: [&str; 5] = ["After", "Of", "Version", "From", "To"];
-const STUCK: [&str; 5] = ["After", "Of", "Version", "For", "Why"];
-/// How far versions stand below their window, and reasons below their versions.
+const TRANSITIONS: [&str; 5] = ["Date", "Component", "Version", "From", "To"];
+const STUCK: [&str; 5] = ["Date", "Component", "Version", "Applies to", "Reason"];
+/// The indentation of each level.
 const INDENT: usize = 2;
 
 /// A version, and its window.
 type News<'v> = (&'v WindowAnswer<'v>, &'v VersionAnswer<'v>);
 
 impl MaintainReport<'_> {
-    /// The answers for a terminal. `explain`: everything is named, instead of some.
+    /// Renders the report for a terminal. `explain` disables the abbreviation of lists.
     pub(crate) fn text(&self, explain: bool) -> Document {
         let mut out = Document::default();
         for (at, shoot) in self.shoots.iter().enumerate() {
@@ -102,11 +108,16 @@ impl ShootAnswer<'_> {
                 .first()
                 .is_some_and(|first| std::ptr::eq(first, *window))
         });
-        if in_first && self.windows_are != Kind::Next {
+        let is_rejected = news
+            .iter()
+            .any(|(_, version)| version.fault == Some(UPDATE_REJECTED));
+        if in_first && !is_rejected && self.windows_are != Kind::Next {
             let text = match self.later {
-                _ if self.windows_are == Kind::Timeline => "Nothing changes later.".to_owned(),
-                Some(date) => format!("Nothing moves after that until {}.", messages::day(date)),
-                None => "Nothing moves after that.".to_owned(),
+                _ if self.windows_are == Kind::Timeline => {
+                    "The result does not change later.".to_owned()
+                }
+                Some(date) => format!("No further updates until {}.", messages::day(date)),
+                None => "No further updates.".to_owned(),
             };
             out.wrapped(0, text);
         }
@@ -133,7 +144,15 @@ impl ShootAnswer<'_> {
         });
         let mut table = Table::new(
             [
-                "When", "Pool", "What", "Before", "Flavor", "After", "Flavor", "How", "Why",
+                "Date",
+                "Pool",
+                "Component",
+                "Before",
+                "Flavor",
+                "After",
+                "Flavor",
+                "Update",
+                "Reason",
             ],
             Widths::Natural,
         );
@@ -154,7 +173,7 @@ impl ShootAnswer<'_> {
         out.push(Block::Table(table));
     }
 
-    /// The Shoot; its profile, the automatic updates and the windows.
+    /// Returns the heading and the introduction.
     fn head(&self) -> [String; 2] {
         let title = messages::shoot(
             self.namespace.unwrap_or_default(),
@@ -168,15 +187,15 @@ impl ShootAnswer<'_> {
         );
         let on = |on: bool| if on { "on" } else { "off" };
         let updates = if !self.has_pools {
-            format!("automatic updates of Kubernetes are {}", on(kubernetes))
+            format!("automatic Kubernetes updates are {}", on(kubernetes))
         } else if kubernetes == images {
             format!(
-                "automatic updates of Kubernetes and images are {}",
+                "automatic Kubernetes and image updates are {}",
                 on(kubernetes)
             )
         } else {
             format!(
-                "automatic updates of Kubernetes are {}, those of images are {}",
+                "automatic Kubernetes updates are {}, image updates are {}",
                 on(kubernetes),
                 on(images)
             )
@@ -192,19 +211,19 @@ impl ShootAnswer<'_> {
             .map(|window| window.at.to_string())
             .unwrap_or_default();
         let windows = match self.windows_are {
-            Kind::Next => format!("A maintenance window at {first}:"),
+            Kind::Next => format!("Maintenance window at {first}:"),
             Kind::Timeline => format!(
-                "A maintenance window at {first}, and later ones with another answer if the Shoot \
-                 stays as it is:"
+                "Maintenance window at {first}, and later dates with a different result for \
+                 the unchanged Shoot:"
             ),
-            Kind::Settled => format!("Maintenance windows from {first} on, until nothing moves:"),
+            Kind::Settled => format!("Consecutive maintenance windows starting at {first}:"),
         };
         [title, format!("{}; {updates}. {windows}", clean(&profile))]
     }
 
-    /// The news: all of the first window; later whatever differs from the window before, and of
-    /// windows until nothing moves whatever moves or fails.
-    fn news(&self) -> Vec<News<'_>> {
+    /// Returns all rows of the first window, and the later rows that differ from the preceding
+    /// window. Consecutive windows only contribute updates and failures.
+    pub(super) fn news(&self) -> Vec<News<'_>> {
         let mut news = Vec::new();
         let mut before: &[VersionAnswer<'_>] = &[];
         for window in &self.windows {
@@ -234,11 +253,12 @@ impl WindowAnswer<'_> {
 }
 
 impl VersionAnswer<'_> {
-    /// The outcome as a word: a move to a version for which the pool gets no artifact is not a
-    /// success.
+    /// Labels the outcome. An update without an image reference counts as a failure.
     fn shown(&self) -> &'static str {
         if self.moves_to_nothing {
-            "no artifact"
+            "no image ID"
+        } else if self.outcome == Step::Stays {
+            "none"
         } else {
             self.outcome.code()
         }
@@ -258,6 +278,7 @@ impl VersionAnswer<'_> {
             Some(after) if before != after => format!("{before} → {after}"),
             _ => before,
         };
+        let artifact = |side: &Side<'_>| short_artifact_name(&side.artifact_cell()).to_owned();
         let style = match self.outcome {
             _ if self.moves_to_nothing => Style::new(Color::Red).bold(),
             Step::Fails => Style::new(Color::Red).bold(),
@@ -276,13 +297,12 @@ impl VersionAnswer<'_> {
             self.before.named().into(),
             after.map_or_else(String::new, Side::named).into(),
             change(self.before.flavor_cell(), after.map(Side::flavor_cell)).into(),
-            change(self.before.artifact_cell(), after.map(Side::artifact_cell)).into(),
+            change(artifact(&self.before), after.map(artifact)).into(),
             Span::new(self.shown(), style),
         ]
     }
 
-    /// The reasons why maintenance chooses no version of its image, with versions of the same
-    /// reason together.
+    /// Lists the image's versions, grouped by the reason that rules them out.
     fn kept_back(&self, when: &str, explain: bool, out: &mut Document) {
         let (Some(pool), count) = (self.pool, self.candidates.len()) else {
             return;
@@ -290,16 +310,12 @@ impl VersionAnswer<'_> {
         if count == 0 {
             return;
         }
-        let of = if count == 1 {
-            "the version".to_owned()
-        } else {
-            format!("the {count} versions")
-        };
+        let versions = messages::count(count, "version");
         out.blank();
         out.wrapped(
             0,
             format!(
-                "{when}pool {}: of {of} of {}",
+                "{when}pool {}: considered {versions} of {}",
                 messages::nth(&clean(pool), self.nth),
                 clean(self.image.unwrap_or_default())
             ),
@@ -331,7 +347,7 @@ impl Side<'_> {
         }
     }
 
-    /// The position of the flavor that is taken, or that flavors tie.
+    /// The index of the selected flavor, or `tie` if ambiguous.
     pub(super) fn flavor_cell(&self) -> String {
         let tie = if self.tied_flavors.is_empty() {
             ""
@@ -342,7 +358,7 @@ impl Side<'_> {
             .map_or_else(|| tie.to_owned(), |one| one.to_string())
     }
 
-    /// The artifact, or why there is none.
+    /// The image reference, or why there is none.
     pub(super) fn artifact_cell(&self) -> String {
         match (&self.artifact, &self.no_artifact) {
             (Some(name), _) => clean(name).into_owned(),
@@ -359,10 +375,10 @@ impl ProfileAnswer<'_> {
         self.dates(explain, out);
     }
 
-    /// When versions change, and which have no target.
+    /// Lists the classification changes and the missing upgrade paths.
     pub(super) fn dates(&self, explain: bool, out: &mut Document) {
         if self.transitions.is_empty() {
-            out.wrapped(0, "No version changes in this time.");
+            out.wrapped(0, "No classification changes in this period.");
         } else {
             out.blank();
             out.push(Block::Table(self.transitions(Widths::Within)));
@@ -374,8 +390,8 @@ impl ProfileAnswer<'_> {
         }
         out.wrapped(
             0,
-            "These versions expire without a target, and then maintenance of worker pools and \
-             clusters with them fails:",
+            "These versions expire without an upgrade path, so maintenance will fail for the \
+             Shoots that use them:",
         );
         out.blank();
         out.push(Block::Table(self.stuck(Widths::Within, explain)));
@@ -391,7 +407,7 @@ impl ProfileAnswer<'_> {
             out.paragraph(0, self.no_stuck());
             return;
         }
-        out.paragraph(0, "Expired without a target:");
+        out.paragraph(0, "Versions without an upgrade path:");
         out.push(Block::Table(self.stuck(Widths::Natural, true)));
     }
 
@@ -404,31 +420,30 @@ impl ProfileAnswer<'_> {
         .into_owned()
     }
 
-    /// That no version gets stuck.
+    /// States that no upgrade path is missing.
     fn no_stuck(&self) -> &'static str {
         if self.expires {
-            "Every version that expires has a target."
+            "Every expiring version has an upgrade path."
         } else {
             "No version expires."
         }
     }
 
-    /// The range of time of its changes.
+    /// Describes the time range.
     pub(crate) fn times(&self) -> String {
         match self.range {
             (Time::MIN, Time::MAX) => {
-                format!("All changes of its versions; the time is {}", self.now)
+                format!("All classification changes, as of {}", self.now)
             }
-            (Time::MIN, until) => format!(
-                "Changes of its versions until {until}; the time is {}",
-                self.now
-            ),
-            (from, Time::MAX) => format!("Changes of its versions from {from} on"),
-            (from, until) => format!("Changes of its versions from {from} until {until}"),
+            (Time::MIN, until) => {
+                format!("Classification changes until {until}, as of {}", self.now)
+            }
+            (from, Time::MAX) => format!("Classification changes from {from}"),
+            (from, until) => format!("Classification changes from {from} to {until}"),
         }
     }
 
-    /// What its time is: the clock, or the start of a range.
+    /// Labels the reference time.
     pub(crate) fn start(&self) -> &'static str {
         match self.range.0 {
             Time::MIN => "now",
@@ -438,7 +453,7 @@ impl ProfileAnswer<'_> {
 
     fn transitions(&self, widths: Widths) -> Table {
         let mut table = Table::new(TRANSITIONS, widths);
-        // A version that the profile has twice changes once.
+        // Show duplicate versions once.
         let same = |a: &&Transition<'_>, b: &&Transition<'_>| {
             (a.date, a.image, a.version, a.from, a.to) == (b.date, b.image, b.version, b.from, b.to)
         };
@@ -476,8 +491,7 @@ impl ProfileAnswer<'_> {
     }
 }
 
-/// Those who run a version. `all`: on every machine type; `in_place`: only where machines are updated
-/// in place.
+/// Describes the affected Shoots or worker pools. `all` stands for every machine type.
 pub(super) fn who(
     image: Option<&str>,
     machine_types: &[&str],
@@ -486,7 +500,7 @@ pub(super) fn who(
     expand: bool,
 ) -> String {
     if image.is_none() {
-        return "every cluster".to_owned();
+        return "every Shoot".to_owned();
     }
     let mut text = if all {
         "every machine type".to_owned()
@@ -507,7 +521,7 @@ pub(super) fn who(
     text
 }
 
-/// The thing that a version belongs to, and the version.
+/// Returns the component and version cells.
 pub(super) fn named(image: Option<&str>, version: &str) -> [String; 2] {
     [image.unwrap_or("Kubernetes"), version].map(|name| clean(name).into_owned())
 }

@@ -1,8 +1,10 @@
-//! The answers of `cpcap maintain`, one file a form; the answers themselves are its JSON.
+//! Renders the result of `cpcap maintain`.
 
 mod calendar;
 mod csv;
 mod document;
+mod summary;
 
 pub(crate) use calendar::changes;
 pub use csv::{profiles as profiles_csv, shoots as shoots_csv};
+pub(crate) use summary::MaintenanceSummary;

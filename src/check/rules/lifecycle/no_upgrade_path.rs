@@ -1,0 +1,121 @@
+use std::collections::HashSet;
+
+use crate::analysis::messages::Names;
+use crate::analysis::messages::maintenance::no_way;
+use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::path::FieldPath;
+use crate::base::model::time::{SECONDS_PER_DAY, Time};
+use crate::base::model::version::Version;
+use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::gardener::maintenance::{Fault, Maintenance, StuckOn};
+
+rule!(
+    "lifecycle/no-upgrade-path",
+    Time,
+    Warning,
+    CloudProfile(check),
+    "A version expires within 90 days and has no upgrade path."
+);
+
+/// Covers the default notice period of `cpcap retire`, which is rounded up to midnight.
+const HORIZON: i64 = 91 * SECONDS_PER_DAY;
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    // An unreadable version could be the missing target.
+    let Some(matcher) = view.matcher.filter(|_| view.item.is_decoded()) else {
+        return;
+    };
+    let (profile, now) = (matcher.profile(), view.settings.now);
+    let until = Time::from_unix(now.unix().saturating_add(HORIZON));
+    let is_expired = |version: &ExpirableVersion<'_>, time| {
+        version.classification_at(time) == Classification::Expired
+    };
+    let image_versions = matcher
+        .versions()
+        .iter()
+        .map(|entry| &entry.version.expirable);
+    if !profile
+        .kubernetes_versions
+        .iter()
+        .chain(image_versions)
+        .any(|version| is_expired(version, until) && !is_expired(version, now))
+    {
+        return;
+    }
+    let latest = profile
+        .kubernetes_versions
+        .iter()
+        .filter_map(|entry| Version::parse(*entry.version))
+        .max();
+    // `lifecycle/no-lasting-version` covers images whose versions all expire.
+    let mut positions = Vec::new();
+    for (i, image) in profile.machine_images.iter().enumerate() {
+        let lasts = image
+            .versions
+            .iter()
+            .any(|version| !is_expired(&version.expirable, Time::MAX));
+        positions.extend((0..matcher.range_of(i).len()).map(|j| lasts.then_some((i, j))));
+    }
+    let mut reported = HashSet::new();
+    for stuck in Maintenance::new(matcher).stuck(now, until) {
+        let Some(date) = stuck.date.filter(|_| stuck.fault != Fault::NotAVersion) else {
+            continue;
+        };
+        let (component, version, path, scope) = match stuck.on {
+            StuckOn::Kubernetes(index) => {
+                let version = &profile.kubernetes_versions[index];
+                // The API server rejects an expiration date on the latest version.
+                if Version::parse(*version.version) == latest {
+                    continue;
+                }
+                (
+                    "Kubernetes",
+                    version,
+                    FieldPath::from("spec.kubernetes.versions").index(index),
+                    String::new(),
+                )
+            }
+            StuckOn::Image {
+                version,
+                machines,
+                kubernetes,
+                in_place,
+            } => {
+                let Some((i, j)) =
+                    positions[version].filter(|_| !in_place && reported.insert(version))
+                else {
+                    continue;
+                };
+                let names = machines
+                    .iter()
+                    .map(|index| *matcher.machines()[*index].machine_type.name);
+                let mut scope = format!(" on {}", messages::some(names, 3));
+                if !kubernetes.is_empty() {
+                    scope += &format!(" with Kubernetes {}", messages::first(&kubernetes, 3, 3));
+                }
+                let entry = &matcher.versions()[version];
+                (
+                    *entry.image.name,
+                    &entry.version.expirable,
+                    FieldPath::from("spec.machineImages")
+                        .index(i)
+                        .field("versions")
+                        .index(j),
+                    scope,
+                )
+            }
+        };
+        let message = format!(
+            "{component} {} expires on {}, and maintenance will then fail{scope}: {}",
+            *version.version,
+            date.date(),
+            no_way(stuck.fault, Names::Plain)
+        );
+        reporter.report(
+            Report::new(version.because(), path, message)
+                .value(*version.version)
+                .help("add a version to upgrade to (`cpcap add`), or postpone the expiration"),
+        );
+    }
+}

@@ -1,0 +1,216 @@
+//! Summarises the maintenance of many Shoots on one screen.
+
+use std::cmp::Reverse;
+use std::collections::{HashMap, HashSet};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::analysis::messages::{count, first};
+use crate::base::model::object::qualified;
+use crate::base::model::time::Time;
+use crate::ops::maintain::{SCHEMA_VERSION, ShootAnswer, Step};
+use crate::output::{Block, Document, Table, Widths};
+
+/// The maximum number of rows per section on a terminal.
+const MAX_ROWS: usize = 6;
+
+/// The output of `cpcap maintain --summary --format json`.
+#[derive(Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct MaintenanceSummary<'a> {
+    /// The version of this format.
+    schema_version: u32,
+    /// The number of Shoots by their most severe result.
+    shoots: ShootCounts,
+    /// Failures, then forced updates, then automatic updates, each ordered by date and size.
+    groups: Vec<UpdateGroup<'a>>,
+}
+
+/// The number of Shoots with each result.
+#[derive(Debug, Serialize, JsonSchema)]
+struct ShootCounts {
+    /// Maintenance fails.
+    failed: usize,
+    /// At least one update is forced.
+    forced: usize,
+    /// All updates are automatic.
+    automatic: usize,
+    /// Nothing is updated.
+    unchanged: usize,
+    /// The Shoot could not be simulated.
+    unknown: usize,
+}
+
+/// The Shoots that get the same update on the same date.
+#[derive(Debug, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+struct UpdateGroup<'a> {
+    /// The result of the update.
+    #[schemars(with = "String", extend("enum" = ["fails", "forced", "automatic"]))]
+    outcome: Step,
+    /// The lifecycle date that triggers the update. Null for the first windows.
+    #[schemars(with = "Option<String>")]
+    date: Option<Time>,
+    /// The machine image. Null for Kubernetes.
+    image: Option<&'a str>,
+    /// The current version.
+    from: &'a str,
+    /// The target version. Null if there is none.
+    to: Option<&'a str>,
+    /// The number of affected worker pools.
+    worker_pools: usize,
+    /// The affected Shoots, as `NAMESPACE/NAME`.
+    shoots: Vec<String>,
+    /// The distinct reasons for a failure.
+    reasons: Vec<&'a str>,
+}
+
+impl<'a> MaintenanceSummary<'a> {
+    pub fn new(shoots: &'a [ShootAnswer<'a>], unknown: usize) -> Self {
+        let mut groups: Vec<UpdateGroup<'a>> = Vec::new();
+        let (mut indices, mut reasons) = (HashMap::new(), HashSet::new());
+        for shoot in shoots {
+            let mut counted = HashSet::new();
+            for (window, version) in shoot.news() {
+                let outcome = match version.outcome {
+                    Step::Stays => continue,
+                    _ if version.moves_to_nothing => Step::Fails,
+                    outcome => outcome,
+                };
+                let (date, image, from) = (window.date, version.image, version.before.version);
+                let to = version.after.as_ref().map(|after| after.version);
+                let index = *indices
+                    .entry((outcome.code(), date.map(Time::unix), image, from, to))
+                    .or_insert(groups.len());
+                if index == groups.len() {
+                    groups.push(UpdateGroup {
+                        outcome,
+                        date,
+                        image,
+                        from,
+                        to,
+                        worker_pools: 0,
+                        shoots: Vec::new(),
+                        reasons: Vec::new(),
+                    });
+                }
+                let group = &mut groups[index];
+                group.worker_pools += usize::from(version.pool.is_some());
+                if counted.insert(index) {
+                    group
+                        .shoots
+                        .push(qualified(shoot.namespace.unwrap_or_default(), shoot.name));
+                }
+                if outcome == Step::Fails && reasons.insert((index, &version.reason)) {
+                    group.reasons.push(&version.reason);
+                }
+            }
+        }
+        groups.sort_by_key(|group| {
+            (
+                Reverse(group.outcome),
+                group.date,
+                Reverse(group.shoots.len()),
+            )
+        });
+        let with = |outcome| {
+            shoots
+                .iter()
+                .filter(|shoot| shoot.worst() == outcome)
+                .count()
+        };
+        let shoots = ShootCounts {
+            failed: with(Step::Fails),
+            forced: with(Step::Forced),
+            automatic: with(Step::Automatic),
+            unchanged: with(Step::Stays),
+            unknown,
+        };
+        Self {
+            schema_version: SCHEMA_VERSION,
+            shoots,
+            groups,
+        }
+    }
+
+    /// Renders the summary. `abbreviate` limits the rows of each section.
+    pub fn document(&self, abbreviate: bool) -> Document {
+        let ShootCounts {
+            failed,
+            forced,
+            automatic,
+            unchanged,
+            unknown,
+        } = self.shoots;
+        let total = count(failed + forced + automatic + unchanged + unknown, "Shoot");
+        let unknown = if unknown > 0 {
+            format!(", {unknown} not simulated")
+        } else {
+            String::new()
+        };
+        let mut out = Document::default();
+        out.wrapped(0, format!("{total}: {failed} failing, {forced} force-updated, {automatic} updated automatically, \
+             {unchanged} unchanged{unknown}"));
+        for section in self
+            .groups
+            .chunk_by(|left, right| left.outcome == right.outcome)
+        {
+            out.blank();
+            out.heading(match section[0].outcome {
+                Step::Fails => "Failures",
+                Step::Forced => "Forced updates",
+                Step::Automatic | Step::Stays => "Automatic updates",
+            });
+            let (shown, omitted) = section.split_at(if abbreviate {
+                section.len().min(MAX_ROWS)
+            } else {
+                section.len()
+            });
+            let mut table = Table::new(
+                ["Date", "Component", "From", "To", "Shoots", "Example"],
+                Widths::Within,
+            );
+            for group in shown {
+                let date = group
+                    .date
+                    .map_or_else(|| "next window".to_owned(), |date| date.date().to_string());
+                table.row([
+                    date.as_str(),
+                    group.component(),
+                    group.from,
+                    group.to.unwrap_or("—"),
+                    &group.shoots.len().to_string(),
+                    &group.shoots[0],
+                ]);
+            }
+            out.push(Block::Table(table));
+            if !omitted.is_empty() {
+                out.wrapped(
+                    1,
+                    format!("and {} more (--explain shows all)", omitted.len()),
+                );
+            }
+            for group in shown.iter().filter(|group| !group.reasons.is_empty()) {
+                out.remark(|out| {
+                    out.wrapped(
+                        1,
+                        format!(
+                            "{} {}: {}",
+                            group.component(),
+                            group.from,
+                            first(&group.reasons, 1, 1)
+                        ),
+                    )
+                });
+            }
+        }
+        out
+    }
+}
+
+impl UpdateGroup<'_> {
+    fn component(&self) -> &str {
+        self.image.unwrap_or("Kubernetes")
+    }
+}
