@@ -8,3 +8,9 @@ spec:
     updateStrategy: major
     versions:
     - {version: 2.0.0, architectures: [amd64], cri: [{name: containerd}]}
+  providerConfig:
+    apiVersion: local.provider.extensions.gardener.cloud/v1alpha1
+    kind: CloudProfileConfig
+    machineImages:
+    - name: own
+      versions: [{version: 2.0.0, image: own-image}]

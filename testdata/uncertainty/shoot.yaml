@@ -8,7 +8,7 @@ spec:
   region: eu
   kubernetes: {version: 1.33.1}
   provider:
-    type: example
+    type: local
     workers:
     - name: blue
       minimum: 1

@@ -3,6 +3,7 @@
 use crate::analysis::landscape::Item;
 use crate::analysis::uses::ProfileUses;
 use crate::analysis::uses::in_use::{self, Gone, InUse, What};
+use crate::base::deployment::Deployment;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::time::Time;
 
@@ -12,6 +13,7 @@ pub(crate) fn pinned_pools<'a>(
     old: &CloudProfile<'a>,
     new: &CloudProfile<'a>,
     uses: &ProfileUses<'a>,
+    deployment: &Deployment,
     now: Time,
 ) -> Vec<InUse<'a>> {
     let removed = in_use::removed_kubernetes_versions(old, new);
@@ -31,9 +33,17 @@ pub(crate) fn pinned_pools<'a>(
             else {
                 continue;
             };
+            // The apply simulation replaces a prefix with its best guess. Without an export from the
+            // cluster, any version that matches the prefix in the manifest is possible.
+            let written = match user.text.get(pinned.span.range()) {
+                Some(text) if !text.is_empty() && deployment.stored_files.is_empty() => {
+                    text.trim_matches(['"', '\''])
+                }
+                _ => *pinned,
+            };
             for (&version, &at) in &removed {
                 let is_prefix =
-                    defaults.contains_key(version) && in_use::leaves_open(*pinned, version);
+                    defaults.contains_key(version) && in_use::leaves_open(written, version);
                 if is_prefix || *pinned == version {
                     pools.push(InUse {
                         what: What::KubernetesVersion(version),
@@ -41,7 +51,7 @@ pub(crate) fn pinned_pools<'a>(
                         user,
                         used_at: pinned.span,
                         pool: Some(*pool.name),
-                        written: is_prefix.then_some(*pinned),
+                        written: is_prefix.then_some(written),
                     });
                 }
             }

@@ -60,7 +60,13 @@ impl<'a> References<'a> {
             let conflicts =
                 snapshot.conflicting_uses((old, uses.item), uses, &versions, settings.now);
             if let Some(specs) = old.body.profile().zip(uses.item.body.profile()) {
-                let pools = unchecked::pinned_pools(specs.0, specs.1, uses, settings.now);
+                let pools = unchecked::pinned_pools(
+                    specs.0,
+                    specs.1,
+                    uses,
+                    snapshot.sources.deployment(),
+                    settings.now,
+                );
                 if !pools.is_empty() {
                     pinned_pools.insert(uses.item.standing(), (old, pools));
                 }

@@ -59,11 +59,11 @@ pub(crate) fn maintenance<'a>(
 pub(super) fn artifacts<'a>(referred: &'a Referred<'a>) -> BTreeMap<usize, Artifacts<'a, 'a>> {
     let lookup = |(at, usable): (usize, &'a Usable<'a>)| {
         let artifacts = usable.artifacts.as_ref()?;
-        let told = artifacts.is_there
+        let is_usable = artifacts.is_there
             && usable.unread(&["spec.providerConfig"]).is_none()
             && artifacts.undecodable.is_none()
             && artifacts.provider.lookup.is_known();
-        told.then(|| (at, Artifacts::new(artifacts.catalog(&usable.profile))))
+        is_usable.then(|| (at, Artifacts::new(artifacts.catalog(&usable.profile))))
     };
     referred.profiles().filter_map(lookup).collect_ordered()
 }
@@ -147,7 +147,7 @@ pub(super) fn judge<'a>(
     let before = old.and_then(|item| Some((item, item.shoot()?)));
     let stored = before.as_ref().map(|(item, shoot)| (*item, shoot));
     let create = settings.operation == Operation::Create;
-    let is_going = item.object.meta.is_deleted();
+    let is_deleted = item.object.meta.is_deleted();
     // Treat a Shoot that already exists as unchanged.
     let stored =
         stored.or_else(|| (!create && is_stored(item, deployment)).then_some((item, written)));
@@ -166,25 +166,17 @@ pub(super) fn judge<'a>(
         .filter(|_| !matches!(profile, Profile::Unread { .. }));
     let artifacts = number
         .and_then(|at| profiles.artifacts.get(&at))
-        .filter(|_| !is_going);
+        .filter(|_| !is_deleted);
     let mut of_extension =
         artifacts.map_or_else(Vec::new, |artifacts| shoot::artifacts(&judged, artifacts));
-    if let (Profile::Known(usable, _), false) = (profile, is_going) {
+    if let (Profile::Known(usable, _), false) = (profile, is_deleted) {
         of_extension.extend(
             usable
                 .terms()
                 .map_or_else(Vec::new, |terms| shoot::webhook(&judged, terms)),
         );
     }
-    // Drop admission errors that static validation already reports.
-    let said: BTreeSet<_> = judged
-        .statics
-        .iter()
-        .map(|fault| (fault.path.clone(), fault.error))
-        .collect_ordered();
-    judged
-        .admission
-        .retain(|fault| !said.contains(&(fault.path.clone(), fault.error)));
+    drop_repeated_errors(&mut judged);
     let maintained = number.and_then(|at| profiles.maintenance.get(&at));
     let planned = maintained
         .filter(|_| judged.mutation.is_empty())
@@ -222,16 +214,9 @@ pub(super) fn judge<'a>(
     } = profile
     {
         // Default the stored Shoot the same way, so that unchanged pools still compare equal.
-        let by_rest = |profile: Profile<'a>| match profile {
-            Profile::Unread {
-                rest: Some((_, offer)),
-                ..
-            } => Known::Offer(offer),
-            _ => known(profile),
-        };
         let request = Request {
             profile: Known::Offer(offer),
-            old: stored.map(|(item, shoot)| (shoot, by_rest(profiles.of(item, shoot)))),
+            old: stored.map(|(item, shoot)| (shoot, readable_part(profiles.of(item, shoot)))),
             ..request
         };
         let mut judged = shoot::judge(written, request);
@@ -244,15 +229,7 @@ pub(super) fn judge<'a>(
             planned: None,
             ..view
         };
-        let more = worded(&view);
-        let said: BTreeSet<_> = found
-            .iter()
-            .map(|finding| (finding.field.clone(), finding.error_type))
-            .collect_ordered();
-        found.extend(
-            more.into_iter()
-                .filter(|finding| !said.contains(&(finding.field.clone(), finding.error_type))),
-        );
+        add_new_errors(found, worded(&view));
     }
 }
 
@@ -261,25 +238,61 @@ fn worded<'a>(view: &ShootView<'a>) -> Vec<Finding> {
     let item = view.item;
     let judged = view.judged;
     let mut found = Vec::new();
-    let say = |faults: &mut dyn Iterator<Item = &'a Fault<'a>>| {
+    let convert = |faults: &mut dyn Iterator<Item = &'a Fault<'a>>| {
         let mut found = Vec::new();
         for (rule, report) in faults.filter_map(|fault| refusals::say(view, fault)) {
             rule.reporter_of(item, &mut found).report(report);
         }
         found
     };
-    let mutation = say(&mut judged.mutation.iter());
+    let mutation = convert(&mut judged.mutation.iter());
     found.extend(
         mutation
             .into_iter()
             .map(|finding| finding.at_stage(Stage::Mutation)),
     );
-    found.append(&mut say(&mut judged
-        .statics
-        .iter()
-        .chain(&judged.admission)
-        .chain(view.of_extension)));
-    let late = say(&mut judged.afterwards.iter());
+    found.append(&mut convert(
+        &mut judged
+            .statics
+            .iter()
+            .chain(&judged.admission)
+            .chain(view.of_extension),
+    ));
+    let late = convert(&mut judged.afterwards.iter());
     found.extend(late.into_iter().map(Finding::put_off));
     found
+}
+
+/// Like [`known`], but falls back to the readable fields of a partly unreadable profile.
+fn readable_part(profile: Profile<'_>) -> Known<'_, '_> {
+    match profile {
+        Profile::Unread {
+            rest: Some((_, offer)),
+            ..
+        } => Known::Offer(offer),
+        _ => known(profile),
+    }
+}
+
+fn add_new_errors(found: &mut Vec<Finding>, more: Vec<Finding>) {
+    let reported: BTreeSet<_> = found
+        .iter()
+        .map(|finding| (finding.field.clone(), finding.error_type))
+        .collect_ordered();
+    found.extend(
+        more.into_iter()
+            .filter(|finding| !reported.contains(&(finding.field.clone(), finding.error_type))),
+    );
+}
+
+/// Drops the admission errors that static validation already reports.
+fn drop_repeated_errors(judged: &mut shoot::Judged<'_>) {
+    let reported: BTreeSet<_> = judged
+        .statics
+        .iter()
+        .map(|fault| (fault.path.clone(), fault.error))
+        .collect_ordered();
+    judged
+        .admission
+        .retain(|fault| !reported.contains(&(fault.path.clone(), fault.error)));
 }

@@ -421,7 +421,10 @@ fn an_invalid_duplicate_makes_the_result_unknown() {
                 let ran = dir.run(line);
                 let output = format!("{}{}", ran.stdout, ran.stderr);
                 let is_reported = match line[0] {
-                    "diff" => ran.stdout.contains("ot known") || output.contains("cannot be read"),
+                    "diff" => {
+                        ran.stdout.contains("Could not be checked")
+                            || output.contains("cannot be read")
+                    }
                     _ => ran.exit == Exit::Failure,
                 };
                 assert!(
@@ -488,7 +491,7 @@ fn a_duplicate_in_the_same_directory_is_not_an_addition() {
         let ran = dir.run(&["diff", old, new, "--with", "p.yaml"]);
         assert_eq!(
             (ran.exit, &*ran.stdout),
-            (Exit::Success, "no change\n"),
+            (Exit::Success, "✓ No changes\n"),
             "{}",
             ran.stderr
         );

@@ -190,6 +190,19 @@ fn every_command_handles_every_uncertainty_as_documented() {
 }
 
 #[test]
+fn a_pool_with_a_version_prefix_is_a_possible_user() {
+    let shoot = format!(
+        "{}      kubernetes: {{version: '1.32'}}\n",
+        fixture("shoot.yaml")
+    );
+    let dir = revisions("shoot.yaml", &shoot);
+    for command in [("diff", "old new"), ("lint --old", "old new")] {
+        let (_, output) = run(&dir, command);
+        assert!(output.contains("change/pool-version-in-use"), "{output}");
+    }
+}
+
+#[test]
 fn usage_commands_agree_on_pools_with_their_own_kubernetes_version() {
     for (version, evidence) in [("1.32.5", "blue"), ("\"{{ .version }}\"", "shoot.yaml:1")] {
         let shoot = format!(

@@ -830,13 +830,13 @@ fn blocking_all_shoot_updates_fails_the_run() {
         (
             "kubelet",
             old.replacen("    - version: 1592.9.0\n", constraint, 1),
-            Some("garden-shop/web (blue)"),
+            Some("garden-shop/web (pool blue)"),
         ),
-        ("size", sized(", minSize: 60Gi"), Some("(blue)")),
+        ("size", sized(", minSize: 60Gi"), Some("(pool blue)")),
         (
             "type",
             old.replacen("  type: aws\n", "  type: gcp\n", 1),
-            Some("setting type: aws → gcp; used by garden-shop/web; every update"),
+            Some("setting type: aws → gcp (new/dev/aws.yaml:6:9)"),
         ),
         (
             "usable",

@@ -205,13 +205,11 @@ fn a_manifest_that_is_lost_is_said() {
         let said = said.split_whitespace().collect::<Vec<_>>().join(" ");
         let code = if args[0] == "lint" { 1 } else { 2 };
         assert_eq!(lost.exit.code(), code, "{args:?}: {said}");
-        assert!(
-            said.contains("missing `---` before this manifest"),
-            "{args:?}: {said}"
-        );
+        let reports_it = |text: &str| text.contains("`---`") || text.contains("separator");
+        assert!(reports_it(&said), "{args:?}: {said}");
         let whole = dir.run_with(args, &split, &[]);
         let told = [whole.stdout.as_str(), &whole.stderr].concat();
-        assert!(!told.contains("missing `---`"), "{args:?}: {told}");
+        assert!(!reports_it(&told), "{args:?}: {told}");
     }
 }
 

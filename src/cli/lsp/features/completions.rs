@@ -33,10 +33,7 @@ pub fn completions(view: &View<'_>, byte: u32, with_placeholders: bool) -> Vec<C
     };
     // Completing in the middle of a word replaces the whole word.
     let [before, after] = line.word.map(|part| Span::at(part.len()).start);
-    let replaced = Span {
-        start: byte - before,
-        end: byte + after,
-    };
+    let replaced = Span::new((byte - before) as usize, (byte + after) as usize);
     let complete = |label: &str, text: String| CompletionItem {
         label: label.to_owned(),
         text_edit: Some(CompletionTextEdit::Edit(TextEdit::new(
@@ -45,15 +42,14 @@ pub fn completions(view: &View<'_>, byte: u32, with_placeholders: bool) -> Vec<C
         ))),
         ..CompletionItem::default()
     };
-    let quote = file
-        .text
-        .get(..replaced.start as usize)
-        .and_then(|before| before.chars().next_back())
-        .filter(|last| matches!(last, '"' | '\''));
+    let is_quoted = file
+        .source
+        .slice(Span::new(0, replaced.start as usize))
+        .ends_with(['"', '\'']);
     // Do not add quotes inside quotes.
-    let written = |value: &str| match quote {
-        Some(_) => value.to_owned(),
-        None => in_quotes_of("", item.document.json, value),
+    let written = |value: &str| match is_quoted {
+        true => value.to_owned(),
+        false => in_quotes_of("", item.document.json, value),
     };
     let with_colon = |key: String| if line.is_key { key } else { key + ": " };
     let opening = |field: &Field| match line.is_key || line.in_brackets {
