@@ -102,10 +102,11 @@ pub(super) fn add_violations(
         };
     }
     // The server returns warnings only for a Shoot that passes static validation.
-    let is_invalid = outcome
-        .violations
-        .iter()
-        .any(|violation| violation.phase == ValidationPhase::Static)
+    let is_invalid = !view.judged.mutation.is_empty()
+        || outcome
+            .violations
+            .iter()
+            .any(|violation| violation.phase == ValidationPhase::Static)
         || findings.iter().any(|finding| {
             finding.error_type.is_some() && finding.stage == Some(Stage::Validation)
         });

@@ -121,10 +121,7 @@ fn an_unchanged_template_does_not_hide_a_rejection() {
         ("zones: [eu-a]", "zones: [\"${Z}\"]"),
         ("metadata: {", "metadata: {annotations: {a: \"${A}\"}, "),
         ("type: gp3", "type: \"${T}\""),
-        (
-            "infrastructureConfig: {}",
-            "infrastructureConfig: {a: \"${C}\"}",
-        ),
+        ("cidr: 10.250.0.0/16", "cidr: \"${C}\""),
     ] {
         let old = SHOOT.replace(value, unread);
         assert_ne!(old, SHOOT);

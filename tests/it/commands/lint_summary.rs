@@ -63,11 +63,11 @@ fn compact_folds_findings_that_differ_only_in_names() {
     assert_eq!(folded.len(), 2, "{folded:?}");
     // Each stands at the first place; files are sorted by name.
     assert!(
-        folded[0].starts_with("one.yaml:11:") && folded[0].ends_with("(4 findings in 3 Shoots)"),
+        folded[0].starts_with("one.yaml:14:") && folded[0].ends_with("(4 findings in 3 Shoots)"),
         "{folded:?}"
     );
     assert!(
-        folded[1].starts_with("one.yaml:12:") && folded[1].ends_with("(2 findings in 2 Shoots)"),
+        folded[1].starts_with("one.yaml:15:") && folded[1].ends_with("(2 findings in 2 Shoots)"),
         "{folded:?}"
     );
     assert!(

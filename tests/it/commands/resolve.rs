@@ -108,8 +108,8 @@ fn migration_names_anchors_that_it_cannot_write_out() {
          provider:\n    type: example\n    \
         workers:\n    - name: one\n      minimum: 1\n      maximum: 2\n      machine: \
         &machine\n        type: m5.large\n";
-    let twice =
-        shoot.replace("version: 1.34.2", "version: &version \"1.34\"") + "  purpose: *version\n";
+    let twice = shoot.replace("version: 1.34.2", "version: &version \"1.34\"")
+        + "  exposureClassName: *version\n";
     let list = format!(
         "apiVersion: v1\nkind: List\nitems:\n- {}",
         shoot.replace('\n', "\n  ").trim_end()

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cpcap::config::Operation;
-use cpcap::finding::{Finding, Origin, Severity};
+use cpcap::finding::{Finding, Severity, Stage};
 use cpcap::landscape::{Input, Landscape, read};
 use cpcap::lint::lint_among;
 use cpcap::matching::Matcher;
@@ -33,7 +33,9 @@ fn is_recorded_field(path: &FieldPath) -> bool {
 }
 
 fn is_unrecorded(finding: &Finding) -> bool {
-    finding.origin == Origin::Static && !is_recorded_field(&finding.field)
+    finding.stage == Some(Stage::Validation)
+        && finding.error_type.is_some()
+        && !is_recorded_field(&finding.field)
 }
 
 pub fn agrees(case: &Value) -> Result<(), String> {
@@ -544,4 +546,34 @@ fn causes(reason: &Reason<'_>) -> Vec<&'static str> {
         Reason::KubeletConstraint { .. } => vec!["kubelet"],
         _ => Vec::new(),
     }
+}
+
+/// Adds the node range and the configuration that a provider's webhook requires to a Shoot.
+pub fn with_provider_config(shoot: &str, provider: &str, zone: &str) -> String {
+    let subnet = "workers: 10.250.0.0/16";
+    let (infrastructure, control_plane) = match provider {
+        "aws" => (
+            format!("networks: {{vpc: {{id: vpc-1}}, zones: [{{name: {zone}, {subnet}}}]}}"),
+            String::new(),
+        ),
+        "azure" => (
+            format!("zoned: true, networks: {{{subnet}}}"),
+            String::new(),
+        ),
+        "gcp" => (format!("networks: {{{subnet}}}"), format!("zone: {zone}")),
+        "openstack" => (
+            format!("floatingPoolName: public, networks: {{{subnet}}}"),
+            "loadBalancerProvider: octavia".to_owned(),
+        ),
+        _ => return shoot.to_owned(),
+    };
+    let header = format!("apiVersion: {provider}.provider.extensions.gardener.cloud/v1alpha1");
+    let sections = format!(
+        "    infrastructureConfig: {{{header}, kind: InfrastructureConfig, {infrastructure}}}
+    controlPlaneConfig: {{{header}, kind: ControlPlaneConfig, {control_plane}}}
+    workers:"
+    );
+    shoot
+        .replace("    workers:", &sections)
+        .replace("type: calico\n", "type: calico\n    nodes: 10.250.0.0/16\n")
 }

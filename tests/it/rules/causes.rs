@@ -145,10 +145,7 @@ fn consequences_are_dropped_or_come_last() {
     let by_name = SHOOT
         .replace("cloudProfile: {name: legacy}", "cloudProfileName: legacy")
         .replace("1.33.1", "1.34.1");
-    assert_eq!(
-        rules(&by_name),
-        ["shoot/retired-profile-name", "shoot/missing-profile"]
-    );
+    assert_eq!(rules(&by_name), ["shoot/retired-profile-name"]);
 }
 
 /// One misspelt image hides nothing else, and the mark shows the findings that the server reports

@@ -334,7 +334,25 @@ fn parts_of_an_internal_version_are_refused_whatever_else_is_wrong() {
         at("machine.image.providerConfig"),
         at("providerConfig"),
     ];
-    let of = |text: &str| errors(&lint(&[LEGACY], None, text, &[]));
+    // A malformed version fails static validation, so also look at the deferred admission errors.
+    let of = |text: &str| {
+        let mut findings = lint(
+            &[LEGACY],
+            None,
+            text,
+            &["--ignore=shoot/malformed-kubernetes-version"],
+        );
+        if text.contains("1.33.x") {
+            findings.retain(|finding| finding["rule"] != "shoot/unsupported-cri");
+            for finding in &mut findings {
+                assert_eq!(
+                    finding.as_object_mut().unwrap().remove("afterwards"),
+                    Some(true.into())
+                );
+            }
+        }
+        errors(&findings)
+    };
     let same = shoot(PROFILE, &pools, "");
     let other = same.replace("type: example", "type: another");
     let with_parts = |more: &[&str]| {
@@ -517,7 +535,12 @@ fn a_shoot_that_loses_all_pools_fails_in_the_mutator_only_with_a_reference() {
             vec![forbidden, settings, required, required],
         ),
     ] {
-        let findings = lint(&[LEGACY], Some(&stored), &object, &[]);
+        let mut findings = lint(&[LEGACY], Some(&stored), &object, &[]);
+        // The binding and the network type are forbidden too, which is tested elsewhere.
+        findings.retain(|finding| {
+            finding["rule"] != "shoot/workerless-setting"
+                || finding["field"] == "spec.provider.workersSettings"
+        });
         assert_eq!(errors(&findings), wanted, "{object}");
         assert_eq!(
             messages(&findings, "shoot/workers-come-or-go").len(),

@@ -259,7 +259,10 @@ fn version_prefixes_and_a_real_version_that_wins_over_one() {
 #[test]
 fn a_pool_on_an_image_whose_kubelet_constraint_excludes_the_kubernetes_version() {
     let machine = "type: small, image: {name: linux, version: 1443.3.0}";
-    assert!(Run::of(&shoot("1.32.5", machine, "")).rules().is_empty());
+    assert_eq!(
+        Run::of(&shoot("1.32.5", machine, "")).rules(),
+        ["shoot/upgrade-blocker"]
+    );
     let run = Run::of(&shoot("1.33.1", machine, ""));
     assert_eq!(run.rules(), ["shoot/unmet-kubelet-constraint"]);
     let text = run.text("shoot/unmet-kubelet-constraint");
@@ -334,8 +337,10 @@ fn cloud_profile_name_and_cloud_profile_together() {
         shoot(kubernetes, "type: small", "")
             .replace("  region", "  cloudProfileName: example\n  region")
     };
-    assert!(
-        Run::of(&both("1.33.1")).rules().is_empty(),
+    let deprecated = ["shoot/deprecated-setting", "shoot/upgrade-blocker"];
+    assert_eq!(
+        Run::of(&both("1.33.1")).rules(),
+        deprecated,
         "stored Shoots have both"
     );
     let files = [("profile.yaml", PROFILE), ("shoot.yaml", &both("1.33.1"))];
@@ -343,7 +348,10 @@ fn cloud_profile_name_and_cloud_profile_together() {
         &files,
         &["--operation=create", "--with", "profile.yaml", "shoot.yaml"],
     );
-    assert_eq!(run.rules(), ["shoot/bad-profile-reference"]);
+    assert_eq!(
+        run.rules(),
+        ["shoot/upgrade-blocker", "shoot/bad-profile-reference"]
+    );
     // The rules change with the Shoot's Kubernetes version.
     assert_eq!(
         Run::of(&both("1.34.0")).rules(),
@@ -352,7 +360,7 @@ fn cloud_profile_name_and_cloud_profile_together() {
     let alone = |kubernetes: &str| {
         both(kubernetes).replace("  cloudProfile: {kind: CloudProfile, name: example}\n", "")
     };
-    assert!(Run::of(&alone("1.33.1")).rules().is_empty());
+    assert_eq!(Run::of(&alone("1.33.1")).rules(), deprecated);
     assert!(
         Run::of(&alone("1.34.0"))
             .rules()
@@ -660,6 +668,7 @@ spec:
   kubernetes: {{versions: [{{version: 1.33.1}}]}}
   machineImages: [{{name: linux, versions: [{{version: 2.0.0}}, {{version: 1.0.0}}]}}]
   machineTypes: [{{name: small, cpu: \"2\", gpu: \"0\", memory: 8Gi}}]
+  volumeTypes: [{{name: ssd, class: standard}}]
   regions: [{{name: eu, zones: [{{name: a}}]}}, {{name: us, zones: [{{name: b}}]}}]
   providerConfig:
     apiVersion: {provider}.provider.extensions.gardener.cloud/v1alpha1
@@ -679,8 +688,13 @@ fn of_provider(provider: &str, region: &str, machine_type: &str, version: &str) 
     } else {
         format!(", image: {{name: linux, version: {version}}}")
     };
-    let shoot = shoot("1.33.1", &format!("type: {machine_type}{image}"), "");
-    shoot
+    let zone = if region == "us" { "b" } else { "a" };
+    let pool = match region {
+        "eu" | "us" => format!(", zones: [{zone}], volume: {{type: ssd, size: 50Gi}}"),
+        _ => String::new(),
+    };
+    let shoot = shoot("1.33.1", &format!("type: {machine_type}{image}"), &pool);
+    crate::common::shoot::with_provider_config(&shoot, provider, zone)
         .replace("type: example", &format!("type: {provider}"))
         .replace("region: europe", &format!("region: {region}"))
 }

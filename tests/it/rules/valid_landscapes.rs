@@ -172,7 +172,7 @@ fn shoots(provider: &str) -> String {
         } else {
             ("NamespacedCloudProfile", "mine", "huge")
         };
-        text += &SHOOT
+        text += &crate::common::shoot::with_provider_config(SHOOT, provider, "north-a")
             .replace("NAME", &format!("shoot-{n}"))
             .replace("PROFILE", &format!("{{kind: {kind}, name: {name}}}"))
             .replace("TYPE", provider)

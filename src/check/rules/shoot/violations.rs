@@ -11,7 +11,9 @@ use super::{
 use crate::analysis::landscape::Item;
 use crate::base::finding::{Edit, ErrorType, Finding, Origin, Severity, Stage};
 use crate::base::model::cursor::Spanned;
+use crate::base::model::path::FieldPath;
 use crate::base::source::Place;
+use crate::base::yaml::NodeId;
 use crate::check::rules::{Report, Rule, edit};
 use crate::edit::{remove_entry, rename_key, scalar_to_reference};
 use crate::gardener::shoot::validation::{Remedy, ValidationPhase, Violation, ViolationKind};
@@ -116,6 +118,8 @@ pub(crate) fn report_violation(
         finding.error_type = violation.error_type;
         finding.value.clone_from(&violation.value);
         finding.help.clone_from(&violation.help);
+        // If a value has several errors, show the one about the field itself first.
+        finding.follows = violation.reported_path != violation.manifest_path;
         finding.afterwards = violation.deferred;
         if violation.phase == ValidationPhase::ProviderMutation {
             finding.stage = Some(Stage::Mutation);
@@ -127,23 +131,10 @@ pub(crate) fn report_violation(
 fn edit_field(violation: &Violation, item: &Item<'_>) -> Option<(String, Vec<Edit>)> {
     let (remedy, path) = (violation.remedy?, &violation.manifest_path);
     let (tree, text) = (&item.document.tree, item.text);
-    // Editing through an alias would also change its other uses.
-    let map = path
-        .parent()?
-        .steps()
-        .iter()
-        .try_fold(item.object.node, |node, step| {
-            step.node(tree, node)
-                .filter(|child| tree.target(*child) == *child)
-        })?;
+    let map = find_owner(path, item)?;
     let name = path.last_name();
     let entry = tree.get(map, name)?;
-    let remove = || {
-        Some((
-            format!("remove `{name}`"),
-            vec![remove_entry(tree, text, map, entry.key)?],
-        ))
-    };
+    let remove = || Some((format!("remove `{name}`"), vec![remove_field(path, item)?]));
     let (key, fields): (_, &[(&str, &str)]) = match remedy {
         Remedy::Remove | Remedy::RemoveUnused => return remove(),
         Remedy::ReplaceValue(_) => return None,
@@ -163,4 +154,29 @@ fn edit_field(violation: &Violation, item: &Item<'_>) -> Option<(String, Vec<Edi
         edits.push(scalar_to_reference(tree, text, map, entry.value, fields)?);
     }
     Some((format!("replace `{name}` with `{key}`"), edits))
+}
+
+/// Finds the map that holds a field. Declines aliases, whose other uses an edit would change too.
+fn find_owner(path: &FieldPath, item: &Item<'_>) -> Option<NodeId> {
+    let tree = &item.document.tree;
+    path.parent()?
+        .steps()
+        .iter()
+        .try_fold(item.object.node, |node, step| {
+            step.node(tree, node)
+                .filter(|child| tree.target(*child) == *child)
+        })
+}
+
+/// Removes a field together with the sections that would become empty.
+fn remove_field(path: &FieldPath, item: &Item<'_>) -> Option<Edit> {
+    let (tree, map) = (&item.document.tree, find_owner(path, item)?);
+    if tree.entries(map).nth(1).is_some() {
+        return remove_entry(tree, item.text, map, tree.get(map, path.last_name())?.key);
+    }
+    // A pool without `kubelet` would inherit the cluster-wide settings.
+    let section = path
+        .parent()
+        .filter(|section| !section.is_element() && section.last_name() != "kubelet")?;
+    remove_field(&section, item)
 }

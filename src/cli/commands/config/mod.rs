@@ -148,6 +148,28 @@ impl EffectiveSettings<'_> {
                 self.origin(flag, setting),
             );
         }
+        // The gates that affect only single Shoot fields are listed if they are set.
+        let configured = file
+            .into_iter()
+            .flat_map(|file| &file.feature_gates)
+            .map(|gate| (&gate.value, None, Some(gate.span)));
+        let flags = args
+            .gates
+            .feature_gates
+            .iter()
+            .map(|gate| (gate, Some("--feature-gate"), None));
+        let chosen = configured.chain(flags);
+        for name in crate::base::deployment::SHOOT_GATES {
+            if let Some(((_, enabled), flag, span)) =
+                chosen.clone().rfind(|(gate, ..)| gate.0 == name)
+            {
+                self.map["feature-gates"][name] = json!(enabled);
+                self.record_origin(
+                    vec![key("feature-gates"), key(name)],
+                    self.origin(flag, span),
+                );
+            }
+        }
         let flag = args.provider.chosen().map(|_| "--provider-rules");
         let span = file.and_then(|file| file.provider_rules.as_ref().map(|rules| rules.span));
         self.add_value(

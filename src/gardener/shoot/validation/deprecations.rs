@@ -26,9 +26,12 @@ const IN_SPEC: &[RemovedField] = &[
     RemovedField {
         path: "cloudProfileName",
         minor: 34,
-        // The error itself is reported with the profile reference.
+        // The error itself is reported with the profile reference. In an export, the server
+        // filled the field in and removes it during the upgrade.
         applies: |shoot| {
-            !shoot.version.at_least(34) && !shoot.spec.get("cloudProfileName").is_empty()
+            !shoot.version.at_least(34)
+                && !shoot.spec.get("cloudProfileName").is_empty()
+                && (shoot.root.get("status").is_empty() || !shoot.spec.has("cloudProfile"))
         },
         help: "use `cloudProfile`",
         remedy: Some(Remedy::UseProfileReference),
@@ -204,6 +207,8 @@ pub(super) fn check_pool_readiness(context: &ValidationContext<'_, '_>) {
             .zip(defaulted.image)
             && let Some(index) = profile.version(*image.name, image.version.unwrap_or_default())
             && let Some(Some(constraint)) = profile.constraint(index)
+            && Version::parse(*shoot.defaulted.kubernetes_version)
+                .is_some_and(|current| constraint.check(&current))
             && offered_patches(context, target).next().is_some()
             && !offered_patches(context, target).any(|version| constraint.check(&version))
         {

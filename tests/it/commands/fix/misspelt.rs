@@ -87,8 +87,8 @@ fn names_that_are_nearly_right_are_written_right() {
             "accessRestrictions: [{name: eu-acces-only}]\n  kub",
         ),
         (
-            "version: 1.34.2\n  provider",
-            "version: v1.34.2\n  provider",
+            "version: 1.34.2\n  credentials",
+            "version: v1.34.2\n  credentials",
         ),
         ("type: example\n    workers", "type: exmaple\n    workers"),
         ("type: m5.large\n", "type: m5.lagre\n"),

@@ -117,10 +117,9 @@ pub(super) fn decode_configs<'a>(
         let is_unknown_field =
             |problem: &ShapeProblem| matches!(problem.kind, ShapeKind::UnknownField { .. });
         collector.isolate(|| {
-            stored?
-                .provider
-                .find(config.field)
-                .filter(|old| config.shape_problems(*old).iter().all(is_unknown_field))
+            stored?.provider.find(config.field).filter(|old| {
+                context.old.is_none() || config.shape_problems(*old).iter().all(is_unknown_field)
+            })
         })
     });
     (collector.count() == errors).then(|| ProviderConfigs {
