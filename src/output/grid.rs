@@ -70,11 +70,8 @@ impl Grid {
                 (Row::Cells(cells), Some(columns)) => {
                     self.line(columns, cells, look, out);
                     if columns.widths[self.names] == 0 && !cells[self.names].text.is_empty() {
-                        let text = format!(
-                            "{}: {}",
-                            self.heading[self.names].to_lowercase(),
-                            cells[self.names].text
-                        );
+                        let text =
+                            format!("{}: {}", self.heading[self.names], cells[self.names].text);
                         below(2 * self.indent, text, look, out);
                     }
                 }

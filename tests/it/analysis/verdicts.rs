@@ -439,8 +439,8 @@ fn a_removal_in_use_is_reported_once() {
             "{report:#}"
         );
         for output in reports(&change, &[]) {
-            assert_eq!(output.matches("removed:").count(), 1, "{output}");
-            assert!(!output.contains("no longer"), "{output}");
+            assert_eq!(output.matches("removed").count(), 1, "{output}");
+            assert!(!output.contains("can no longer use"), "{output}");
         }
         for (kind, code) in [("impossible", 1), ("removed", 1), ("flavor", code)] {
             let (_, found, report) = change.verdict(&[], &["--deny-impact", kind]);
@@ -808,7 +808,7 @@ fn an_orphaned_shoot_makes_the_verdict_unknown() {
             if expected[0] == "missingProfiles" {
                 for output in reports(&change, &[]) {
                     assert!(
-                        output.contains("NamespacedCloudProfile garden-shop/own is not among"),
+                        output.contains("Pass NamespacedCloudProfile garden-shop/own with --with"),
                         "{output}"
                     );
                 }

@@ -163,6 +163,6 @@ fn templates_and_nameless_profiles_are_no_second_profile() {
     assert!(
         dir.run(&["match", "-m", "m5.large"])
             .stderr
-            .contains("there are 2 CloudProfiles")
+            .contains("2 profiles match")
     );
 }

@@ -99,10 +99,10 @@ fn a_report_shows_its_reference_time_and_output_errors() {
     dir.write("file", "mine");
     let ran = report(&["-o", "file"]);
     assert_eq!(ran.exit.code(), 2);
-    assert!(ran.stderr.contains("it is a file"), "{}", ran.stderr);
+    assert!(ran.stderr.contains("not a directory"), "{}", ran.stderr);
     let ran = report(&["-o", "-"]);
     assert_eq!(ran.exit.code(), 2);
-    assert!(ran.stderr.contains("name a directory"), "{}", ran.stderr);
+    assert!(ran.stderr.contains("specify a directory"), "{}", ran.stderr);
     assert!(!dir.path().join("-").exists());
 }
 

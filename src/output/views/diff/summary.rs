@@ -45,6 +45,9 @@ pub(super) fn verdict(view: View<'_>, shoots_at_risk: usize) -> (Status, String)
             kinds.join(",")
         ));
     }
+    if view.verdict == Verdict::Accepted && unknown.is_empty() {
+        clauses.push("the API server would accept this change".to_owned());
+    }
     if !unknown.is_empty() {
         clauses.push(format!(
             "the change could not be fully checked because {}",

@@ -183,7 +183,7 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
         ran.stdout
     );
     assert_eq!(
-        ran.stderr.matches("cannot read").count(),
+        ran.stderr.matches("cannot parse").count(),
         1,
         "{}",
         ran.stderr
@@ -312,14 +312,14 @@ fn denied_impacts_are_named_and_the_heading_agrees() {
     assert_eq!(markdown.exit.code(), 1);
     assert!(
         markdown.stdout.starts_with("### ❌")
-            && markdown.stdout.contains("matches --deny-impact flavor**"),
+            && markdown.stdout.contains("matches --deny-impact flavor;"),
         "{}",
         markdown.stdout
     );
     assert!(
         diff(PROFILE, &new, &[], &denied)
             .stdout
-            .starts_with("✗ Denied: the change matches --deny-impact flavor\n")
+            .starts_with("✗ Denied: the change matches --deny-impact flavor;")
     );
     let told = report(&diff(PROFILE, &new, &[], &[&denied[..], &["-f", "json"]].concat()).stdout);
     assert_eq!(
