@@ -83,7 +83,7 @@ fn the_bill_of_materials_lists_what_is_in_the_binary() {
         let listed = components.iter().any(|(component, _)| component == name);
         assert_eq!(
             listed,
-            dependency["kind"].is_null() || name == "shlex",
+            dependency["kind"].is_null() || ["fastrand", "shlex"].contains(&name),
             "{name}"
         );
     }
