@@ -1,4 +1,4 @@
-//! How artifacts of a provider are named, and why a worker pool gets none.
+//! Describes provider images (such as AMIs) and why a lookup failed.
 
 use crate::analysis::messages::and;
 use crate::analysis::resolution::usable::{ARTIFACTS, Usable};
@@ -10,18 +10,18 @@ use crate::gardener::provider::lookup::{Absent, Artifact, Missing, NoArtifact};
 use crate::gardener::provider::part::Undecodable;
 use crate::gardener::provider::{self, Provider};
 
-/// Why there is none, as a clause.
+/// Explains why no provider image was found, as a clause.
 #[must_use]
 pub fn reason(why: &NoArtifact) -> String {
     match why {
         NoArtifact::UnknownMachineType => "the profile has no such machine type".to_owned(),
-        NoArtifact::Absent(Absent::Image) => "`providerConfig` does not have the image".to_owned(),
+        NoArtifact::Absent(Absent::Image) => "the image is missing from `providerConfig`".to_owned(),
         NoArtifact::Absent(Absent::Version) => {
-            "`providerConfig` does not have the version".to_owned()
+            "the version is missing from `providerConfig`".to_owned()
         }
         NoArtifact::Absent(Absent::Region { elsewhere: false }) => names_none("the version"),
         NoArtifact::Absent(Absent::Region { .. }) => {
-            "`providerConfig` has the version in other regions only".to_owned()
+            "`providerConfig` lists the version only for other regions".to_owned()
         }
         NoArtifact::Incompatible { flavors } => {
             let all = |name: &&String| flavors.iter().all(|(_, clashes)| clashes.contains(*name));
@@ -35,33 +35,34 @@ pub fn reason(why: &NoArtifact) -> String {
                 [] if flavors.is_empty() => {
                     "`providerConfig` lists no flavor for the version".to_owned()
                 }
-                [] => "each flavor of `providerConfig` fails by some capability".to_owned(),
+                [] => "no `providerConfig` flavor is compatible with the machine type".to_owned(),
                 common => format!(
-                    "no flavor of `providerConfig` fits by {}",
+                    "every `providerConfig` flavor is incompatible in {}",
                     common.join(", ")
                 ),
             }
         }
         NoArtifact::Ambiguous(flavors) => format!(
-            "{} flavors of `providerConfig` cannot be told apart",
+            "{} `providerConfig` flavors match equally well",
             flavors.len()
         ),
         NoArtifact::NoArchitecture(_) => {
-            "the flavor does not name its architecture: creating machines fails".to_owned()
+            "the flavor does not specify an architecture, so machine creation fails".to_owned()
         }
-        NoArtifact::Nameless(_) => "the artifact has no name".to_owned(),
+        NoArtifact::Nameless(_) => "the image reference is empty".to_owned(),
         NoArtifact::Elsewhere => {
-            "`providerConfig` does not name one; it may still exist in the cloud".to_owned()
+            "`providerConfig` does not list one; it may still exist in the cloud".to_owned()
         }
     }
 }
 
 #[must_use]
-pub fn names_none(of: &str) -> String {
-    format!("`providerConfig` names no artifact for {of}")
+pub fn names_none(subject: &str) -> String {
+    format!("`providerConfig` lists no provider image for {subject}")
 }
 
-/// `ami-0123`; with the field where there are several ways to name one: `urn a:b:c:1`.
+/// Formats an image reference with its field names, such as `urn a:b:c:1`. Also used as a JSON
+/// value.
 #[must_use]
 pub fn name(artifact: &Artifact<'_>) -> String {
     let named: Vec<(&str, &str)> = artifact.names().collect();
@@ -77,16 +78,17 @@ pub fn name(artifact: &Artifact<'_>) -> String {
     }
 }
 
-/// The consequence of a missing artifact. `webhook`: the provider whose extension refuses such
-/// Shoots.
+/// The consequence of a missing provider image. `webhook` is the provider whose extension rejects
+/// such Shoots, if any.
 pub(crate) fn means(webhook: Option<&str>) -> String {
     webhook.map_or_else(
-        || "no machine can be created".to_owned(),
-        |provider| format!("the webhook of provider-{provider} refuses such Shoots"),
+        || "machine creation fails".to_owned(),
+        |provider| format!("the provider-{provider} webhook rejects such Shoots"),
     )
 }
 
-/// The cell of a table: the artifact, why there is none, or nothing where it is not asked for.
+/// A table cell with the provider image or the reason why it is missing. Empty if no lookup was
+/// made.
 pub(crate) fn cell(found: Option<&Result<String, Missing>>) -> String {
     match found {
         None => String::new(),
@@ -95,7 +97,7 @@ pub(crate) fn cell(found: Option<&Result<String, Missing>>) -> String {
     }
 }
 
-/// The cell of a table: the position of the flavor that is taken, or that flavors tie.
+/// A table cell with the index of the selected flavor, or `tie` if the selection is ambiguous.
 pub(crate) fn flavor_cell(selected: Option<&Selected>) -> String {
     match selected {
         None | Some(Selected::Nothing) => String::new(),
@@ -114,25 +116,26 @@ pub(crate) fn flavors(indices: &[usize]) -> String {
     }
 }
 
-/// Why a flavor that fits is never selected. Those that are preferred may tie.
+/// Explains why a compatible flavor is never selected. The preferred flavors may themselves be
+/// ambiguous.
 pub(crate) const NEVER_PREFERRED: &str =
-    "selection prefers another flavor for every machine type that fits";
+    "every compatible machine type prefers a different flavor";
 
-/// The consequence of flavors that selection cannot choose between.
+/// Describes the consequence of ambiguous flavors.
 pub(crate) fn tie(tied: &[usize]) -> String {
     let which = flavors(tied);
     format!(
-        "{which} cannot be told apart: no admission check objects, but creating machines fails \
-         (\"invalid CloudProfile\")"
+        "{which} are ambiguous: admission accepts this, but machine creation fails (\"invalid \
+         CloudProfile\")"
     )
 }
 
-/// Why cpcap cannot name the artifacts of a profile; none where it can.
+/// Explains why the provider images of a profile cannot be determined, if that is the case.
 #[must_use]
 pub fn unnamed(profile: &Usable<'_>) -> Option<String> {
     if let Some(path) = unread(profile) {
         return Some(format!(
-            "cpcap could not read {path}, so its artifacts are unknown"
+            "cpcap could not read {path}, so the provider images are unknown"
         ));
     }
     let Some(artifacts) = &profile.artifacts else {
@@ -144,19 +147,19 @@ pub fn unnamed(profile: &Usable<'_>) -> Option<String> {
     artifacts.undecodable.as_ref().map(undecodable)
 }
 
-/// The part that names the artifacts of a profile, and that cpcap could not read; none where it
-/// could, or would learn nothing from it.
+/// Returns the unreadable field that prevents provider image lookups, unless they would be
+/// impossible anyway.
 #[must_use]
 pub fn unread(profile: &Usable<'_>) -> Option<FieldPath> {
-    let is_told = match &profile.artifacts {
+    let supports_lookup = match &profile.artifacts {
         Some(artifacts) => artifacts.provider.lookup.is_known(),
         None => profile.profile.provider_type.is_empty(),
     };
-    let (_, path) = profile.unsettled(ARTIFACTS).filter(|_| is_told)?;
+    let (_, path) = profile.unsettled(ARTIFACTS).filter(|_| supports_lookup)?;
     Some(path)
 }
 
-/// Why nothing is known of the artifacts of a profile of that type.
+/// Explains why provider images cannot be looked up for this provider type.
 #[must_use]
 pub fn unknown(provider_type: &str) -> String {
     if provider::find(provider_type).is_some() {
@@ -169,43 +172,42 @@ pub fn unknown(provider_type: &str) -> String {
         .collect();
     match near(provider_type, known.iter().copied()) {
         Some(near) => format!(
-            "cpcap does not know the provider `{provider_type}`, so it cannot read \
-             `providerConfig`; did you mean `{near}`? `--provider-rules` names the extension to \
-             follow"
+            "cannot read `providerConfig` of unknown provider `{provider_type}`; did you mean \
+             `{near}`? Use `--provider-rules` to select an extension"
         ),
         None => format!(
-            "cpcap does not know the provider `{provider_type}`, so it cannot read \
-             `providerConfig`; it knows {}. `--provider-rules` names the extension to follow",
+            "cannot read `providerConfig` of unknown provider `{provider_type}` (known \
+             providers: {}). Use `--provider-rules` to select an extension",
             known.join(", ")
         ),
     }
 }
 
-/// Why a provider's profiles say nothing of artifacts.
+/// Explains that this provider does not keep image references in the profile.
 #[must_use]
 pub fn elsewhere(provider: &Provider) -> String {
     format!(
-        "profiles of {} do not name artifacts: they may exist in the cloud, or in the settings of \
-         the extension",
+        "{} profiles do not list provider images; these are defined in the cloud or in the \
+         extension's configuration",
         provider.title
     )
 }
 
-/// Why nothing can be looked up at all.
+/// Explains why `providerConfig` cannot be decoded, which makes every lookup fail.
 #[must_use]
 pub fn undecodable(why: &Undecodable) -> String {
     match why {
         Undecodable::Kind => {
-            "`providerConfig` has another kind: no worker gets an artifact".to_owned()
+            "`providerConfig` has the wrong kind, so every image lookup fails".to_owned()
         }
         Undecodable::Value => {
-            "`providerConfig` holds a value of a wrong type: no worker gets an artifact".to_owned()
+            "`providerConfig` contains a value of the wrong type, so every image lookup fails".to_owned()
         }
         Undecodable::UnknownFields(fields) => {
             let first = fields.first().map_or("", String::as_str);
             format!(
-                "`providerConfig` has a field that is not known there (`{first}`): no worker \
-                 gets an artifact"
+                "`providerConfig` contains the unknown field `{first}`, so every image lookup \
+                 fails"
             )
         }
     }

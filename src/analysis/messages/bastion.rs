@@ -1,4 +1,4 @@
-//! How rules and tables say by what a bastion is chosen, and why there is none.
+//! Describes how the bastion's machine type and image are selected, and why selection fails.
 
 use crate::analysis::messages::{all, quoted};
 use crate::base::model::time::Time;
@@ -13,41 +13,41 @@ pub fn machine_type(machine: &Machine<'_, '_>) -> String {
     )
 }
 
-/// The reason for a choice, as the property of the chosen thing.
+/// Describes a selection criterion as a noun phrase.
 #[must_use]
 pub fn by(by: By) -> &'static str {
     match by {
-        By::Name => "the one that `spec.bastion` names",
+        By::Name => "the one set in `spec.bastion`",
         By::FirstUsable => "the first usable one",
         By::FewestCpus => "the one with the fewest CPUs",
-        By::FirstFitting => "the first one with a supported version that fits",
-        By::Highest => "the highest supported one that fits",
+        By::FirstFitting => "the first one with a compatible supported version",
+        By::Highest => "the highest compatible supported one",
     }
 }
 
-/// The smaller machine types that would replace the chosen one, as a clause.
+/// Describes which smaller machine types would be selected instead, as a clause.
 #[must_use]
 pub fn wanted(bastion: &Bastion<'_>) -> String {
     if bastion.wanted.is_empty() {
-        return "no version names the classification `supported`, so one with fewer CPUs would be \
-            taken whatever its architecture"
+        return "no version is explicitly classified as `supported`, so a machine type with fewer \
+             CPUs would be selected regardless of its architecture"
             .to_owned();
     }
     let named = all(bastion.wanted.iter().copied());
     format!(
-        "one with fewer CPUs would be taken only for {named}: the versions that may serve, and \
-         name the classification `supported`, are for no other"
+        "a machine type with fewer CPUs would be selected only for {named}: no other \
+         architecture has an eligible version that is explicitly classified as `supported`"
     )
 }
 
-/// Why there is no bastion, as a clause; none where there is one.
+/// Explains why no bastion can be created, as a clause. Returns `None` if selection succeeds.
 #[must_use]
 pub fn reason(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>, now: Time) -> Option<String> {
     let machine = bastion
         .machine
         .map(|chosen| (&matcher.machines()[chosen.index], by(chosen.by)));
     let fits = machine.as_ref().map_or_else(String::new, |(machine, by)| {
-        format!("that fits {}, {by}", machine_type(machine))
+        format!("compatible with {}, {by}", machine_type(machine))
     });
     let image = bastion.image.map_or("", |chosen| {
         *matcher.profile().machine_images[chosen.index].name
@@ -77,7 +77,7 @@ pub fn reason(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>, now: Time) -> Op
             )
         }
         NoBastion::NoVersion => format!(
-            "image {}, which `spec.bastion` names, has no supported version {fits}",
+            "image {}, set in `spec.bastion`, has no supported version {fits}",
             quoted(image)
         ),
     })
@@ -88,9 +88,9 @@ pub fn reason(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>, now: Time) -> Op
 pub fn unfit(why: Unfit<'_>) -> String {
     match why {
         Unfit::Classified(current) => format!("it is {}, not supported", quoted(current.as_str())),
-        Unfit::Verdict(Verdict::OtherArchitecture) => "it is for other architectures".to_owned(),
-        Unfit::Verdict(_) => "its capabilities do not fit the machine type".to_owned(),
-        Unfit::NotAVersion => "it is not a comparable version".to_owned(),
+        Unfit::Verdict(Verdict::OtherArchitecture) => "it supports only other architectures".to_owned(),
+        Unfit::Verdict(_) => "its capabilities are incompatible with the machine type".to_owned(),
+        Unfit::NotAVersion => "it is not a valid version".to_owned(),
     }
 }
 
@@ -100,10 +100,10 @@ pub fn passed(why: Passed) -> &'static str {
     match why {
         Passed::Unusable => "it is not usable",
         Passed::NoArchitecture => "its architecture is unknown",
-        Passed::NotSmaller => "it does not have fewer CPUs than the one before it that was taken",
+        Passed::NotSmaller => "it has at least as many CPUs as an earlier candidate",
         Passed::NotWanted => {
-            "it has fewer CPUs, but no version that names the classification `supported` is for \
-             its architecture"
+            "it has fewer CPUs, but no version for its architecture is explicitly classified as \
+             `supported`"
         }
         Passed::Replaced => "a later one has fewer CPUs",
     }

@@ -1,4 +1,4 @@
-//! Stable words of typed values, for JSON, its schemas and spreadsheets: each once.
+//! The stable identifiers of enum variants in JSON, JSON Schemas and CSV.
 
 use crate::analysis::impact::{self, Kind, List, Refusal};
 use crate::analysis::uses::{Presence, Relation, What};
@@ -10,15 +10,15 @@ use crate::gardener::matching::{
 };
 use crate::gardener::shoot::FillRule;
 
-/// Gives the values of a type their words.
+/// Assigns an identifier to each variant and implements `Serialize` with it.
 macro_rules! codes {
     ($of:ty { $($value:pat => $word:literal),+ $(,)? }) => {
         impl $of {
-            /// All words, in the order of the schemas.
+            /// All identifiers, in schema order.
             #[allow(dead_code, reason = "not every schema lists its words")]
             pub(crate) const CODES: &'static [&'static str] = &[$($word),+];
 
-            /// The word for it, in JSON and spreadsheets.
+            /// The identifier used in JSON and CSV.
             pub(crate) fn code(&self) -> &'static str {
                 match self {
                     $($value => $word,)+
@@ -54,7 +54,7 @@ codes!(Fault {
 });
 codes!(ImagesFault { Self::UnknownMachineType(_) => "unknownMachineType", Self::UnknownImage(_) => "unknownImage" });
 codes!(Absence<'_> { Self::Unlisted => "unlisted", Self::OtherCase(_) => "otherCase", Self::Filtered(_) => "filtered" });
-// Answers leave the last one out.
+// The last variant never appears in output.
 codes!(Stay { Self::NotAsked => "autoUpdateOff", Self::UpToDate => "upToDate", Self::Nothing => "noVersion" });
 codes!(Filter<'_> {
     Self::Architecture(_) => "architecture",

@@ -1,4 +1,4 @@
-//! The moves of maintenance and their reasons as words: once for rules, tables and plans.
+//! Describes maintenance updates and their causes. Shared by rules and command output.
 
 use crate::analysis::messages::{Names, day};
 use crate::base::model::cloudprofile::ExpirableVersion;
@@ -8,7 +8,7 @@ use crate::gardener::maintenance::{
     Absence, Aside, Cause, Fault, Filter, InPlaceFault, Pool, Reach, Removed, Strategy,
 };
 
-/// The last date before a time at which a version changed.
+/// The most recent classification change before `now`.
 pub(crate) fn since(version: &ExpirableVersion<'_>, now: Time) -> Option<Time> {
     version
         .transitions()
@@ -17,7 +17,7 @@ pub(crate) fn since(version: &ExpirableVersion<'_>, now: Time) -> Option<Time> {
         .rfind(|date| *date < now)
 }
 
-/// The first date from a time on at which a version expires.
+/// The first expiration date at or after `now`.
 pub(crate) fn end(version: &ExpirableVersion<'_>, now: Time) -> Option<Time> {
     let expires = |(date, to): &(Time, Current<'_>)| *date >= now && *to == Classification::Expired;
     version
@@ -27,15 +27,15 @@ pub(crate) fn end(version: &ExpirableVersion<'_>, now: Time) -> Option<Time> {
         .map(|(date, _)| date)
 }
 
-/// Why a version is to move: in a sentence a clause about `it`, in a table without that word.
-/// `since`: when it expired, where that is known; `profile`: what the profile is called.
+/// Explains why a version is updated. Quoted style gives a full clause; plain style omits the
+/// subject, for tables. `since` is the expiration date, if known.
 pub(crate) fn because(
     cause: &Cause<'_>,
     since: Option<Time>,
     profile: &str,
-    of: &InPool<'_, '_>,
+    context: &InPool<'_, '_>,
 ) -> String {
-    let (it, is) = if of.names == Names::Quoted {
+    let (it, is) = if context.names == Names::Quoted {
         ("it ", "it is ")
     } else {
         ("", "")
@@ -49,52 +49,53 @@ pub(crate) fn because(
                 _ => format!("it has been expired since {}", day(since)),
             },
         ),
-        Cause::Missing(Absence::Unlisted) => format!("{is}not listed by {profile}"),
+        Cause::Missing(Absence::Unlisted) => format!("{is}not listed in {profile}"),
         Cause::Missing(Absence::OtherCase(name)) => {
             format!(
-                "the profile writes the image {}, so that none of its versions exists for the pool",
-                of.names.one(name)
+                "the profile spells the image name {}, so maintenance finds no versions for the \
+                 pool",
+                context.names.one(name)
             )
         }
         Cause::Missing(Absence::Filtered(filter)) => {
-            format!("{it}counts as missing, because it {}", of.filtered(filter))
+            format!("{it}counts as missing, because it {}", context.filtered(filter))
         }
     }
 }
 
-/// Why a version that must move cannot: a clause.
+/// Explains why a forced update has no target, as a clause.
 pub(crate) fn no_way(fault: Fault, names: Names) -> String {
     match fault {
         Fault::NoHigherMinor => {
-            "there is no patch version, nor a higher minor of its major to force it to".to_owned()
+            "the profile has no newer patch or minor version to update to".to_owned()
         }
         Fault::NoHigherMajor => {
-            "there is no higher version of its major, nor a higher major to force it to".to_owned()
+            "the profile has no newer patch, minor or major version to update to".to_owned()
         }
         Fault::CannotForce => format!(
-            "no higher version fits, while the update strategy {} forces nothing",
+            "the profile has no newer eligible version (update strategy {} has no fallback)",
             names.one("major")
         ),
         Fault::NoNextMinor => {
-            "there is no patch version, nor one of the next minor to force it to".to_owned()
+            "the profile has no newer patch and no version of the next minor to update to".to_owned()
         }
-        Fault::NotAVersion => "it is not a comparable version".to_owned(),
+        Fault::NotAVersion => "it is not a valid version".to_owned(),
     }
 }
 
-/// Why the images of all pools stay as they are: the profile lacks something that one of them has.
+/// Explains that one pool's missing machine type or image blocks the image updates of all pools.
 pub(crate) fn blocked(profile: &str, thing: &str, name: &str, pool: &str, names: Names) -> String {
     let (name, pool) = (names.one(name), names.one(pool));
     format!(
-        "{profile} has no {thing} {name}, which pool {pool} uses, so maintenance moves the image \
-         of no pool of the Shoot"
+        "{profile} has no {thing} {name}, which pool {pool} uses, so maintenance cannot update \
+         the image of any pool in this Shoot"
     )
 }
 
-/// A version of the image of a pool, seen from that pool.
+/// The context for describing image versions relative to one worker pool.
 #[derive(Clone, Copy)]
 pub(crate) struct InPool<'p, 't> {
-    /// The pool; none for the control plane, which filters nothing.
+    /// `None` for the control plane, to which no filters apply.
     pub pool: Option<&'p Pool<'t>>,
     /// The Kubernetes version of the control plane.
     pub kubernetes: &'p str,
@@ -102,14 +103,14 @@ pub(crate) struct InPool<'p, 't> {
 }
 
 impl InPool<'_, '_> {
-    /// The effect of a filter on a version: the rest of a sentence that begins with the version.
+    /// Explains why a filter excludes a version, as a predicate whose subject is the version.
     pub fn filtered(&self, filter: &Filter<'_>) -> String {
         let (Some(pool), names) = (self.pool, self.names) else {
             return String::new();
         };
         match filter {
             Filter::Architecture(has) if has.is_empty() => format!(
-                "does not support {}, nor anything else",
+                "does not support {} or any other architecture",
                 names.one(pool.architecture)
             ),
             Filter::Architecture(has) => format!(
@@ -118,7 +119,7 @@ impl InPool<'_, '_> {
                 names.all(has)
             ),
             Filter::Capabilities => format!(
-                "has no flavor that fits machine type {}",
+                "has no flavor compatible with machine type {}",
                 names.one(pool.machine_type)
             ),
             Filter::Cri => format!("does not list {}", names.one(pool.cri)),
@@ -130,7 +131,7 @@ impl InPool<'_, '_> {
             Filter::Kubelet(constraint) => {
                 let kubelet = pool.kubernetes.unwrap_or(self.kubernetes);
                 format!(
-                    "admits only kubelets {}, not {}",
+                    "requires kubelet {}, not {}",
                     names.one(constraint),
                     names.one(kubelet)
                 )
@@ -140,25 +141,25 @@ impl InPool<'_, '_> {
             }
             Filter::InPlace(InPlaceFault::NoMinimum) => {
                 format!(
-                    "has no {}, and so nobody can be updated to it in place",
+                    "has no {}, so it cannot be the target of an in-place update",
                     names.one("minVersionForUpdate")
                 )
             }
             Filter::InPlace(InPlaceFault::BelowMinimum(minimum)) => format!(
-                "can be reached in place only from {} on",
+                "supports in-place updates only from {} or later",
                 names.one(minimum)
             ),
         }
     }
 
-    /// The reason why maintenance does not choose a version: the rest of a sentence that begins
-    /// with the version. `own`: whether it is the entry in use.
+    /// Explains why maintenance skips a version, as a predicate whose subject is the version. Set
+    /// `own` for the entry that the pool uses.
     pub fn kept_back(&self, removed: &Removed<'_>, own: bool, strategy: Strategy) -> String {
         match removed {
             Removed::By(filter) => self.filtered(filter),
             Removed::Aside(Aside::Current) if own => "is in use".to_owned(),
             Removed::Aside(Aside::Current) => "is equal to the one in use".to_owned(),
-            Removed::Aside(Aside::Lower) => "is lower".to_owned(),
+            Removed::Aside(Aside::Lower) => "is older".to_owned(),
             Removed::Aside(Aside::Preview) => "is in preview".to_owned(),
             Removed::Aside(Aside::Expired) => "is expired".to_owned(),
             Removed::Aside(Aside::Beyond(reach)) => {
@@ -168,7 +169,7 @@ impl InPool<'_, '_> {
                     "major"
                 };
                 format!(
-                    "has another {part}, which the strategy {} does not go to",
+                    "has a different {part} version, which update strategy {} does not allow",
                     self.names.one(strategy.as_str())
                 )
             }

@@ -1,5 +1,4 @@
-//! Words: typed reasons as sentences, names as lists, numbers as counts; once for rules, tables and
-//! plans. Nothing is computed here.
+//! Message formatting shared by rules and command output: reasons, lists of names and counts.
 
 pub mod artifacts;
 pub mod bastion;
@@ -22,12 +21,12 @@ use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Sources};
 
-/// The most names that a list spells out.
+/// Maximum number of names printed in a list.
 const MOST_NAMES: usize = 100;
-/// The most candidates among which a near name is sought: each comparison costs.
+/// Maximum number of candidates searched for a suggestion, since each comparison is expensive.
 const MOST_CANDIDATES: usize = 200;
 
-/// Maximum number of known names shown where a name is not there.
+/// Maximum number of available names listed for an unknown name.
 const SHOWN_INSTEAD: usize = 8;
 
 /// A name in backticks; an empty one as `""`.
@@ -48,10 +47,10 @@ pub(crate) fn image_version(image: &str, version: &str) -> String {
     }
 }
 
-/// How names stand in a sentence.
+/// How names are quoted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Names {
-    /// Names in backticks, as in the sentences of findings.
+    /// In backticks, for findings.
     Quoted,
     /// Plain names, as in tables.
     Plain,
@@ -73,15 +72,15 @@ impl Names {
 }
 
 /// Capabilities in one line: `architecture: [amd64], boot: [uefi, bios]`.
-pub(crate) fn capabilities(of: &Capabilities<'_>) -> String {
+pub(crate) fn capabilities(capabilities: &Capabilities<'_>) -> String {
     let one = |capability: &Capability<'_>| {
         let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
         format!("{}: [{}]", *capability.name, values.join(", "))
     };
-    of.iter().map(one).collect::<Vec<_>>().join(", ")
+    capabilities.iter().map(one).collect::<Vec<_>>().join(", ")
 }
 
-/// The places of names: `a.yaml:3 and b.yaml:3`
+/// Formats locations as `a.yaml:3 and b.yaml:3`.
 fn lines(places: &[Place], sources: &Sources) -> String {
     let place = |place: &Place| {
         let source = sources.get(place.file);
@@ -92,29 +91,29 @@ fn lines(places: &[Place], sources: &Sources) -> String {
 }
 
 /// ``CloudProfile `aws` ``
-fn subject(of: &Subject) -> String {
-    format!("{} {}", of.kind(), quoted(&of.qualified()))
+fn subject(subject: &Subject) -> String {
+    format!("{} {}", subject.kind(), quoted(&subject.qualified()))
 }
 
-/// Why it is not known which of several objects in a text stays.
-pub(crate) fn unclear(of: &Copies, sources: &Sources) -> String {
+/// Explains why it is unknown which of several duplicates in a file ends up stored.
+pub(crate) fn unclear(duplicates: &Copies, sources: &Sources) -> String {
     format!(
-        "{}: {} have this name in one file, and it is not known which one stays: kubectl may not \
-         send all of the file, or the server may not take one of them. Keep one of them",
-        subject(&of.subject),
-        lines(&of.places, sources),
+        "{} is defined more than once in one file ({}). Cannot determine which definition is \
+         stored: kubectl may stop early, or the API server may reject one. Keep only one",
+        subject(&duplicates.subject),
+        lines(&duplicates.places, sources),
     )
 }
 
-/// Why it is not known which of several profiles some objects mean.
-pub(crate) fn tied(of: &Tie<'_>, sources: &Sources) -> String {
-    let places: Vec<Place> = of.profiles.iter().map(|item| item.name_at()).collect();
-    let user = of.users.first().map(|item| object(item));
-    let more = of.users.len().saturating_sub(1);
+/// Explains why a profile reference is ambiguous.
+pub(crate) fn tied(ambiguity: &Tie<'_>, sources: &Sources) -> String {
+    let places: Vec<Place> = ambiguity.profiles.iter().map(|item| item.name_at()).collect();
+    let user = ambiguity.users.first().map(|item| object(item));
+    let more = ambiguity.users.len().saturating_sub(1);
     format!(
-        "{}: {} have this name, are equally near and may lead to different answers, so it is not \
-         known which one {}{} {}. Keep one of them{}",
-        of.profiles
+        "{} has conflicting definitions at the same directory distance ({}). Cannot determine \
+         which one {}{} {}. Keep only one{}",
+        ambiguity.profiles
             .first()
             .map_or_else(String::new, |item| object(item)),
         lines(&places, sources),
@@ -124,8 +123,8 @@ pub(crate) fn tied(of: &Tie<'_>, sources: &Sources) -> String {
         } else {
             String::new()
         },
-        if more > 0 { "mean" } else { "means" },
-        if of.is_in_one_file() {
+        if more > 0 { "reference" } else { "references" },
+        if ambiguity.is_in_one_file() {
             ""
         } else {
             ", or pass only the right one"
@@ -133,26 +132,25 @@ pub(crate) fn tied(of: &Tie<'_>, sources: &Sources) -> String {
     )
 }
 
-/// Why the users of a profile are not known although Shoots refer to its name.
+/// Explains that Shoots reference this profile's name, but all resolve to a different definition.
 pub(crate) fn elsewhere(profile: &Item<'_>) -> String {
     format!(
-        "All Shoots among the files are nearer to another profile of this name than to {} in {}, so \
-         its users are not known: name only one of the two.",
+        "Cannot determine which Shoots use {} in {}: every Shoot in the input is closer to a \
+         different profile with the same name. Pass only one of the two.",
         object(profile),
         profile.source.name(),
     )
 }
 
-/// Why objects of one name are not compared.
-pub(crate) fn rivals(of: &Rivals, sources: &Sources) -> String {
+/// Explains why objects with the same name cannot be paired across revisions.
+pub(crate) fn rivals(rivals: &Rivals, sources: &Sources) -> String {
     let at = |places: &[Place]| lines(places, sources);
-    if let Some(beside) = &of.beside {
-        let all = [&of.old[..], &of.new].concat();
+    if let Some(beside) = &rivals.beside {
+        let all = [&rivals.old[..], &rivals.new].concat();
         let in_file = all.iter().all(|place| place.file == beside.file);
         return format!(
-            "{}: {} {} the name of {} in the same {}, so it is unclear which of them is the \
-             object. Keep one of them",
-            subject(&of.subject),
+            "{} is ambiguous: {} {} the same name as {} in the same {}. Keep only one",
+            subject(&rivals.subject),
             at(&all),
             if all.len() == 1 { "has" } else { "have" },
             at(&[*beside]),
@@ -160,26 +158,26 @@ pub(crate) fn rivals(of: &Rivals, sources: &Sources) -> String {
         );
     }
     format!(
-        "{}: {} and {} have this name, so it is unclear which replaces which. {}",
-        subject(&of.subject),
-        at(&of.old),
-        at(&of.new),
-        if of.share_a_file() {
+        "{}: cannot determine which old definition ({}) corresponds to which new one ({}). {}",
+        subject(&rivals.subject),
+        at(&rivals.old),
+        at(&rivals.new),
+        if rivals.share_a_file() {
             "Keep one in each file"
         } else {
-            "Keep their paths below the two directories the same, or compare them one by one"
+            "Use the same relative paths in both directories, or compare the files one by one"
         },
     )
 }
 
-/// All names: `` `a`, `b` and `c` ``. Only of very many the rest is left out.
+/// Lists names as `` `a`, `b` and `c` ``, truncating only very long lists.
 pub(crate) fn all<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let mut names = names.into_iter();
     let shown: Vec<&str> = names.by_ref().take(MOST_NAMES).collect();
     join(&shown, names.next().map(|_| "more".to_owned()))
 }
 
-/// Names that may repeat, each once.
+/// Lists names without duplicates.
 pub(crate) fn each<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let mut known = BTreeSet::new();
     all(names.into_iter().filter(|name| known.insert(*name)))
@@ -195,7 +193,7 @@ pub(crate) fn some<'a>(names: impl IntoIterator<Item = &'a str>, most: usize) ->
     counted(names.get(..most).unwrap_or_default(), names.len() - most)
 }
 
-/// Names, and how many more there are.
+/// Lists names, followed by the number omitted.
 pub(crate) fn counted(names: &[&str], more: usize) -> String {
     join(names, (more > 0).then(|| format!("{more} more")))
 }
@@ -224,8 +222,7 @@ pub(crate) fn commas<T: AsRef<str>>(parts: &[T]) -> String {
         .join(", ")
 }
 
-/// The first few, and the number of the others: `a, b and 7 more`; all where they are at most
-/// `most`.
+/// Lists the first `shown` parts as `a, b and 7 more`, or all parts if there are at most `most`.
 pub(crate) fn first<T: AsRef<str>>(parts: &[T], shown: usize, most: usize) -> String {
     if parts.len() <= most {
         return commas(parts);
@@ -237,8 +234,8 @@ pub(crate) fn first<T: AsRef<str>>(parts: &[T], shown: usize, most: usize) -> St
     )
 }
 
-/// A date of a profile: the day alone where the whole day belongs to the time before it, as a reader
-/// of `until 2027-02-28` takes it, and otherwise with the time.
+/// Formats a timestamp. The time is omitted at the end of a day, which is how readers understand
+/// `until 2027-02-28`.
 pub(crate) fn day(time: Time) -> String {
     let (date, whole) = (time.date(), time.to_string());
     if whole.starts_with(&format!("{date}T23:59:59")) {
@@ -248,16 +245,16 @@ pub(crate) fn day(time: Time) -> String {
     }
 }
 
-/// Groups things by their key, in the order of the first of each group.
+/// Groups values by key, in order of first appearance.
 pub(crate) fn alike<K: Ord + Clone, T>(all: impl IntoIterator<Item = (K, T)>) -> Vec<(K, Vec<T>)> {
     let mut groups: Vec<(K, Vec<T>)> = Vec::new();
     let mut known: BTreeMap<K, usize> = BTreeMap::new();
-    for (said, of) in all {
+    for (key, value) in all {
         let next = groups.len();
-        let at = *known.entry(said.clone()).or_insert(next);
+        let at = *known.entry(key.clone()).or_insert(next);
         match groups.get_mut(at) {
-            Some((_, group)) => group.push(of),
-            None => groups.push((said, vec![of])),
+            Some((_, group)) => group.push(value),
+            None => groups.push((key, vec![value])),
         }
     }
     groups
@@ -268,20 +265,20 @@ pub(crate) fn did_you_mean(near: Option<&str>) -> String {
     near.map_or_else(String::new, |near| format!("did you mean `{near}`? "))
 }
 
-/// What there is instead of a name that is not there, behind a sentence that says so. `what`: what
-/// the known names are.
+/// A suffix for an "unknown name" message: a suggestion, or the available names. `what` is their
+/// plural noun.
 pub(crate) fn instead(name: &str, what: &str, known: &BTreeSet<&str>) -> String {
     match near(name, known.iter().copied()) {
         Some(near) => format!("; did you mean `{near}`?"),
         None if known.is_empty() => String::new(),
         None => format!(
-            "; its {what} there are {}",
+            "; available {what}: {}",
             some(known.iter().copied(), SHOWN_INSTEAD)
         ),
     }
 }
 
-/// Why an entry that several profiles list needs the name of one.
+/// Asks the user to select one of the profiles that list an entry.
 pub(crate) fn name_one(entry: &str, profiles: &[&Item<'_>], sources: &Sources) -> String {
     let is_other = |a: &Item<'_>, b: &Item<'_>| a.standing() != b.standing() && a.key() == b.key();
     let pairs = || {
@@ -292,7 +289,7 @@ pub(crate) fn name_one(entry: &str, profiles: &[&Item<'_>], sources: &Sources) -
     let in_text = |item: &Item<'_>| {
         profiles
             .iter()
-            .any(|of| is_other(item, of) && of.file == item.file)
+            .any(|other| is_other(item, other) && other.file == item.file)
     };
     let name = |item: &&Item<'_>| {
         let source = sources.get(item.file);
@@ -304,21 +301,21 @@ pub(crate) fn name_one(entry: &str, profiles: &[&Item<'_>], sources: &Sources) -
     };
     let names: Vec<String> = profiles.iter().map(name).collect();
     let what_to_do = if profiles.iter().any(|item| in_text(item)) {
-        "keep one of those with the same name in the file"
+        "remove the duplicate profiles from the file"
     } else if pairs().any(|(a, b)| is_other(a, b)) {
-        "name only the file of one of them with --profile"
+        "pass only one of the files with --profile"
     } else {
-        "name one of them with --profile-name"
+        "select one with --profile-name"
     };
     format!("{entry} is listed by {}; {what_to_do}", and(&names))
 }
 
-/// Why there is no answer about what strict decoding refuses.
+/// The error for an object that fails strict decoding.
 pub(crate) fn undecodable(what: &str) -> String {
-    format!("{what} cannot be decoded; `cpcap lint` says why")
+    format!("{what} cannot be decoded; run `cpcap lint` for details")
 }
 
-/// The candidate that was most likely meant.
+/// Returns the candidate most similar to `text`.
 pub(crate) fn near<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
@@ -332,7 +329,7 @@ pub(crate) fn near<'a>(
     )
 }
 
-/// The same where no other candidate is as near: a fix may write it.
+/// Returns the most similar candidate only if it is unambiguous, and therefore usable in a fix.
 pub(crate) fn only_near<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
@@ -346,7 +343,7 @@ pub(crate) fn only_near<'a>(
     )
 }
 
-/// The same for a list of names: names that are already there are not meant.
+/// Returns the most similar candidate that is not already present in the list.
 pub(crate) fn near_beside<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
@@ -360,7 +357,7 @@ pub(crate) fn near_beside<'a>(
     )
 }
 
-/// The names that things of several texts have. Of these a list says in which text each stands.
+/// Returns the names that occur in several files, and so need a file name to disambiguate them.
 pub(crate) fn of_several_texts<N: Ord>(all: impl IntoIterator<Item = (N, FileId)>) -> BTreeSet<N> {
     let mut texts: BTreeMap<N, BTreeSet<FileId>> = BTreeMap::new();
     for (name, file) in all {
@@ -379,7 +376,7 @@ pub(crate) fn count(number: usize, what: impl Display) -> String {
     }
 }
 
-/// A name, and which it is of several entries with this name: `m5.large`, `m5.large #2`.
+/// Numbers duplicate names: `m5.large`, `m5.large #2`.
 pub(crate) fn nth(name: &str, nth: usize) -> Cow<'_, str> {
     if nth > 1 {
         Cow::Owned(format!("{name} #{nth}"))

@@ -1,14 +1,14 @@
-//! Findings about a profile that Shoots refer to.
+//! The check shared by `cloudprofile/in-use` and `namespaced/in-use`.
 
 use crate::analysis::landscape::{Body, Item};
 use crate::base::model::path::Path;
 use crate::base::source::Place;
 use crate::check::rules::{Report, Reporter, UsedView, messages};
 
-/// Maximum number of Shoots named and shown.
+/// Maximum number of Shoots listed.
 const SHOWN: usize = 3;
 
-/// Says which Shoots keep a profile from being deleted.
+/// Reports the Shoots that block the deletion of a profile.
 pub(super) fn check(view: &UsedView<'_>, reporter: &mut Reporter<'_>) {
     let shoots = view.shoots;
     if shoots.is_empty() {
@@ -42,8 +42,8 @@ pub(super) fn check(view: &UsedView<'_>, reporter: &mut Reporter<'_>) {
         "the Shoots"
     };
     let message = format!(
-        "{refer} {}{more} {} to this {kind}: if you delete it, its finalizer keeps it, marked as \
-         deleted, until no Shoot does",
+        "{refer} {}{more} {} to this {kind}: its finalizer blocks deletion until no Shoot \
+         references it",
         if more.is_empty() {
             messages::and(&names)
         } else {
@@ -53,8 +53,8 @@ pub(super) fn check(view: &UsedView<'_>, reporter: &mut Reporter<'_>) {
     );
     let metadata = Path::new("metadata");
     let mut report = Report::new(meta.name.span, metadata.field("name"), message).help(
-        "before you delete it, move these Shoots to another profile of the family; `cpcap uses` \
-         lists what they use",
+        "switch these Shoots to a related profile before deleting this one; `cpcap uses` lists \
+         what they use",
     );
     for shoot in shoots.iter().take(SHOWN) {
         report = report.also_in(
@@ -68,7 +68,7 @@ pub(super) fn check(view: &UsedView<'_>, reporter: &mut Reporter<'_>) {
     reporter.report(report);
 }
 
-/// The place at which a Shoot names its profile.
+/// The span of a Shoot's profile reference.
 fn reference(shoot: &Item<'_>) -> crate::base::source::Span {
     let reference = match &shoot.body {
         Body::Shoot(profile) => profile.map(|profile| profile.name.span),

@@ -1,18 +1,18 @@
-//! Characters that look like blanks and are none to a parser: they come from copying out of web
-//! pages and chats.
+//! Detects characters that look like spaces but are not YAML whitespace, typically pasted from web
+//! pages or chats.
 
-/// Blanks that look like those of the keyboard, and characters without any looks.
+/// Unicode spaces and zero-width characters.
 pub(super) const LOOKALIKES: &[char] = &[
     '\u{a0}', '\u{2002}', '\u{2003}', '\u{2007}', '\u{2009}', '\u{200b}', '\u{202f}', '\u{3000}',
     '\u{feff}',
 ];
 
-/// Advice about the first such character of a text, if it has one.
+/// Returns help for the first such character in `text`.
 pub(super) fn help(text: &str) -> Option<String> {
     let found = text.chars().find(|c| LOOKALIKES.contains(c))?;
     Some(format!(
-        "replace the character U+{:04X} by a blank: it only looks like one; such characters come \
-         from text copied from web pages and chats",
+        "replace U+{:04X} with a regular space; such characters usually come from text pasted \
+         from a web page or chat",
         u32::from(found)
     ))
 }

@@ -1,11 +1,9 @@
-//! "Did you mean" for names of rules: on the command line, in the configuration file and where
-//! something is silenced.
+//! Suggestions for misspelled rule names in flags, configuration and suppressions.
 
 use crate::base::model::near::near;
 use crate::check::rules::{self, Rule};
 
-/// Advice about an unknown name of a rule or group: the rules of this name in their groups, or the
-/// nearest names. None where nothing is near.
+/// Suggests rules with this name in any group, or else the most similar rule or group name.
 #[must_use]
 pub fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
     let bare = |rule: &Rule| rule.name.split_once('/').map(|(_, name)| name);
@@ -27,7 +25,7 @@ pub fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Opt
         .map(|name| format!("did you mean `{name}`?"))
 }
 
-/// All that may be named where rules are chosen or silenced.
+/// All valid rule selectors: rule names, group names and `all`.
 pub fn selectors() -> impl Iterator<Item = &'static str> {
     rules::all()
         .flat_map(|rule| [rule.name, rule.group()])

@@ -1,10 +1,11 @@
-//! Judgement. A rule is data and a function: one file here, one page under `docs/rules`, one line
-//! in its group's list. Rules read typed values and reasons; they parse nothing, print nothing and
-//! read no file.
+//! Lint rules. Each rule has one file with its metadata and check, one page under `docs/rules`, and
+//! one entry in its group's list. Rules work on typed values; they do no parsing or I/O.
 
-/// Declares the rule of a file, as `RULE`: name, origin, severity, what it looks at ([`Check`]), one
-/// sentence that sums it up, and `Part` where its [`Scope`] is that. The name is the path of the
-/// file, which the compiler checks, and its page has the same path under `docs/rules`.
+/// Declares the file's `RULE` from its name, origin, severity, [`Check`] and one-sentence summary.
+/// The last argument is `Part` for a rule that validates values independently (see [`Scope`]), or
+/// `reads: ...` for one that depends on other fields (see [`FieldDependencies`]). The name must
+/// match the file's path, which is checked at compile time, and the path of its page under
+/// `docs/rules`.
 macro_rules! rule {
     ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal) => {
         rule!($name, $origin, $severity, $check, $summary, Whole);
@@ -88,96 +89,93 @@ use report::About;
 pub use report::{Among, Report, Reporter, Rewriting};
 pub use shoot::view::ShootView;
 
-/// A rule: what it is called, who would object, and how it looks.
+/// A rule's metadata and check.
 #[derive(Debug)]
 pub struct Rule {
-    /// `group/name`; names the bad pattern and is never reused for another.
+    /// `group/name`. Describes the problem, and is never reused for a different one.
     pub name: &'static str,
     pub origin: Origin,
-    /// How bad its findings are, unless a finding says less.
+    /// The default severity; individual findings may override it.
     pub severity: Severity,
     /// One sentence, without the name.
     pub summary: &'static str,
-    /// The version of cpcap that brought it.
+    /// The cpcap version that introduced the rule.
     pub since: &'static str,
-    /// Whether it judges rightly when the rest of the object is missing because the text breaks
-    /// off.
+    /// Whether the rule is reliable on a truncated object.
     pub scope: Scope,
     pub docs: &'static str,
     pub check: Check,
 }
 
-/// The use of a rule in questions other than `lint`. Each group lists its rules that have one.
+/// How commands other than `lint` treat a rule. Each group lists its rules by role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// The rule is only about an update of a stored object: what the new object must not say.
+    /// Applies only to updates, and reports a forbidden change.
     Update,
-    /// The rule is only about an update of a stored object: the effects of the change.
+    /// Applies only to updates, and reports the effects of a change.
     Change,
-    /// The rule names the checks that cpcap could not make because an object is missing.
+    /// Reports checks that were skipped because an object is missing.
     Unchecked,
-    /// It says what the server drops of a new object.
+    /// Reports values that the API server drops on create.
     Dropped,
-    /// The rule reports moves of Shoots onto a withdrawn version.
+    /// Reports that Shoots are updated to a withdrawn version.
     Withdrawal,
-    /// It says which entry of a parent a NamespacedCloudProfile hides.
+    /// Reports a parent entry that a NamespacedCloudProfile shadows.
     Shadow,
-    /// Its bytes have no effect: editors show them faded.
+    /// Reports text without effect, which editors fade.
     Unused,
-    /// Its bytes are the old way to say something: editors strike them out.
+    /// Reports deprecated syntax, which editors strike through.
     Outdated,
 }
 
 /// How much of an object a rule must see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
-    /// The rule judges each value for itself.
+    /// The rule validates each value independently.
     Part,
-    /// Absence, or the sum of several parts, matters.
+    /// The rule depends on absent fields or on several fields together.
     Whole,
 }
 
-/// The view that a rule gets.
+/// A rule's check function, by the input it receives.
 #[derive(Debug)]
 pub enum Check {
     /// A document as text, before its kind is known.
     Document(fn(&DocumentView<'_>, &mut Reporter<'_>)),
-    /// A document that is no object of the three kinds.
+    /// A document that is not a CloudProfile, NamespacedCloudProfile or Shoot.
     Other(fn(&Other<'_>, &mut Reporter<'_>)),
     /// An object of any of the three kinds: its shape and metadata.
     Object(fn(&ObjectView<'_>, &mut Reporter<'_>)),
     CloudProfile(fn(&ProfileView<'_>, &mut Reporter<'_>)),
-    /// A CloudProfile, or the merged result of a NamespacedCloudProfile: there only findings in the
-    /// object's own bytes count. A NamespacedCloudProfile without machine types, volume types and
-    /// images is left out, since no such rule looks at another list that it may have. A rule about
-    /// Kubernetes versions adds its list to `lint::namespaced::proofs`.
+    /// A CloudProfile, or a merged NamespacedCloudProfile, for which only findings in its own
+    /// manifest are kept. NamespacedCloudProfiles without machine types, volume types and images
+    /// are skipped, because these rules read no other list. A rule about Kubernetes versions would
+    /// have to extend that condition in `lint::namespaced`.
     Effective(fn(&ProfileView<'_>, &mut Reporter<'_>)),
-    /// Everything that the server validates as it validates the spec of a CloudProfile: see
-    /// [`Part`].
+    /// Anything that the API server validates as a CloudProfile spec: see [`Part`].
     Spec(fn(&ProfileView<'_>, &mut Reporter<'_>)),
     /// A CloudProfile or NamespacedCloudProfile, and the Shoots that refer to it.
     Used(fn(&UsedView<'_>, &mut Reporter<'_>)),
     Namespaced(fn(&NamespacedView<'_>, &mut Reporter<'_>)),
     /// A NamespacedCloudProfile and its parent.
     Admission(fn(&AdmissionView<'_>, &mut Reporter<'_>)),
-    /// A refusal of the server for a Shoot: [`refusals::say`] knows the rule of each.
+    /// A Shoot admission error, which [`refusals::say`] maps to its rule.
     Fault,
-    /// A Shoot, with what the server says of it.
+    /// A Shoot and its admission result.
     Shoot(fn(&ShootView<'_>, &mut Reporter<'_>)),
-    /// A CloudProfile or NamespacedCloudProfile that an extension looks at, and its `providerConfig`.
+    /// A profile handled by a provider extension, and its `providerConfig`.
     Provided(fn(&ProvidedView<'_>, &mut Reporter<'_>)),
-    /// A refusal of an extension for such a profile: [`provider::refusals`] knows the rule of each.
+    /// A provider extension error, which [`provider::refusals`] maps to its rule.
     ProviderFault,
     /// A CloudProfile and the stored one that it replaces.
     ProfileUpdate(fn(&ProfileView<'_>, &StoredProfile<'_>, &mut Reporter<'_>)),
-    /// A CloudProfile or NamespacedCloudProfile, and what of the stored one others use although it
-    /// goes.
+    /// A profile update, and the removed entries that are still in use.
     References(fn(&ReferencesView<'_>, &mut Reporter<'_>)),
-    /// Objects of one name that replace one of several stored objects, where nothing decides which.
+    /// Objects that cannot be paired with one of several stored objects of the same name.
     Pairing(fn(&Ambiguous<'_>, &mut Reporter<'_>)),
-    /// An object that stands in its text once more, and the last one of its name.
+    /// A duplicate object, and the last object with that name in the file.
     Repeated(fn(&Item<'_>, &Item<'_>, &mut Reporter<'_>)),
-    /// A comment or an annotation that silences, with its effect.
+    /// A suppression comment or annotation, and whether it matched.
     Silence(fn(&SilenceView<'_>, &mut Reporter<'_>)),
     /// Entries of a baseline that match no finding.
     Baseline(fn(&BaselineView<'_>, &mut Reporter<'_>)),
@@ -186,13 +184,13 @@ pub enum Check {
 }
 
 impl Check {
-    /// Returns the stage at which the server refuses what a check finds.
+    /// Returns the admission stage that rejects this check's findings.
     fn stage(&self, origin: Origin) -> Option<Stage> {
         match origin {
             Origin::Decode => Some(Stage::Decoding),
             Origin::Static => Some(Stage::Validation),
             Origin::Admission => Some(match self {
-                // What must stay as it is stored is validated with the object itself.
+                // Immutable fields are checked during object validation.
                 Self::Object(_) | Self::ProfileUpdate(_) | Self::Namespaced(_) => Stage::Validation,
                 _ => Stage::Admission,
             }),
@@ -212,29 +210,28 @@ impl Check {
 pub struct DocumentView<'a> {
     pub document: &'a Document<'a>,
     pub text: &'a str,
-    /// An unrendered template, for the one document of a text in which it is to be shown.
+    /// An unrendered template. Set for only one document per file, so that it is reported once.
     pub template: Option<Unrendered>,
-    /// Whether the document is broken because it is a template: then its syntax errors are the
-    /// template's.
+    /// Whether the document's syntax errors are caused by template markers.
     pub templated: bool,
 }
 
-/// A comment or an annotation that silences.
+/// A suppression comment or annotation.
 #[derive(Debug)]
 pub struct SilenceView<'a> {
-    /// The silence with its selectors and their states.
+    /// The suppression, with the state of each selector.
     pub silence: &'a Silence,
-    /// The text that it stands in.
+    /// The file that contains it.
     pub source: &'a Source,
 }
 
-/// An entry of a baseline whose findings are partly gone.
+/// A baseline entry that matches fewer findings than it records.
 #[derive(Debug)]
 pub struct BaselineView<'a> {
     pub entry: &'a Entry,
-    /// How many findings are gone.
+    /// The number of findings that no longer occur.
     pub count: u64,
-    /// The bytes of the entry in the baseline.
+    /// The span of the entry in the baseline file.
     pub span: Span,
 }
 
@@ -242,9 +239,9 @@ pub struct BaselineView<'a> {
 #[derive(Debug)]
 pub struct ObjectView<'a> {
     pub item: &'a Item<'a>,
-    /// The stored object, where one was given.
+    /// The stored object, if any.
     pub old: Option<&'a Item<'a>>,
-    /// `providerConfig`, where cpcap knows the provider.
+    /// `providerConfig`, if the provider is known.
     pub part: Option<&'a ProviderPart<'a>>,
     /// How the object is sent to the API server.
     pub apply_mode: ApplyMode,
@@ -252,45 +249,45 @@ pub struct ObjectView<'a> {
     pub settings: &'a Settings,
 }
 
-/// A profile and who refers to it.
+/// A profile and the Shoots that reference it.
 #[derive(Debug)]
 pub struct UsedView<'a> {
     pub item: &'a Item<'a>,
-    /// The Shoots that refer to it, in the order of the inputs.
+    /// The referencing Shoots, in input order.
     pub shoots: &'a [&'a Item<'a>],
 }
 
-/// An update of a profile, and who keeps it from being done.
+/// A profile update and the references that block it.
 #[derive(Debug)]
 pub struct ReferencesView<'a> {
     /// The spec of the profile, as written.
     pub profile: &'a CloudProfile<'a>,
     pub stored: &'a Item<'a>,
-    /// The entries that come or go although others use them.
+    /// The added or removed entries that other objects use.
     pub in_use: &'a [InUse<'a>],
     /// The worker pools whose own Kubernetes version is removed.
     pub pinned_pools: &'a [InUse<'a>],
 }
 
-/// A CloudProfile as the server validates it.
+/// A CloudProfile as the API server validates it.
 #[derive(Debug)]
 pub struct ProfileView<'a> {
     pub item: &'a Item<'a>,
-    /// The profile that the server validates: defaulted, after preparation with `--operation
-    /// create`, canonicalised against a stored one.
+    /// The profile that the API server validates: defaulted, after preparation with
+    /// `--operation create`, canonicalised against a stored one.
     pub profile: &'a CloudProfile<'a>,
     pub written: &'a CloudProfile<'a>,
-    /// How many image versions lack flavors that they must have on a create, after the webhooks of
-    /// the extension have written theirs; of a CloudProfile as a whole.
+    /// The number of image versions in the whole CloudProfile that lack the flavors required on
+    /// create, after the extension's mutating webhook has run.
     pub lacking_flavors: usize,
-    /// The paths of `profile` that strict decoding refuses.
+    /// The paths of `profile` that strict decoding rejects.
     pub refused: &'a Refused,
     pub vocabulary: &'a Vocabulary<'a>,
-    /// The matcher of `profile` as the server stores it; only where a rule judges a whole profile.
+    /// The matcher for the stored form of `profile`. Set only when a complete profile is validated.
     pub matcher: Option<&'a Matcher<'a, 'a>>,
-    /// The stored profile that it replaces, where one was given.
+    /// The stored profile that it replaces, if any.
     pub old: Option<StoredProfile<'a>>,
-    /// The part of `profile` that the rule judges.
+    /// The part of `profile` to validate.
     pub part: Part<'a>,
     /// The settings of the run.
     pub settings: &'a Settings,
@@ -304,33 +301,34 @@ impl ProfileView<'_> {
     }
 }
 
-/// A part of a profile. The server validates parts of a NamespacedCloudProfile with the code for
-/// CloudProfiles.
+/// A part of a profile. The API server validates parts of a NamespacedCloudProfile with the code
+/// for CloudProfiles.
 #[derive(Clone, Copy, Debug)]
 pub enum Part<'a> {
     CloudProfile,
-    /// A NamespacedCloudProfile by itself, as if it were a CloudProfile without a vocabulary.
+    /// A NamespacedCloudProfile on its own, treated as a CloudProfile without capability
+    /// definitions.
     Namespaced {
-        /// Whether it replaces a stored one: then some rules run twice.
+        /// Whether this is an update, in which case some rules run twice.
         update: bool,
     },
-    /// The images and image versions that a NamespacedCloudProfile adds to its parent; by image of
-    /// the profile.
+    /// The images and image versions that a NamespacedCloudProfile adds to its parent, indexed by
+    /// image.
     Additions(&'a [Addition]),
     /// The result of merging a NamespacedCloudProfile into its parent.
     Merged,
 }
 
-/// The part of an image of a NamespacedCloudProfile that its parent lacks.
+/// What a NamespacedCloudProfile's image entry adds to the parent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Addition {
     Image,
-    /// These of its versions, by position.
+    /// The indices of the added versions.
     Versions(BTreeSet<usize>),
 }
 
 impl Part<'_> {
-    /// The path of the spec that is judged.
+    /// The path of the validated spec.
     #[must_use]
     pub const fn root(self) -> Path<'static> {
         static STATUS: Path<'static> = Path::new("status");
@@ -346,13 +344,13 @@ impl Part<'_> {
         matches!(self, Self::CloudProfile | Self::Merged)
     }
 
-    /// Whether the lists of a profile are judged as lists, not only some images in them.
+    /// Whether all lists are validated, rather than selected images only.
     #[must_use]
     pub const fn has_all_lists(self) -> bool {
         !matches!(self, Self::Additions(_))
     }
 
-    /// Whether an image itself is judged.
+    /// Whether the image entry itself is validated.
     #[must_use]
     pub fn judges_image(self, index: usize) -> bool {
         match self {
@@ -361,7 +359,7 @@ impl Part<'_> {
         }
     }
 
-    /// Whether a version of an image is judged by the image version rules.
+    /// Whether the image version rules apply to this version.
     #[must_use]
     pub fn judges_version(self, image: usize, version: usize) -> bool {
         match self {
@@ -374,8 +372,7 @@ impl Part<'_> {
         }
     }
 
-    /// Whether the versions of an image are judged by the additional image version rules, and must
-    /// be there.
+    /// Whether the image must have versions, and the additional image version rules apply to them.
     #[must_use]
     pub fn judges_additional(self, image: usize) -> bool {
         self.is_whole() || matches!(self, Self::Additions(_)) && self.judges_image(image)
@@ -409,7 +406,7 @@ pub fn all() -> impl Iterator<Item = &'static Rule> {
     groups.into_iter().flatten().copied()
 }
 
-/// The rules with some checks.
+/// Returns the rules whose check satisfies `wanted`.
 #[must_use]
 pub fn by_check(wanted: fn(&Check) -> bool) -> Vec<&'static Rule> {
     all().filter(|rule| wanted(&rule.check)).collect()
@@ -432,14 +429,14 @@ fn with_roles() -> impl Iterator<Item = &'static (Role, &'static [&'static Rule]
     .flatten()
 }
 
-/// The rules of a role.
+/// Returns the rules with this role.
 pub fn of_role(role: Role) -> impl Iterator<Item = &'static Rule> {
     with_roles()
-        .filter(move |(of, _)| *of == role)
+        .filter(move |(candidate, _)| *candidate == role)
         .flat_map(|(_, rules)| rules.iter().copied())
 }
 
-/// The role of the rule of that name, where it has one.
+/// Returns the role of the named rule, if it has one.
 #[must_use]
 pub fn role(name: &str) -> Option<Role> {
     with_roles()
@@ -447,7 +444,7 @@ pub fn role(name: &str) -> Option<Role> {
         .map(|(role, _)| *role)
 }
 
-/// The rule of that name.
+/// Looks up a rule by name.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Rule> {
     all().find(|rule| rule.name == name)
@@ -462,19 +459,19 @@ impl Rule {
             .map_or(self.name, |(group, _)| group)
     }
 
-    /// Whether the rule can look at an object of a text that may break off.
+    /// Whether the rule can run on an object that may be truncated.
     #[must_use]
     pub fn applies(&self, incomplete: bool) -> bool {
         !incomplete || self.scope == Scope::Part
     }
 
-    /// Whether the rule is only about an update of a stored object.
+    /// Whether the rule applies only to updates.
     #[must_use]
     pub fn needs_stored(&self) -> bool {
         matches!(role(self.name), Some(Role::Update | Role::Change))
     }
 
-    /// A reporter of this rule for an object that was read.
+    /// Creates a reporter for findings about a parsed object.
     #[must_use]
     pub fn reporter_of<'a>(
         &'static self,
@@ -490,7 +487,7 @@ impl Rule {
         )
     }
 
-    /// A reporter of this rule for a text, or a part of one.
+    /// Creates a reporter for findings about a file or document.
     #[must_use]
     pub fn reporter<'a>(
         &'static self,

@@ -1,26 +1,26 @@
-//! The name of a rule is where its file stands.
+//! Checks at compile time that a rule's name matches its module path.
 
-/// The name, where it is the path of the module; anything else does not compile.
+/// Returns `name`, or fails const evaluation if it does not match `module`.
 pub(in crate::check::rules) const fn of(name: &'static str, module: &'static str) -> &'static str {
     assert!(
         ends(module.as_bytes(), name.as_bytes()),
-        "the name of a rule is the path of its file"
+        "a rule's name must match the path of its file"
     );
     name
 }
 
 const fn ends(module: &[u8], name: &[u8]) -> bool {
-    let (mut at, mut of) = (module.len(), name.len());
-    while of > 0 {
-        of -= 1;
-        if name[of] == b'/' {
+    let (mut at, mut remaining) = (module.len(), name.len());
+    while remaining > 0 {
+        remaining -= 1;
+        if name[remaining] == b'/' {
             if at < 2 || module[at - 1] != b':' || module[at - 2] != b':' {
                 return false;
             }
             at -= 2;
             continue;
         }
-        let written = if name[of] == b'-' { b'_' } else { name[of] };
+        let written = if name[remaining] == b'-' { b'_' } else { name[remaining] };
         if at == 0 || module[at - 1] != written {
             return false;
         }

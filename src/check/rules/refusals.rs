@@ -1,4 +1,4 @@
-//! The refusals of a Shoot, and the rule of each: there is no refusal without a rule.
+//! Maps every Shoot admission error to the rule that reports it.
 
 use crate::check::rules::provider::{disallowed_in_shoot, unsupported_pool_setting};
 use crate::check::rules::shoot::{
@@ -19,9 +19,10 @@ use crate::check::rules::{Report, Rule, ShootView};
 use crate::gardener::provider::shoots::What;
 use crate::gardener::shoot::{Fault, Reason};
 
-/// The rule that words a fault, and its message; nothing where the rest of the object makes it
+/// Returns the rule and report for an error, or `None` if the rest of the object makes it
 /// uncertain.
 #[must_use]
+#[allow(clippy::too_many_lines, reason = "one exhaustive dispatch table")]
 pub fn say<'a>(view: &ShootView<'a>, fault: &Fault<'a>) -> Option<(&'static Rule, Report)> {
     Some(match &fault.reason {
         Reason::Reference(why) => (

@@ -1,5 +1,4 @@
-//! How a rule says something: it fills in a [`Report`], and the [`Reporter`] adds what every
-//! finding of the rule shares.
+//! Builds findings. A rule fills in a [`Report`], and the [`Reporter`] adds the rule's metadata.
 
 use std::collections::BTreeSet;
 use std::fmt::Display;
@@ -11,7 +10,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Place, Span};
 use crate::check::rules::Rule;
 
-/// A message of a rule about one place.
+/// A finding under construction.
 #[derive(Clone, Debug)]
 pub struct Report {
     span: Span,
@@ -30,8 +29,8 @@ pub struct Report {
 }
 
 impl Report {
-    /// A finding at these bytes and this path (as the API server prints it; empty for the text
-    /// itself).
+    /// Starts a finding. `field` is the path as the API server prints it, or empty for a problem
+    /// with the file itself.
     #[must_use]
     pub fn new(span: Span, field: impl Into<FieldPath>, message: impl Into<String>) -> Self {
         Self {
@@ -51,21 +50,21 @@ impl Report {
         }
     }
 
-    /// The server would report a field error of this type here.
+    /// The API server would report a field error of this type here.
     #[must_use]
     pub fn error(mut self, error_type: ErrorType) -> Self {
         self.error_type = Some(error_type);
         self
     }
 
-    /// Less (or more) severe than the rule's findings usually are.
+    /// Overrides the rule's default severity.
     #[must_use]
     pub fn severity(mut self, severity: Severity) -> Self {
         self.severity = Some(severity);
         self
     }
 
-    /// Said by another than the rule's findings usually are.
+    /// Overrides the rule's default origin.
     #[must_use]
     pub fn origin(mut self, origin: Origin) -> Self {
         self.origin = Some(origin);
@@ -91,29 +90,29 @@ impl Report {
         self
     }
 
-    /// A list that the finding looked into, or a field that it found nothing in; of several each
-    /// counts.
+    /// Records a field that the finding depends on. May be called several times.
     #[must_use]
     pub fn needs(mut self, path: impl Into<FieldPath>) -> Self {
         self.needs.push(path.into());
         self
     }
 
-    /// It follows from what another rule says of the same bytes, and stands after that.
+    /// Marks the finding as a consequence of another at the same span, so that it sorts after that
+    /// one.
     #[must_use]
     pub fn follows(mut self) -> Self {
         self.follows = true;
         self
     }
 
-    /// Another place of the same text.
+    /// Adds a label in the same file.
     #[must_use]
     pub fn also(mut self, span: Span, text: impl Into<String>) -> Self {
         self.related.push((None, span, text.into()));
         self
     }
 
-    /// A place of another text.
+    /// Adds a label in another file.
     #[must_use]
     pub fn also_in(mut self, place: Place, text: impl Into<String>) -> Self {
         self.related
@@ -121,13 +120,13 @@ impl Report {
         self
     }
 
-    /// A fix that certainly means what the author meant.
+    /// Attaches a fix that preserves the author's intent.
     #[must_use]
     pub fn safe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
         self.fix(title, true, edits)
     }
 
-    /// A fix that a person must look at.
+    /// Attaches a fix that needs review.
     #[must_use]
     pub fn unsafe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
         self.fix(title, false, edits)
@@ -146,12 +145,12 @@ impl Report {
 /// What the findings of a rule are about.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum About<'a> {
-    /// Few objects have findings, and only these need a subject.
+    /// The subject is built lazily, because most objects have no findings.
     Object(&'a Item<'a>),
     Text(&'a Arc<Subject>),
 }
 
-/// Takes the reports of one rule about one object.
+/// Collects one rule's findings for one object.
 #[derive(Debug)]
 pub struct Reporter<'a> {
     rule: &'static Rule,
@@ -163,24 +162,23 @@ pub struct Reporter<'a> {
     out: &'a mut Vec<Finding>,
 }
 
-/// The parent, where a rule judges a NamespacedCloudProfile together with it.
+/// The parent CloudProfile, when a NamespacedCloudProfile is validated against it.
 #[derive(Clone, Copy, Debug)]
 pub struct Among<'a> {
-    /// The parent's text: that of marked spans.
+    /// The parent's file, which marked spans point into.
     pub file: FileId,
     pub parent: &'a str,
-    /// Where the object names its parent.
+    /// The span of the parent reference.
     pub reference: Span,
-    /// The relation of the object to its parent, for rules that do not judge this alone: admission
-    /// reports their findings.
+    /// How the object relates to its parent. Set for general rules, whose findings then become
+    /// admission errors.
     pub how: Option<&'static str>,
-    /// Rules for whole profiles are about the spec; here it is the merged one, in the status.
+    /// Whether `spec` paths refer to the merged spec in the status.
     merged: bool,
 }
 
 impl<'a> Among<'a> {
-    /// Among a parent, for a rule that is about this alone. `reference`: where the object names the
-    /// parent.
+    /// Creates the context for a rule that is specific to NamespacedCloudProfiles.
     #[must_use]
     pub fn new(parent: &'a Item<'a>, reference: Span) -> Self {
         Self {
@@ -192,7 +190,7 @@ impl<'a> Among<'a> {
         }
     }
 
-    /// Marks that the rule judges the merged result.
+    /// Marks the merged profile as the one being validated.
     #[must_use]
     pub fn merged(self) -> Self {
         Self {
@@ -201,7 +199,7 @@ impl<'a> Among<'a> {
         }
     }
 
-    /// For other rules: `added to` or `merged into` the parent.
+    /// Sets the relation for general rules: `added to` or `merged into` the parent.
     #[must_use]
     pub fn how(self, how: &'static str) -> Self {
         Self {
@@ -211,19 +209,19 @@ impl<'a> Among<'a> {
     }
 }
 
-/// The changes of a webhook to the flavors of a profile: the text does not show them.
+/// Changes that a mutating webhook makes to the flavors, which are not visible in the manifest.
 #[derive(Clone, Debug)]
 pub struct Rewriting {
-    /// The provider's name as people write it.
+    /// The provider's display name.
     pub title: &'static str,
-    /// The `providerConfig` that the flavors come from, where there is one.
+    /// The `providerConfig` that the flavors are derived from, if any.
     pub part: Option<Place>,
-    /// The lists of flavors that the webhook takes away.
+    /// The flavor lists that the webhook clears.
     pub emptied: BTreeSet<FieldPath>,
 }
 
 impl Rewriting {
-    /// An addition to what is said about a path of the object, found at a place; maybe nothing.
+    /// Returns a message suffix if the webhook changed this field, or an empty string.
     fn remark(&self, field: &FieldPath, at: Place) -> String {
         let title = self.title;
         let in_images = field.after(["spec", "machineImages"]).is_some() && field.steps().len() > 2;
@@ -233,14 +231,13 @@ impl Rewriting {
         let mut remark = String::new();
         if in_images && in_part {
             remark = format!(
-                "; the {title} webhook writes the flavors of the profile from this \
-                 `providerConfig`"
+                "; the {title} webhook derives the profile's flavors from this `providerConfig`"
             );
         }
         if self.emptied.contains(field) {
             remark += &format!(
-                "; the {title} webhook has removed those of the profile, for its `providerConfig` \
-                 has none"
+                "; the {title} webhook removed the profile's flavors because `providerConfig` \
+                 lists none"
             );
         }
         remark
@@ -266,19 +263,19 @@ impl<'a> Reporter<'a> {
         }
     }
 
-    /// Marks that the rule judges a NamespacedCloudProfile together with its parent.
+    /// Sets the parent that a NamespacedCloudProfile is validated against.
     #[must_use]
     pub fn among(self, among: Option<Among<'a>>) -> Self {
         Self { among, ..self }
     }
 
-    /// Marks that a webhook changes what the rule judges.
+    /// Sets the changes that a webhook made before validation.
     #[must_use]
     pub fn rewritten(self, rewriting: Option<&'a Rewriting>) -> Self {
         Self { rewriting, ..self }
     }
 
-    /// Where a span stands: marked ones in the parent's text.
+    /// Resolves a span to a location. Marked spans belong to the parent's file.
     fn place(&self, file: Option<FileId>, span: Span) -> Place {
         let file = file.unwrap_or(self.file);
         match self.among {
@@ -290,9 +287,8 @@ impl<'a> Reporter<'a> {
         }
     }
 
-    /// For a report whose place is in the parent's text: the first related place in the object's
-    /// own that has a part in the cause.
-    /// Says whether there is none.
+    /// Moves a report located in the parent to its first label in the child. Returns true if there
+    /// is no such label, meaning that the problem is inherited.
     fn turn_to_child(&self, report: &mut Report) -> bool {
         if !report.span.is_elsewhere() {
             return false;
@@ -342,7 +338,7 @@ impl<'a> Reporter<'a> {
             Some(below) => FieldPath::from("status.cloudProfileSpec").join(&FieldPath::of(below)),
             None => field,
         };
-        // Items of a list are named from the document's root.
+        // Paths of List items start at the document root.
         let prefixed = |field: FieldPath| self.prefix.clone().join(&own(field));
         let message = [
             how.map_or_else(String::new, |(how, parent)| {
@@ -350,7 +346,7 @@ impl<'a> Reporter<'a> {
             }),
             report.message,
             if inherited {
-                "; the cause is only in the parent".to_owned()
+                "; inherited from the parent".to_owned()
             } else {
                 String::new()
             },

@@ -1,5 +1,5 @@
-//! Going over the parts of a CloudProfile, each with the path that the API server prints. Of a view
-//! only what it judges is shown: see [`Part`].
+//! Visitors over the entries of a CloudProfile, with the field paths that the API server prints.
+//! For a view, only the validated [`Part`] is visited.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,7 @@ use crate::base::model::cloudprofile::{
 use crate::base::model::path::Path;
 use crate::check::rules::{Part, ProfileView, messages};
 
-/// The list that a version stands in.
+/// The list that contains a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Owner<'t> {
     /// `spec.kubernetes`
@@ -20,7 +20,7 @@ pub(super) enum Owner<'t> {
 }
 
 impl Owner<'_> {
-    /// How messages name a version of it.
+    /// Describes a version of this list for a message.
     pub(super) fn version(self, version: &str) -> String {
         match self {
             Self::Kubernetes => format!("Kubernetes version {}", messages::quoted(version)),
@@ -33,7 +33,7 @@ impl Owner<'_> {
     }
 }
 
-/// A profile, and what of it is to be seen.
+/// A profile and the part of it to visit.
 #[derive(Clone, Copy)]
 pub(super) struct Extent<'a, 't> {
     profile: &'a CloudProfile<'t>,
@@ -58,13 +58,12 @@ impl<'a> From<&ProfileView<'a>> for Extent<'a, 'a> {
     }
 }
 
-/// The Kubernetes versions, then the versions of every image, list by list: where the versions of a
-/// list are compared.
+/// Visits each version list as a whole, Kubernetes first, for rules that compare versions.
 pub(super) fn version_lists<'a, 't: 'a>(
-    of: impl Into<Extent<'a, 't>>,
+    scope: impl Into<Extent<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, Owner<'t>, &[&'a ExpirableVersion<'t>]),
 ) {
-    let Extent { profile, part } = of.into();
+    let Extent { profile, part } = scope.into();
     let spec = part.root();
     if part.is_whole() {
         let versions: Vec<_> = profile.kubernetes_versions.iter().collect();
@@ -94,12 +93,12 @@ pub(super) fn version_lists<'a, 't: 'a>(
     }
 }
 
-/// All versions whose life cycle is judged, with the list that they stand in.
+/// Visits every version whose lifecycle is validated.
 pub(super) fn expirable_versions<'a, 't: 'a>(
-    of: impl Into<Extent<'a, 't>>,
+    scope: impl Into<Extent<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, Owner<'t>, &'a ExpirableVersion<'t>),
 ) {
-    let extent = of.into();
+    let extent = scope.into();
     kubernetes_versions(extent, |path, version| {
         visit(path, Owner::Kubernetes, version);
     });
@@ -108,12 +107,12 @@ pub(super) fn expirable_versions<'a, 't: 'a>(
     });
 }
 
-/// The Kubernetes versions, each for itself.
+/// Visits each Kubernetes version.
 pub(super) fn kubernetes_versions<'a, 't: 'a>(
-    of: impl Into<Extent<'a, 't>>,
+    scope: impl Into<Extent<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a ExpirableVersion<'t>),
 ) {
-    let Extent { profile, part } = of.into();
+    let Extent { profile, part } = scope.into();
     if !part.has_all_lists() {
         return;
     }
@@ -125,12 +124,12 @@ pub(super) fn kubernetes_versions<'a, 't: 'a>(
     }
 }
 
-/// The images, each for itself: name and update strategy.
+/// Visits each image whose name and update strategy are validated.
 pub(super) fn images<'a, 't: 'a>(
-    of: impl Into<Extent<'a, 't>>,
+    scope: impl Into<Extent<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineImage<'t>),
 ) {
-    let Extent { profile, part } = of.into();
+    let Extent { profile, part } = scope.into();
     let spec = part.root();
     let images = spec.field("machineImages");
     for (i, image) in profile
@@ -143,29 +142,29 @@ pub(super) fn images<'a, 't: 'a>(
     }
 }
 
-/// The versions of all images: the image version rules of the server.
+/// Visits each version covered by the API server's image version rules.
 pub(super) fn image_versions<'a, 't: 'a>(
-    of: impl Into<Extent<'a, 't>>,
+    scope: impl Into<Extent<'a, 't>>,
     visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
-    let Extent { profile, part } = of.into();
+    let Extent { profile, part } = scope.into();
     versions_of(profile, part, |i, j| part.judges_version(i, j), visit);
 }
 
-/// The versions of all images that the server judges as a whole: the additional image version
-/// rules.
+/// Visits each version covered by the additional image version rules, which apply to complete
+/// images only.
 pub(super) fn additional_image_versions<'a, 't: 'a>(
-    of: impl Into<Extent<'a, 't>>,
+    scope: impl Into<Extent<'a, 't>>,
     visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
-    let Extent { profile, part } = of.into();
+    let Extent { profile, part } = scope.into();
     versions_of(profile, part, |i, _| part.judges_additional(i), visit);
 }
 
 fn versions_of<'a, 't: 'a>(
     profile: &'a CloudProfile<'t>,
     part: Part<'_>,
-    judges: impl Fn(usize, usize) -> bool,
+    is_validated: impl Fn(usize, usize) -> bool,
     mut visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
     let spec = part.root();
@@ -177,7 +176,7 @@ fn versions_of<'a, 't: 'a>(
             .versions
             .iter()
             .enumerate()
-            .filter(|(j, _)| judges(i, *j))
+            .filter(|(j, _)| is_validated(i, *j))
         {
             visit(&versions.index(j), *image.name, version);
         }
@@ -186,10 +185,10 @@ fn versions_of<'a, 't: 'a>(
 
 /// The flavors of all image versions.
 pub(super) fn flavors<'a, 't: 'a>(
-    of: impl Into<Extent<'a, 't>>,
+    scope: impl Into<Extent<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a Flavor<'t>),
 ) {
-    image_versions(of, |path, _, version| {
+    image_versions(scope, |path, _, version| {
         let flavors = path.field("capabilityFlavors");
         for (k, flavor) in version.capability_flavors.iter().enumerate() {
             visit(&flavors.index(k), flavor);
@@ -198,10 +197,10 @@ pub(super) fn flavors<'a, 't: 'a>(
 }
 
 pub(super) fn machine_types<'a, 't: 'a>(
-    of: impl Into<Extent<'a, 't>>,
+    scope: impl Into<Extent<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineType<'t>),
 ) {
-    let Extent { profile, part } = of.into();
+    let Extent { profile, part } = scope.into();
     if !part.has_all_lists() {
         return;
     }
@@ -212,27 +211,26 @@ pub(super) fn machine_types<'a, 't: 'a>(
     }
 }
 
-/// The machine types whose name no earlier one has: of the others the server judges no more than
-/// that.
+/// Visits the first machine type of each name. The API server does not validate duplicates further.
 pub(super) fn first_machine_types<'a, 't: 'a>(
-    of: impl Into<Extent<'a, 't>>,
+    scope: impl Into<Extent<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineType<'t>),
 ) {
     let mut seen = BTreeSet::new();
-    machine_types(of, |path, machine_type| {
+    machine_types(scope, |path, machine_type| {
         if seen.insert(*machine_type.name) {
             visit(path, machine_type);
         }
     });
 }
 
-/// The volume types that the server judges as a whole: those before the first whose name is
-/// repeated.
+/// Visits the volume types before the first duplicate name, at which the API server stops
+/// validating.
 pub(super) fn judged_volume_types<'a, 't: 'a>(
-    of: impl Into<Extent<'a, 't>>,
+    scope: impl Into<Extent<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a VolumeType<'t>),
 ) {
-    let Extent { profile, part } = of.into();
+    let Extent { profile, part } = scope.into();
     if !part.has_all_lists() {
         return;
     }
@@ -243,7 +241,7 @@ pub(super) fn judged_volume_types<'a, 't: 'a>(
         .volume_types
         .iter()
         .enumerate()
-        .take_while(|(_, of)| seen.insert(*of.name))
+        .take_while(|(_, scope)| seen.insert(*scope.name))
     {
         visit(&types.index(i), volume_type);
     }

@@ -1,5 +1,4 @@
-//! Anchors: the place of a finding, in words that stay when lines and list entries move. They
-//! identify findings across runs; nothing is decided here.
+//! Anchors identify a finding across runs, independently of line numbers and list order.
 
 use std::collections::BTreeMap;
 
@@ -9,15 +8,15 @@ use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Span};
 use crate::base::yaml::{Kind, NodeId, Tree, Turn};
 
-/// By these keys an entry of a list is called, the first that it has.
+/// The keys that identify a list entry, in order of preference.
 const NAMES: [&str; 3] = ["name", "version", "key"];
 /// Maximum number of keys of an entry searched for its name.
 const FIRST: usize = 50;
-/// Longer texts are cut, in characters.
+/// Maximum length of a name or excerpt, in characters.
 const LONGEST: usize = 100;
 
-/// Gives each finding its anchor: the keys that lead to its bytes, entries of lists by their names,
-/// and what stands there. `files`: those that findings point into.
+/// Sets each finding's anchor: its key path, with list entries identified by name, and the source
+/// text. `files` must include every file that the findings point into.
 pub fn set_anchors<'f, 's: 'f>(
     findings: &mut [Finding],
     files: impl Iterator<Item = &'f ReadFile<'s>>,
@@ -53,7 +52,7 @@ fn anchor(file: &ReadFile<'_>, span: Span) -> String {
     out
 }
 
-/// The keys that lead to a byte.
+/// The key path to a byte offset.
 fn way(tree: &Tree<'_>, text: &str, at: u32) -> String {
     let mut out = String::new();
     for turn in tree.way_to(at) {
@@ -74,7 +73,7 @@ fn way(tree: &Tree<'_>, text: &str, at: u32) -> String {
     out
 }
 
-/// The name of an entry of a list; empty where nothing names it.
+/// The name of a list entry, or an empty string.
 fn called<'t>(tree: &'t Tree<'_>, item: NodeId, text: &'t str) -> &'t str {
     let scalar = |id: NodeId| matches!(tree.node(tree.target(id)).kind, Kind::Scalar { .. });
     if scalar(item) {

@@ -1,14 +1,14 @@
-//! How rules are named where they are silenced: `cpcap: ignore[rule, rule] reason` in comments,
-//! `rule, rule` in annotations.
+//! Parses suppressions: `cpcap: ignore[rule, rule] reason` in comments, and `rule, rule` in
+//! annotations.
 
 use crate::base::model::near::near;
 use crate::base::source::Span;
 
-/// With this and a colon a comment of ours begins.
+/// The prefix of a suppression comment, before the colon.
 pub(super) const NAME: &str = "cpcap";
 const LINE: &str = "ignore";
 const FILE: &str = "ignore-file";
-/// The words that other tools use for it.
+/// Other linters' directives, recognized in order to suggest ours.
 pub const TOO_WORDS: [&str; 8] = [
     "allow",
     "disable",
@@ -32,21 +32,19 @@ pub struct Selector {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum State {
     Used,
-    /// It silenced nothing, and what it names was judged.
+    /// The selected rules ran, but nothing was suppressed.
     Unused,
     /// No rule and no group has this name.
     Unknown,
-    /// It silenced nothing in this run, which proves nothing: the run did not choose or could not
-    /// judge the named rules.
+    /// Nothing was suppressed, but the selected rules were disabled or could not run.
     #[default]
     NotJudged,
 }
 
-/// The fault of a comment that should silence something.
+/// A syntax error in a suppression.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// It says something else than `ignore` and `ignore-file`; the word, and which of the two it
-    /// looks like.
+    /// An unknown directive, and the suggested one.
     Word(String, &'static str),
     /// The colon after `cpcap` is missing.
     NoColon,
@@ -58,7 +56,7 @@ pub enum Fault {
     NoRules,
 }
 
-/// A comment of ours, read.
+/// A parsed suppression comment.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Directive {
     pub whole_file: bool,
@@ -67,8 +65,8 @@ pub(super) struct Directive {
     pub fault: Option<Fault>,
 }
 
-/// Reads the text after the colon; nothing where the comment only mentions cpcap. `start`: its
-/// offset.
+/// Parses the text after the colon, which is at offset `start`. Returns `None` if the comment
+/// merely mentions cpcap.
 pub(super) fn read(text: &str, start: usize) -> Option<Directive> {
     let trimmed = text.trim_start();
     let start = start + text.len() - trimmed.len();
@@ -111,8 +109,7 @@ pub(super) fn read(text: &str, start: usize) -> Option<Directive> {
     Some(directive)
 }
 
-/// Reads the text after a first word `cpcap` without a colon: whether it was meant to silence
-/// something.
+/// Whether the text after `cpcap` is a directive with a missing colon.
 pub(super) fn lacks_colon(text: &str) -> bool {
     let word = text.trim_start();
     let end = word
@@ -121,7 +118,7 @@ pub(super) fn lacks_colon(text: &str) -> bool {
     word.len() < text.len() && matches!(&word[..end], LINE | FILE)
 }
 
-/// The parts of a list with commas. `start`: its offset.
+/// Splits a comma-separated list that is at offset `start`.
 pub(super) fn selectors(list: &str, start: usize) -> Vec<Selector> {
     let mut at = start;
     let mut found = Vec::new();

@@ -1,6 +1,5 @@
-//! The way of findings before anybody sees them: comments and annotations that silence them, and
-//! the comparison of findings of two runs. Judges nothing, prints nothing; `lint` wires it, rules
-//! say what is wrong with it.
+//! Suppression comments and annotations, and the anchors that match findings against a baseline.
+//! `lint` applies them, and the `suppression` rules report their problems.
 
 mod anchor;
 mod directive;

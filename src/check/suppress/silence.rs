@@ -1,5 +1,4 @@
-//! The silences of findings at their place: comments on their line, before it or for the whole
-//! file, and annotations of objects.
+//! Collects and applies suppressions for a line, a file or an object.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,40 +10,40 @@ use crate::base::finding::{Finding, Subject};
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::base::yaml::{self, Comment, Value};
 
-/// The annotation of an object.
+/// The annotation that suppresses findings for an object.
 const ANNOTATION: &str = "cpcap/ignore";
 
-/// A comment or an annotation that silences.
+/// A suppression comment or annotation.
 #[derive(Clone, Debug)]
 pub struct Silence {
     /// The comment, or the value of the annotation.
     pub place: Place,
-    /// The document that it stands in, where there is one.
+    /// The index of the document that contains it.
     pub document: usize,
     pub reach: Reach,
     pub selectors: Vec<Selector>,
-    /// The reason; empty without one. Annotations have no room for it.
+    /// The reason, or an empty string. Annotations cannot have one.
     pub reason: String,
-    /// The reason why it silences nothing.
+    /// The syntax error that makes it ineffective, if any.
     pub fault: Option<Fault>,
-    /// Nothing else stands on its line.
+    /// Whether the comment is on its own line.
     pub alone: bool,
 }
 
 #[derive(Clone, Debug)]
 pub enum Reach {
-    /// The findings that begin on a line, from 0.
+    /// Findings that start on this zero-based line.
     Line(usize),
-    /// All findings in the text.
+    /// All findings in the file.
     File,
-    /// All findings about an object, and all in its bytes.
+    /// All findings about an object or inside its span.
     Object { subject: Arc<Subject>, span: Span },
 }
 
-/// All silences of a run, found quickly.
+/// All suppressions of a run, indexed by scope.
 #[derive(Debug, Default)]
 pub struct Silences {
-    /// In the order of the texts.
+    /// In file order.
     pub all: Vec<Silence>,
     of_line: BTreeMap<(FileId, usize), Vec<usize>>,
     of_file: BTreeMap<FileId, Vec<usize>>,
@@ -55,7 +54,7 @@ pub struct Silences {
 }
 
 impl Silences {
-    /// The silences of the texts and of the objects in them.
+    /// Collects the suppressions in these files and objects.
     #[must_use]
     pub fn new<'f, 't: 'f>(
         files: impl Iterator<Item = &'f ReadFile<'t>>,
@@ -88,8 +87,8 @@ impl Silences {
         self.all.push(silence);
     }
 
-    /// Drops the findings that are silenced, notes what silenced them, and says how many there
-    /// were.
+    /// Removes suppressed findings, marks the matching selectors as used, and returns the number
+    /// removed.
     pub fn apply(&mut self, findings: &mut Vec<Finding>, sources: &Sources) -> usize {
         let before = findings.len();
         if !self.all.is_empty() {
@@ -123,7 +122,7 @@ impl Silences {
             .copied();
         let object = self.of_object.get(&identity(&finding.subject)).copied();
         let found: Vec<usize> = listed.chain(object).chain(around.filter(inside)).collect();
-        let mut silenced = false;
+        let mut suppressed = false;
         for index in found {
             let selectors = self
                 .all
@@ -134,10 +133,10 @@ impl Silences {
                 .filter(|selector| matches(&selector.text, finding.rule).is_some())
             {
                 selector.state = State::Used;
-                silenced = true;
+                suppressed = true;
             }
         }
-        silenced
+        suppressed
     }
 }
 
@@ -200,7 +199,7 @@ fn read(
     })
 }
 
-/// The next line after each one that is not a comment.
+/// For each line, the next line that is not a comment.
 fn lines_below(source: &Source) -> Vec<usize> {
     let lines = source.line_starts().len();
     let mut below = vec![lines; lines];
@@ -225,7 +224,7 @@ fn annotation(item: &Item<'_>) -> Option<Silence> {
         return None;
     };
     let span = tree.span(value);
-    // Written as it is read, but for quotes: then each part has its bytes.
+    // Selectors get individual spans only if the value appears verbatim in the source.
     let offset = tree.raw(value, item.text).find(text);
     let mut selectors = directive::selectors(
         text,

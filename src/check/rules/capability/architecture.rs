@@ -1,9 +1,9 @@
-//! Facts about architectures that several rules need.
+//! Architecture helpers shared by several rules.
 
 use crate::check::rules::messages;
 use crate::gardener::capability::{ARCHITECTURES, Vocabulary};
 
-/// Other names of the two.
+/// Common aliases of the supported architectures.
 const ALIASES: [(&str, &str); 8] = [
     ("x86_64", "amd64"),
     ("x86-64", "amd64"),
@@ -30,7 +30,7 @@ pub(in crate::check::rules) fn near(text: &str) -> Option<&'static str> {
     alias.or_else(|| messages::near(text, ARCHITECTURES))
 }
 
-/// The architectures that the legacy field of an image version may name.
+/// The values allowed in an image version's legacy `architectures` field.
 pub(super) fn allowed<'a>(vocabulary: &'a Vocabulary<'_>) -> impl Iterator<Item = &'a str> {
     let known = vocabulary
         .is_empty()
@@ -40,7 +40,7 @@ pub(super) fn allowed<'a>(vocabulary: &'a Vocabulary<'_>) -> impl Iterator<Item 
     known.chain(vocabulary.architectures().iter().map(|value| value.value))
 }
 
-/// Whether the legacy field of an image version may name the architecture.
+/// Whether the value is allowed in an image version's legacy `architectures` field.
 pub(super) fn is_allowed(vocabulary: &Vocabulary<'_>, architecture: &str) -> bool {
     if vocabulary.is_empty() {
         return is_known(architecture);

@@ -24,8 +24,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 path.field("capabilities"),
                 format!(
                     "must not provide capabilities without global definition: machine type {} \
-                     names {}, but there is no `spec.machineCapabilities` that defines what they \
-                     mean",
+                     sets {}, but `spec.machineCapabilities` is not defined",
                     messages::quoted(*machine_type.name),
                     messages::all(capabilities.iter().map(|capability| *capability.name))
                 ),
@@ -33,8 +32,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Forbidden)
             .needs("spec.machineCapabilities")
             .help(
-                "define every capability in `spec.machineCapabilities`, or keep to the legacy \
-                format with `architecture`",
+                "define every capability in `spec.machineCapabilities`, or use the legacy \
+                 `architecture` field",
             ),
         );
     });

@@ -9,7 +9,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "An image version whose `architectures` go beyond those of its flavors."
+    "An image version's `architectures` lists an architecture that none of its flavors has."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -62,10 +62,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             Report::new(stray.span, path.field("architectures"), message)
                 .error(ErrorType::Invalid)
                 .value(listed.join(", "))
-                .also(flavors, "the architectures that count")
+                .also(flavors, "the effective architectures")
                 .help(
-                    "remove the legacy field `architectures`, which the server fills in itself, \
-                    or add the missing flavor",
+                    "remove the legacy `architectures` field, which the API server derives from \
+                     the flavors, or add the missing flavor",
                 ),
         );
     });

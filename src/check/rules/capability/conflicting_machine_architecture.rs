@@ -39,10 +39,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         )
         .error(ErrorType::Invalid)
         .value(legacy)
-        .also(single.span, "the capability says otherwise")
+        .also(single.span, "conflicting capability")
         .help(
-            "remove the legacy field `architecture`, which the server fills in itself, or correct \
-             the one that is wrong",
+            "remove the legacy `architecture` field, which the API server derives from the \
+             capability, or correct the wrong value",
         );
         if let Some(edit) = replace_name(view.item.text, field.span, legacy, single.value) {
             report = report.unsafe_fix(

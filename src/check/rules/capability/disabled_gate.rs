@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A vocabulary on a server whose feature gate for capabilities is off.",
+    "`machineCapabilities` is set while its feature gate is disabled.",
     Part
 );
 
@@ -22,7 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             definitions.span,
             spec.field("machineCapabilities"),
             "machineCapabilities are not allowed with disabled CloudProfileCapabilities feature \
-             gate: this server knows only the legacy format",
+             gate: this API server knows only the legacy format",
         )
         .error(ErrorType::Forbidden)
         .help(

@@ -13,24 +13,24 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    // A flavor without architecture is refused where there are several: that says it already.
-    let refused = view.vocabulary.architectures().len() > 1;
+    // With several architectures, `capability/missing-flavor-architecture` already reports this.
+    let already_reported = view.vocabulary.architectures().len() > 1;
     walk::flavors(view.profile, |path, flavor| {
-        let judged = flavor
+        let checked = flavor
             .capabilities
             .iter()
-            .filter(|capability| !(refused && *capability.name == ARCHITECTURE));
-        judge(
+            .filter(|capability| !(already_reported && *capability.name == ARCHITECTURE));
+        check_capabilities(
             view,
             "no machine type is ever compatible with this flavor",
             path,
-            judged,
+            checked,
             reporter,
         );
     });
     walk::machine_types(view.profile, |path, machine_type| {
         let capabilities = machine_type.capabilities.iter();
-        judge(
+        check_capabilities(
             view,
             "no image is ever compatible with this machine type",
             &path.field("capabilities"),
@@ -40,7 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-fn judge<'a, 't: 'a>(
+fn check_capabilities<'a, 't: 'a>(
     view: &ProfileView<'_>,
     consequence: &str,
     path: &Path<'_>,
@@ -62,15 +62,16 @@ fn judge<'a, 't: 'a>(
             capability.values.span,
             path,
             format!(
-                "the list of {} is empty, which means that it supports nothing: {consequence}",
+                "the value list of {} is empty, which means that no value is supported: \
+                 {consequence}",
                 messages::quoted(name)
             ),
         )
-        .also(definition.values_at, "the values that exist")
+        .also(definition.values_at, "defined values")
         .help(format!(
             "leave the capability out to support all of its values, or list some of {all}"
         ));
-        // A map must keep an entry.
+        // Do not remove the map's only entry.
         if let Some(edit) = remove_entry_at(
             &view.item.document.tree,
             view.item.text,

@@ -23,9 +23,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 flavors.span,
                 path.field("capabilityFlavors"),
                 format!(
-                    "must not provide capabilities without global definition: version {} of image \
-                     {} has {}, but there is no `spec.machineCapabilities` that defines what they \
-                     mean",
+                    "must not provide capabilities without global definition: version {} of \
+                     image {} has {}, but `spec.machineCapabilities` is not defined",
                     messages::quoted(*version.version()),
                     messages::quoted(image),
                     messages::count(flavors.len(), "flavor")
@@ -34,8 +33,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Forbidden)
             .needs("spec.machineCapabilities")
             .help(
-                "define every capability in `spec.machineCapabilities`, or keep to the legacy \
-                format with `architectures`",
+                "define every capability in `spec.machineCapabilities`, or use the legacy \
+                 `architectures` field",
             ),
         );
     });

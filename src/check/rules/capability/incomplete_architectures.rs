@@ -9,7 +9,7 @@ rule!(
     Documented,
     Warning,
     Effective(check),
-    "An image version whose `architectures` name only part of those of its flavors."
+    "An image version's `architectures` omits an architecture of its flavors."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -26,7 +26,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .iter()
             .map(|value| value.value)
             .collect_ordered();
-        // The server refuses architectures beyond those of the flavors.
+        // `capability/conflicting-architectures` reports extra architectures.
         if listed.is_empty() || version.capability_flavors.is_empty() || !listed.is_subset(&named) {
             return;
         }
@@ -35,8 +35,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         };
         let message = format!(
-            "`architectures` of version {} of image {} lack {}, which its flavors name: the \
-             server accepts it, but clients that read the legacy field miss {}",
+            "`architectures` of version {} of image {} omits {}, which its flavors support: the \
+             API server accepts this, but clients that read the legacy field miss {}",
             messages::quoted(*version.version()),
             messages::quoted(image),
             messages::all(missing.iter().copied()),
@@ -50,8 +50,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
             .also(version.capability_flavors.span, "the flavors")
             .help(
-                "remove `architectures`, which the server fills in itself, or list all \
-                 architectures that the flavors name",
+                "remove `architectures`, which the API server derives from the flavors, or list \
+                 all of them",
             ),
         );
     });

@@ -12,7 +12,7 @@ rule!(
     "A capability definition without a name or values, or with malformed ones."
 );
 
-/// The form of a well-formed name or value.
+/// The help for an invalid name or value.
 const FORM: &str =
     "use 1 to 63 letters, digits, `-`, `_` and `.`, beginning and ending with a letter or digit";
 
@@ -38,7 +38,7 @@ fn name(definition: &Definition<'_>, at: usize, path: &Path<'_>, reporter: &mut 
         );
     } else if let Some(fault) = unprefixed_fault(*name) {
         let message = format!(
-            "{} cannot name a capability: {fault}",
+            "invalid capability name {}: {fault}",
             messages::quoted(*name)
         );
         reporter.report(

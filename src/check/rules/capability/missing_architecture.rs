@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A vocabulary that does not define the capability `architecture`."
+    "`machineCapabilities` does not define `architecture`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -24,8 +24,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut report = Report::new(
         view.profile.machine_capabilities.span,
         spec.field("machineCapabilities").field(ARCHITECTURE),
-        "architecture capability is required: every image artifact has exactly one architecture, \
-         and without the capability each one would fit every machine",
+        "architecture capability is required: without it, images of any architecture would be \
+         compatible with every machine type",
     )
     .error(ErrorType::Required);
     report = match near.and_then(|near| vocabulary.get(near)) {

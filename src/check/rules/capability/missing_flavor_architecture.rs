@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A flavor without an architecture, although the vocabulary has several."
+    "A flavor has no architecture, although the profile defines several."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -32,7 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 key.map_or(flavor.at, |key| key.values.span),
                 path.field(ARCHITECTURE),
                 "must specify one architecture explicitly as multiple architectures are defined \
-                 in spec.machineCapabilities: an image artifact runs on one of them only",
+                 in spec.machineCapabilities: a provider image runs on only one of them",
             )
             .error(ErrorType::Required)
             .also(

@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "An image version without flavors, although the vocabulary has several architectures."
+    "An image version has no flavors, although the profile defines several architectures."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -21,8 +21,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let mut help = if version.architectures.is_empty() {
             let all = messages::all(definition.values.iter().map(|value| value.value));
             format!(
-                "add `capabilityFlavors` with one entry for each image artifact, such as `- \
-                 architecture: [amd64]`; defined are {all}"
+                "add `capabilityFlavors` with one entry per provider image, such as `- \
+                 architecture: [amd64]`; defined architectures: {all}"
             )
         } else {
             let flavors: Vec<String> = version
@@ -37,8 +37,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         if view.old.is_none() && matches!(view.part, Part::CloudProfile) {
             help.push_str(
-                "; the server does this itself when you update a stored legacy CloudProfile (pass \
-                 the stored one with `--old` to see)",
+                "; the API server does this automatically when a stored legacy CloudProfile is \
+                 updated (pass it with `--old`)",
             );
         }
         reporter.report(

@@ -1,4 +1,4 @@
-//! Rules of the group `capability`: a module and a line in the list for each.
+//! Rules for capability definitions and their use in flavors and machine types.
 
 pub(super) mod architecture;
 mod capabilities_without_vocabulary;
@@ -28,7 +28,7 @@ use crate::base::model::path::FieldPath;
 use crate::check::rules::{ProfileView, Report, Rule};
 use crate::gardener::capability::worker::{self, WorkerCapability};
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &disabled_gate::RULE,
     &duplicate_definition::RULE,
@@ -54,14 +54,14 @@ pub static RULES: &[&Rule] = &[
     &empty_value_list::RULE,
 ];
 
-/// The worker capability of that name, in the preview: flavors and machine types may use it,
-/// although no text defines it.
+/// Looks up a built-in worker capability, which can be used without a definition when the preview
+/// is enabled.
 fn worker_capability(view: &ProfileView<'_>, name: &str) -> Option<&'static WorkerCapability> {
-    let of_type = *view.profile.provider_type;
+    let provider_type = *view.profile.provider_type;
     // A NamespacedCloudProfile has no type of its own.
     let known = worker::WORKER_CAPABILITIES.iter().find(|known| {
         known.name == name
-            && (of_type.is_empty() || worker::worker_capability(name, of_type).is_some())
+            && (provider_type.is_empty() || worker::worker_capability(name, provider_type).is_some())
     });
     known.filter(|_| view.settings.preview.worker_capabilities)
 }
@@ -74,7 +74,8 @@ fn worker_names(view: &ProfileView<'_>) -> impl Iterator<Item = &'static str> {
         .filter(|name| worker_capability(view, name).is_some())
 }
 
-/// A finding that misses a definition. The one whose name is only misspelt as a field may be it.
+/// Makes an "undefined capability" finding depend on any unnamed definition, whose `name` key may
+/// just be misspelled.
 fn missing_definition(report: Report, view: &ProfileView<'_>) -> Report {
     let mut definitions = view.vocabulary.definitions().iter();
     let unnamed = definitions.position(|definition| definition.name.is_empty());

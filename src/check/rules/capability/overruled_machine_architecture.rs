@@ -6,7 +6,7 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "A machine type whose legacy architecture differs from the only one in the vocabulary."
+    "A machine type's legacy `architecture` differs from the only defined architecture."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -24,7 +24,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         else {
             return;
         };
-        // Where the capabilities name an architecture, the server compares the two.
+        // If the capability is set, the API server reports the conflict.
         if !written(&machine_type.capabilities, ARCHITECTURE).is_empty() {
             return;
         }
@@ -33,8 +33,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 field.span,
                 path.field("architecture"),
                 format!(
-                    "machine type {} says `{legacy}`, but its capabilities default to the only \
-                     defined architecture, `{}`: it would get images that do not boot on it",
+                    "machine type {} has architecture `{legacy}`, but its capabilities default \
+                     to the only defined architecture, `{}`: it would get images that do not \
+                     boot on it",
                     messages::quoted(*machine_type.name),
                     only.value
                 ),

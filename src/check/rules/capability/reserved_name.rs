@@ -54,7 +54,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .filter(|_| free)
             .map_or_else(Vec::new, |places| rename(view, &places, *name, rest));
         if !edits.is_empty() {
-            // The server never accepted a profile with the old name, so nothing else knows it.
+            // The fix is safe: the API server never accepted the old name, so no other object can
+            // use it.
             report = report.safe_fix(
                 format!("rename `{}` to `{rest}` everywhere in the profile", *name),
                 edits,
@@ -64,7 +65,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// Wherever the profile names a capability that begins with the prefix.
+/// Collects all occurrences of capability names with the reserved prefix.
 fn places<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
     let (profile, tree) = (view.written, &view.item.document.tree);
     let mut places: BTreeMap<&str, Vec<Span>> = BTreeMap::new();
@@ -86,7 +87,7 @@ fn places<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
     walk::machine_types(profile, |_, machine_type| {
         see_all(&machine_type.capabilities);
     });
-    // `providerConfig` is the same for all providers as far as this.
+    // This part of `providerConfig` has the same structure for all providers.
     let below = |nodes: Vec<NodeId>, key: &str| {
         nodes
             .into_iter()

@@ -26,8 +26,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 first.span.to(last.span),
                 path.field(ARCHITECTURE),
                 format!(
-                    "must not define more than one architecture within an image flavor: it stands \
-                     for one image artifact, which cannot run on {}",
+                    "must not define more than one architecture within an image flavor: it \
+                     represents one provider image, which cannot run on {}",
                     messages::all(names())
                 ),
             )

@@ -9,8 +9,8 @@ rule!(
     Documented,
     Warning,
     CloudProfile(check),
-    "A machine type without an architecture in its capabilities, although the vocabulary has \
-     several."
+    "A machine type has no `architecture` capability, although the profile defines several \
+     architectures."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -44,7 +44,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             }
         };
         let message = format!(
-            "machine type {} declares no architecture, although the vocabulary has several, \
+            "machine type {} declares no architecture although the profile defines several, \
              {consequence}",
             messages::quoted(*machine_type.name)
         );
@@ -64,7 +64,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )));
         };
         let report = report.help(format!(
-            "add `architecture: [{legacy}]` to `capabilities`, as the legacy field says"
+            "add `architecture: [{legacy}]` to `capabilities` to match the legacy field"
         ));
         reporter.report(match declared(view, machine_type, legacy) {
             Some(edit) => report.unsafe_fix(format!("add `architecture: [{legacy}]`"), vec![edit]),
@@ -73,18 +73,18 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-/// The architecture of the legacy field in the capabilities. It changes what the machine type
-/// matches.
-fn declared(view: &ProfileView<'_>, of: &MachineType<'_>, legacy: &str) -> Option<Edit> {
+/// Builds the edit that copies the legacy architecture into the capabilities. It is unsafe because
+/// it changes which images match.
+fn declared(view: &ProfileView<'_>, machine_type: &MachineType<'_>, legacy: &str) -> Option<Edit> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    let node = of.node.filter(|_| !of.name.span.is_elsewhere())?;
+    let node = machine_type.node.filter(|_| !machine_type.name.span.is_elsewhere())?;
     let value = is_simple_name(legacy).then(|| serde_json::json!([legacy]))?;
     let Some(capabilities) = tree.get(node, "capabilities") else {
         let value = serde_json::json!({ARCHITECTURE: value});
         return insert_entry_after(tree, text, node, "name", "capabilities", value);
     };
 
-    of.capabilities.iter().rev().find_map(|capability| {
+    machine_type.capabilities.iter().rev().find_map(|capability| {
         let before = *capability.name;
         insert_entry_after(
             tree,

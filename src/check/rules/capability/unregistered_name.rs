@@ -11,8 +11,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A flavor or machine type that names a capability that the vocabulary does not \
-        define."
+    "A flavor or machine type uses a capability that `machineCapabilities` does not define."
 );
 
 /// Names that begin with this belong to Gardener.
@@ -23,10 +22,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     walk::flavors(view, |path, flavor| {
-        judge(view, path, &flavor.capabilities, reporter);
+        check_capabilities(view, path, &flavor.capabilities, reporter);
     });
     walk::first_machine_types(view, |path, machine_type| {
-        judge(
+        check_capabilities(
             view,
             &path.field("capabilities"),
             &machine_type.capabilities,
@@ -35,7 +34,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-fn judge(
+fn check_capabilities(
     view: &ProfileView<'_>,
     path: &Path<'_>,
     capabilities: &[Capability<'_>],
@@ -49,14 +48,14 @@ fn judge(
         if view.refused.touches(&path.field(*name)) || worker_capability(view, *name).is_some() {
             continue;
         }
-        // A second key of the same name would be worse than the wrong one.
+        // Do not suggest a name that would create a duplicate key.
         let has = |near: &str| {
             capabilities
                 .iter()
                 .any(|capability| *capability.name == near)
         };
         let near = messages::near_beside(*name, view.vocabulary.names(), has);
-        let of_workers: Vec<&str> = worker_names(view)
+        let worker_capabilities: Vec<&str> = worker_names(view)
             .filter(|_| name.starts_with(RESERVED))
             .collect();
         let mut help = format!(
@@ -64,12 +63,12 @@ fn judge(
             messages::did_you_mean(near),
             messages::all(view.vocabulary.names())
         );
-        if !of_workers.is_empty() {
-            let near = messages::near_beside(*name, of_workers.iter().copied(), has);
+        if !worker_capabilities.is_empty() {
+            let near = messages::near_beside(*name, worker_capabilities.iter().copied(), has);
             help = format!(
                 "{}the worker capabilities are {}",
                 messages::did_you_mean(near),
-                messages::all(of_workers.into_iter())
+                messages::all(worker_capabilities.into_iter())
             );
         }
         let mut report = Report::new(

@@ -20,10 +20,10 @@ rule!(
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::flavors(view, |path, flavor| {
-        judge(view, path, &flavor.capabilities, reporter);
+        check_capabilities(view, path, &flavor.capabilities, reporter);
     });
     walk::first_machine_types(view, |path, machine_type| {
-        judge(
+        check_capabilities(
             view,
             &path.field("capabilities"),
             &machine_type.capabilities,
@@ -32,7 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-fn judge(
+fn check_capabilities(
     view: &ProfileView<'_>,
     path: &Path<'_>,
     capabilities: &[Capability<'_>],

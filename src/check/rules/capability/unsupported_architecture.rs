@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A vocabulary with an architecture that Gardener does not know.",
+    "`machineCapabilities` defines an architecture that Gardener does not support.",
     Part
 );
 
@@ -34,7 +34,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 value.span,
                 spec.field("machineCapabilities").field(ARCHITECTURE),
                 format!(
-                    "Gardener does not know architecture {}, so no worker pool could have it",
+                    "Gardener does not support architecture {}",
                     messages::quoted(value.value)
                 ),
             )

@@ -12,7 +12,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "An architecture in a legacy field that Gardener, or the vocabulary, does not know."
+    "A legacy architecture field has an unsupported or undefined value."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -45,7 +45,7 @@ fn image_version(
         let name = messages::quoted(value.value);
         let (message, help) = if legacy {
             (
-                format!("Gardener does not know architecture {name}"),
+                format!("Gardener does not support architecture {name}"),
                 "the architectures are `amd64` and `arm64`".to_owned(),
             )
         } else if allowed().next().is_none() {
@@ -83,7 +83,7 @@ fn image_version(
             .value(value.value)
             .help(format!("{}{help}", messages::did_you_mean(near)));
         if !legacy {
-            report = report.also(view.profile.machine_capabilities.span, "the vocabulary");
+            report = report.also(view.profile.machine_capabilities.span, "capability definitions");
         }
         reporter.report(edit::replace_by(report, view.item.text, *value, near));
     }
@@ -104,7 +104,7 @@ fn machine(
     };
     let near = architecture::near(value);
     let message = format!(
-        "Gardener does not know architecture {} of machine type {}, so no image would ever fit",
+        "Gardener does not support architecture {} of machine type {}",
         messages::quoted(value),
         messages::quoted(*machine_type.name)
     );

@@ -1,6 +1,6 @@
-//! Which of the server's refusals most likely follow from which others of the same object, or
-//! repeat one of its parent. The server says all of them, so they stay findings. A cause is a guess:
-//! mostly it stands in the same entry of a list, by the paths of both or by the bytes that they show.
+//! Links follow-up errors to their likely cause in the same object or its parent. The API server
+//! reports all of them, so they remain findings. The link is a heuristic, mostly based on both
+//! errors being in the same list entry.
 
 mod table;
 
@@ -15,20 +15,20 @@ use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place};
 use table::{FOLLOWS, Where};
 
-/// Maximum number of pairs of values of an object that are compared letter by letter.
+/// Maximum number of edit distance comparisons per object.
 const COMPARISONS: usize = 100_000;
 
 /// The files of a run.
 type Files<'f, 's> = BTreeMap<FileId, &'f ReadFile<'s>>;
 
-/// Sets the most likely cause of each finding, if it is among them: the nearest of the most certain
-/// ones. `files`: those that findings point into; `items`: the objects of the run.
+/// Sets each finding's cause to the closest error of the most certain matching rule. `files` must
+/// include every file that the findings point into.
 pub fn trace<'f, 's: 'f>(
     findings: &mut [Finding],
     files: impl Iterator<Item = &'f ReadFile<'s>>,
     items: impl Iterator<Item = &'f Item<'s>>,
 ) {
-    let homes: BTreeMap<*const Subject, FileId> = items
+    let object_files: BTreeMap<*const Subject, FileId> = items
         .filter_map(|item| Some((Arc::as_ptr(item.known_subject()?), item.file)))
         .collect_ordered();
     let files: Files<'_, '_> = files.map(|file| (file.file, file)).collect();
@@ -39,13 +39,13 @@ pub fn trace<'f, 's: 'f>(
             objects.entry(object).or_default().push(at);
         }
     }
-    for (object, positions) in objects.iter().filter(|(_, of)| of.len() > 1) {
-        let home = homes.get(object).copied();
+    for (object, positions) in objects.iter().filter(|(_, other)| other.len() > 1) {
+        let home = object_files.get(object).copied();
         let errors = positions.iter().filter_map(|at| findings.get(*at));
-        let mut among = Among::new(errors.map(|error| Seen::new(error, home, &files)).collect());
+        let mut object_errors = Among::new(errors.map(|error| Seen::new(error, home, &files)).collect());
         let causes: Vec<Option<Follows>> = (0..positions.len())
             .map(|at| {
-                let cause = among.cause_of(at)?;
+                let cause = object_errors.cause_of(at)?;
                 Some(Follows {
                     subject: None,
                     rule: cause.rule,
@@ -63,22 +63,22 @@ pub fn trace<'f, 's: 'f>(
     inherit(findings);
 }
 
-/// What a merged result only inherits follows from the same mistake of its parent, where that was
-/// judged too.
+/// Links inherited errors of a merged profile to the same error in the parent, if that was linted
+/// too.
 fn inherit(findings: &mut [Finding]) {
     let is_error = |finding: &&Finding| finding.severity == Severity::Error;
     if !findings.iter().any(|finding| finding.inherited) {
         return;
     }
-    let mut of_parents: BTreeMap<(&str, Place), Vec<usize>> = BTreeMap::new();
+    let mut parent_errors: BTreeMap<(&str, Place), Vec<usize>> = BTreeMap::new();
     for (at, finding) in findings.iter().enumerate() {
         if is_error(&finding) && !finding.inherited {
             let key = (finding.rule, finding.place);
-            of_parents.entry(key).or_default().push(at);
+            parent_errors.entry(key).or_default().push(at);
         }
     }
     let follows = |finding: &Finding| {
-        let same = of_parents.get(&(finding.rule, finding.place))?;
+        let same = parent_errors.get(&(finding.rule, finding.place))?;
         let all = || same.iter().filter_map(|at| findings.get(*at));
         let mut alike = all().filter(|other| own(&other.field) == own(&finding.field));
         let cause = alike.next().or_else(|| all().next())?;
@@ -102,17 +102,17 @@ fn inherit(findings: &mut [Finding]) {
     }
 }
 
-/// An error, with the paths of the bytes that it shows.
+/// An error with the paths of its source locations.
 struct Seen<'f> {
     finding: &'f Finding,
-    /// The path of its own bytes first, each with the text that it is in.
+    /// The document and path of the primary location, then those of the labels.
     shown: Vec<(Text, FieldPath)>,
 }
 
 /// A document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Text {
-    /// That of the object.
+    /// The document that contains the object.
     Own,
     Other(FileId, usize),
 }
@@ -152,7 +152,7 @@ impl<'f> Seen<'f> {
             .filter(|value| !value.is_empty())
     }
 
-    /// The elements of a list that it speaks of. `related`: also those that it only shows.
+    /// Returns the entries of `list` that the error is in. With `related`, its labels count too.
     fn elements(&self, list: &str, related: bool) -> Vec<Spot> {
         let by_bytes = self.shown.iter().take(if related { usize::MAX } else { 1 });
         let by_bytes = by_bytes.filter_map(|(text, path)| {
@@ -162,7 +162,7 @@ impl<'f> Seen<'f> {
             };
             Some(Spot::Bytes(*text, element(path, list)?))
         });
-        // The lists of a merged result are others than those of the object.
+        // Indices in a merged profile differ from those in the manifest.
         let is_status = |step: &PathStep| step.name() == Some("status");
         let is_merged = self.finding.field.steps().iter().any(is_status);
         let by_field = element(self.field(), list).filter(|_| !is_merged);
@@ -178,7 +178,7 @@ impl<'f> Seen<'f> {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Spot {
     Any,
-    /// Named alike.
+    /// The same name.
     Name(String),
     At(FieldPath),
     /// Something below a path.
@@ -189,26 +189,26 @@ enum Spot {
 
 type Key<'f> = (Spot, Option<&'f str>);
 
-/// Errors of one rule, in the order of their places.
+/// The errors of one rule, sorted by location.
 type Errors = Vec<(Place, usize)>;
 
 /// The errors of one object.
 struct Among<'f> {
     all: Vec<Seen<'f>>,
     by_rule: BTreeMap<&'static str, Errors>,
-    /// Of each field and place the first error that says that the value is missing.
+    /// The first `Required` error for each field and location.
     missing: BTreeMap<(&'f [PathStep], Place), usize>,
-    /// The errors that call a value unreadable, by the path of the value, its place and their rule.
+    /// The first `Invalid` error for each field, location and rule.
     unreadable: BTreeMap<(&'f [PathStep], Place, &'static str), usize>,
-    /// The errors of a rule by what they may have in common with a consequence.
+    /// Each rule's errors, indexed by what they can share with a consequence.
     indexes: BTreeMap<(&'static str, Where), BTreeMap<Key<'f>, Errors>>,
-    /// How many values may still be compared.
+    /// The remaining budget of edit distance comparisons.
     left: usize,
 }
 
 impl<'f> Among<'f> {
     fn new(all: Vec<Seen<'f>>) -> Self {
-        let mut among = Self {
+        let mut object_errors = Self {
             all: Vec::new(),
             by_rule: BTreeMap::new(),
             missing: BTreeMap::new(),
@@ -216,25 +216,25 @@ impl<'f> Among<'f> {
             indexes: BTreeMap::new(),
             left: COMPARISONS,
         };
-        for (at, seen) in all.iter().enumerate() {
-            let (finding, field) = (seen.finding, seen.field());
+        for (at, located) in all.iter().enumerate() {
+            let (finding, field) = (located.finding, located.field());
             let place = finding.place;
-            let of_rule = among.by_rule.entry(finding.rule).or_default();
-            of_rule.push((place, at));
+            let rule_errors = object_errors.by_rule.entry(finding.rule).or_default();
+            rule_errors.push((place, at));
             match finding.error_type {
                 Some(ErrorType::Required) => {
-                    among.missing.entry((field, place)).or_insert(at);
+                    object_errors.missing.entry((field, place)).or_insert(at);
                 }
                 Some(ErrorType::Invalid) => {
                     let key = (field, place, finding.rule);
-                    among.unreadable.entry(key).or_insert(at);
+                    object_errors.unreadable.entry(key).or_insert(at);
                 }
                 _ => {}
             }
         }
-        among.by_rule.values_mut().for_each(|errors| errors.sort());
-        among.all = all;
-        among
+        object_errors.by_rule.values_mut().for_each(|errors| errors.sort());
+        object_errors.all = all;
+        object_errors
     }
 
     fn cause_of(&mut self, at: usize) -> Option<&'f Finding> {
@@ -247,11 +247,11 @@ impl<'f> Among<'f> {
             .find_map(|(rule, place)| self.nearest(at, rule, *place))
     }
 
-    /// The finding that counts of two for one field: where a value is missing, others are about an
-    /// empty one; and an unreadable value is none of those that fit.
+    /// Finds a more basic error on the same field: `Required` explains any other error, and
+    /// `Invalid` explains `NotSupported`.
     fn said_of_nothing(&self, at: usize) -> Option<&'f Finding> {
-        let seen = self.all.get(at)?;
-        let (finding, field) = (seen.finding, seen.field());
+        let located = self.all.get(at)?;
+        let (finding, field) = (located.finding, located.field());
         let missing = self.missing.get(&(field, finding.place));
         let missing = missing.filter(|_| finding.error_type != Some(ErrorType::Required));
         let unreadable = self.unreadable.get(&(field, finding.place, finding.rule));
@@ -259,14 +259,14 @@ impl<'f> Among<'f> {
         Some(self.all.get(*missing.or(unreadable)?)?.finding)
     }
 
-    /// The nearest error of a rule that stands so.
+    /// Returns the closest error of `rule` with the given relation.
     fn nearest(&mut self, at: usize, rule: &'static str, place: Where) -> Option<&'f Finding> {
-        let of_rule = self.by_rule.get(rule)?;
+        let rule_errors = self.by_rule.get(rule)?;
         let all = &self.all;
-        let seen = all.get(at)?;
+        let located = all.get(at)?;
         let index = self.indexes.entry((rule, place)).or_insert_with(|| {
             let mut index: BTreeMap<Key<'f>, Errors> = BTreeMap::new();
-            for error in of_rule {
+            for error in rule_errors {
                 let keys = all.get(error.1).map(|cause| place.of_cause(cause));
                 for key in keys.into_iter().flatten() {
                     index.entry(key).or_default().push(*error);
@@ -274,15 +274,15 @@ impl<'f> Among<'f> {
             }
             index
         });
-        let here = seen.finding.place;
+        let here = located.finding.place;
         let mut found: Option<(Place, usize)> = None;
-        for key in place.of_consequence(seen) {
+        for key in place.of_consequence(located) {
             let Some(errors) = index.get(&key) else {
                 continue;
             };
             let one = if place.is_alike() {
                 let like = |(_, cause): &&(Place, usize)| {
-                    let values = all.get(*cause).and_then(Seen::value).zip(seen.value());
+                    let values = all.get(*cause).and_then(Seen::value).zip(located.value());
                     self.left = self.left.saturating_sub(1);
                     self.left > 0 && values.is_some_and(|(a, b)| near(a, [b]).is_some())
                 };
@@ -308,7 +308,7 @@ fn distance(a: Place, b: Place) -> (bool, u32) {
     (a.file != b.file, a.span.start.abs_diff(b.span.start))
 }
 
-/// The steps within the spec: those of the merged result are the object's own.
+/// The path relative to the spec, whether written or merged.
 fn own(field: &FieldPath) -> &[PathStep] {
     let is = |step: &PathStep, name: &str| step.name() == Some(name);
     let mut steps = field.steps();
@@ -341,7 +341,7 @@ impl Where {
         matches!(self, Self::Like(_) | Self::Alike)
     }
 
-    /// What a cause has that stands so; nothing where it is none.
+    /// The index keys of a potential cause. Empty if it cannot have this relation.
     fn of_cause<'f>(self, cause: &Seen<'f>) -> Vec<Key<'f>> {
         let at = cause.field();
         let last = || at.last().and_then(PathStep::name);
@@ -389,9 +389,9 @@ impl Where {
         self.with_value(spots, cause)
     }
 
-    /// What a consequence has of a cause that stands so.
-    fn of_consequence<'f>(self, seen: &Seen<'f>) -> Vec<Key<'f>> {
-        let field = seen.field();
+    /// The keys under which a consequence looks up its cause.
+    fn of_consequence<'f>(self, located: &Seen<'f>) -> Vec<Key<'f>> {
+        let field = located.field();
         let any = |is: bool| is.then_some(Spot::Any).into_iter().collect();
         let spots: Vec<Spot> = match self {
             Self::Near => prefixes(field)
@@ -400,36 +400,36 @@ impl Where {
                 .collect(),
             Self::Beside => prefixes(field).map(Spot::At).collect(),
             Self::Definition => {
-                let names = field.iter().filter_map(PathStep::name).chain(seen.value());
+                let names = field.iter().filter_map(PathStep::name).chain(located.value());
                 names.map(|name| Spot::Name(name.to_owned())).collect()
             }
-            Self::Shown => seen
+            Self::Shown => located
                 .shown
                 .iter()
                 .cloned()
                 .map(|(text, path)| Spot::Bytes(text, path))
                 .collect(),
-            Self::Place(list) => seen
+            Self::Place(list) => located
                 .shown
                 .iter()
                 .filter_map(|(_, path)| element(own(path), list).map(Spot::At))
                 .collect(),
             Self::Entry(list) | Self::Same(list) | Self::Like(list) | Self::Nameless(list) => {
-                seen.elements(list, true)
+                located.elements(list, true)
             }
-            Self::Needs => seen.finding.needs.iter().cloned().map(Spot::At).collect(),
-            Self::Unnamed => any(seen.finding.value.as_deref() == Some("")),
+            Self::Needs => located.finding.needs.iter().cloned().map(Spot::At).collect(),
+            Self::Unnamed => any(located.finding.value.as_deref() == Some("")),
             Self::Ending(end) => any(field.ends_with(FieldPath::from(end).steps())),
             Self::At(_) | Self::Value | Self::Alike | Self::In(_) | Self::Lacks(_) => any(true),
         };
-        self.with_value(spots, seen)
+        self.with_value(spots, located)
     }
 
-    /// The value counts where both must have the same.
-    fn with_value<'f>(self, spots: Vec<Spot>, seen: &Seen<'f>) -> Vec<Key<'f>> {
+    /// Adds the value to the keys, for relations that require equal values.
+    fn with_value<'f>(self, spots: Vec<Spot>, located: &Seen<'f>) -> Vec<Key<'f>> {
         let value = match self {
             Self::Same(_) | Self::Value => {
-                let Some(value) = seen.value() else {
+                let Some(value) = located.value() else {
                     return Vec::new();
                 };
                 Some(value)
@@ -453,7 +453,7 @@ mod tests {
                 assert!(find(cause).is_some() && cause != rule, "{cause}");
                 let back = FOLLOWS.iter().find(|(rule, _)| rule == cause);
                 assert!(
-                    back.is_none_or(|(_, causes)| causes.iter().all(|(of, _)| of != rule)),
+                    back.is_none_or(|(_, causes)| causes.iter().all(|(other, _)| other != rule)),
                     "{rule} and {cause} follow from each other"
                 );
             }

@@ -1,41 +1,41 @@
-//! For each rule what its findings follow from, and where that stands.
+//! The table of which errors can cause which others.
 
-/// The place of the cause, relative to the consequence.
+/// How a cause is related to its consequence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Where {
-    /// At this field, in it, or around it.
+    /// At the same field, an ancestor or a descendant.
     Near,
-    /// In the same entry as the field of the cause.
+    /// The consequence is inside the entry that contains the cause's field.
     Beside,
-    /// At a path with this end.
+    /// At a path with this suffix.
     At(&'static str),
-    /// At the definition of a capability that is named here.
+    /// At the definition of a capability that the consequence mentions.
     Definition,
-    /// At a path whose bytes the other finding shows as well.
+    /// At a location that the consequence also labels.
     Shown,
-    /// In the same element of this list, by the fields of both or by the bytes that they show.
+    /// In the same entry of this list, by field path or source location.
     Entry(&'static str),
-    /// The same, where both have the same value.
+    /// Like `Entry`, with equal values.
     Same(&'static str),
-    /// The same, where a slip of the fingers explains the difference of the values.
+    /// Like `Entry`, with values that differ by a typo.
     Like(&'static str),
-    /// The same, where the cause is a missing name or version.
+    /// Like `Entry`, where the cause is a missing name or version.
     Nameless(&'static str),
-    /// At the position in this list at which another text shows it.
+    /// At the index in this list that the consequence labels in another document.
     Place(&'static str),
-    /// Anywhere, where both have the same value.
+    /// Anywhere, with equal values.
     Value,
-    /// Anywhere, where a slip of the fingers explains the difference of the values.
+    /// Anywhere, with values that differ by a typo.
     Alike,
-    /// Anywhere, where the consequence is about an empty name.
+    /// Anywhere, if the consequence is about an empty name.
     Unnamed,
-    /// Anywhere, where both look for the same field.
+    /// Anywhere, if both depend on the same field.
     Needs,
     /// In this list of the spec.
     In(&'static str),
     /// At any missing field of this name.
     Lacks(&'static str),
-    /// Anywhere; the path of the consequence has this end.
+    /// Anywhere, if the consequence's path has this suffix.
     Ending(&'static str),
 }
 
@@ -44,7 +44,7 @@ use Where::{
     Same, Shown, Unnamed, Value,
 };
 
-/// For each rule: the rules that it follows from, the most certain first, and where they report.
+/// For each rule, the rules that can cause its errors, most certain first.
 pub(super) static FOLLOWS: &[(&str, &[(&str, Where)])] = &[
     (
         "capability/capabilities-without-vocabulary",

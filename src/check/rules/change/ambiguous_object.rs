@@ -7,22 +7,21 @@ rule!(
     Change,
     Error,
     Pairing(check),
-    "Objects with one name that may replace several stored ones."
+    "Objects with the same name cannot be paired with their stored versions."
 );
 
-/// Maximum number of places shown.
+/// Maximum number of locations shown.
 const SHOWN: usize = 5;
 
-fn check(of: &Ambiguous<'_>, reporter: &mut Reporter<'_>) {
-    let Some((first, rest)) = of.new.split_first() else {
+fn check(ambiguous: &Ambiguous<'_>, reporter: &mut Reporter<'_>) {
+    let Some((first, rest)) = ambiguous.new.split_first() else {
         return;
     };
     let meta = &first.object.meta;
-    if let Some(beside) = of.beside {
+    if let Some(beside) = ambiguous.beside {
         let message = format!(
-            "{} stands in two files of this directory, and the other one replaces the stored one: it \
-             is unclear which of them is the object, so cpcap checks this one as if nothing were \
-             stored",
+            "{} is defined in two files in this directory; the other one matches the stored \
+             object, so cpcap validates this one without stored state",
             messages::object(first),
         );
         let report = Report::new(meta.name.span, "metadata.name", message)
@@ -32,20 +31,20 @@ fn check(of: &Ambiguous<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let message = format!(
-        "{} here and {} stored are {}: it is unclear which replaces which, so cpcap checks all \
-         of them as if nothing were stored",
-        count(of.new.len(), "object"),
-        of.old.len(),
+        "{} in the input and {} in the stored state are all {}: cpcap cannot pair them, so it \
+         validates them without stored state",
+        count(ambiguous.new.len(), "object"),
+        ambiguous.old.len(),
         messages::object(first),
     );
     let mut report = Report::new(meta.name.span, "metadata.name", message).help(
-        if Rivals::new(of).share_a_file() {
+        if Rivals::new(ambiguous).share_a_file() {
             "keep one in each file"
         } else {
-            "keep their paths below the two directories the same, or compare them one by one"
+            "use the same relative paths in both directories, or compare the files one by one"
         },
     );
-    let stored = of.old.iter().map(|item| (item, "stored here"));
+    let stored = ambiguous.old.iter().map(|item| (item, "stored here"));
     for (item, text) in rest
         .iter()
         .map(|item| (item, "and here"))

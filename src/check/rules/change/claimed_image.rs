@@ -20,7 +20,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             .profile
             .machine_images
             .iter()
-            .position(|of| *of.name == *image)
+            .position(|candidate| *candidate.name == *image)
         else {
             continue;
         };
@@ -38,15 +38,15 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             field.field("name"),
             format!(
                 "the update adds image {}, but {} already {verb} an image with this name: the \
-                 server refuses the update",
+                 API server rejects the update",
                 messages::quoted(image),
                 users::named(&users)
             ),
         )
         .value(image);
         reporter.report(users::shown(report, &users, "already defined here").help(
-            "first remove the image there, or give it another name here; you can add a version to \
-             an image that both define at any time",
+            "first remove the image from the NamespacedCloudProfile, or use a different name \
+             here; adding versions to an already shared image is allowed",
         ));
     }
 }

@@ -25,7 +25,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             messages::count(flavors, "image version"),
             messages::count(types, "machine type"),
         );
-        format!(", also from {flavors} and {types} of this file")
+        format!(", including from {flavors} and {types} in this file")
     };
     let spec = Path::new("spec");
     reporter.report(
@@ -33,9 +33,9 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             view.written.machine_capabilities.span,
             spec.field("machineCapabilities"),
             format!(
-                "the update removes `machineCapabilities`: the server then silently removes all \
-                 `capabilityFlavors` and `capabilities`{left}, and matches images by architecture \
-                 only"
+                "the update removes `machineCapabilities`: the API server then silently removes \
+                 all `capabilityFlavors` and `capabilities`{left}, and matches images by \
+                 architecture only"
             ),
         )
         .also_in(
@@ -43,7 +43,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
                 file: old.item.file,
                 span: vocabulary.span,
             },
-            "the stored vocabulary",
+            "the stored definitions",
         )
         .help(format!(
             "keep the definitions of {}; to return to the legacy format, remove flavors and \
@@ -53,7 +53,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     );
 }
 
-/// How many image versions have flavors, and how many machine types capabilities.
+/// Counts the image versions with flavors, and the machine types with capabilities.
 fn users(profile: &CloudProfile<'_>) -> (usize, usize) {
     let (mut versions, mut types) = (0, 0);
     walk::image_versions(profile, |_, _, version| {

@@ -7,8 +7,8 @@ rule!(
     Change,
     Note,
     ProfileUpdate(check),
-    "An update that adds `machineCapabilities` to a legacy profile, which the server \
-        converts first."
+    "An update that adds `machineCapabilities` to a legacy profile, which the API server \
+     converts first."
 );
 
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {
@@ -28,12 +28,12 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         "{} `architecture` as a capability",
         gets(types, "machine type")
     );
-    let refused = "a create of the same file fails because it lacks flavors";
+    let create_fails = "creating the profile from this file would fail because flavors are missing";
     let what = match (versions, types) {
         (0, 0) => return,
         (0, _) => types_get,
-        (_, 0) => format!("{versions_get}; {refused}"),
-        _ => format!("{versions_get}, {types_get}; {refused}"),
+        (_, 0) => format!("{versions_get}; {create_fails}"),
+        _ => format!("{versions_get}, {types_get}; {create_fails}"),
     };
     let spec = Path::new("spec");
     reporter.report(
@@ -42,7 +42,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             spec.field("machineCapabilities"),
             format!(
                 "the update adds `machineCapabilities` to a stored legacy CloudProfile, which \
-                the server converts first: {what}"
+                 the API server converts first: {what}"
             ),
         )
         .also_in(
@@ -50,7 +50,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
                 file: old.item.file,
                 span: old.profile.at,
             },
-            "stored without a vocabulary",
+            "stored in the legacy format",
         )
         .help(
             "write out the flavors and capabilities, so that the file equals the stored object \

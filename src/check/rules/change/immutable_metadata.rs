@@ -39,8 +39,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     if view.item.object.kind.namespaced() {
         changed.push(text("namespace", new.namespace, old.namespace));
     }
-    // The server fills it in where a file leaves it out.
-    let uid = |of: &ObjectMeta<'_>| of.uid().value.unwrap_or_default().to_owned();
+    // An omitted UID is taken from the stored object.
+    let uid = |meta: &ObjectMeta<'_>| meta.uid().value.unwrap_or_default().to_owned();
     if !uid(new).is_empty() {
         changed.push(Field {
             name: "uid",
@@ -56,16 +56,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let compared = if same {
         "the stored object".to_owned()
     } else {
-        format!("compared with this, the only {kind} that is given as stored")
+        format!("compared with the only stored {kind}")
     };
     for field in changed.into_iter().filter(|field| field.new != field.old) {
         let name = field.name;
         let (from, to) = (messages::quoted(&field.old), messages::quoted(&field.new));
         let help = match name {
             "name" | "namespace" => format!(
-                "keep `{name}`; with another one, this is a new object next to the stored one"
+                "keep `{name}`; changing it would create a second object"
             ),
-            _ => format!("remove `{name}`: the server sets it"),
+            _ => format!("remove `{name}`: the API server sets it"),
         };
         reporter.report(
             Report::new(
@@ -85,7 +85,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .help(help),
         );
     }
-    // The server keeps the values of the stored object.
+    // The API server keeps the values of the stored object.
     let time = new
         .more()
         .deletion_timestamp
@@ -96,7 +96,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let period = new_period
         .filter(|_| old_period.is_none())
         .map(|seconds| seconds.to_string());
-    let of_deletion = [
+    let deletion_fields = [
         (
             "deletionTimestamp",
             time,
@@ -104,7 +104,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         ),
         ("deletionGracePeriodSeconds", period, new_period.span),
     ];
-    for (name, value, at) in of_deletion {
+    for (name, value, at) in deletion_fields {
         let Some(value) = value else { continue };
         let message = format!(
             "`{name}` is {}, but the stored object has none, and an update cannot set it",
@@ -122,13 +122,13 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     compared.as_str(),
                 )
                 .help(format!(
-                    "remove `{name}`: the server sets it when the object is deleted"
+                    "remove `{name}`: the API server sets it when the object is deleted"
                 )),
         );
     }
 }
 
-/// `deletionGracePeriodSeconds`, which nothing else looks at.
+/// Reads `deletionGracePeriodSeconds`, which is not part of the model.
 fn grace_period(item: &Item<'_>) -> Spanned<Option<i64>> {
     let object = Cursor::new(&item.document.tree, item.text, item.object.node);
     object

@@ -28,9 +28,9 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             .max()
             .unwrap_or(*limit);
         let (verb, have) = if users.len() == 1 {
-            ("has", "minimums of its pools add up")
+            ("has", "pool minimums add up")
         } else {
-            ("have", "minimums of pools add up")
+            ("have", "pool minimums add up")
         };
         let nodes = if *limit == 1 { "node" } else { "nodes" };
         let spec = Path::new("spec");
@@ -38,8 +38,8 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             view.profile.max_nodes_total.span,
             spec.field("limits").field("maxNodesTotal"),
             format!(
-                "the limit becomes {limit} {nodes}, but {} {verb} more: the {have} to {}{most}. The \
-                 server refuses the update",
+                "the limit becomes {limit} {nodes}, but {} {verb} more: the {have} to {}{most}. \
+                 The API server rejects the update",
                 users::named(&users),
                 if users.len() == 1 { "" } else { "as much as " },
             ),

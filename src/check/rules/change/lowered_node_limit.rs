@@ -26,8 +26,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             new.span,
             spec.field("limits").field("maxNodesTotal"),
             format!(
-                "the update lowers the limit of nodes from {from} to {to}, but an update can only \
-                 raise it: clusters may already have more nodes"
+                "the update lowers the node limit from {from} to {to}, but it can only be \
+                 raised: Shoots may already have more nodes"
             ),
         )
         .error(ErrorType::Invalid)

@@ -9,8 +9,8 @@ rule!(
     Change,
     Error,
     References(check),
-    "An update that removes a machine type under a worker pool: the server fails on every later \
-        update of the Shoot."
+    "An update removes a machine type that is in use, which blocks all further updates of the \
+     Shoot."
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
@@ -23,16 +23,16 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             .iter()
             .any(|user| !std::ptr::eq(user.user, first.user));
         let (verb, whose) = if several {
-            ("name", "these Shoots")
+            ("use", "these Shoots")
         } else {
-            ("names", "this Shoot")
+            ("uses", "this Shoot")
         };
         let report = Report::new(
             view.profile.machine_types.span,
             Path::new("spec").field("machineTypes"),
             format!(
-                "the machine type {} is removed, but {} still {verb} it: the server takes the \
-                 update, and then fails with an internal error on every update of {whose}",
+                "the machine type {} is removed, but {} still {verb} it: the API server accepts \
+                 this, but then fails with an internal error on every update of {whose}",
                 messages::quoted(name),
                 users::named(&users)
             ),
@@ -42,11 +42,11 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
                 file: view.stored.file,
                 span: first.at,
             },
-            "stored so far",
+            "defined in the stored profile",
         );
         reporter.report(users::shown(report, &users, "still used here").help(
-            "first move these worker pools to another machine type; until then keep it with \
-             `usable: false`, which admits no new pool",
+            "first switch these worker pools to a different machine type; until then, set \
+             `usable: false` to prevent new ones",
         ));
     }
 }

@@ -19,7 +19,7 @@ rule!(
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {
     let now = view.settings.now;
     let mut stored: BTreeMap<(Owner<'_>, &str), &ExpirableVersion<'_>> = BTreeMap::new();
-    // The last of several with one name counts.
+    // The last duplicate wins.
     walk::expirable_versions(old.profile, |_, owner, version| {
         stored.insert((owner, *version.version), version);
     });
@@ -38,20 +38,19 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
                 version.version.span,
                 path,
                 format!(
-                    "{} is {was} and would become unavailable, but an update cannot take a usable \
-                     version back: clusters may run it",
+                    "{} is {was} and cannot become unavailable again: Shoots may already use it",
                     owner.version(*version.version)
                 ),
             )
             .error(ErrorType::Forbidden)
             .value(*version.version)
-            .also(version.because(), "it would not start until later")
+            .also(version.because(), "starts in the future")
             .also_in(
                 Place {
                     file: old.item.file,
                     span: before.because(),
                 },
-                format!("{was} by this"),
+                format!("{was} in the stored profile"),
             )
             .help(
                 "keep the start of its first stage in the past; to withdraw a version, classify \

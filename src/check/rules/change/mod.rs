@@ -1,4 +1,4 @@
-//! Rules of the group `change`: a module and a line in the list for each.
+//! Rules for updates of stored objects.
 
 mod ambiguous_object;
 pub(crate) mod apply_order;
@@ -24,7 +24,7 @@ pub(crate) mod version_drift;
 
 use crate::check::rules::{Role, Rule};
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &ambiguous_object::RULE,
     &immutable_metadata::RULE,
@@ -48,10 +48,10 @@ pub static RULES: &[&Rule] = &[
     &unknown_stored_state::RULE,
 ];
 
-/// The rules with a role: all of them.
+/// The group's rules by [`Role`].
 pub(super) static ROLES: &[(Role, &[&Rule])] = &[
-    // `diff` reports these itself: removed machine types by worker pools, and uncompared parts in
-    // the verdict.
+    // `diff` reports these in its own way: removed machine types per worker pool, and unpaired
+    // objects in the verdict.
     (
         Role::Update,
         &[&ambiguous_object::RULE, &machine_type_in_use::RULE],

@@ -19,26 +19,17 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         let Some((what, field, at)) = removed(view, &users) else {
             continue;
         };
-        let refuse = if matches!(first.what, What::Capability { .. }) {
-            "names"
-        } else {
-            "uses"
-        };
         let all = users::named(&users);
         let several = users
             .iter()
             .any(|user| !std::ptr::eq(user.user, first.user));
-        let verb = if several {
-            &refuse[..refuse.len() - 1]
-        } else {
-            refuse
-        };
+        let verb = if several { "use" } else { "uses" };
         let report = Report::new(
             at,
             field,
             format!(
-                "the update removes {what}, but {all} still {verb} it: the server refuses the \
-                update"
+                "the update removes {what}, but {all} still {verb} it: the API server rejects \
+                 the update"
             ),
         )
         .also_in(
@@ -46,16 +37,16 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
                 file: view.stored.file,
                 span: first.at,
             },
-            "stored so far",
+            "defined in the stored profile",
         );
         reporter.report(users::shown(report, &users, "still used here").help(help(&first.what)));
     }
 }
 
-/// The removed entries, and the places that no longer have them.
+/// Describes the removed entry, and locates the list it was removed from.
 fn removed(view: &ReferencesView<'_>, users: &[&InUse<'_>]) -> Option<(String, FieldPath, Span)> {
     let (profile, spec) = (view.profile, Path::new("spec"));
-    let of_images = || {
+    let image_list = || {
         (
             spec.field("machineImages").into(),
             profile.machine_images.span,
@@ -71,13 +62,13 @@ fn removed(view: &ReferencesView<'_>, users: &[&InUse<'_>]) -> Option<(String, F
         }
         What::Image(image) => (
             format!("the image {}", messages::quoted(image)),
-            of_images(),
+            image_list(),
         ),
         What::ImageVersion { image, version } => {
             let place = profile
                 .machine_images
                 .iter()
-                .position(|of| *of.name == *image)
+                .position(|entry| *entry.name == *image)
                 .map(|index| {
                     let field = spec
                         .field("machineImages")
@@ -92,7 +83,7 @@ fn removed(view: &ReferencesView<'_>, users: &[&InUse<'_>]) -> Option<(String, F
                     messages::quoted(version),
                     messages::quoted(image)
                 ),
-                place.unwrap_or_else(of_images),
+                place.unwrap_or_else(image_list),
             )
         }
         What::Capability { name, .. } => {
@@ -117,8 +108,8 @@ fn removed(view: &ReferencesView<'_>, users: &[&InUse<'_>]) -> Option<(String, F
             let at = profile
                 .machine_capabilities
                 .iter()
-                .find(|of| *of.name == *name)
-                .map_or(profile.machine_capabilities.span, |of| of.name.span);
+                .find(|entry| *entry.name == *name)
+                .map_or(profile.machine_capabilities.span, |entry| entry.name.span);
             (
                 format!(
                     "{value} {} of the capability {}",
@@ -136,16 +127,16 @@ fn removed(view: &ReferencesView<'_>, users: &[&InUse<'_>]) -> Option<(String, F
 fn help(what: &What<'_>) -> &'static str {
     match what {
         What::Capability { .. } => {
-            "first remove the values from the flavors and machine types there, then here"
+            "first remove the values from the flavors and machine types that use them"
         }
-        What::Image(_) => "first remove the image there, then here",
+        What::Image(_) => "first remove the image from the objects that use it",
         What::ImageAdded(_)
         | What::MachineType(_)
         | What::Limit { .. }
         | What::KubernetesVersion(_)
         | What::ImageVersion { .. } => {
-            "first move its users to another version; meanwhile, set an `expirationDate` to \
-             withdraw it. `cpcap uses` lists the users"
+            "set an `expirationDate` now, and remove the version once nothing uses it; `cpcap \
+             uses` lists what does"
         }
     }
 }

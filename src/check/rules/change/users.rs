@@ -1,4 +1,4 @@
-//! The users that keep an update from being made, as the rules of references name them.
+//! Lists the objects whose references block a profile update.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -10,11 +10,11 @@ use crate::base::ordering::Order as _;
 use crate::base::source::Place;
 use crate::check::rules::{Report, messages};
 
-/// Maximum number of users that are named and shown.
+/// Maximum number of objects listed.
 const SHOWN: usize = 5;
 
-/// The entries in use, in the order of `What`, each with all its users by kind and name. The values
-/// of a capability count as one.
+/// Groups references by entry, each group sorted by kind and name. All values of a capability form
+/// one group.
 pub(super) fn grouped<'g, 'a>(all: &'g [InUse<'a>]) -> Vec<Vec<&'g InUse<'a>>> {
     let mut groups: BTreeMap<What<'a>, Vec<&InUse<'a>>> = BTreeMap::new();
     for one in all {
@@ -77,20 +77,20 @@ pub(super) fn named(users: &[&InUse<'_>]) -> String {
 }
 
 fn by_name(a: &Item<'_>, b: &Item<'_>) -> Ordering {
-    let (of_a, of_b) = (&a.object.meta, &b.object.meta);
+    let (meta_a, meta_b) = (&a.object.meta, &b.object.meta);
     let kinds = a.object.kind.as_str().cmp(b.object.kind.as_str());
     let names = kinds
-        .then_with(|| natural_all([*of_a.namespace, *of_a.name], [*of_b.namespace, *of_b.name]));
+        .then_with(|| natural_all([*meta_a.namespace, *meta_a.name], [*meta_b.namespace, *meta_b.name]));
     names.then_with(|| (a.file, a.document.index).cmp(&(b.file, b.document.index)))
 }
 
-/// Shows where they use it: some, and how many more there are.
+/// Labels the first few references, and counts the rest.
 pub(super) fn shown(mut report: Report, users: &[&InUse<'_>], text: &str) -> Report {
     for (number, user) in users.iter().take(SHOWN).enumerate() {
         let more = users.len().saturating_sub(SHOWN);
         let rest = match more {
-            1 => ", and at 1 more place".to_owned(),
-            _ => format!(", and at {more} more places"),
+            1 => ", and in 1 more place".to_owned(),
+            _ => format!(", and in {more} more places"),
         };
         let rest = if number + 1 == SHOWN && more > 0 {
             rest.as_str()
@@ -103,7 +103,7 @@ pub(super) fn shown(mut report: Report, users: &[&InUse<'_>], text: &str) -> Rep
                 Some(written),
             ) => {
                 format!(
-                    ": of {} the old profile makes {}",
+                    ": {} resolves to {} in the old profile",
                     messages::quoted(written),
                     messages::quoted(version)
                 )

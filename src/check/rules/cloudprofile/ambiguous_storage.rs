@@ -26,8 +26,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
         } else {
             format!(
-                "the storage of machine type `{name}` has neither `size` nor `minSize`, so it \
-                 says nothing about the disk"
+                "the storage of machine type `{name}` has neither `size` nor `minSize`"
             )
         };
         let report = Report::new(storage.at, path.field("storage"), message)
@@ -39,7 +38,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(if storage.has_size {
             report
                 .also(storage.size.span, "a fixed size")
-                .also(storage.min_size.span, "a smallest size")
+                .also(storage.min_size.span, "a minimum size")
         } else {
             report
         });

@@ -33,7 +33,7 @@ fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &Item<'_>, reporter: &mut Repo
             continue;
         };
         let message = if runtime.is_empty() {
-            "a container runtime has no type, so no Shoot could ask for it".to_owned()
+            "a container runtime has no type".to_owned()
         } else {
             format!(
                 "the container runtime type `{}` {fault}",
@@ -45,8 +45,8 @@ fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &Item<'_>, reporter: &mut Repo
                 .error(ErrorType::Invalid)
                 .value(runtime.value)
                 .help(
-                    "name the type as its extension does, such as `gvisor`: up to 63 letters, \
-                    digits, `-`, `_` and `.`",
+                    "use the type that its extension registers, such as `gvisor`: up to 63 \
+                     letters, digits, `-`, `_` and `.`",
                 ),
         );
     }

@@ -1,5 +1,4 @@
-//! The requirements on the bastion's machine image. The rules about the bastion share it, so that
-//! they cannot disagree.
+//! Requirements for the bastion's machine image, shared by the bastion rules.
 
 use crate::base::model::cloudprofile::{
     CloudProfile, MachineImage, MachineImageVersion, MachineType,
@@ -8,7 +7,7 @@ use crate::base::model::lifecycle::{Classification, Current};
 use crate::check::rules::ProfileView;
 use crate::gardener::capability::ARCHITECTURE;
 
-/// The machine image of that name.
+/// Looks up a machine image by name.
 pub(in crate::check::rules) fn image<'a, 't>(
     profile: &'a CloudProfile<'t>,
     name: &str,
@@ -19,7 +18,7 @@ pub(in crate::check::rules) fn image<'a, 't>(
         .find(|image| *image.name == name)
 }
 
-/// The version of the image that is written exactly like this.
+/// Looks up an image version by exact string.
 pub(in crate::check::rules) fn version<'a, 't>(
     image: &'a MachineImage<'t>,
     text: &str,
@@ -37,19 +36,19 @@ pub(in crate::check::rules) struct Need<'a, 't> {
     architecture: Option<&'t str>,
 }
 
-/// Why an image version cannot serve the bastion.
+/// Why an image version cannot be used for the bastion.
 pub(in crate::check::rules) enum Fault<'t> {
-    /// The version does not support the architecture; empty where that of the machine type is
+    /// The required architecture is unsupported. Empty if the machine type's architecture is
     /// unknown.
     Architecture(&'t str),
     /// It has no classification. Elsewhere that counts as supported; here it does not.
     Unclassified,
-    /// It is something else than supported now.
+    /// Its current classification is not `supported`.
     Classified(Current<'t>),
 }
 
 impl<'a, 't> Need<'a, 't> {
-    /// The need of this profile. A machine type that does not exist restricts nothing.
+    /// Collects the requirements. An unknown machine type imposes none.
     pub(in crate::check::rules) fn new(view: &'a ProfileView<'t>) -> Self {
         let name = view
             .profile
@@ -78,12 +77,12 @@ impl<'a, 't> Need<'a, 't> {
         }
     }
 
-    /// The machine type that decides on the architecture, where there is one.
+    /// The machine type that determines the architecture, if any.
     pub(in crate::check::rules) fn machine_type(&self) -> Option<&'a MachineType<'t>> {
         self.machine_type
     }
 
-    /// Why a version cannot serve the bastion.
+    /// Returns why a version cannot be used for the bastion.
     pub(in crate::check::rules) fn fault(
         &self,
         version: &MachineImageVersion<'t>,
@@ -112,10 +111,10 @@ impl<'a, 't> Need<'a, 't> {
             .capability_flavors
             .iter()
             .flat_map(|flavor| &flavor.capabilities);
-        let mut of_flavors = flavors
+        let mut flavor_architectures = flavors
             .filter(|capability| *capability.name == ARCHITECTURE)
             .flat_map(|capability| capability.values.iter());
-        of_flavors.any(|value| value.value == architecture)
+        flavor_architectures.any(|value| value.value == architecture)
             || self
                 .view
                 .vocabulary

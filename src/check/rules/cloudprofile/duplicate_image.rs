@@ -22,7 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "two machine images without a name count as the same image".to_owned()
         } else {
             format!(
-                "machine image `{}` is listed twice, and look-ups by name find only one of the two",
+                "machine image `{}` is listed twice, and lookups by name find only one of the two",
                 *repeated.name
             )
         };

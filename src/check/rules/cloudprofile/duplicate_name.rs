@@ -35,7 +35,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         );
     }
     let volume_types = spec.field("volumeTypes");
-    // The server looks no further after the first.
+    // The API server stops at the first duplicate.
     for repeated in repetition::find(
         profile
             .volume_types
@@ -49,7 +49,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let unseen = if rest == 0 {
             String::new()
         } else {
-            format!("; the {rest} volume types after it are checked only then")
+            format!("; the {rest} volume types after it are not validated until then")
         };
         let path = volume_types.index(repeated.index);
         reporter.report(
@@ -67,7 +67,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .filter(|region| region.zones.is_empty())
         .map(|region| *region.name)
         .collect();
-    // Regions and zones without a name are only that; without a name, they are not compared.
+    // Unnamed regions and zones are reported as missing names, not as duplicates.
     for repeated in repetition::find(profile.regions.iter().map(|region| region.name))
         .iter()
         .filter(is_named)
@@ -118,7 +118,7 @@ fn report(view: &ProfileView<'_>, what: &str, repeated: &Repeated<'_>, path: &Pa
         format!("a second {what} without a name counts as listed twice")
     } else {
         format!(
-            "{what} `{}` is listed twice, and look-ups by name find only one of the two",
+            "{what} `{}` is listed twice, and lookups by name find only one of the two",
             *name
         )
     };

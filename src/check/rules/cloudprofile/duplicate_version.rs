@@ -34,14 +34,13 @@ fn kubernetes(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'
         .kubernetes_versions
         .iter()
         .map(|version| version.version);
-    // A malformed version is reported for that alone.
+    // Malformed versions are not also reported as duplicates.
     for repeated in repetition::find(versions)
         .into_iter()
         .filter(|repeated| is_kubernetes_version(*repeated.name))
     {
         let message = format!(
-            "Kubernetes version `{}` is listed twice, and only one of the two life cycles can \
-             apply",
+            "Kubernetes version `{}` is listed twice, and only one of the two lifecycles can apply",
             *repeated.name
         );
         reporter.report(
@@ -60,18 +59,18 @@ fn kubernetes(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'
     }
 }
 
-/// The text `<image>-<version>` identifies an image version to the server, over all images; for
-/// additions of a NamespacedCloudProfile, only within each.
+/// The API server identifies versions by the string `<image>-<version>` across all images. Images
+/// added by a NamespacedCloudProfile are checked individually.
 fn images(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) {
     let list = spec.field("machineImages");
     let mut seen: BTreeMap<String, (&str, Spanned<&str>)> = BTreeMap::new();
-    let judged = |i: &usize| view.part.has_all_lists() || view.part.judges_image(*i);
+    let is_validated = |i: &usize| view.part.has_all_lists() || view.part.judges_image(*i);
     for (i, image) in view
         .profile
         .machine_images
         .iter()
         .enumerate()
-        .filter(|(i, _)| judged(i))
+        .filter(|(i, _)| is_validated(i))
     {
         if !view.part.has_all_lists() {
             seen.clear();
@@ -111,7 +110,7 @@ fn explain(key: &str, first_image: &str, image: &str, version: &str) -> (String,
         };
         return (
             format!(
-                "{what} is listed twice for machine image `{image}`, and look-ups find only one \
+                "{what} is listed twice for machine image `{image}`, and lookups find only one \
                  of the two"
             ),
             "keep one entry, and merge both into it",
@@ -119,8 +118,8 @@ fn explain(key: &str, first_image: &str, image: &str, version: &str) -> (String,
     }
     (
         format!(
-            "version `{version}` of machine image `{image}` collides with one of `{first_image}`: \
-             the server joins image and version into the same text for both, `{key}`"
+            "version `{version}` of machine image `{image}` collides with a version of \
+             `{first_image}`: the API server identifies both as `{key}`"
         ),
         "rename one of the two images, or one of the two versions",
     )

@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A bastion that names neither a machine type nor a machine image."
+    "`spec.bastion` specifies neither a machine type nor a machine image."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -21,7 +21,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     };
     let spec = Path::new("spec");
     let path = spec.field("bastion");
-    // A value of the wrong type is there, only unreadable.
+    // A value of the wrong type is undecodable, not missing.
     if view.refused.has(&path.field("machineImage")) || view.refused.has(&path.field("machineType"))
     {
         return;
@@ -30,13 +30,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         Report::new(
             bastion.at,
             path,
-            "`bastion` names neither a machine type nor a machine \
-            image, so it says nothing",
+            "`bastion` must specify a machine type or a machine image",
         )
         .error(ErrorType::Invalid)
         .help(
-            "name a `machineType`, a `machineImage` or both, or remove `bastion`: the \
-                provider extension then chooses",
+            "set `machineType`, `machineImage` or both, or remove `bastion` to let the provider \
+             extension choose",
         ),
     );
 }

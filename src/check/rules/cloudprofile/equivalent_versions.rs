@@ -23,7 +23,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .kubernetes_versions
         .iter()
         .map(|version| version.version);
-    judge(
+    check_versions(
         "Kubernetes",
         versions,
         &kubernetes.field("versions"),
@@ -33,7 +33,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for (index, image) in view.profile.machine_images.iter().enumerate() {
         let path = list.index(index);
         let what = format!("machine image `{}`", *image.name);
-        judge(
+        check_versions(
             &what,
             image.versions.iter().map(MachineImageVersion::version),
             &path.field("versions"),
@@ -42,13 +42,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn judge<'t>(
-    of: &str,
+fn check_versions<'t>(
+    owner: &str,
     versions: impl Iterator<Item = Spanned<&'t str>>,
     path: &Path<'_>,
     reporter: &mut Reporter<'_>,
 ) {
-    // By value, the first entry and all spellings so far.
+    // For each parsed version, its first entry and the spellings seen so far.
     let mut seen: BTreeMap<Version<'t>, (Spanned<&'t str>, BTreeSet<&'t str>)> = BTreeMap::new();
     for (index, version) in versions.enumerate() {
         let Some(value) = Version::parse(version.value) else {
@@ -59,8 +59,8 @@ fn judge<'t>(
             .or_insert_with(|| (version, BTreeSet::from([version.value])));
         if spellings.insert(version.value) {
             let message = format!(
-                "`{}` and `{}` are one version of {of} in two spellings: neither is newer, and \
-                 Shoots and mappings must use the exact spelling",
+                "`{}` and `{}` are the same version of {owner}: neither is newer, but Shoots and \
+                 mappings must use the exact spelling",
                 version.value, first.value
             );
             reporter.report(
@@ -68,8 +68,8 @@ fn judge<'t>(
                     .value(version.value)
                     .also(first.span, "the same version")
                     .help(
-                        "keep one spelling, the one that Shoots and `providerConfig` use; remove \
-                         the other once nobody names it",
+                        "keep the spelling that Shoots and `providerConfig` use, and remove the \
+                         other once it is unused",
                     ),
             );
         }

@@ -6,7 +6,7 @@ rule!(
     Design,
     Warning,
     CloudProfile(check),
-    "A version that supports in-place updates but names no version to update from."
+    "An image version supports in-place updates but has no `minVersionForUpdate`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -23,8 +23,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             }
             let message = format!(
-                "version `{}` of `{}` supports in-place updates, but names no version to update \
-                 from: new worker pools can use it, but no pool can update to it",
+                "version `{}` of `{}` supports in-place updates but has no \
+                 `minVersionForUpdate`: new worker pools can use it, but existing ones cannot \
+                 update to it",
                 *version.version(),
                 *image.name
             );

@@ -1,5 +1,4 @@
-//! Labels of Kubernetes where a profile holds them: every fault of a key or a value is an error of
-//! its own.
+//! Validates Kubernetes labels inside a profile. Each violation is a separate error.
 
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
@@ -7,14 +6,14 @@ use crate::base::model::name::{label_value_faults, qualified_name_faults};
 use crate::base::model::path::Path;
 use crate::check::rules::{Report, Reporter};
 
-/// Judges the key of a label.
+/// Validates a label key.
 pub(super) fn judge_key(key: Spanned<&str>, path: &Path<'_>, reporter: &mut Reporter<'_>) {
     for fault in qualified_name_faults(*key) {
         let message = if key.is_empty() {
-            format!("a label key {fault}, so no object can carry it")
+            format!("a label key {fault}")
         } else {
             format!(
-                "the label key `{}` {fault}, so no object can carry it",
+                "the label key `{}` {fault}",
                 key.escape_debug()
             )
         };
@@ -23,14 +22,14 @@ pub(super) fn judge_key(key: Spanned<&str>, path: &Path<'_>, reporter: &mut Repo
                 .error(ErrorType::Invalid)
                 .value(*key)
                 .help(
-                    "use up to 63 letters, digits, `-`, `_` and `.`, with a letter or a digit \
-                    at both ends, and before it, if needed, a domain and `/`",
+                    "use up to 63 letters, digits, `-`, `_` and `.`, starting and ending with a \
+                     letter or digit, optionally prefixed with a domain and `/`",
                 ),
         );
     }
 }
 
-/// Judges the value of a label with this key.
+/// Validates a label value.
 pub(super) fn judge_value(
     key: Spanned<&str>,
     value: Spanned<&str>,
@@ -39,7 +38,7 @@ pub(super) fn judge_value(
 ) {
     for fault in label_value_faults(*value) {
         let message = format!(
-            "the value `{}` of label `{}` {fault}, so no object can carry it",
+            "the value `{}` of label `{}` {fault}",
             value.escape_debug(),
             *key
         );
@@ -48,8 +47,8 @@ pub(super) fn judge_value(
                 .error(ErrorType::Invalid)
                 .value(*value)
                 .help(
-                    "use up to 63 letters, digits, `-`, `_` and `.`, with a letter or a digit \
-                    at both ends, or leave it empty",
+                    "use up to 63 letters, digits, `-`, `_` and `.`, starting and ending with a \
+                     letter or digit, or leave it empty",
                 ),
         );
     }

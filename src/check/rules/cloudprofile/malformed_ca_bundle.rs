@@ -23,19 +23,17 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     };
     let spec = view.spec();
     let message = format!(
-        "`caBundle` does not begin with a certificate, so machines could not trust any \
-         certificate: {fault}"
+        "`caBundle` does not start with a valid certificate: {fault}"
     );
     let report = Report::new(view.profile.ca_bundle.span, spec.field("caBundle"), message)
         .error(ErrorType::Invalid);
     reporter.report(report.help(match fault {
         CertificateFault::NoPemBlock if bundle.is_empty() => {
-            "paste the PEM text of the certificate authority behind `caBundle: |`, or remove the \
-             field if you need no bundle"
+            "paste the CA's PEM certificate below `caBundle: |`, or remove the field"
         }
         CertificateFault::NoPemBlock => {
-            "paste the whole PEM text behind `caBundle: |`, every line indented alike, from the \
-             line with BEGIN to the line with END"
+            "paste the complete PEM block, including the BEGIN and END lines, below `caBundle: \
+             |` with uniform indentation"
         }
         CertificateFault::NotCertificate(_) => {
             "put a block of type `CERTIFICATE` first; keys and \

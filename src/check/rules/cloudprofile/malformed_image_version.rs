@@ -23,8 +23,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             }
         } else if Version::parse(*version).is_none() {
             let message = format!(
-                "`{}` is not a version number, so the server cannot determine the latest version \
-                 of machine image `{image}`, nor which pools may move to it",
+                "`{}` is not a version number, so the API server cannot order the versions of \
+                 machine image `{image}`",
                 version.escape_debug()
             );
             reporter.report(
@@ -37,11 +37,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-/// The server reports a missing version twice: as missing, and as no version number.
+/// The API server reports a missing version twice: as required and as invalid.
 fn missing(image: &str, version: Spanned<&str>, path: &Path<'_>, reporter: &mut Reporter<'_>) {
     let help = "set `version` to a version number such as `1.2.3`, or remove the entry";
     let message = format!(
-        "an entry of machine image `{image}` names no version, so no worker pool could choose it"
+        "an entry of machine image `{image}` has no version"
     );
     reporter.report(
         Report::new(version.span, path, message)
@@ -49,8 +49,8 @@ fn missing(image: &str, version: Spanned<&str>, path: &Path<'_>, reporter: &mut 
             .help(help),
     );
     let message = format!(
-        "an empty text is not a version number, so the server cannot determine the latest version \
-         of machine image `{image}`"
+        "an empty string is not a version number, so the API server cannot determine the latest \
+         version of machine image `{image}`"
     );
     reporter.report(
         Report::new(version.span, path, message)
@@ -59,10 +59,10 @@ fn missing(image: &str, version: Spanned<&str>, path: &Path<'_>, reporter: &mut 
     );
 }
 
-/// Advice for a text that is not a version, by its most likely meaning.
+/// Returns help for an invalid version, based on what it most likely is.
 fn advice(version: &str) -> String {
-    const PROVIDER: &str = "belongs into the mapping of `spec.providerConfig.machineImages`, \
-        under a version number of your choice such as `1.2.3`";
+    const PROVIDER: &str = "belongs in `spec.providerConfig.machineImages`, mapped to a version \
+         number of your choice such as `1.2.3`";
     let (core, suffix) = version
         .split_once(['-', '+'])
         .map_or((version, None), |(core, suffix)| (core, Some(suffix)));
@@ -70,13 +70,13 @@ fn advice(version: &str) -> String {
     let numeric = |part: &&str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     if version.len() > MAX_VERSION_BYTES {
         format!(
-            "shorten it to {MAX_VERSION_BYTES} bytes; now it has {}",
+            "shorten it to {MAX_VERSION_BYTES} bytes (currently {})",
             version.len()
         )
     } else if version.trim() != version {
         format!("remove the white space around it: `{}`", version.trim())
     } else if version.contains(['/', ':', '@']) {
-        format!("a reference of the provider or of a registry {PROVIDER}")
+        format!("a provider or registry reference {PROVIDER}")
     } else if !numbers.first().is_some_and(|first| {
         first
             .bytes()
@@ -86,8 +86,7 @@ fn advice(version: &str) -> String {
         format!("a name such as `{}` {PROVIDER}", version.escape_debug())
     } else if version.contains('_') {
         format!(
-            "`_` cannot stand in a version: write `{}`, and the same in `providerConfig` and in \
-             Shoots",
+            "versions cannot contain `_`: use `{}` here, in `providerConfig` and in Shoots",
             version.replace('_', "-")
         )
     } else if numbers.len() > 3 && numbers.iter().all(numeric) {
@@ -106,12 +105,12 @@ fn advice(version: &str) -> String {
             .split('.')
             .any(|part| part.len() > 1 && part.starts_with('0') && numeric(&part))
     }) {
-        "a number of the pre-release must not begin with `0`: remove the zero, or put a letter \
-         before it"
+        "numeric pre-release identifiers must not start with `0`: remove the zero, or put a \
+         letter before it"
             .to_owned()
     } else {
-        "use one to three numbers with dots between them, then, if needed, a pre-release, such as \
-         `1.2.3` or `1.2.3-beta.1`"
+        "use one to three dot-separated numbers and an optional pre-release, such as `1.2.3` or \
+         `1.2.3-beta.1`"
             .to_owned()
     }
 }

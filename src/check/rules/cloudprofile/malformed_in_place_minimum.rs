@@ -24,8 +24,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         };
         let message = format!(
-            "`{}` is not a version number, so the server cannot decide which nodes may update in \
-             place to version `{}` of `{}`",
+            "`{}` is not a version number, so the API server cannot decide which nodes may \
+             update in place to version `{}` of `{}`",
             text.escape_debug(),
             *version.version(),
             image
@@ -40,7 +40,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .value(text)
             .help(
                 "set `inPlaceUpdates.minVersionForUpdate` to the oldest version to update from, \
-                 such as `1.2.3`; only the server's messages call it `minVersionForInPlaceUpdate`",
+                 such as `1.2.3`; only the API server's messages call it \
+                 `minVersionForInPlaceUpdate`",
             ),
         );
     });

@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A kubelet version constraint that cannot be read.",
+    "A kubelet version constraint is invalid.",
     Part
 );
 
@@ -22,13 +22,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         };
         let why = if is_about_range(text, &error) {
-            "the text before or after a range such as `1.30 - 1.33` does not belong to it"
+            "unexpected text before or after a range such as `1.30 - 1.33`"
                 .to_owned()
         } else {
             error.to_string()
         };
         let message = format!(
-            "the kubelet version constraint of version `{}` of `{}` cannot be read: {why}",
+            "the kubelet version constraint of version `{}` of `{}` is invalid: {why}",
             *version.version(),
             image
         );
@@ -42,13 +42,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-/// Ranges are replaced by comparisons before anything else is read: then the faulty part may not
-/// stand in the text as it is named.
+/// Ranges are expanded to comparisons before parsing, so the error may quote text that is not in
+/// the source.
 fn is_about_range(text: &str, error: &ConstraintError) -> bool {
     matches!(error, ConstraintError::Unexpected { found, .. } if !text.contains(found.as_str()))
 }
 
-/// The faulty part where it can be located in the text, else the whole value.
+/// The span of the invalid part, or of the whole value if it cannot be located.
 fn fault(text: &str, constraint: Spanned<&str>, error: &ConstraintError) -> Span {
     if is_about_range(constraint.value, error) {
         return constraint.span;
@@ -68,7 +68,7 @@ fn fault(text: &str, constraint: Spanned<&str>, error: &ConstraintError) -> Span
                 if length > 0 {
                     return Some(Span::new(start, (start + length).min(contents.range().end)));
                 }
-                // Something is missing after the last thing before it.
+                // Something is missing, so point at the preceding character.
                 let before = text.get(contents.range().start..start)?.trim_end();
                 let last = before.chars().next_back()?;
                 let end = contents.range().start + before.len();
@@ -80,15 +80,15 @@ fn fault(text: &str, constraint: Spanned<&str>, error: &ConstraintError) -> Span
 fn advice(text: &str, error: &ConstraintError) -> &'static str {
     match error {
         ConstraintError::TooLong { .. } | ConstraintError::TooManyAlternatives { .. } => {
-            "name only the bounds, such as `>= 1.30, < 1.34`"
+            "specify only the bounds, such as `>= 1.30, < 1.34`"
         }
         _ if is_about_range(text, error) => {
-            "put a comma between a comparison and a range, and no operator into a range: `> 1.28, \
-             1.30 - 1.33`"
+            "separate comparisons and ranges with commas, and use no operator inside a range: `> \
+             1.28, 1.30 - 1.33`"
         }
         _ if text.trim().is_empty() => {
-            "write comparisons such as `>= 1.30, < 1.34`, or leave the field out if every kubelet \
-             fits"
+            "write comparisons such as `>= 1.30, < 1.34`, or omit the field to allow every \
+             kubelet version"
         }
         _ => {
             "write comparisons separated by commas, such as `>= 1.30, < 1.34`, and `||` between \

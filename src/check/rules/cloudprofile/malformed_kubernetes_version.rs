@@ -30,8 +30,7 @@ fn report(view: &ProfileView<'_>, version: Spanned<&str>, path: &Path<'_>) -> Re
         return Report::new(
             version.span,
             path,
-            "an entry of the Kubernetes versions names no \
-            version, so nobody could choose it",
+            "a Kubernetes version entry has no version",
         )
         .error(ErrorType::Invalid)
         .help(
@@ -52,20 +51,20 @@ fn report(view: &ProfileView<'_>, version: Spanned<&str>, path: &Path<'_>) -> Re
     {
         let report = report.help(format!("write `{bare}`, without the `v`"));
         return match replace_scalar(view.item.text, version, bare) {
-            Some(edit) => report.safe_fix("Remove the leading `v`", vec![edit]),
+            Some(edit) => report.safe_fix("remove the leading `v`", vec![edit]),
             None => report,
         };
     }
     if is_kubernetes_version(&format!("{}.0", *version)) {
         return report.help(format!(
-            "name the patch version too, such as `{}.1`: each patch version is an entry of its own",
+            "add the patch version, as in `{}.1`: each patch version needs its own entry",
             *version
         ));
     }
     report.help(if version.starts_with('v') {
         "write it without the `v` and with all three numbers, such as `1.33.1`"
     } else if version.contains(['-', '+']) {
-        "name a release, such as `1.33.1`; pre-releases and vendor suffixes are not possible"
+        "use a release such as `1.33.1`; pre-releases and vendor suffixes are not allowed"
     } else {
         "write it as in `1.33.1`"
     })

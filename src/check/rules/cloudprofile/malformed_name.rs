@@ -8,24 +8,24 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A name with characters that its labels and object names must not contain.",
+    "A machine image, machine type, volume type or volume class has an invalid name.",
     Part
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    names::visit(view, |of, name, path| {
-        if name.is_empty() || !of.is_restricted() {
+    names::visit(view, |kind, name, path| {
+        if name.is_empty() || !kind.is_restricted() {
             return;
         }
         if let Some(fault) = unprefixed_fault(*name) {
-            let message = format!("the {} `{}` {fault}", of.what(), name.escape_debug());
+            let message = format!("the {} `{}` {fault}", kind.what(), name.escape_debug());
             reporter.report(
                 Report::new(name.span, path, message)
                     .error(ErrorType::Invalid)
                     .value(*name)
                     .help(
-                        "use 1 to 63 letters, digits, `-`, `_` and `.`, with a letter or a \
-                        digit at both ends",
+                        "use 1 to 63 letters, digits, `-`, `_` and `.`, starting and ending with \
+                         a letter or digit",
                     ),
             );
         }

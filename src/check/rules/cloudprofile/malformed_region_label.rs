@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A label of a region whose key or value is not a valid Kubernetes label.",
+    "A region label has an invalid key or value.",
     Part
 );
 

@@ -69,7 +69,7 @@ fn expression(
         }
         Some(false) if !values.is_empty() => {
             let message = format!(
-                "operator `{}` asks only whether label `{}` is there, so values would mean nothing",
+                "operator `{}` only checks whether label `{}` exists, so it must not have values",
                 **operator, **key
             );
             reporter.report(
@@ -98,10 +98,10 @@ const OPERATORS: [&str; 4] = ["In", "NotIn", "Exists", "DoesNotExist"];
 fn unknown_operator(view: &ProfileView<'_>, operator: Spanned<&str>, path: &Path<'_>) -> Report {
     let choice = "use `In`, `NotIn`, `Exists` or `DoesNotExist`";
     let message = if operator.is_empty() {
-        "an expression without an operator selects nothing".to_owned()
+        "the expression has no operator".to_owned()
     } else {
         format!(
-            "`{}` is not an operator of a label selector",
+            "`{}` is not a label selector operator",
             operator.escape_debug()
         )
     };
@@ -114,9 +114,9 @@ fn unknown_operator(view: &ProfileView<'_>, operator: Spanned<&str>, path: &Path
     let report = report.help(format!("did you mean `{meant}`? {choice}"));
     match replace_scalar(view.item.text, operator, meant) {
         Some(edit) if operator.eq_ignore_ascii_case(meant) => {
-            report.safe_fix(format!("Write `{meant}`"), vec![edit])
+            report.safe_fix(format!("write `{meant}`"), vec![edit])
         }
-        Some(edit) => report.unsafe_fix(format!("Write `{meant}`"), vec![edit]),
+        Some(edit) => report.unsafe_fix(format!("write `{meant}`"), vec![edit]),
         None => report,
     }
 }

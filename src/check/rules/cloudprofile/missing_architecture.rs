@@ -8,7 +8,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A machine type whose architecture is an empty text.",
+    "A machine type whose architecture is an empty string.",
     Part
 );
 
@@ -27,7 +27,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         let message = format!(
-            "the architecture of machine type `{}` is an empty text, so no machine image would fit",
+            "the architecture of machine type `{}` is an empty string, so no machine image is \
+             compatible",
             *machine_type.name
         );
         let report = Report::new(
@@ -39,7 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .help("write `amd64` or `arm64`; the default is `amd64`");
         let edit = replace_scalar(view.item.text, Spanned::new("", architecture.span), "amd64");
         reporter.report(match edit {
-            Some(edit) => report.unsafe_fix("Write `amd64`", vec![edit]),
+            Some(edit) => report.unsafe_fix("write `amd64`", vec![edit]),
             None => report,
         });
     }

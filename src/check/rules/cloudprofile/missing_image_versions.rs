@@ -16,7 +16,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if !image.versions.is_empty() || !view.part.judges_additional(index) {
             continue;
         }
-        // Images are never dropped, so positions are those of the text.
+        // Images are never dropped, so the indices match the manifest.
         let dropped = view
             .written
             .machine_images
@@ -25,13 +25,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let (message, help) = if dropped > 0 {
             (
                 format!(
-                    "all {dropped} versions of machine image `{}` are expired on {}: a create \
-                     drops them and leaves none",
+                    "all {dropped} versions of machine image `{}` are expired as of {}, so \
+                     creating the profile drops all of them",
                     *image.name,
                     view.settings.now.date()
                 ),
-                "add a version that has not expired, extend the life of one of these, or remove \
-                 the image",
+                "add an unexpired version, extend an expiration date, or remove the image",
             )
         } else {
             (

@@ -18,15 +18,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let (message, help) = if dropped > 0 {
         (
             format!(
-                "all {dropped} Kubernetes versions are inactive on {}: a create drops them and \
-                 leaves none",
+                "all {dropped} Kubernetes versions are inactive as of {}, so creating the \
+                 profile drops all of them",
                 view.settings.now.date()
             ),
-            "add a version that has not expired, or extend the life of one of these",
+            "add an unexpired version, or extend an expiration date",
         )
     } else {
         (
-            "the CloudProfile offers no Kubernetes version, so nobody can create a cluster with it"
+            "the CloudProfile must list at least one Kubernetes version"
                 .to_owned(),
             "list at least one version under `spec.kubernetes.versions`, such as `- version: \
              1.33.1`",

@@ -18,8 +18,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             Report::new(
                 images.span,
                 spec.field("machineImages"),
-                "the CloudProfile offers no machine image, so nobody can create a worker pool \
-                 with it",
+                "the CloudProfile must list at least one machine image",
             )
             .error(ErrorType::Required)
             .help(

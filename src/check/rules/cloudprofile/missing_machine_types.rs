@@ -18,13 +18,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             Report::new(
                 machine_types.span,
                 spec.field("machineTypes"),
-                "the CloudProfile offers no machine type, so nobody can create a worker pool with \
-                 it",
+                "the CloudProfile must list at least one machine type",
             )
             .error(ErrorType::Required)
             .help(
-                "list at least one machine type of the infrastructure with `name`, `cpu`, `gpu` \
-                and `memory`",
+                "add a machine type with `name`, `cpu`, `gpu` and `memory`",
             ),
         );
     }

@@ -7,15 +7,15 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "An element of a list that has no name."
+    "A list entry has no name."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    names::visit(view, |of, name, path| {
+    names::visit(view, |kind, name, path| {
         if name.is_empty() {
-            let message = format!("the {} is missing, so {}", of.what(), of.purpose());
+            let message = format!("the {} is missing, so {}", kind.what(), kind.purpose());
             let report = Report::new(name.span, path, message).error(ErrorType::Required);
-            reporter.report(report.help(format!("set `{}`, or remove the entry", of.field())));
+            reporter.report(report.help(format!("set `{}`, or remove the entry", kind.field())));
         }
     });
 }

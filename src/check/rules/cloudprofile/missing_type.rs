@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A CloudProfile that does not say which provider it is for."
+    "A CloudProfile has no provider type."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

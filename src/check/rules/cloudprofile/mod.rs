@@ -1,5 +1,4 @@
-//! Rules of the group `cloudprofile`: a module and a line in the list for each, and what several of
-//! them share.
+//! Rules for the API server's static validation of CloudProfiles.
 
 pub(in crate::check::rules) mod bastion;
 mod labels;
@@ -44,7 +43,7 @@ mod unusable_bastion_image;
 
 use crate::check::rules::Rule;
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &missing_type::RULE,
     &invalid_type_label::RULE,

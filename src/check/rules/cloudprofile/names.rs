@@ -1,5 +1,4 @@
-//! The names in a profile that must be there: what they name, and which of them the server
-//! restricts in form.
+//! The required names in a profile, and which of them have a restricted syntax.
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
@@ -16,7 +15,7 @@ pub(super) enum NameOf {
 }
 
 impl NameOf {
-    /// The noun before the name itself.
+    /// The description used in messages.
     pub(super) fn what(self) -> &'static str {
         match self {
             Self::MachineImage => "machine image name",
@@ -28,13 +27,13 @@ impl NameOf {
         }
     }
 
-    /// The task that fails without it.
+    /// The consequence of a missing name.
     pub(super) fn purpose(self) -> &'static str {
         match self {
             Self::MachineImage => "no worker pool could choose the image",
             Self::MachineType => "no worker pool could choose the machine type",
             Self::VolumeType => "no worker pool could choose the volume type",
-            Self::VolumeClass => "nobody knows what the infrastructure has to provide",
+            Self::VolumeClass => "the kind of storage is unknown",
             Self::Region => "no cluster could be created in the region",
             Self::Zone => "no worker pool could use the zone",
         }
@@ -55,7 +54,7 @@ impl NameOf {
     }
 }
 
-/// Shows every name that the server judges, with its path.
+/// Visits every name that the API server validates.
 pub(super) fn visit<'a>(
     view: &ProfileView<'a>,
     mut see: impl FnMut(NameOf, Spanned<&'a str>, &Path<'_>),
@@ -66,24 +65,24 @@ pub(super) fn visit<'a>(
     walk::machine_types(view, |path, machine_type| {
         see(NameOf::MachineType, machine_type.name, &path.field("name"));
     });
-    let mut judged = 0;
+    let mut validated = 0;
     walk::judged_volume_types(view, |path, volume_type| {
         see(NameOf::VolumeType, volume_type.name, &path.field("name"));
         see(NameOf::VolumeClass, volume_type.class, &path.field("class"));
-        judged += 1;
+        validated += 1;
     });
     let spec = view.spec();
-    // The name of the first repeated volume type is the last value that the server checks.
+    // The name of the first repeated volume type is the last value that the API server checks.
     if let Some(repeated) = view
         .profile
         .volume_types
-        .get(judged)
+        .get(validated)
         .filter(|_| view.part.has_all_lists())
     {
         see(
             NameOf::VolumeType,
             repeated.name,
-            &spec.field("volumeTypes").index(judged).field("name"),
+            &spec.field("volumeTypes").index(validated).field("name"),
         );
     }
     if !matches!(view.part, Part::CloudProfile) {

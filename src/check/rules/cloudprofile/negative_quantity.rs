@@ -11,19 +11,19 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A quantity below zero.",
+    "A resource quantity is negative.",
     Part
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::first_machine_types(view, |path, machine_type| {
-        let of = format_args!("machine type `{}`", *machine_type.name);
+        let owner = format_args!("machine type `{}`", *machine_type.name);
         for (field, quantity) in [
             ("cpu", &machine_type.cpu),
             ("gpu", &machine_type.gpu),
             ("memory", &machine_type.memory),
         ] {
-            judge(of, field, quantity, &path.field(field), reporter);
+            check_quantity(owner, field, quantity, &path.field(field), reporter);
         }
         // With both sizes or neither, only that is reported.
         let Some(storage) = machine_type
@@ -35,11 +35,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         let path = path.field("storage");
         for (field, quantity) in [("size", &storage.size), ("minSize", &storage.min_size)] {
-            judge(of, field, quantity, &path.field(field), reporter);
+            check_quantity(owner, field, quantity, &path.field(field), reporter);
         }
     });
     walk::judged_volume_types(view, |path, volume_type| {
-        judge(
+        check_quantity(
             format_args!("volume type `{}`", *volume_type.name),
             "minSize",
             &volume_type.min_size,
@@ -49,15 +49,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-fn judge(
-    of: fmt::Arguments<'_>,
+fn check_quantity(
+    owner: fmt::Arguments<'_>,
     field: &str,
     quantity: &Spanned<Option<Quantity>>,
     path: &Path<'_>,
     reporter: &mut Reporter<'_>,
 ) {
     if let Some(value) = quantity.as_ref().filter(|quantity| quantity.sign() < 0) {
-        let message = format!("`{field}` of {of} is {value}, but it must not be negative");
+        let message = format!("`{field}` of {owner} is {value}, but it must not be negative");
         reporter.report(
             Report::new(quantity.span, path, message)
                 .error(ErrorType::Invalid)

@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A limit of nodes that is zero or negative.",
+    "The node limit is zero or negative.",
     Part
 );
 
@@ -21,7 +21,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let report = Report::new(
             limit.span,
             limits.field("maxNodesTotal"),
-            format!("a limit of {value} nodes allows no cluster"),
+            format!("the node limit must be positive, but is {value}"),
         )
         .error(ErrorType::Invalid)
         .value(value)
@@ -29,8 +29,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "set it to the maximum number of nodes of one cluster, or remove it if there is no \
              limit",
         );
-        // The server checks it once more when a NamespacedCloudProfile is updated, and reports it
-        // twice.
+        // The API server checks it once more when a NamespacedCloudProfile is updated, and reports
+        // it twice.
         if matches!(view.part, Part::Namespaced { update: true }) {
             reporter.report(report.clone());
         }

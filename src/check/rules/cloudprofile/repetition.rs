@@ -1,20 +1,20 @@
-//! Names that stand twice in a list.
+//! Finds duplicate names in a list.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
 use crate::base::model::cursor::Spanned;
 
-/// A name that an earlier element of the list has too.
+/// A duplicate of an earlier name.
 pub(in crate::check::rules) struct Repeated<'t> {
-    /// The position of the later element.
+    /// The index of the duplicate.
     pub(in crate::check::rules) index: usize,
     pub(in crate::check::rules) name: Spanned<&'t str>,
-    /// The name of the first element that has it.
+    /// The first occurrence.
     pub(in crate::check::rules) first: Spanned<&'t str>,
 }
 
-/// All repetitions, in the order of the list.
+/// Returns all duplicates in list order.
 pub(in crate::check::rules) fn find<'t>(
     names: impl Iterator<Item = Spanned<&'t str>>,
 ) -> Vec<Repeated<'t>> {

@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A version that is not comparable, so that the server cannot determine the latest one."
+    "An invalid version prevents the API server from determining the latest version."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -24,15 +24,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             Report::new(
                 versions.span,
                 kubernetes.field("versions"),
-                "the server cannot determine the latest Kubernetes version, because there is none",
+                "the API server cannot determine the latest Kubernetes version, because there is \
+                 none",
             )
             .error(ErrorType::Invalid)
-            .help("list a Kubernetes version, and this error goes too"),
+            .help("adding a Kubernetes version also fixes this error"),
         );
     } else if let Some(bad) = first_unreadable(versions.iter().map(|version| version.version)) {
         let message = format!(
-            "the server cannot determine the latest Kubernetes version, because {} is not a \
-             version number: it does not check the rules for the latest one",
+            "the API server cannot determine the latest Kubernetes version because {} is not a \
+             version number, so it skips the checks of the latest version",
             named(*bad)
         );
         reporter.report(report(bad, &kubernetes.field("versions"), message));
@@ -40,7 +41,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.part.has_all_lists() {
         return;
     }
-    // The server stops at the first image for which it fails.
+    // The API server stops at the first image for which it fails.
     let images = view.profile.machine_images.iter();
     let failing = images
         .filter_map(|image| {
@@ -52,8 +53,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .next();
     if let Some((image, bad)) = failing {
         let message = format!(
-            "the server cannot determine the latest version of machine image `{}`, because {} is \
-             not a version number",
+            "the API server cannot determine the latest version of machine image `{}`, because \
+             {} is not a version number",
             *image.name,
             named(*bad)
         );
@@ -80,7 +81,7 @@ fn report(version: Spanned<&str>, path: &Path<'_>, message: String) -> Report {
         .error(ErrorType::Invalid)
         .value(*version)
         .help(
-            "correct the version, and this error goes too; the server reports it for the whole \
-            list",
+            "correcting the version also fixes this error, which the API server reports for the \
+             whole list",
         )
 }

@@ -42,7 +42,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let help = match near(*name, images.iter().map(|image| *image.name)) {
             Some(meant) => format!("did you mean `{meant}`?"),
             None => {
-                "name one of the machine images of this CloudProfile, or add it there".to_owned()
+                "use a machine image listed in this CloudProfile, or add this one".to_owned()
             }
         };
         let report = Report::new(name.span, path.field("name"), message)
@@ -80,7 +80,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     reporter.report(edit::write_instead(report, view.item.text, wanted, meant));
 }
 
-/// Another spelling of a version: look-ups compare text, so it is not found.
+/// Finds a different spelling of the same version, which an exact lookup misses.
 fn equal<'t>(image: &MachineImage<'t>, wanted: &str) -> Option<&'t str> {
     let wanted = Version::parse(wanted)?;
     let mut versions = image.versions.iter().map(|version| *version.version());
@@ -93,8 +93,7 @@ fn advice(image: &MachineImage<'_>, wanted: &str) -> String {
     match equal.or_else(|| near(wanted, versions())) {
         Some(meant) if equal.is_some() => format!("write it exactly as it is listed: `{meant}`"),
         Some(meant) => format!("did you mean `{meant}`?"),
-        None => "name a version of the image, or leave `version` out: the provider extension then \
-            chooses one"
+        None => "use a listed version, or omit `version` to let the provider extension choose"
             .to_owned(),
     }
 }

@@ -44,7 +44,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         machine_types.iter().map(|machine_type| *machine_type.name),
     ) {
         Some(meant) => format!("did you mean `{meant}`?"),
-        None => "name one of the machine types of this CloudProfile, or add it there".to_owned(),
+        None => "use a machine type listed in this CloudProfile, or add this one".to_owned(),
     };
     let report = Report::new(name.span, path.field("name"), message)
         .error(ErrorType::Invalid)

@@ -25,8 +25,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         };
         let message = format!(
-            "`{}` is not an update strategy, so maintenance cannot know how far it may move a \
-             worker pool with image `{}`",
+            "unknown update strategy `{}` for image `{}`",
             strategy.escape_debug(),
             *image.name
         );
@@ -37,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         )
         .error(ErrorType::NotSupported)
         .value(strategy);
-        // Only in a CloudProfile it is filled in.
+        // The default applies only to CloudProfiles.
         let choice = match view.part {
             Part::CloudProfile => "use `patch`, `minor` or `major`; the default is `major`",
             _ => "use `patch`, `minor` or `major`",
@@ -54,9 +53,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         );
         reporter.report(match edit {
             Some(edit) if strategy.eq_ignore_ascii_case(meant) => {
-                report.safe_fix(format!("Write `{meant}`"), vec![edit])
+                report.safe_fix(format!("write `{meant}`"), vec![edit])
             }
-            Some(edit) => report.unsafe_fix(format!("Write `{meant}`"), vec![edit]),
+            Some(edit) => report.unsafe_fix(format!("write `{meant}`"), vec![edit]),
             None => report,
         });
     });

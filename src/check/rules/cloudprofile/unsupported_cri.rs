@@ -21,14 +21,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::additional_image_versions(view, |path, _, version| {
         let path = path.field("cri");
         let spans: Vec<Span> = version.cri.iter().map(|cri| cri.span).collect();
-        let goes_on = version.cri.iter().any(|cri| *cri.name == CONTAINERD);
+        let has_containerd = version.cri.iter().any(|cri| *cri.name == CONTAINERD);
         for (k, cri) in version
             .cri
             .iter()
             .enumerate()
             .filter(|(_, cri)| *cri.name != CONTAINERD)
         {
-            let removal = if goes_on {
+            let removal = if has_containerd {
                 remove_list_item(view.item.text, &spans, k)
             } else {
                 None
@@ -36,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             reporter.report(report(
                 view,
                 cri.name,
-                goes_on,
+                has_containerd,
                 removal,
                 &path.index(k).field("name"),
             ));
@@ -44,17 +44,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-/// `goes_on`: whether the version has a supported entry without this one.
+/// `has_containerd` is whether the version also has a supported entry.
 fn report(
     view: &ProfileView<'_>,
     name: Spanned<&str>,
-    goes_on: bool,
+    has_containerd: bool,
     removal: Option<Edit>,
     path: &Path<'_>,
 ) -> Report {
     let message = match *name {
-        "docker" => "`docker` is gone: no supported Kubernetes version can use it, only \
-            `containerd`"
+        "docker" => "`docker` is no longer supported; Gardener supports only `containerd`"
             .to_owned(),
         "" => "an entry needs a name; Gardener supports only `containerd`".to_owned(),
         other => {
@@ -72,14 +71,14 @@ fn report(
         let report = report.help("did you mean `containerd`?");
         return match replace_scalar(view.item.text, name, CONTAINERD) {
             Some(edit) if name.eq_ignore_ascii_case(CONTAINERD) => {
-                report.safe_fix("Write `containerd`", vec![edit])
+                report.safe_fix("write `containerd`", vec![edit])
             }
-            Some(edit) => report.unsafe_fix("Write `containerd`", vec![edit]),
+            Some(edit) => report.unsafe_fix("write `containerd`", vec![edit]),
             None => report,
         };
     }
-    if !goes_on {
-        // Only in a CloudProfile it is filled in.
+    if !has_containerd {
+        // The default applies only to CloudProfiles.
         return report.help(match view.part {
             Part::CloudProfile => {
                 "replace it with `containerd`, if that is what runs in this image; the default of \
@@ -90,7 +89,7 @@ fn report(
     }
     let report = report.help("remove the entry");
     match removal {
-        Some(edit) => report.safe_fix(format!("Remove the entry `{}`", *name), vec![edit]),
+        Some(edit) => report.safe_fix(format!("remove the entry `{}`", *name), vec![edit]),
         None => report,
     }
 }

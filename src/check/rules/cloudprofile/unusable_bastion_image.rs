@@ -9,11 +9,10 @@ rule!(
     Static,
     Error,
     CloudProfile(check),
-    "A bastion whose machine image is not classified as supported, or not for the architecture of \
-     its machine type."
+    "The bastion's machine image is not classified as supported, or has the wrong architecture."
 );
 
-/// How many versions are named with their reasons.
+/// Maximum number of versions explained.
 const MOST_LISTED: usize = 5;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -78,8 +77,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         0 => String::new(),
         more => format!("; and {more} more"),
     };
-    let help = "name an image that has a version with `classification: supported` for the \
-        bastion's machine type, or classify one of these so";
+    let help = "use an image that has a compatible version with `classification: supported`, or \
+         classify one of these as supported";
     let help = if reasons.is_empty() {
         help.to_owned()
     } else {
@@ -124,18 +123,18 @@ fn explain(fault: &Fault<'_>, need: &Need<'_, '_>, view: &ProfileView<'_>) -> St
         }
         (Fault::Architecture(architecture), Some(machine_type)) => {
             format!(
-                "it is not for `{architecture}`, the architecture of machine type `{}`",
+                "it does not support `{architecture}`, the architecture of machine type `{}`",
                 *machine_type.name
             )
         }
         (Fault::Architecture(architecture), None) => {
-            format!("it is not for `{architecture}`")
+            format!("it does not support `{architecture}`")
         }
         (Fault::Unclassified, _) => {
             "it has no `classification`, which does not count as supported for a bastion".to_owned()
         }
         (Fault::Classified(current), _) => format!(
-            "it is {current}, not supported, on {}",
+            "it is {current} rather than supported as of {}",
             view.settings.now.date()
         ),
     }
@@ -163,14 +162,14 @@ fn places(
 fn advice(fault: &Fault<'_>) -> &'static str {
     match fault {
         Fault::Architecture(_) => {
-            "name a version for the architecture of the machine type, or another machine type"
+            "use a version that supports the machine type's architecture, or a different machine \
+             type"
         }
         Fault::Unclassified => {
-            "set `classification: supported` on that version if it is true, or name another one"
+            "set `classification: supported` on this version, or use a different one"
         }
         Fault::Classified(_) => {
-            "name a version that is supported now, or none: the provider extension then chooses \
-             one"
+            "use a currently supported version, or omit it to let the provider extension choose"
         }
     }
 }

@@ -7,17 +7,17 @@ rule!(
     Design,
     Note,
     CloudProfile(check),
-    "A capability that answers yes or no instead of listing what is supported.",
+    "A capability is a yes/no flag instead of a list of supported values.",
     Part
 );
 
-/// Values that answer a question.
+/// Boolean-like values.
 const ANSWERS: [&str; 8] = [
     "true", "false", "yes", "no", "enabled", "disabled", "on", "off",
 ];
-/// How names of questions begin.
+/// Name prefixes that suggest a flag.
 const QUESTIONS: [&str; 4] = ["supports", "has", "is", "no"];
-/// How values begin that say what is missing.
+/// Value prefixes that express a negation.
 const NEGATIONS: [&str; 4] = ["no", "non", "not", "without"];
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -40,14 +40,14 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<Report> {
     let name = messages::quoted(*definition.name);
     let answers = !definition.values.is_empty()
         && definition.values.iter().all(|value| is_answer(value.value));
-    let why = "an image or machine type that can do both must list both answers, and a third \
-        option does not fit in";
+    let why = "an image or machine type that works either way must list both values, and a third \
+         option cannot be added";
     let (span, path, message) = if answers {
         let values = messages::all(definition.values.iter().map(|value| value.value));
         (
             definition.values.first()?.span,
             FieldPath::from(path.field("values")),
-            format!("capability {name} answers a question with {values}: {why}"),
+            format!("capability {name} is a yes/no flag with the values {values}: {why}"),
         )
     } else if let Some(value) = definition
         .values
@@ -58,7 +58,7 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<Report> {
             value.span,
             FieldPath::from(path.field("values")),
             format!(
-                "capability {name} says with {} what is missing: {why}",
+                "capability {name} has the negated value {}: {why}",
                 messages::quoted(value.value)
             ),
         )
@@ -70,14 +70,14 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<Report> {
             definition.name.span,
             path.field("name").into(),
             format!(
-                "capability {name} begins with `{question}` like a question: \
-         {why}"
+                "capability {name} looks like a yes/no flag because it starts with `{question}`: \
+                 {why}"
             ),
         )
     };
     Some(Report::new(span, path, message).value(*definition.name).help(
-        "name the trait and list the supported values, best first: `storageAccess: [NVMe, SCSI]` \
-         rather than `supportsNVMe: [true, false]`",
+        "name the feature and list the supported values in order of preference: `storageAccess: \
+         [NVMe, SCSI]` rather than `supportsNVMe: [true, false]`",
     ))
 }
 

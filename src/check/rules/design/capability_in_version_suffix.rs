@@ -12,11 +12,11 @@ rule!(
     Design,
     Note,
     CloudProfile(check),
-    "An image version whose suffix names a hardware trait.",
+    "An image version encodes a hardware feature in its suffix.",
     Part
 );
 
-/// How many versions a message names.
+/// Maximum number of versions listed.
 const NAMED: usize = 3;
 
 /// The versions of an image with such suffixes.
@@ -61,7 +61,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The parts of a pre-release that name traits.
+/// Returns the parts of a pre-release that denote hardware features.
 fn traits(pre: &str, values: &BTreeSet<String>) -> Vec<String> {
     let parts = capability::traits::words(pre);
     parts
@@ -73,8 +73,9 @@ fn report(view: &ProfileView<'_>, image: &str, found: &Found<'_>) -> Option<Repo
     let first = found.versions.first()?;
     let traits = messages::all(found.traits.iter().map(String::as_str));
     let message = format!(
-        "image {} has {traits} in the suffix of version{} {}: Gardener reads it as a pre-release. \
-         Defaults and automatic updates move worker pools between versions with and without it",
+        "image {} has {traits} in the suffix of version{} {}: Gardener treats this as a \
+         pre-release, so defaulting and automatic updates can switch worker pools between the \
+         variants",
         messages::quoted(image),
         if found.versions.len() == 1 { "" } else { "s" },
         messages::some(
@@ -88,8 +89,8 @@ fn report(view: &ProfileView<'_>, image: &str, found: &Found<'_>) -> Option<Repo
              the versions flavors of one version without suffix"
         )
     } else {
-        "make the versions flavors of one version without suffix; the capability says which \
-         machine types each flavor fits"
+        "turn the variants into flavors of one version without a suffix; the capability then \
+         selects the right flavor for each machine type"
             .to_owned()
     };
     let mut report = Report::new(first.version().span, &found.path, message)

@@ -9,20 +9,19 @@ rule!(
     Design,
     Note,
     CloudProfile(check),
-    "Long lists in flavors that take a notable share of the CloudProfile."
+    "Long value lists in flavors make up a large share of the CloudProfile."
 );
 
-/// The size of a heavy flavor, in bytes on average.
+/// The average flavor size, in bytes, at which the rule applies.
 const HEAVY: u64 = 256;
-/// Below this all flavors together are not worth a word.
+/// The total flavor size, in bytes, at which the rule applies.
 const FEW: u64 = 2 * 1024;
-/// The divisor of the object's size: flavors that take a larger part are heavy.
+/// Flavors must make up at least `1 / SHARE` of the object.
 const SHARE: u64 = 5;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut flavors = 0u64;
-    // By capability: how many flavors name it, what the lists take as compact JSON, and where it is
-    // first named.
+    // For each capability: the number of flavors, its compact JSON size and its first location.
     let mut capabilities: BTreeMap<&str, (u64, u64, crate::base::source::Span, FieldPath)> =
         BTreeMap::new();
     walk::flavors(view.written, |path, flavor| {
@@ -71,9 +70,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         Bytes(most),
     );
     reporter.report(Report::new(span, path, message).value(bytes).help(
-        "list only the values that decide which machine types fit. Leave out a capability that \
-         would list all values. Replace a long list of features by one value for the class. Every \
-         image version repeats its flavors, in `providerConfig` too, and anchors save nothing on \
-         the server",
+        "list only values that affect compatibility, omit capabilities that list all values, and \
+         replace long feature lists with one value per hardware class; YAML anchors do not \
+         reduce the stored size",
     ));
 }

@@ -21,8 +21,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         let message = format!(
-            "images {} and {} differ only in case: Gardener treats them as two images, but people \
-             mix them up",
+            "images {} and {} differ only in case: Gardener treats them as separate images, and \
+             they are easy to confuse",
             messages::quoted(*other),
             messages::quoted(*image.name)
         );

@@ -1,4 +1,4 @@
-//! Rules of the group `design`: a module and a line in the list for each.
+//! Rules for profiles that are valid but poorly designed.
 
 mod boolean_values;
 mod capability_in_version_suffix;
@@ -12,7 +12,7 @@ mod version_of_many_parts;
 
 use crate::check::rules::{Role, Rule};
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &boolean_values::RULE,
     &single_value_capability::RULE,
@@ -25,5 +25,5 @@ pub static RULES: &[&Rule] = &[
     &heavy_flavors::RULE,
 ];
 
-/// Those that have a role.
+/// The group's rules by [`Role`].
 pub(super) static ROLES: &[(Role, &[&Rule])] = &[(Role::Unused, &[&redundant_all_values::RULE])];

@@ -14,11 +14,11 @@ rule!(
     Design,
     Note,
     CloudProfile(check),
-    "A flavor that lists all values of a capability, which it can leave out.",
+    "A flavor lists all values of a capability, which is the same as omitting it.",
     Part
 );
 
-/// The flavors of an image that list too much.
+/// The redundant value lists of one image.
 struct Found<'t> {
     path: FieldPath,
     at: Span,
@@ -36,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::image_versions(view.profile, |path, image, version| {
         for (k, flavor) in version.capability_flavors.iter().enumerate() {
             let redundant = redundant(view.vocabulary, flavor);
-            // Not the first of the text: the order of keys means nothing.
+            // Choose by name, so that the finding does not depend on key order.
             let Some(first) = redundant.iter().min_by_key(|capability| *capability.name) else {
                 continue;
             };
@@ -73,8 +73,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The capabilities of a flavor that mean the same when they are left out. The architecture stays
-/// on purpose.
+/// Returns the capabilities that could be omitted. The architecture is deliberately excluded.
 fn redundant<'a, 't>(
     vocabulary: &Vocabulary<'t>,
     flavor: &'a Flavor<'t>,
@@ -87,7 +86,7 @@ fn redundant<'a, 't>(
             return false;
         };
         let listed: BTreeSet<&str> = capability.values.iter().map(|value| value.value).collect();
-        // A single value has its own finding.
+        // `design/single-value-capability` reports definitions with one value.
         definition.values.len() > 1
             && definition
                 .values
@@ -125,8 +124,7 @@ fn report(view: &ProfileView<'_>, image: &str, found: Found<'_>) -> Report {
         )
     };
     let message = format!(
-        "{lists} all values of {names}, which means the same as leaving {} out: {they} take{} {} \
-         for nothing",
+        "{lists} all values of {names}, which is the same as omitting {}: {they} waste{} {}",
         if found.lists == 1 { "it" } else { "them" },
         if found.lists == 1 { "s" } else { "" },
         Bytes(found.bytes)
@@ -134,8 +132,8 @@ fn report(view: &ProfileView<'_>, image: &str, found: Found<'_>) -> Report {
     let mut report = Report::new(found.at, found.path, message)
         .value(found.lists)
         .help(
-            "leave the capability out, in `providerConfig` too; a value that the definition gains \
-             later then counts as well",
+            "omit the capability here and in `providerConfig`; values added to the definition \
+             later will then apply automatically",
         );
     if let Some(definition) = found
         .capabilities

@@ -8,14 +8,14 @@ rule!(
     Design,
     Warning,
     Effective(check),
-    "A machine type or volume type that every zone of every region calls unavailable."
+    "A machine type or volume type is unavailable in every zone."
 );
 
 type Unavailable<'z, 't> = &'z [Spanned<&'t str>];
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let profile = view.profile;
-    // A region without zones has no list of what it lacks.
+    // A region without zones cannot mark types as unavailable.
     if profile.regions.is_empty() || profile.regions.iter().any(|region| region.zones.is_empty()) {
         return;
     }
@@ -28,21 +28,20 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let (machines, volumes) = (spec.field("machineTypes"), spec.field("volumeTypes"));
     let zone = match view.part {
         Part::Merged => {
-            "ask the owner of the parent to remove it from the list of a zone that \
-            has it"
+            "ask the parent's owner to make it available in a zone"
         }
-        _ => "remove it from the list of a zone that has it",
+        _ => "make it available in a zone",
     };
     let machine_types = profile
         .machine_types
         .iter()
         .enumerate()
-        .filter(|(_, of)| *of.usable != Some(false));
-    for (index, of) in machine_types {
+        .filter(|(_, entry)| *entry.usable != Some(false));
+    for (index, entry) in machine_types {
         let unavailable = zones.iter().map(|zone| &zone.unavailable_machine_types[..]);
         nowhere(
             ("machine type", zone),
-            of.name,
+            entry.name,
             &machines.index(index),
             unavailable,
             reporter,
@@ -52,12 +51,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .volume_types
         .iter()
         .enumerate()
-        .filter(|(_, of)| *of.usable != Some(false));
-    for (index, of) in volume_types {
+        .filter(|(_, entry)| *entry.usable != Some(false));
+    for (index, entry) in volume_types {
         let unavailable = zones.iter().map(|zone| &zone.unavailable_volume_types[..]);
         nowhere(
             ("volume type", zone),
-            of.name,
+            entry.name,
             &volumes.index(index),
             unavailable,
             reporter,
@@ -79,7 +78,7 @@ fn nowhere<'z, 't: 'z>(
         return;
     };
     let message = format!(
-        "{what} {} is not available anywhere: every zone of every region calls it unavailable",
+        "{what} {} is marked as unavailable in every zone of every region",
         messages::quoted(name.value)
     );
     reporter.report(

@@ -10,8 +10,7 @@ rule!(
     Design,
     Warning,
     CloudProfile(check),
-    "A machine type or volume type that a zone calls unavailable and the profile does \
-        not have."
+    "A zone marks an unknown machine type or volume type as unavailable."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -27,8 +26,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .map(|volume_type| *volume_type.name)
         .collect_ordered();
-    // Each name once: a type is mostly unavailable in several zones.
-    let mut said = BTreeSet::new();
+    // Report each name once, since it usually appears in several zones.
+    let mut reported = BTreeSet::new();
     let spec = Path::new("spec");
     let regions = spec.field("regions");
     for (index, region) in view.written.regions.iter().enumerate() {
@@ -57,7 +56,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     .enumerate()
                     .filter(|(_, name)| !name.is_empty() && !known.contains(name.value))
                 {
-                    if said.insert((what, name.value)) {
+                    if reported.insert((what, name.value)) {
                         let fresh = || {
                             known
                                 .iter()
@@ -84,8 +83,8 @@ fn report<'a>(
     known: impl Iterator<Item = &'a str>,
 ) -> Report {
     let message = format!(
-        "zone {} calls {what} {} unavailable, but the profile does not have it: if this is a \
-         misspelling, Shoots that use the intended one there get no machines",
+        "zone {} marks {what} {} as unavailable, but the profile does not list it: if this is a \
+         typo, Shoots that use the intended type there get no machines",
         messages::quoted(zone),
         messages::quoted(name.value)
     );
@@ -104,7 +103,7 @@ fn report<'a>(
     )
     .value(name.value)
     .help(format!(
-        "{}name a {what} of the profile, or remove the entry",
+        "{}use a {what} listed in the profile, or remove the entry",
         messages::did_you_mean(near)
     ))
 }

@@ -9,12 +9,11 @@ rule!(
     Design,
     Warning,
     Object(check),
-    "An image version with more than three parts, which the server can silently replace for \
-     Shoots.",
+    "An image version has more than three dot-separated parts.",
     Part
 );
 
-/// How many versions a message names.
+/// Maximum number of versions listed.
 const NAMED: usize = 3;
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
@@ -40,9 +39,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let path = list.index(index);
         let path = path.field("versions");
         let message = format!(
-            "version{} {} of image {}: the server reads only the first of more than three parts. \
-             A Shoot that misspells such a version, or names it before the profile has it, \
-             silently gets another version of major {major} if there is one",
+            "more than three parts in version{} {} of image {}: a Shoot that misspells such a \
+             version, or uses it before the profile lists it, silently gets a different \
+             {major}.x version if there is one",
             if long.len() == 1 { "" } else { "s" },
             messages::some(long.iter().map(|(_, version)| *version.version()), NAMED),
             messages::quoted(*image.name),
@@ -50,8 +49,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let mut report = Report::new(written.span, path.index(at).field("version"), message)
             .value(*written)
             .help(format!(
-                "write no dot after the third part, as in {}: the server then refuses versions \
-                 that the profile does not have",
+                "avoid dots after the third part, as in {}, so that the API server rejects \
+                 unlisted versions",
                 messages::quoted(&short(*written))
             ));
         if let Some((_, second)) = long.get(1) {
@@ -61,7 +60,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The same with hyphens in place of the dots after the third part.
+/// Replaces the dots after the third part with hyphens.
 fn short(version: &str) -> String {
     let mut parts = version.splitn(4, '.');
     let first: Vec<&str> = parts.by_ref().take(3).collect();

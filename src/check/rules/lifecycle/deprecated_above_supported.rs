@@ -10,10 +10,10 @@ rule!(
     Time,
     Warning,
     CloudProfile(check),
-    "A deprecated version to which maintenance moves pools or clusters from a supported one."
+    "Maintenance updates Shoots from a supported version to a newer, deprecated one."
 );
 
-/// How many versions, or machine types, the message names.
+/// Maximum number of versions or machine types listed.
 const NAMED: usize = 3;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -60,30 +60,30 @@ fn report(
     };
     let names = messages::some(from.iter().map(|version| *version.version), NAMED);
     let why = if withdrawn.only == Only::default() {
-        "because there is no better version above it".to_owned()
+        "because there is no newer supported version".to_owned()
     } else {
         format!(
-            "because no better version above it fits those {}",
+            "because no newer supported version is compatible with pools {}",
             which(matcher, &withdrawn.only)
         )
     };
     let message = format!(
-        "{} is deprecated, yet maintenance moves {who} from the supported {names} up to it, {why}",
+        "{} is deprecated, but maintenance updates {who} to it from the supported {names}, {why}",
         owner.version(*to.version)
     );
     let mut report = Report::new(to.version.span, path, message)
         .value(*to.version)
         .help(
-            "add a supported version above it, or let it expire instead: maintenance does not \
-             move to an expired version",
+            "add a newer supported version, or expire this one: automatic updates skip expired \
+             versions",
         );
     for version in from.iter().take(NAMED) {
-        report = report.also(version.version.span, format!("{who} move up from here"));
+        report = report.also(version.version.span, format!("{who} are updated from this version"));
     }
     report
 }
 
-/// The worker pools: the rest of a sentence that begins with them.
+/// Describes the affected pools, as a phrase that follows "pools".
 fn which(matcher: &Matcher<'_, '_>, only: &Only<'_>) -> String {
     let mut all = Vec::new();
     if !only.machines.is_empty() {

@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A version with a `lifecycle` on a server whose feature gate for it is off.",
+    "A version has a `lifecycle` while its feature gate is disabled.",
     Part
 );
 
@@ -23,8 +23,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 version.lifecycle.span,
                 path.field("lifecycle"),
                 format!(
-                    "{} has a `lifecycle`, which this server refuses: its feature gate \
-                    VersionClassificationLifecycle is off",
+                    "{} has a `lifecycle`, but the feature gate VersionClassificationLifecycle \
+                     is disabled",
                     owner.version(*version.version)
                 ),
             )

@@ -36,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 )
                 .error(ErrorType::Invalid)
                 .value(*word)
-                .also(before.classification.span, "the stage before")
+                .also(before.classification.span, "previous stage")
                 .help(format!(
                     "list the stages in the order {}; you can leave out any of them",
                     messages::all(WRITABLE)

@@ -30,7 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             if k == 0 || start >= *before {
                 continue;
             }
-            // A text has whole seconds only.
+            // Timestamps are printed in whole seconds, so the two would look equal.
             let by = if start.unix() == before.unix() {
                 "a fraction of a second "
             } else {

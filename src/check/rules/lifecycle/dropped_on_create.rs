@@ -11,11 +11,11 @@ rule!(
     Time,
     Note,
     CloudProfile(check),
-    "An inactive version that the server silently drops when the CloudProfile is created.",
+    "An inactive version that the API server silently drops when the CloudProfile is created.",
     Part
 );
 
-/// How many versions a message names.
+/// Maximum number of versions listed.
 const NAMED: usize = 3;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -27,8 +27,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         lists.entry(image).or_default().push(version);
     }
     for (image, dropped) in &lists {
-        // A stored object is not created. A text that breaks off may have more versions. And a
-        // created object already lacks these versions, which the server's own rules report.
+        // Skip updates, truncated files (which may list more versions), and explicit creates (for
+        // which static validation reports the empty list).
         let decided = view.old.is_some() || view.settings.operation == Operation::Create;
         if !decided && !view.item.document.incomplete {
             emptied(view, *image, dropped, reporter);
@@ -41,16 +41,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 fn report(view: &ProfileView<'_>, dropped: &DroppedVersion<'_, '_>) -> Report {
     let how = match view.settings.operation {
-        Operation::Create => "this create drops it silently",
-        Operation::Update => "a create drops it silently, an update keeps it",
+        Operation::Create => "the API server silently drops it on create",
+        Operation::Update => "the API server silently drops it on create, but keeps it on update",
     };
     versions::dropped(dropped, how, view.settings.now).help(
-        "remove the version or extend its life before you create a new landscape from this file; \
-         an existing CloudProfile needs no change",
+        "remove or extend the version before creating a new landscape from this file; an \
+         existing CloudProfile needs no change",
     )
 }
 
-/// A list that a create empties, and then refuses.
+/// Reports a list that would be empty, and therefore rejected, on create.
 fn emptied(
     view: &ProfileView<'_>,
     image: Option<usize>,
@@ -80,8 +80,8 @@ fn emptied(
     );
     let now = view.settings.now.date();
     let message = format!(
-        "no version of {what} is active on {now}: a create drops {names} and then fails because \
-         none is left"
+        "no version of {what} is active as of {now}: creating the profile drops {names} and then \
+         fails because none is left"
     );
     reporter.report(
         Report::new(span, version_list(image), message)

@@ -8,7 +8,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "An end date on the highest Kubernetes version."
+    "The latest Kubernetes version has an expiration date."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -17,7 +17,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let mut latest: Option<(Version<'_>, _)> = None;
     for version in view.profile.kubernetes_versions.iter() {
-        // With one that cannot be compared there is no highest.
+        // The latest version is undefined if any version is invalid.
         let Some(parsed) = Version::parse(*version.version) else {
             return;
         };
@@ -29,15 +29,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = view.spec();
     let (kubernetes, help) = (
         spec.field("kubernetes"),
-        "remove the end until the profile lists a higher version",
+        "remove the expiration until the profile lists a newer version",
     );
     let list = kubernetes.field("versions");
     let path = list.field("");
     let name = messages::quoted(*latest.version);
     if latest.expiration_date.is_set() {
         let message = format!(
-            "Kubernetes version {name} has an expiration date although it is the highest version, \
-             so clusters could not move to a higher one"
+            "the latest Kubernetes version, {name}, must not have an expiration date: Shoots \
+             would have no upgrade path"
         );
         reporter.report(
             Report::new(
@@ -56,8 +56,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .filter(|last| *last.classification == Classification::Expired.as_str())
     {
         let message = format!(
-            "the lifecycle of Kubernetes version {name} ends in `expired` although it is the \
-             highest version, so clusters could not move to a higher one"
+            "the lifecycle of the latest Kubernetes version, {name}, must not end in `expired`: \
+             Shoots would have no upgrade path"
         );
         reporter.report(
             Report::new(last.classification.span, path.field("lifecycle"), message)

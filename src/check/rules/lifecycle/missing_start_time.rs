@@ -8,7 +8,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A later stage of a lifecycle without a start time."
+    "A lifecycle stage other than the first has no `startTime`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

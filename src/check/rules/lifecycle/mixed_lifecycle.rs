@@ -42,11 +42,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 ),
             )
             .error(ErrorType::Forbidden)
-            .also(version.lifecycle.span, "only this counts")
+            .also(version.lifecycle.span, "takes precedence")
             .help(
                 if version.lifecycle.span.is_elsewhere() && !span.is_elsewhere() {
-                    "remove the version here: its `lifecycle` decides when it ends, and only the \
-                 parent can change that"
+                    "remove this override: the version's expiration is set by its `lifecycle`, \
+                     which only the parent can change"
                 } else {
                     "keep one of the two: the stages of `lifecycle`, or `classification` and \
                  `expirationDate`"

@@ -1,4 +1,4 @@
-//! Rules of the group `lifecycle`: a module and a line in the list for each.
+//! Rules for version classifications, expiration dates and lifecycles.
 
 mod deprecated_above_supported;
 mod disabled_gate;
@@ -19,7 +19,7 @@ mod written_expired;
 
 use crate::check::rules::{Role, Rule};
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &disabled_gate::RULE,
     &unknown_classification::RULE,
@@ -38,7 +38,7 @@ pub static RULES: &[&Rule] = &[
     &dropped_on_create::RULE,
 ];
 
-/// Those that have a role.
+/// The group's rules by [`Role`].
 pub(super) static ROLES: &[(Role, &[&Rule])] = &[
     (Role::Dropped, &[&dropped_on_create::RULE]),
     (Role::Withdrawal, &[&deprecated_above_supported::RULE]),

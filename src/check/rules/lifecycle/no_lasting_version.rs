@@ -10,7 +10,7 @@ rule!(
     Time,
     Warning,
     CloudProfile(check),
-    "An image whose versions all end."
+    "Every version of a machine image expires."
 );
 
 const SOON: i64 = 365 * 24 * 60 * 60;
@@ -19,7 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
     for (i, image) in view.profile.machine_images.iter().enumerate() {
-        // The one that lasts longest decides; one without end ends the search.
+        // Find the latest expiration, unless some version never expires.
         let ends: Option<Vec<_>> = image
             .versions
             .iter()
@@ -38,8 +38,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         } else {
             format!("every version of image {name} is expired after {end}")
         };
-        // The end of the last version is set years ahead, and moved as versions come: that is a
-        // matter for those who plan.
+        // Expiration dates are often set years ahead, so a distant one is only a note.
         let is_far = end.unix() > now.unix().saturating_add(SOON);
         let severity = if is_far {
             Severity::Note
@@ -47,28 +46,30 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             Severity::Warning
         };
         let then = if end < now {
-            "nobody"
+            ""
         } else {
-            "from then on nobody"
+            " after that"
         };
         reporter.report(
             Report::new(
                 last.because(),
                 images.index(i).field("versions"),
                 format!(
-                    "{when}: {then} can create worker pools with it, and maintenance of its pools \
-                     fails"
+                    "{when}: new worker pools cannot use it{then}, and maintenance of existing \
+                     ones fails"
                 ),
             )
             .severity(severity)
             .value(*last.version)
-            .also(last.version.span, "the version that lasts longest")
-            .help("add a version without an end, or remove the image once no worker pool uses it"),
+            .also(last.version.span, "the last version to expire")
+            .help("add a version without an expiration date, or remove the image once no worker \
+                 pool uses it"),
         );
     }
 }
 
-/// When the version has expired for good; the beginning of time if it always has. None if it lasts.
+/// When the version expires permanently: `Time::MIN` if it always was expired, `None` if it never
+/// does.
 fn end(version: &ExpirableVersion<'_>) -> Option<Time> {
     let transitions = version.transitions();
     let (time, finally) = match transitions.last() {

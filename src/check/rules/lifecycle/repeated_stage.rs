@@ -10,7 +10,7 @@ rule!(
     Static,
     Error,
     Spec(check),
-    "A lifecycle with two stages of one classification.",
+    "A lifecycle has two stages with the same classification.",
     Part
 );
 
@@ -37,7 +37,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 )
                 .error(ErrorType::Duplicate)
                 .value(*word)
-                .also(at, "first here")
+                .also(at, "first listed here")
                 .help("keep one of them"),
             );
         }

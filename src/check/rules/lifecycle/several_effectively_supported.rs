@@ -15,11 +15,10 @@ rule!(
     Time,
     Warning,
     CloudProfile(check),
-    "Several versions of one minor that count as supported, some because they have no \
-     classification."
+    "Several patch versions of one minor count as supported because they have no classification."
 );
 
-/// How many versions the message names.
+/// Maximum number of versions listed.
 const NAMED: usize = 3;
 
 /// The supported versions of one minor: each version once, with its position.
@@ -28,7 +27,7 @@ type Minor<'a, 't> = BTreeMap<Version<'t>, (usize, &'a ExpirableVersion<'t>)>;
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let now = view.settings.now;
     walk::version_lists(view.profile, |list, owner, versions| {
-        let refused: BTreeSet<usize> = supported_overlaps(versions, now, 0)
+        let rejected: BTreeSet<usize> = supported_overlaps(versions, now, 0)
             .iter()
             .map(|overlap| overlap.subject)
             .collect_ordered();
@@ -48,10 +47,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             }
         }
         for (number, minor) in minors {
-            // `lifecycle/several-supported` reports what the server refuses.
-            if minor.len() > 1 && !minor.values().any(|(index, _)| refused.contains(index)) {
+            // `lifecycle/several-supported` reports what the API server rejects.
+            if minor.len() > 1 && !minor.values().any(|(index, _)| rejected.contains(index)) {
                 let report = report(list, owner, number, &minor);
-                // A profile without any classification does not use classifications.
+                // If nothing in the list is classified, the omission is probably deliberate.
                 reporter.report(if classified {
                     report
                 } else {
@@ -80,10 +79,10 @@ fn report(
         .values()
         .all(|(_, version)| version.classification.is_none() && !version.stages().is_empty());
     let why = if all_staged {
-        "the server compares life cycles only with versions that have a `classification`"
+        "the API server checks for overlaps only if `classification` is set"
     } else {
-        "a version without `classification` counts as supported, and the server accepts several \
-         of them"
+        "a version without `classification` counts as supported, and the API server accepts \
+         several of them"
     };
     let mut newest_first = versions.values().rev();
     let (index, newest) = newest_first
@@ -93,14 +92,14 @@ fn report(
         newest.map_or_else(Default::default, |version| version.version.span),
         list.index(index),
         format!(
-            "{} versions of {whose} are supported at once, {names}: {why}, but nothing shows \
-             users which ones to avoid",
+            "{} versions of {whose} are supported at once ({names}), so users cannot tell which \
+             to avoid: {why}",
             versions.len()
         ),
     )
     .help("classify all but the newest as `deprecated`");
     for (_, version) in newest_first.take(NAMED - 1) {
-        report = report.also(version.version.span, "supported too");
+        report = report.also(version.version.span, "also supported");
     }
     report
 }

@@ -15,7 +15,8 @@ rule!(
 const HELP: &str = "classify the older one as `deprecated`";
 const HELP_OF_MANY: &str = "classify all but the newest as `deprecated`";
 
-/// The server names every pair. Of a version with more others than this, the pairs are one finding.
+/// The API server reports every pair. Above this many overlaps, a version gets one combined
+/// finding.
 const MOST_PEERS: usize = 20;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -26,7 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             };
             let name = owner.version(*subject.version);
             let path = list.index(overlaps.subject);
-            // Either all of them, or one that stands for them.
+            // `peers` holds either all overlapping versions or one representative.
             let count = overlaps.count - overlaps.peers.len();
             for (peer, reason) in &overlaps.peers {
                 if let Some(peer) = versions.get(*peer) {
@@ -38,11 +39,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-/// The others that a version is supported with.
+/// The versions whose support period overlaps.
 #[derive(Clone, Copy)]
 struct Others<'v, 't> {
     peer: &'v ExpirableVersion<'t>,
-    /// How many more there are, for which the finding stands.
+    /// The number of further overlaps that the finding covers.
     count: usize,
 }
 
@@ -57,20 +58,20 @@ fn report(
     let why = match reason {
         Reason::NoLifecycle => String::new(),
         Reason::BothEndless => ", and neither lifecycle ends its support".to_owned(),
-        Reason::AlwaysSupported => "because one of them has no start and no end".to_owned(),
+        Reason::AlwaysSupported => ", because one of them has no start and no end".to_owned(),
         Reason::BeginsBefore { begin, end } => {
-            format!(", from {begin} on, though the other one is supported until {end}")
+            format!(", starting {begin} while the other is supported until {end}")
         }
     };
     let message = if count == 0 {
         format!(
-            "{name} is `supported` at the same time as {other} of the same minor{why}: only one \
-             version of a minor can be"
+            "{name} is `supported` at the same time as {other}{why}: only one version per minor \
+             can be supported"
         )
     } else {
         format!(
-            "{name} is `supported` at the same time as {other} and {} of the same minor: only one \
-             version of a minor can be, and the server reports each pair",
+            "{name} is `supported` at the same time as {other} and {}: only one version per \
+             minor can be supported, and the API server reports each pair",
             messages::count(count, "other version")
         )
     };

@@ -1,19 +1,19 @@
-//! Facts about classifications and stages that several rules need.
+//! Classification and stage helpers shared by several rules.
 
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::Path;
 use crate::check::rules::{ProfileView, walk};
 
-/// The classifications that can be written, in order.
+/// The classifications allowed in manifests, in lifecycle order.
 pub(super) const WRITABLE: [&str; 4] = ["preview", "supported", "deprecated", "expired"];
 
-/// Whether a classification can be written.
+/// Whether a classification is allowed in manifests.
 pub(super) fn writable(word: &str) -> bool {
     WRITABLE.contains(&word)
 }
 
-/// The versions whose life cycle the server judges: without the feature gate it looks no further at
-/// one that has a `lifecycle`.
+/// Visits the versions whose lifecycle is validated. Without the feature gate, the API server skips
+/// those that have a `lifecycle`.
 pub(super) fn judged<'a>(
     view: &ProfileView<'a>,
     mut visit: impl FnMut(&Path<'_>, walk::Owner<'a>, &'a ExpirableVersion<'a>),

@@ -18,7 +18,7 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     judged(view, |path, owner, version| {
         if let Some(word) = version.classification.value {
-            judge(
+            check_classification(
                 view,
                 &owner.version(*version.version),
                 &path.field("classification"),
@@ -29,7 +29,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let lifecycle = path.field("lifecycle");
         for (k, stage) in version.stages().iter().enumerate() {
             let what = format!("a stage of {}", owner.version(*version.version));
-            judge(
+            check_classification(
                 view,
                 &what,
                 &lifecycle.index(k).field("classification"),
@@ -40,7 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-fn judge(
+fn check_classification(
     view: &ProfileView<'_>,
     what: &str,
     path: &Path<'_>,
@@ -53,11 +53,11 @@ fn judge(
     let unavailable = Classification::Unavailable.as_str();
     let message = if *word == unavailable {
         format!(
-            "{what} has the classification `{unavailable}`, which nobody can set: a version is \
-             unavailable before its first stage begins"
+            "{what} has the classification `{unavailable}`, which cannot be set explicitly: a \
+             version is unavailable until its first stage starts"
         )
     } else if word.is_empty() {
-        format!("{what} has no classification, so nobody knows whether to use it")
+        format!("{what} has an empty classification")
     } else {
         format!(
             "{what} has the classification `{}`, which does not exist",

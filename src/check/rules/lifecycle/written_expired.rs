@@ -22,7 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             version.classification.span,
             path.field("classification"),
             format!(
-                "{} has the classification `{expired}`, but a version expires only by its date",
+                "{} has the classification `{expired}`, but expiration must be set with a date",
                 owner.version(*version.version)
             ),
         )
@@ -30,7 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .value(expired);
         report = if version.expiration_date.is_set() {
             report
-                .also(version.expiration_date.span, "the date that counts")
+                .also(version.expiration_date.span, "the expiration date")
                 .help("classify it as `deprecated`; the date makes it expire")
         } else {
             report.help(

@@ -8,11 +8,11 @@ rule!(
     Static,
     Error,
     Object(check),
-    "Annotations of more than 256 KiB."
+    "An object's annotations exceed 256 KiB in total."
 );
 
-/// All keys and values together, in bytes.
-const MOST: usize = 256 << 10;
+/// The limit for all keys and values together, in bytes.
+const MAX_TOTAL_BYTES: usize = 256 << 10;
 /// The annotation that client-side apply writes: a copy of the whole object.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
@@ -20,15 +20,14 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let annotations = &view.item.object.meta.more().annotations;
     let size = |(key, value): &(Spanned<&str>, Spanned<&str>)| key.len() + value.len();
     let total: usize = annotations.iter().map(size).sum();
-    if total <= MOST {
+    if total <= MAX_TOTAL_BYTES {
         return;
     }
     let mut report = Report::new(
         annotations.span,
         "metadata.annotations",
         format!(
-            "the annotations have {total} bytes, but the server allows {MOST} for all annotations \
-             of an object"
+            "the annotations total {total} bytes, which exceeds the limit of {MAX_TOTAL_BYTES}"
         ),
     )
     .error(ErrorType::TooLong);

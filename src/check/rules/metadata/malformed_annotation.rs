@@ -19,7 +19,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 key.span,
                 "metadata.annotations",
                 format!(
-                    "the key `{}` {fault}, so it cannot be the key of an annotation",
+                    "the annotation key `{}` {fault}",
                     key.value
                 ),
             )

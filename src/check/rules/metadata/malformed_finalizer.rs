@@ -24,8 +24,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     finalizer.span,
                     "metadata.finalizers",
                     format!(
-                        "{message}: the server \
-                    refuses the object"
+                        "{message}: the API server rejects the object"
                     ),
                 )
                 .error(ErrorType::Invalid)

@@ -19,7 +19,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 key.span,
                 "metadata.labels",
                 format!(
-                    "the key `{}` {fault}, so it cannot be the key of a label",
+                    "the label key `{}` {fault}",
                     key.value
                 ),
             )
@@ -33,16 +33,15 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 value.span,
                 "metadata.labels",
                 format!(
-                    "`{}` {fault}, so it \
-                cannot be the value of a label",
+                    "the label value `{}` {fault}",
                     value.value
                 ),
             )
             .error(ErrorType::Invalid)
             .value(value.value)
             .help(
-                "use at most 63 letters, digits, `-`, `_` and `.`, with a letter or digit at both \
-                 ends; put other text into an annotation",
+                "use at most 63 letters, digits, `-`, `_` and `.`, starting and ending with a \
+                 letter or digit; put other text into an annotation",
             );
             repeat(view, reporter, report);
         }

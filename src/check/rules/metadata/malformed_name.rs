@@ -36,8 +36,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 name.span,
                 field,
                 format!(
-                    "`{}` {fault}, so it cannot name \
-                an object",
+                    "the object name `{}` {fault}",
                     *name
                 ),
             )
@@ -55,8 +54,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The name that the server checks for a `generateName`: what it may end in depends on what is
-/// appended.
+/// The name that the API server validates for a `generateName`, which may end in `-` because a
+/// suffix is appended.
 fn generated(prefix: &str) -> String {
     if prefix.len() < 2 || !prefix.ends_with('-') {
         return prefix.to_owned();
@@ -64,7 +63,7 @@ fn generated(prefix: &str) -> String {
     let cut = prefix.len() - 2;
     match prefix.get(..cut) {
         Some(kept) => format!("{kept}a"),
-        // The cut goes through a character, and what is left of it is none.
+        // The cut splits a multi-byte character, leaving invalid bytes.
         None => {
             let kept = prefix
                 .char_indices()
@@ -77,7 +76,7 @@ fn generated(prefix: &str) -> String {
     }
 }
 
-/// The edit to lower case, where that is all that is wrong.
+/// Builds a fix if lower-casing alone makes the name valid.
 fn lower(view: &ObjectView<'_>, name: Spanned<&str>) -> Option<Edit> {
     let meant = name.to_lowercase();
     if subdomain_faults(&meant).is_empty() {

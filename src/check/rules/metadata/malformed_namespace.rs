@@ -22,16 +22,15 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             namespace.span,
             "metadata.namespace",
             format!(
-                "`{}` {fault}, so no \
-                namespace can have this name",
+                "the namespace `{}` {fault}",
                 *namespace
             ),
         )
         .error(ErrorType::Invalid)
         .value(*namespace)
         .help(
-            "use the namespace of the project: at most 63 lower-case letters, digits and \
-                     `-`, with a letter or digit at both ends",
+            "use the namespace of the project: at most 63 lower-case letters, digits and `-`, \
+             starting and ending with a letter or digit",
         );
         let meant = namespace.to_lowercase();
         let edit = if label_faults(&meant).is_empty() {

@@ -9,8 +9,7 @@ rule!(
     Static,
     Error,
     Object(check),
-    "An owner reference that lacks a part, or a second one that claims to be the \
-        controller.",
+    "An owner reference is incomplete, or more than one is marked as the controller.",
     Part
 );
 
@@ -25,7 +24,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 "apiVersion",
                 owner.api_version,
                 has_version(*owner.api_version),
-                "names no version",
+                "has no version",
             ),
             ("kind", owner.kind, !owner.kind.is_empty(), "is empty"),
             ("name", owner.name, !owner.name.is_empty(), "is empty"),
@@ -37,8 +36,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     part.span,
                     owners.field(field),
                     format!(
-                        "the `{field}` \
-                    of the owner reference {fault}, so nobody can find the owner"
+                        "the owner reference's `{field}` {fault}"
                     ),
                 )
                 .error(ErrorType::Invalid)
@@ -66,8 +64,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     let report = Report::new(
                         owner.controller.span,
                         owners,
-                        "two owner references claim to be the controller, and there can be only \
-                         one",
+                        "only one owner reference can be the controller",
                     )
                     .error(ErrorType::Invalid)
                     .also(first, "the first one")

@@ -20,7 +20,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         Report::new(
             meta.name.span,
             "metadata.name",
-            format!("the {kind} has no name: the server refuses it, and nothing could refer to it"),
+            format!("the {kind} has no name, so the API server rejects it"),
         )
         .help("set `metadata.name`")
     } else {
@@ -28,8 +28,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             meta.name.span,
             "metadata.name",
             format!(
-                "the {kind} has no name: the server uses `generateName` only for a bare create \
-                 request, and `kubectl apply` needs a name"
+                "the {kind} has no name: `generateName` works only with create requests, not \
+                 with `kubectl apply`"
             ),
         )
         .also(meta.more().generate_name.span, "not a name")

@@ -20,8 +20,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             meta.namespace.span,
             "metadata.namespace",
             format!(
-                "the {} has no namespace, so it goes to the current namespace of kubectl, which \
-                 may not be a project",
+                "the {} has no namespace, so kubectl uses its current namespace, which may not \
+                 belong to a project",
                 view.item.object.kind.as_str()
             ),
         )

@@ -1,4 +1,4 @@
-//! Rules of the group `metadata`: a module and a line in the list for each.
+//! Rules for object metadata.
 
 mod annotations_too_long;
 mod malformed_annotation;
@@ -18,7 +18,7 @@ use crate::base::model::object::ObjectKind;
 use crate::check::rules::{ObjectView, Report, Reporter, Rule};
 use crate::edit::remove_entry;
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &missing_name::RULE,
     &malformed_name::RULE,
@@ -33,16 +33,17 @@ pub static RULES: &[&Rule] = &[
     &repeated_object::RULE,
 ];
 
-/// How the keys of labels and annotations are written.
-const KEY_HELP: &str = "write `name` or `prefix/name`: a name of at most 63 letters, digits, `-`, \
-    `_` and `.` with a letter or digit at both ends. The prefix is a lower-case DNS subdomain";
+/// The help for invalid label and annotation keys.
+const KEY_HELP: &str = "write `name` or `prefix/name`: a name of at most 63 letters, digits, \
+     `-`, `_` and `.` starting and ending with a letter or digit. The prefix is a lower-case DNS \
+     subdomain";
 
 /// Whether the generic rules for the name and a missing namespace apply. Shoots have their own.
 fn is_judged(view: &ObjectView<'_>) -> bool {
     view.item.object.kind != ObjectKind::Shoot
 }
 
-/// Reports what the server checks once more on an update, and then reports twice.
+/// Reports an error, twice on update, because the API server validates metadata twice then.
 fn repeat(view: &ObjectView<'_>, reporter: &mut Reporter<'_>, report: Report) {
     if is_judged(view) && view.old.is_some() && view.settings.operation == Operation::Update {
         reporter.report(report.clone());
@@ -50,7 +51,7 @@ fn repeat(view: &ObjectView<'_>, reporter: &mut Reporter<'_>, report: Report) {
     reporter.report(report);
 }
 
-/// The removal of a field of the metadata, where it has a line of its own.
+/// Builds the edit that removes a metadata field, if it is on its own line.
 fn removal(view: &ObjectView<'_>, name: &str) -> Option<Edit> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let meta = tree.get(view.item.object.node, "metadata")?.value;

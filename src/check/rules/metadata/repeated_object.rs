@@ -6,19 +6,19 @@ rule!(
     Input,
     Warning,
     Repeated(check),
-    "An object that stands in the file once more."
+    "Duplicate object in the same file."
 );
 
 fn check(item: &Item<'_>, last: &Item<'_>, reporter: &mut Reporter<'_>) {
     let message = format!(
-        "{} stands in this file once more: `kubectl apply` applies one after the other, so the last \
-         one replaces this one",
+        "{} is defined again later in this file: `kubectl apply` applies both in order, so the \
+         last definition wins",
         messages::object(item),
     );
     reporter.report(
         Report::new(item.object.meta.name.span, "metadata.name", message)
             .value(*item.object.meta.name)
-            .also(last.object.meta.name.span, "the last one")
-            .help("keep one of them, or give this one a name of its own"),
+            .also(last.object.meta.name.span, "last definition")
+            .help("remove or rename one of them"),
     );
 }

@@ -11,19 +11,19 @@ use crate::check::rules::namespaced::{kubernetes, overrides};
 #[derive(Debug)]
 pub struct AdmissionView<'a> {
     pub own: &'a NamespacedView<'a>,
-    /// Its parent, where one was given.
+    /// The parent, if it is in the input.
     pub parent: Option<Found<'a, 'a>>,
-    /// The CloudProfiles that could be meant, by name; none where no rule needs them.
+    /// The CloudProfiles in the input, by name. Set only when a rule needs suggestions.
     pub known: Option<&'a BTreeMap<&'a str, &'a Item<'a>>>,
     pub family: Option<Family<'a>>,
-    /// The fault that the server finds in a Kubernetes version; then it looks no further.
+    /// The first Kubernetes version error, at which the API server stops.
     pub kubernetes: Option<kubernetes::Fault>,
-    /// The faults that the server finds in changes to the parent's images.
+    /// The errors in overrides of the parent's images.
     pub overrides: Vec<overrides::Fault<'a>>,
 }
 
 impl<'a> AdmissionView<'a> {
-    /// Merges, and finds out what the server says.
+    /// Merges the profile into its parent and runs the admission checks.
     #[must_use]
     pub fn new(own: &'a NamespacedView<'a>, parent: Option<Found<'a, 'a>>) -> Self {
         let family = parent.map(|found| {
@@ -56,8 +56,8 @@ impl<'a> AdmissionView<'a> {
         }
     }
 
-    /// Continues where the server ends at the first Kubernetes version that it refuses: the other
-    /// versions, then the images.
+    /// Visits the errors hidden behind the first rejected Kubernetes version: the other versions,
+    /// then the images.
     pub fn go_on(mut self, mut look: impl FnMut(&Self)) {
         let others = self.family.as_ref().map_or_else(Vec::new, |family| {
             kubernetes::faults(family, self.own.settings.now)

@@ -8,11 +8,11 @@ rule!(
     Input,
     Note,
     Admission(check),
-    "A parent with the same name as others among the files.",
+    "Several CloudProfiles in the input match a parent reference.",
     Part
 );
 
-/// How many of the others are shown.
+/// Maximum number of other candidates shown.
 const SHOWN: usize = 3;
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -36,13 +36,13 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         name.span,
         parent.field("name"),
         format!(
-            "{} CloudProfiles among the files are named {}: cpcap checked this object against {}",
+            "{} CloudProfiles in the input are named {}: cpcap checked this object against {}",
             found.candidates.len(),
             messages::quoted(*name),
             if is_open {
-                "none, because several are equally near and may lead to different answers"
+                "none of them, because several conflicting ones are equally close"
             } else if found.tied {
-                "the first of the equally near ones"
+                "the first of the closest ones"
             } else {
                 "the one in the nearest directory"
             }
@@ -57,18 +57,18 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     .also_in(
         place(used),
         if is_open {
-            "this may be meant"
+            "candidate"
         } else {
             "cpcap used this one"
         },
     )
     .help(if others().any(|other| other.item.file == used.file) {
-        "keep one of those in its file"
+        "remove the duplicate profiles from the file"
     } else {
         "check each landscape in its own run, or pass only the right CloudProfile"
     });
     for other in others().take(SHOWN) {
-        let says = if is_open { "or this" } else { "not used" };
+        let says = if is_open { "also a candidate" } else { "not used" };
         report = report.also_in(place(other.item), says);
     }
     reporter.report(report);

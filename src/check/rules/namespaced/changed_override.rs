@@ -10,7 +10,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "An update that changes other fields of an override than its expiration date."
+    "An update changes more than the expiration date of an existing version override."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -48,7 +48,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                     file: stored.item.file,
                     span: *old,
                 },
-                "as stored",
+                "stored entry",
             )
             .help(
                 "keep everything but `expirationDate` as stored (absent and empty lists \

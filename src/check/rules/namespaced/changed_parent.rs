@@ -8,7 +8,7 @@ rule!(
     Admission,
     Error,
     Namespaced(check),
-    "An update that moves a NamespacedCloudProfile to another parent.",
+    "An update changes the parent of a NamespacedCloudProfile.",
     Part
 );
 
@@ -34,8 +34,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
             at,
             spec.field("parent"),
             format!(
-                "the parent changes from {} to {}, but a NamespacedCloudProfile always keeps its \
-                 parent",
+                "the parent changes from {} to {}, but `spec.parent` is immutable",
                 named(*old.kind, *old.name),
                 named(*new.kind, *new.name)
             ),

@@ -9,7 +9,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "An update that changes the update strategy of an image of the parent."
+    "An update changes the update strategy of an inherited image."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -49,7 +49,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                     file: stored.item.file,
                     span: old.span,
                 },
-                "the stored one",
+                "stored value",
             )
             .help("keep the update strategy as stored"),
         );

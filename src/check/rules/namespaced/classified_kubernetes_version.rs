@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Namespaced(check),
-    "A Kubernetes version whose classification a NamespacedCloudProfile tries to set.",
+    "A NamespacedCloudProfile sets the classification of a Kubernetes version.",
     Part
 );
 

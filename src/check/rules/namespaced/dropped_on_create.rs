@@ -10,7 +10,7 @@ rule!(
     Time,
     Note,
     Namespaced(check),
-    "An entry that the server silently drops before it validates the object.",
+    "An entry that the API server silently drops before it validates the object.",
     Part
 );
 
@@ -42,8 +42,8 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
                 image.name.span,
                 FieldPath::from("spec.machineImages").index(*index),
                 format!(
-                    "image {} has neither versions nor an update strategy: the server drops \
-                    it silently",
+                    "image {} has neither versions nor an update strategy: the API server drops \
+                     it silently",
                     messages::quoted(*image.name)
                 ),
             )
@@ -57,18 +57,19 @@ fn report(view: &NamespacedView<'_>, dropped: &DroppedVersion<'_, '_>) -> Report
     let state = dropped.version.classification_at(view.settings.now);
     let help = "set an `expirationDate` in the future, or remove the entry";
     let (how, help) = match (view.settings.operation, view.old.is_some()) {
-        (Operation::Create, _) => ("this create drops it silently", help.to_owned()),
+        (Operation::Create, _) => ("the API server silently drops it on create", help.to_owned()),
         (Operation::Update, true) => (
-            "this update drops it silently because the stored object does not have it",
+            "the API server silently drops it from this update because it is not in the stored \
+             object",
             help.to_owned(),
         ),
         (Operation::Update, false) if state == Classification::Expired => (
-            "a create drops it silently; an update keeps it if the stored object has it, and \
-             fails if the parent has the version and another date applies",
+            "it is silently dropped unless it is already stored; if it is stored and overrides a \
+             parent version, changing its date is rejected",
             format!("{help}; pass the stored object with `--old` to see which case applies"),
         ),
         (Operation::Update, false) => (
-            "a create drops it silently, an update keeps it if the stored object has it",
+            "it is silently dropped unless it is already stored",
             help.to_owned(),
         ),
     };

@@ -13,7 +13,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "An override that changes the date of a version to one in the past."
+    "An update changes a version's expiration date to one in the past."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -74,8 +74,8 @@ fn report(
         version.expiration_date.span,
         path.field("expirationDate"),
         format!(
-            "{} is expired on {} by this entry, which sets {} instead of {}: an update cannot end \
-             the life of a version in the past",
+            "{} would already be expired as of {}, because this entry sets {} instead of {}: an \
+             update cannot expire a version retroactively",
             owner.version(*version.version),
             view.own.settings.now,
             shown(*version.expiration_date),
@@ -83,11 +83,11 @@ fn report(
         ),
     )
     .value(shown(*version.expiration_date))
-    .help("set a date in the future, or keep the one that the version has");
+    .help("set a future date, or keep the current one");
     let label = "the date that applies now";
     match view.own.old {
         _ if !status.is_set() => report,
-        // An entry that the parent lacks is the stored object's.
+        // A date that does not come from the parent comes from the stored object.
         Some(stored) if !status.span.is_elsewhere() => report.also_in(
             Place {
                 file: stored.item.file,

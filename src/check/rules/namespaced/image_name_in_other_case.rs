@@ -34,8 +34,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         let message = format!(
-            "the server adds image {} next to {} because names are case-sensitive: it does not \
-             change the other image, and Shoots get the one that they spell exactly",
+            "image {} is added as a separate image instead of extending {}, because names are \
+             case-sensitive",
             messages::quoted(*image.name),
             messages::quoted(*other)
         );
@@ -44,7 +44,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 .value(*image.name)
                 .also(other.span, "the other image")
                 .help(format!(
-                    "write {} if you mean that image, or use a name that nobody mistakes for it",
+                    "write {} to extend that image, or use a clearly different name",
                     messages::quoted(*other)
                 )),
         );

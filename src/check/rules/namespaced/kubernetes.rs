@@ -1,5 +1,4 @@
-//! The server's checks of the Kubernetes versions of a NamespacedCloudProfile, one after another
-//! until the first fault.
+//! Admission checks for the Kubernetes versions of a NamespacedCloudProfile.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +10,7 @@ use crate::base::ordering::CollectOrdered as _;
 use super::view::Family;
 use crate::base::model::cursor::Moment;
 
-/// A Kubernetes version that the server refuses.
+/// A Kubernetes version that the API server rejects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fault {
     /// Its position in the list.
@@ -19,21 +18,21 @@ pub struct Fault {
     pub kind: FaultKind,
 }
 
-/// Why a Kubernetes version is refused.
+/// Why a Kubernetes version is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultKind {
     /// The parent does not have it.
     Unknown,
     /// It has no expiration date.
     NoExpirationDate,
-    /// It is expired, and its date is not the one that holds now.
+    /// It is expired, and its date differs from the one in effect.
     Expired {
         /// The date of the merged status.
         status: Spanned<Moment>,
     },
 }
 
-/// The faults; the server ends at the first.
+/// Returns all errors. The API server reports only the first.
 pub(super) fn faults(family: &Family<'_>, now: Time) -> impl Iterator<Item = Fault> {
     let known: BTreeSet<&str> = family
         .parent

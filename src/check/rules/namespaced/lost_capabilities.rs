@@ -9,10 +9,10 @@ rule!(
     Selection,
     Warning,
     Admission(check),
-    "Capabilities under a parent that defines none."
+    "A NamespacedCloudProfile uses capabilities, but its parent defines none."
 );
 
-/// How many capabilities the message names.
+/// Maximum number of capabilities listed.
 const NAMED: usize = 3;
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -28,9 +28,9 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     walk::flavors(profile, |path, flavor| {
         lost.extend(without_architecture(&flavor.capabilities, path));
     });
-    walk::machine_types(profile, |path, of| {
+    walk::machine_types(profile, |path, entry| {
         lost.extend(without_architecture(
-            &of.capabilities,
+            &entry.capabilities,
             &path.field("capabilities"),
         ));
     });
@@ -44,13 +44,13 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             first.span,
             path,
             format!(
-                "{} under the parent {parent}, which defines no capabilities: the server drops \
-                 everything but the architecture, and matches images by architecture only",
+                "{} because the parent {parent} defines no capabilities: the API server keeps \
+                 only the architecture, and matches images by that alone",
                 if names.len() == 1 {
-                    format!("{} means nothing", messages::all(names.iter().copied()))
+                    format!("{} is dropped", messages::all(names.iter().copied()))
                 } else {
                     format!(
-                        "{} mean nothing",
+                        "{} are dropped",
                         messages::some(names.iter().copied(), NAMED)
                     )
                 }
@@ -62,18 +62,18 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             `machineCapabilities`",
         )
         .help(format!(
-            "define the capabilities in `spec.machineCapabilities` of {parent} first, or keep to \
-             `architectures` and `architecture` here"
+            "define the capabilities in `spec.machineCapabilities` of {parent} first, or use \
+             only `architectures` and `architecture` here"
         )),
     );
 }
 
 fn without_architecture<'a, 't>(
-    of: &'a Capabilities<'t>,
+    entry: &'a Capabilities<'t>,
     path: &Path<'_>,
 ) -> impl Iterator<Item = (Spanned<&'t str>, FieldPath)> + use<'a, 't> {
     let path = FieldPath::from(path);
-    of.iter()
+    entry.iter()
         .filter(|capability| *capability.name != ARCHITECTURE)
         .map(move |capability| (capability.name, path.clone()))
 }

@@ -6,7 +6,7 @@ rule!(
     Admission,
     Error,
     Spec(check),
-    "An added image version without `architectures` under a parent without capabilities."
+    "An image version added to a legacy parent has no `architectures`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -14,15 +14,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     walk::additional_image_versions(view, |path, image, version| {
-        // The server fills them in for a CloudProfile, and merging fills them in.
+        // Never empty in a CloudProfile or a merged profile, where the field is defaulted.
         if version.architectures.is_empty() {
             reporter.report(
                 Report::new(
                     version.version().span,
                     path.field("architectures"),
                     format!(
-                        "version {} of image {} names no `architectures`, which the server fills \
-                         in for a CloudProfile, but not here",
+                        "version {} of image {} has no `architectures`, which is not defaulted \
+                         in a NamespacedCloudProfile",
                         messages::quoted(*version.version()),
                         messages::quoted(image)
                     ),

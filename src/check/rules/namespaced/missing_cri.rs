@@ -12,10 +12,10 @@ rule!(
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::additional_image_versions(view, |path, image, version| {
-        // In a CloudProfile the server fills it in.
+        // Never empty in a CloudProfile, where the field is defaulted.
         if version.cri.is_empty() {
             let item = view.item;
-            // A version of the parent stands in another text.
+            // An inherited version is in another file and cannot be fixed here.
             let node = version
                 .expirable
                 .node
@@ -32,8 +32,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 )
             });
             let message = format!(
-                "version {} of image {} has no `cri`, which the server fills in for a \
-                 CloudProfile, but not here",
+                "version {} of image {} has no `cri`, which is not defaulted in a \
+                 NamespacedCloudProfile",
                 messages::quoted(*version.version()),
                 messages::quoted(image)
             );

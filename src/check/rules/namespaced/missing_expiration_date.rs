@@ -11,7 +11,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "A version of the parent without an expiration date."
+    "An override of a parent version has no `expirationDate`."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -56,14 +56,13 @@ fn report(owner: Owner<'_>, version: &ExpirableVersion<'_>, path: &Path<'_>) -> 
     let lifecycle = if version.stages().is_empty() {
         ""
     } else {
-        ", which a `lifecycle` does not replace"
+        " (`lifecycle` cannot be used instead)"
     };
     Report::new(
         version.version.span,
         path.field("expirationDate"),
         format!(
-            "{} belongs to the parent and has no expiration date here{lifecycle}: a project may \
-             only change that date",
+            "{} overrides a parent version, so it must set `expirationDate`{lifecycle}",
             owner.version(*version.version)
         ),
     )

@@ -10,8 +10,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    // In a CloudProfile the server fills it in, and a NamespacedCloudProfile may inherit the
-    // parent's.
+    // A CloudProfile has a default, and a NamespacedCloudProfile may inherit the parent's value.
     if !matches!(view.part, Part::Merged) {
         return;
     }
@@ -22,8 +21,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     image.name.span,
                     path.field("updateStrategy"),
                     format!(
-                        "image {} has no `updateStrategy`, which the server fills in for a \
-                         CloudProfile, but not here",
+                        "image {} has no `updateStrategy`, which is not defaulted in a \
+                         NamespacedCloudProfile",
                         messages::quoted(*image.name)
                     ),
                 )

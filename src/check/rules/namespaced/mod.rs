@@ -1,5 +1,4 @@
-//! Rules of the group `namespaced`: a module and a line in the list for each, and what the server's
-//! admission finds.
+//! Rules for NamespacedCloudProfiles and their admission checks.
 
 pub mod admission;
 pub mod kubernetes;
@@ -34,7 +33,7 @@ mod unsupported_parent_kind;
 
 use crate::check::rules::{Role, Rule};
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &unsupported_parent_kind::RULE,
     &missing_parent_name::RULE,
@@ -62,7 +61,7 @@ pub static RULES: &[&Rule] = &[
     &in_use::RULE,
 ];
 
-/// Those that have a role.
+/// The group's rules by [`Role`].
 pub(super) static ROLES: &[(Role, &[&Rule])] = &[
     (
         Role::Update,

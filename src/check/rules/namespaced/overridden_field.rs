@@ -9,7 +9,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "An override of a parent's version that sets other fields than its expiration date."
+    "An override of a parent's image version sets more than the expiration date."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -35,13 +35,13 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let version_name = Owner::Image(*image.name).version(*version.version());
         let message = if derived {
             format!(
-                "{version_name} belongs to the parent, and the flavors made from `architectures` \
-                 count as set too: a project may only change its expiration date"
+                "{version_name} is inherited, but `architectures` implicitly sets \
+                 `capabilityFlavors`: an override can set only the expiration date"
             )
         } else {
             format!(
-                "{version_name} belongs to the parent, but this entry sets {}: a project may only \
-                 change its expiration date",
+                "{version_name} is inherited, but this entry sets {}: an override can set only \
+                 the expiration date",
                 messages::quoted(name)
             )
         };

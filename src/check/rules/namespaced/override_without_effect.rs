@@ -25,7 +25,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         kubernetes.field("versions"),
     );
     for (index, version) in own.kubernetes_versions.iter().enumerate() {
-        judge(
+        check_override(
             Owner::Kubernetes,
             version,
             &known,
@@ -34,13 +34,13 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         );
     }
     let images = spec.field("machineImages");
-    let of_parent: BTreeMap<&str, _> = parent
+    let parent_images: BTreeMap<&str, _> = parent
         .machine_images
         .iter()
         .map(|image| (*image.name, image))
         .collect_ordered();
     for (index, image) in own.machine_images.iter().enumerate() {
-        let Some(before) = of_parent.get(*image.name) else {
+        let Some(before) = parent_images.get(*image.name) else {
             continue;
         };
         let known = by_name(before.versions.iter().map(|version| &version.expirable));
@@ -48,7 +48,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let list = image_path.field("versions");
         for (index, version) in image.versions.iter().enumerate() {
             if !merge::says_more_than_a_date(version) {
-                judge(
+                check_override(
                     Owner::Image(*image.name),
                     &version.expirable,
                     &known,
@@ -68,7 +68,7 @@ fn by_name<'a, 't: 'a>(
         .collect_ordered()
 }
 
-fn judge(
+fn check_override(
     owner: Owner<'_>,
     version: &ExpirableVersion<'_>,
     known: &BTreeMap<&str, &ExpirableVersion<'_>>,
@@ -87,8 +87,8 @@ fn judge(
     if own == theirs {
         let what = owner.version(*version.version);
         let message = format!(
-            "{what} expires on {own} with and without this override: the override has no effect \
-             now, but stays when the parent changes"
+            "{what} already expires on {own} in the parent: the override has no effect now, but \
+             would pin the date if the parent changes"
         );
         reporter.report(
             Report::new(

@@ -1,5 +1,5 @@
-//! The server's checks of the images of a NamespacedCloudProfile that its parent has too, and the
-//! images and versions that the parent lacks.
+//! Separates a NamespacedCloudProfile's image additions from its overrides, and validates the
+//! overrides.
 
 use std::collections::BTreeMap;
 
@@ -13,23 +13,23 @@ use crate::check::rules::Addition;
 use super::same;
 use super::view::{Family, NamespacedView};
 
-/// Something that a NamespacedCloudProfile must not do to an image of its parent.
+/// An invalid override of a parent image.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault<'a> {
     /// The position of the image.
     pub image: usize,
-    /// The position of the version; of the first for a fault of the image.
+    /// The version index, or 0 for an error about the image itself.
     pub version: usize,
     pub kind: FaultKind<'a>,
 }
 
-/// A change to an image of the parent that the server refuses.
+/// A change to an image of the parent that the API server rejects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FaultKind<'a> {
     UpdateStrategy {
         old: Spanned<Option<&'a str>>,
     },
-    /// Change an override in more than its expiration date.
+    /// An existing override changed in more than its expiration date.
     Changed {
         fields: Vec<&'static str>,
         old: Span,
@@ -37,12 +37,12 @@ pub enum FaultKind<'a> {
     Field {
         name: &'static str,
         span: Span,
-        /// Whether it was not written, but follows from `architectures`.
+        /// Whether the field was derived from `architectures`.
         derived: bool,
     },
-    /// Override a version without giving it an expiration date.
+    /// The override has no expiration date.
     NoExpirationDate,
-    /// Override a version that is expired with another date than the one that holds now.
+    /// The override is expired, and its date differs from the one in effect.
     Expired {
         /// The date of the merged status.
         status: Spanned<Moment>,
@@ -51,7 +51,7 @@ pub enum FaultKind<'a> {
 
 type Versions<'v, 't> = BTreeMap<&'v str, &'v MachineImageVersion<'t>>;
 
-/// Images by name; of several with one name the last.
+/// Indexes images by name. The last duplicate wins.
 fn images<'v, 't>(
     images: &'v [MachineImage<'t>],
 ) -> BTreeMap<&'v str, (&'v MachineImage<'t>, Versions<'v, 't>)> {
@@ -68,7 +68,7 @@ fn images<'v, 't>(
         .collect_ordered()
 }
 
-/// The parts that the parent lacks, by image of the NamespacedCloudProfile.
+/// Returns what each image entry adds to the parent.
 #[must_use]
 pub fn additions(family: &Family<'_>) -> Vec<Addition> {
     let parent = images(&family.parent.profile.machine_images);
@@ -92,7 +92,7 @@ pub fn additions(family: &Family<'_>) -> Vec<Addition> {
         .collect()
 }
 
-/// All faults, in the order of the images.
+/// Returns all errors in image order.
 pub(super) fn faults<'a>(own: &NamespacedView<'a>, family: &Family<'a>) -> Vec<Fault<'a>> {
     let parent = images(&family.parent.profile.machine_images);
     let none = Vec::new();
@@ -116,7 +116,7 @@ pub(super) fn faults<'a>(own: &NamespacedView<'a>, family: &Family<'a>) -> Vec<F
             && before.update_strategy.unwrap_or_default()
                 != image.update_strategy.unwrap_or_default()
         {
-            // Without a stored strategy, the image is the place.
+            // Without a stored strategy, point at the image name.
             let none = Spanned::new(None, before.name.span);
             fault(
                 0,
@@ -174,13 +174,13 @@ pub(super) fn faults<'a>(own: &NamespacedView<'a>, family: &Family<'a>) -> Vec<F
     faults
 }
 
-/// A new override says when a version expires, and nothing else.
+/// Validates a new override, which must set the expiration date and nothing else.
 fn new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<FaultKind<'a>> {
     let text = |text: Spanned<Option<&str>>| {
         text.is_some_and(|text| !text.is_empty())
             .then_some(text.span)
     };
-    // Flavors that were not written stand for the architectures.
+    // Flavors without a span were derived from `architectures`.
     let derived = version
         .capability_flavors
         .iter()

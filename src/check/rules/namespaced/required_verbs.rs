@@ -7,7 +7,7 @@ rule!(
     Admission,
     Note,
     Namespaced(check),
-    "The permissions that a user needs to apply the object."
+    "Applying a NamespacedCloudProfile requires additional RBAC verbs."
 );
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
@@ -29,8 +29,8 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         key(first.field).unwrap_or(view.child.spec.at),
         root.field(first.field),
         format!(
-            "{doing} {} takes more than the right to write NamespacedCloudProfiles: the user also \
-             needs {} {}",
+            "{doing} {} requires more than write access to NamespacedCloudProfiles: the user \
+             also needs {} {}",
             messages::all(needed.iter().map(|verb| verb.field)),
             if needed.len() == 1 {
                 "the verb"
@@ -41,12 +41,12 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         ),
     )
     .help(format!(
-        "grant them with a rule of a Role: `{{apiGroups: [core.gardener.cloud], resources: \
+        "grant them with this Role rule: `{{apiGroups: [core.gardener.cloud], resources: \
          [namespacedcloudprofiles], verbs: [{}]}}`",
         verbs().collect::<Vec<_>>().join(", ")
     ));
     for span in needed.iter().skip(1).filter_map(|verb| key(verb.field)) {
-        report = report.also(span, "and this");
+        report = report.also(span, "also requires a verb");
     }
     reporter.report(report);
 }

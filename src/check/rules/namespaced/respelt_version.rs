@@ -11,7 +11,7 @@ rule!(
     Design,
     Warning,
     Admission(check),
-    "An image version that the parent has too, in another spelling."
+    "An image version equals one of the parent's, but is spelled differently."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -54,9 +54,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             };
             let message = format!(
-                "version {} of image {} is the parent's {} in another spelling: look-ups compare \
-                 the text. The two are different versions, and a Shoot gets the one that it \
-                 spells exactly",
+                "version {} of image {} equals the parent's {} but is spelled differently, so it \
+                 is added as a separate version instead of overriding it",
                 messages::quoted(*version),
                 messages::quoted(*image.name),
                 messages::quoted(**theirs)

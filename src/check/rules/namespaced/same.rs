@@ -1,5 +1,4 @@
-//! Whether an update changes an override: the server compares the two as they were written, but in
-//! the format of the parent.
+//! Compares an override with its stored version, after converting both to the parent's format.
 
 use std::collections::BTreeSet;
 
@@ -20,13 +19,13 @@ pub(super) fn differences(
     capabilities: bool,
 ) -> Vec<&'static str> {
     let root = schema::root("NamespacedCloudProfile");
-    let Some(of) = root.and_then(|root| root.at(&["spec", "machineImages", "versions"])) else {
+    let Some(version_type) = root.and_then(|root| root.at(&["spec", "machineImages", "versions"])) else {
         return Vec::new();
     };
     let written = |(item, version): (&Item<'_>, &MachineImageVersion<'_>)| {
         let node = version.expirable.node;
         node.map_or_else(Map::new, |node| {
-            canonical::object(&item.document.tree, node, of, Purpose::Compare)
+            canonical::object(&item.document.tree, node, version_type, Purpose::Compare)
         })
     };
     let (mut old_map, mut new_map) = (written(old), written(new));
@@ -44,7 +43,7 @@ pub(super) fn differences(
             architectures(&mut new_map, new.1);
         }
     }
-    let names = of
+    let names = version_type
         .fields
         .iter()
         .map(|field| field.name)

@@ -22,27 +22,27 @@ rule!(
     Design,
     Warning,
     Admission(check),
-    "An entry that replaces an entire entry of the parent and loses its fields."
+    "An entry replaces the parent's entry of the same name entirely."
 );
 
-/// An entry of a list by name: of the NamespacedCloudProfile, or of the parent.
+/// A named list entry of the NamespacedCloudProfile or its parent.
 struct Named<'t> {
     name: Spanned<&'t str>,
     node: Option<NodeId>,
-    /// The values that the server fills in, or has filled in already.
+    /// The defaulted fields.
     filled: Vec<(&'static str, Json)>,
 }
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
     let (parent, own) = (&family.parent.profile, &family.new.uniform);
-    let mut pen = Pen {
+    let mut shadows = Pen {
         own: view.own.item,
         parent: family.parent.item,
         reporter,
     };
     let spec = Path::new("spec");
-    // Architectures are filled in by merging.
+    // Merging defaults the architectures.
     let alone = merge::alone(parent);
     let (before, after) = (
         Filled::new(&alone.profile),
@@ -50,26 +50,26 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     );
 
     let name = |name: &str| format!("machine type {}", messages::quoted(name));
-    let of_parent = parent
+    let parent_entries = parent
         .machine_types
         .iter()
-        .map(|of| before.machine_type(of));
-    let of_own = own.machine_types.iter().map(|of| after.machine_type(of));
-    pen.list(
+        .map(|element| before.machine_type(element));
+    let own_entries = own.machine_types.iter().map(|element| after.machine_type(element));
+    shadows.list(
         &["machineTypes"],
-        of_parent,
-        of_own,
+        parent_entries,
+        own_entries,
         name,
         &spec.field("machineTypes"),
     );
 
     let name = |name: &str| format!("volume type {}", messages::quoted(name));
-    let [of_parent, of_own] =
+    let [parent_entries, own_entries] =
         [parent, own].map(|profile| profile.volume_types.iter().map(volume_type));
-    pen.list(
+    shadows.list(
         &["volumeTypes"],
-        of_parent,
-        of_own,
+        parent_entries,
+        own_entries,
         name,
         &spec.field("volumeTypes"),
     );
@@ -86,9 +86,9 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         };
         // An override of the date alone replaces nothing.
         let nameless = Spanned::new("", image.name.span);
-        let of_own = image.versions.iter().map(|of| {
-            let named = after.version(*image.name, of);
-            if merge::says_more_than_a_date(of) {
+        let own_entries = image.versions.iter().map(|element| {
+            let named = after.version(*image.name, element);
+            if merge::says_more_than_a_date(element) {
                 named
             } else {
                 Named {
@@ -97,16 +97,16 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 }
             }
         });
-        let of_parent = old
+        let parent_entries = old
             .versions
             .iter()
-            .map(|of| before.version(*image.name, of))
-            .filter(|of| !of.name.is_empty());
+            .map(|element| before.version(*image.name, element))
+            .filter(|element| !element.name.is_empty());
         let name = |version: &str| Owner::Image(*image.name).version(version);
-        pen.list(
+        shadows.list(
             &["machineImages", "versions"],
-            of_parent,
-            of_own,
+            parent_entries,
+            own_entries,
             name,
             &images.index(index).field("versions"),
         );
@@ -124,16 +124,16 @@ impl<'t> Filled<'t> {
         let machine_types = profile
             .machine_types
             .iter()
-            .filter_map(|of| Some((*of.name, (*of.architecture)?)))
+            .filter_map(|element| Some((*element.name, (*element.architecture)?)))
             .collect();
         let versions = profile.machine_images.iter().flat_map(|image| {
-            let architectures = |of: &MachineImageVersion<'t>| {
-                of.architectures.iter().map(|value| value.value).collect()
+            let architectures = |element: &MachineImageVersion<'t>| {
+                element.architectures.iter().map(|value| value.value).collect()
             };
             image
                 .versions
                 .iter()
-                .map(move |of| ((*image.name, *of.version()), architectures(of)))
+                .map(move |element| ((*image.name, *element.version()), architectures(element)))
         });
         Self {
             machine_types,
@@ -141,41 +141,41 @@ impl<'t> Filled<'t> {
         }
     }
 
-    fn machine_type(&self, of: &MachineType<'t>) -> Named<'t> {
+    fn machine_type(&self, element: &MachineType<'t>) -> Named<'t> {
         let architecture = self
             .machine_types
-            .get(*of.name)
+            .get(*element.name)
             .map(|name| ("architecture", Json::from(*name)));
-        let usable = ("usable", Json::from(of.usable.unwrap_or(true)));
+        let usable = ("usable", Json::from(element.usable.unwrap_or(true)));
         Named {
-            name: of.name,
-            node: of.node,
+            name: element.name,
+            node: element.node,
             filled: architecture.into_iter().chain([usable]).collect(),
         }
     }
 
-    fn version(&self, image: &str, of: &MachineImageVersion<'t>) -> Named<'t> {
+    fn version(&self, image: &str, element: &MachineImageVersion<'t>) -> Named<'t> {
         let architectures = self
             .versions
-            .get(&(image, *of.version()))
+            .get(&(image, *element.version()))
             .filter(|names| !names.is_empty());
         let filled = architectures
             .map(|names| ("architectures", Json::from(names.clone())))
             .into_iter()
             .collect();
         Named {
-            name: of.version(),
-            node: of.expirable.node,
+            name: element.version(),
+            node: element.expirable.node,
             filled,
         }
     }
 }
 
-fn volume_type<'t>(of: &VolumeType<'t>) -> Named<'t> {
+fn volume_type<'t>(element: &VolumeType<'t>) -> Named<'t> {
     Named {
-        name: of.name,
-        node: of.node,
-        filled: vec![("usable", Json::from(of.usable.unwrap_or(true)))],
+        name: element.name,
+        node: element.node,
+        filled: vec![("usable", Json::from(element.usable.unwrap_or(true)))],
     }
 }
 
@@ -238,11 +238,11 @@ fn report(
         .collect();
     let are = if lost.len() == 1 { "is" } else { "are" };
     let effect = match (lost.is_empty(), other.is_empty()) {
-        (true, true) => ", and says the same".to_owned(),
-        (true, false) => format!(", and has another {}", all(&other)),
+        (true, true) => ", with identical values".to_owned(),
+        (true, false) => format!(", with a different {}", all(&other)),
         (false, true) => format!(", and {} {are} lost", all(&lost)),
         (false, false) => format!(
-            ", has another {}, and {} {are} lost",
+            ", with a different {}, and {} {are} lost",
             all(&other),
             all(&lost)
         ),
@@ -262,14 +262,14 @@ fn report(
     }
 }
 
-/// The fields of an entry, set or filled in.
+/// The explicit and defaulted fields of an entry.
 fn fields(item: &Item<'_>, entry: &Named<'_>, list: &[&str]) -> Map<String, Json> {
-    let of = schema::root("CloudProfile")
+    let element = schema::root("CloudProfile")
         .and_then(|root| root.at(&["spec"]))
         .and_then(|spec| spec.at(list));
-    let written = entry.node.zip(of);
-    let mut map = written.map_or_else(Map::new, |(node, of)| {
-        canonical::object(&item.document.tree, node, of, Purpose::Print)
+    let written = entry.node.zip(element);
+    let mut map = written.map_or_else(Map::new, |(node, element)| {
+        canonical::object(&item.document.tree, node, element, Purpose::Print)
     });
     map.extend(
         entry

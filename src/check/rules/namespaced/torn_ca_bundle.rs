@@ -6,7 +6,7 @@ rule!(
     Design,
     Warning,
     Admission(check),
-    "A CA bundle that continues the last line of the parent's, which has no final newline."
+    "Merging corrupts the CA bundles, because the parent's has no trailing newline."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -21,9 +21,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if !merge::run_together(before, added) {
         return;
     }
-    let message = "the server appends this bundle to the parent's, which has no final newline: \
-        the last line of one and the first line of the other become one. No machine can read the \
-        certificates there";
+    let message = "this bundle is appended to the parent's, which has no trailing newline: the \
+         END and BEGIN lines are joined, so neither certificate can be parsed";
     reporter.report(
         Report::new(own.span, "spec.caBundle", message)
             .also(parent.span, "the bundle without a final newline")

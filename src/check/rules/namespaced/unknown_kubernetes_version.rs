@@ -10,7 +10,7 @@ rule!(
     "A Kubernetes version that the parent does not have."
 );
 
-/// How many versions of the parent the help names.
+/// Maximum number of parent versions listed.
 const NAMED: usize = 10;
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {

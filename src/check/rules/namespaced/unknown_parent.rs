@@ -3,13 +3,13 @@ use crate::base::model::path::Path;
 use crate::base::source::Place;
 use crate::check::rules::{AdmissionView, Report, Reporter, edit, messages};
 
-// Not the server's word: the landscape may well have the parent.
+// Not an admission error: the parent may exist in the cluster.
 rule!(
     "namespaced/unknown-parent",
     Input,
     Warning,
     Admission(check),
-    "A NamespacedCloudProfile whose parent is not among the files."
+    "A NamespacedCloudProfile whose parent is not in the input."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -29,14 +29,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         name.span,
         parent.field("name"),
         format!(
-            "the parent {kind} {} is not among the files, so cpcap did not check overrides, \
+            "the parent {kind} {} is not in the input, so cpcap did not check overrides, \
              capabilities and the merged result against it",
             messages::quoted(*name)
         ),
     )
     .value(*name)
     .help(format!(
-        "{did_you_mean}pass the file of the {kind} too, or as context: `--with FILE`"
+        "{did_you_mean}add the {kind} to the input, or pass it as context with `--with FILE`"
     ));
     let only = view
         .known
@@ -48,7 +48,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 file: near.file,
                 span: near.object.meta.name.span,
             },
-            format!("the {kind} with that name"),
+            format!("similarly named {kind}"),
         ),
         None => report,
     });

@@ -15,27 +15,26 @@ pub struct StoredNamespaced<'a> {
     pub child: &'a NamespacedCloudProfile<'a>,
 }
 
-/// A NamespacedCloudProfile by itself, as the server validates it.
+/// A NamespacedCloudProfile by itself, as the API server validates it.
 #[derive(Debug)]
 pub struct NamespacedView<'a> {
     pub item: &'a Item<'a>,
-    /// The NamespacedCloudProfile as its file has it.
+    /// The NamespacedCloudProfile as written.
     pub child: &'a NamespacedCloudProfile<'a>,
-    /// The profile that the server validates: defaulted and prepared.
+    /// The profile that the API server validates: defaulted and prepared.
     pub prepared: Prepared<'a>,
-    /// The stored profile that it replaces, where one was given and the object is updated.
+    /// The stored profile, if this is an update and one was provided.
     pub old: Option<StoredNamespaced<'a>>,
     /// The stored profile after defaulting.
     pub old_profile: Option<CloudProfile<'a>>,
-    /// The changes of a webhook to its flavors.
+    /// Changes that a mutating webhook makes to the flavors.
     pub rewriting: Option<Rewriting>,
     /// The settings of the run.
     pub settings: &'a Settings,
 }
 
 impl<'a> NamespacedView<'a> {
-    /// Prepares an object, and the stored one that it replaces. `spec`: as the mutating webhooks
-    /// leave it.
+    /// Prepares the object and its stored version. `spec` is the result of the mutating webhooks.
     #[must_use]
     pub fn new(
         item: &'a Item<'a>,
@@ -58,9 +57,9 @@ impl<'a> NamespacedView<'a> {
         }
     }
 
-    /// Whether the update changes nothing: then the server looks no further than the object itself.
-    /// It compares the new object, defaulted and prepared, with the stored one, defaulted: absent
-    /// and empty lists differ.
+    /// Whether the update is a no-op, for which the API server skips the checks against the parent.
+    /// Compares the defaulted and prepared object with the defaulted stored one; absent and empty
+    /// lists differ.
     #[must_use]
     pub fn is_unchanged(&self) -> bool {
         let object = |item: &Item<'_>, dropped: Option<&Dropped>| {
@@ -78,7 +77,7 @@ impl<'a> NamespacedView<'a> {
     }
 }
 
-/// A NamespacedCloudProfile, its parent, and what was stored before.
+/// A NamespacedCloudProfile's parent, and the new and stored merge results.
 #[derive(Debug)]
 pub struct Family<'a> {
     pub parent: &'a Parent<'a>,

@@ -10,7 +10,8 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "An entry in `providerConfig` of a NamespacedCloudProfile that the parent has already.",
+    "A NamespacedCloudProfile's `providerConfig` maps a version or machine type that its parent \
+     defines.",
     Part
 );
 
@@ -18,15 +19,16 @@ pub(super) fn version(
     view: &ProvidedView<'_>,
     compared: &Compared<'_>,
     fault: &Fault<'_>,
-    of: Of<'_>,
+    key: Of<'_>,
 ) -> Report {
     let message = format!(
-        "the parent {1} has {0} and maps it: a NamespacedCloudProfile maps only what it adds",
-        names::version(of),
+        "the parent {1} already defines {0}: a NamespacedCloudProfile can map only the versions \
+         it adds",
+        names::version(key),
         names::parent(view)
     );
-    let help = "remove the entry; another expiration date needs no mapping";
-    let other = compared.parent(of).map(|version| version.version().span);
+    let help = "remove the entry; an expiration date override needs no mapping";
+    let other = compared.parent(key).map(|version| version.version().span);
     also(names::report(view, fault, message).help(help), other)
 }
 
@@ -36,7 +38,7 @@ pub(super) fn machine_type(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &st
         messages::quoted(name),
         names::parent(view)
     );
-    let help = "remove the entry: here only machine types that are added have settings";
+    let help = "remove the entry: only added machine types can be configured here";
     let mut types = view
         .parent
         .into_iter()

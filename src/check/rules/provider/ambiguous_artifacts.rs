@@ -13,7 +13,7 @@ rule!(
     Selection,
     Error,
     Provided(check),
-    "Artifacts of an image version that match equally well."
+    "Several provider images of one version match the same machine types."
 );
 
 /// Maximum number of further pairs shown.
@@ -27,7 +27,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     if catalog.is_direct() || !catalog.is_by_flavor() {
         return;
     }
-    // The core part reports what both parts show, at the same bytes.
+    // `selection/ambiguous-flavors` already reports flavors that the webhook copies into
+    // `spec.machineImages`.
     let core: BTreeSet<Span> = view
         .core
         .machine_images
@@ -35,12 +36,12 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         .flat_map(|image| image.versions.iter())
         .flat_map(|version| version.capability_flavors.iter().map(|flavor| flavor.at))
         .collect_ordered();
-    // The server refuses entries that the parent already has, and never chooses from them.
+    // Entries that the parent already has are rejected, so they are never selected.
     let in_parent: BTreeSet<(&str, &str)> = view
         .faults
         .iter()
         .filter_map(|fault| match fault.what {
-            What::InParent(of) => Some((of.image, of.version)),
+            What::InParent(key) => Some((key.image, key.version)),
             _ => None,
         })
         .collect_ordered();
@@ -49,12 +50,12 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     let mut done: BTreeSet<(&str, &str)> = BTreeSet::new();
     for (at, image) in part.config.images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
-            let of = (*image.name, *version.version);
-            if in_parent.contains(&of) || !done.insert(of) {
+            let key = (*image.name, *version.version);
+            if in_parent.contains(&key) || !done.insert(key) {
                 continue;
             }
             let mut rows = Rows::new(&layout);
-            if catalog.all_differ(of.0, of.1, &mut rows) {
+            if catalog.all_differ(key.0, key.1, &mut rows) {
                 continue;
             }
             let mut found: BTreeMap<(Span, Span), Vec<&str>> = BTreeMap::new();
@@ -96,19 +97,19 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 String::new()
             };
             let effect = match view.provided.provider.lookup.judges_shoots {
-                true => "its webhook refuses every Shoot that gets it, but not the profile",
-                false => "no worker can be created; no webhook objects",
+                true => "its webhook accepts the profile but rejects every Shoot that uses the version",
+                false => "machine creation fails although admission succeeds",
             };
             let message = format!(
-                "version {} of image {} has {} artifacts for the same machine types{place}: the \
-                 {} extension cannot choose, and {effect}",
+                "version {} of image {} has {} provider images for the same machine \
+                 types{place}: the {} extension cannot choose, and {effect}",
                 messages::quoted(*version.version),
                 messages::quoted(*image.name),
                 if several { "several" } else { "two" },
                 view.title()
             );
             let mut report = Report::new(second, entry_path(at, index), message)
-                .also(first, "says the same after defaulting");
+                .also(first, "identical after defaulting");
             for (_, other) in found.keys().skip(1).take(MORE) {
                 report = report.also(*other, "matches equally well, too");
             }
@@ -118,7 +119,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn unregistered(vocabulary: &Vocabulary<'_>, view: &ProvidedView<'_>) -> String {
-    let general = "name the capability in which they differ, or keep one";
+    let general = "add the capability that distinguishes them, or keep only one";
     let provider = view.provided.provider;
     match provider
         .lookup
@@ -149,7 +150,7 @@ fn regions<'a>(view: &ProvidedView<'a>, regional: bool) -> Vec<&'a str> {
     }
 }
 
-/// Pairs with equal rows: the first of each and every later one.
+/// Pairs each duplicate candidate with the first that has the same values.
 fn equal<'a, 't>(
     candidates: &[Candidate<'a, 't>],
     rows: &mut Rows<'_, 'a, 't>,

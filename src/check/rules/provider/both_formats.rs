@@ -9,35 +9,35 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A version of `providerConfig` that mixes the legacy format with flavors.",
+    "A `providerConfig` version mixes the legacy format with flavors.",
     Part
 );
 
-/// Fields of the legacy format that are refused by their own name.
+/// Legacy fields that errors report under their real name.
 const ALSO: &[&str] = &["architecture", "acceleratedNetworking"];
 
-pub(super) fn both(view: &ProvidedView<'_>, fault: &Fault<'_>, of: Of<'_>) -> Report {
+pub(super) fn both(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
     let Legacy { fields, misnomer } = legacy(view, fault);
     let message = format!(
         "{} has both {fields} and `capabilityFlavors`: a version uses only one format{misnomer}",
-        names::version(of)
+        names::version(key)
     );
-    let help = format!("move what {fields} says into a flavor, and remove it here");
+    let help = format!("move {fields} into a flavor");
     let report = names::report(view, fault, message).help(help);
     with_flavors(report, names::at(view, &fault.field).version)
 }
 
-pub(super) fn artifact(view: &ProvidedView<'_>, fault: &Fault<'_>, of: Of<'_>) -> Report {
+pub(super) fn artifact(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
     let Legacy { fields, misnomer } = legacy(view, fault);
     let message = format!(
-        "{} names its artifact in {fields}, but the profile defines capabilities: {} takes \
-         artifacts only from flavors{misnomer}",
-        names::version(of),
+        "{} sets its provider image in {fields}, but the profile defines capabilities: {} reads \
+         provider images only from flavors{misnomer}",
+        names::version(key),
         names::extension(view)
     );
     let help = format!(
         "write `capabilityFlavors: [{{capabilities: {{…}}, {}: …}}]`, with an entry for each \
-         artifact",
+         provider image",
         fault.field.last_name()
     );
     let version = names::at(view, &fault.field).version;
@@ -47,14 +47,13 @@ pub(super) fn artifact(view: &ProvidedView<'_>, fault: &Fault<'_>, of: Of<'_>) -
     )
 }
 
-pub(super) fn architecture(view: &ProvidedView<'_>, fault: &Fault<'_>, of: Of<'_>) -> Report {
+pub(super) fn architecture(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
     let Legacy { fields, misnomer } = legacy(view, fault);
     let message = format!(
-        "a flavor of {} sets both {fields} and capabilities, which say the architecture \
-         already{misnomer}",
-        names::version(of)
+        "a flavor of {} sets {fields}, but its architecture belongs in `capabilities`{misnomer}",
+        names::version(key)
     );
-    let help = format!("remove {fields} here; the flavor says it in `capabilities.architecture`");
+    let help = format!("remove {fields}, and use `capabilities.architecture`");
     names::report(view, fault, message).help(help)
 }
 
@@ -65,10 +64,10 @@ fn with_flavors(report: Report, version: Option<&Version<'_>>) -> Report {
     }
 }
 
-/// The fields of the legacy format that a fault is about.
+/// The legacy fields that an error refers to.
 struct Legacy {
     fields: String,
-    /// An addition where the server calls them otherwise.
+    /// A message suffix, if the error path uses a different field name.
     misnomer: String,
 }
 
@@ -90,8 +89,8 @@ fn legacy(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Legacy {
     Legacy { fields, misnomer }
 }
 
-/// The fields that name artifacts in the legacy format of a version: its regions, or fields of the
-/// version itself, which count even when empty.
+/// The legacy image fields of a version: `regions`, or its own reference fields even if they are
+/// empty.
 fn legacy_fields(version: &Version<'_>) -> Vec<&'static str> {
     if version.regions.is_empty() {
         version

@@ -30,7 +30,7 @@ pub(super) fn count(
     new: usize,
 ) -> Report {
     let message = format!(
-        "`{list}` had {old} entries and has {new}: an update must not make it longer or shorter"
+        "`{list}` changes from {old} to {new} entries, but its length is immutable"
     );
     names::report(view, fault, message)
         .value(new)

@@ -1,5 +1,5 @@
-//! The two sides of a comparison once more, for messages: what `providerConfig` and the core part
-//! have by a name, and how flavors differ. What is refused is decided in `provider`.
+//! Indexes `providerConfig` and `spec.machineImages` by name, so that messages can explain how they
+//! differ. The validation itself is in `gardener::provider`.
 
 use std::cell::{Cell, OnceCell};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,14 +21,14 @@ use crate::gardener::provider::part::Part;
 
 use super::names;
 
-/// Maximum number of flavors of a version searched for the nearest.
+/// Maximum number of flavors searched for the closest match.
 const MOST_FLAVORS: usize = 100;
-/// How many names a message shows.
+/// Maximum number of names listed.
 const NAMED: usize = 5;
-/// Maximum number of findings of one profile that say what is nearest.
+/// Maximum number of findings per profile that show the closest match.
 const MOST_EXPLAINED: usize = 200;
 
-/// The versions of a provider image by what they mean, however they are spelt.
+/// The versions of a `providerConfig` image, keyed by parsed version.
 type Spellings<'a> = BTreeMap<ParsedVersion<'a>, &'a Version<'a>>;
 
 pub(super) struct Compared<'a> {
@@ -37,19 +37,20 @@ pub(super) struct Compared<'a> {
     mapping: Option<Mapping<'a, 'a>>,
     core: BTreeMap<(&'a str, &'a str), &'a MachineImageVersion<'a>>,
     parent: BTreeMap<(&'a str, &'a str), &'a MachineImageVersion<'a>>,
-    /// The names of provider images in which decoding lost something: what they lack is not known.
+    /// The `providerConfig` images with undecodable parts, whose entries may only appear to be
+    /// missing.
     unreadable: BTreeSet<&'a str>,
-    /// Whether a whole image may be among what decoding lost.
+    /// Whether an entire image may be undecodable.
     lost_image: bool,
-    /// The versions of the core part whose flavors were not read as they stand.
+    /// The versions in `spec.machineImages` with undecodable flavors.
     lost_flavors: BTreeSet<(&'a str, &'a str)>,
-    /// Whether the vocabulary was not read as it stands.
+    /// Whether the capability definitions have undecodable parts.
     lost_vocabulary: bool,
-    /// The flavors that the mutating webhook has written into the core part.
+    /// The flavors that the mutating webhook copied into `spec.machineImages`.
     copied: BTreeSet<Span>,
-    /// By image, once one is asked for.
+    /// Built on first use, keyed by image.
     spellings: OnceCell<BTreeMap<Span, Spellings<'a>>>,
-    /// How many findings have said what is nearest.
+    /// The number of findings that have shown a closest match.
     explained: Cell<usize>,
 }
 
@@ -82,7 +83,7 @@ impl<'a> Compared<'a> {
                 .lost_flavors
                 .extend(lost_flavor(view, &problem.field));
         }
-        // A scalar of another type is read as what was meant.
+        // A scalar of the wrong type is still readable.
         let lost = |kind: &ShapeKind| match kind {
             ShapeKind::WrongType { found, .. } => matches!(found, Found::List | Found::Map),
             _ => matches!(kind, ShapeKind::UnknownField { .. }),
@@ -98,7 +99,8 @@ impl<'a> Compared<'a> {
                     _ = compared.unreadable.insert(*image.name);
                 }
                 _ => {
-                    // The part itself, its images, or a name that may have been meant for them.
+                    // The problem affects `providerConfig` itself, `machineImages`, or a possibly
+                    // misspelled top-level key.
                     let below = problem.field.after(["spec", "providerConfig"]);
                     compared.lost_image |= below.is_some_and(|below| {
                         let names = below.iter().filter_map(PathStep::name);
@@ -110,31 +112,32 @@ impl<'a> Compared<'a> {
         compared
     }
 
-    /// Whether everything was read that could be missing from an image.
-    pub(super) fn knows(&self, of: Of<'_>) -> bool {
-        !(self.unreadable.contains(of.image) || self.lost_image && self.image(of).is_none())
+    /// Whether the image was fully decoded, so that a missing entry really is missing.
+    pub(super) fn knows(&self, key: Of<'_>) -> bool {
+        !(self.unreadable.contains(key.image) || self.lost_image && self.image(key).is_none())
     }
 
-    /// The same, and whether the flavors of the core part were read as well.
-    pub(super) fn knows_flavors(&self, of: Of<'_>) -> bool {
-        self.knows(of)
+    /// Whether the image, its flavors in `spec.machineImages` and the capability definitions were
+    /// fully decoded.
+    pub(super) fn knows_flavors(&self, key: Of<'_>) -> bool {
+        self.knows(key)
             && !self.lost_vocabulary
-            && !self.lost_flavors.contains(&(of.image, of.version))
+            && !self.lost_flavors.contains(&(key.image, key.version))
     }
 
-    /// Whether the mutating webhook has written a flavor into the core part: its findings stand at
-    /// the same bytes.
+    /// Whether the webhook copied this flavor into `spec.machineImages`, where core validation
+    /// already reports its errors.
     pub(super) fn is_copied(&self, flavor: Option<&Flavor<'_>>) -> bool {
         flavor.is_some_and(|flavor| self.copied.contains(&flavor.at))
     }
 
-    /// Whether one more finding may say what is nearest; counts it.
+    /// Takes one unit from the budget for closest matches, and returns whether any was left.
     pub(super) fn explains_one_more(&self) -> bool {
         self.explained.set(self.explained.get() + 1);
         self.explained.get() <= MOST_EXPLAINED
     }
 
-    /// The first version of a provider image that means the same as a version.
+    /// Returns the first `providerConfig` version that parses to the same version.
     pub(super) fn respelt(&self, image: &Image<'_>, version: &str) -> Option<&'a Version<'a>> {
         let spellings = self.spellings.get_or_init(|| {
             let images = self.part.map_or(&[][..], |part| &part.config.images);
@@ -149,39 +152,39 @@ impl<'a> Compared<'a> {
             .copied()
     }
 
-    /// The provider image that counts.
-    fn mapped(&self, of: Of<'_>) -> Option<Mapped<'_, 'a>> {
-        self.mapping.as_ref()?.image(of.image)
+    /// The effective mapping of an image.
+    fn mapped(&self, key: Of<'_>) -> Option<Mapped<'_, 'a>> {
+        self.mapping.as_ref()?.image(key.image)
     }
 
-    /// The provider image that counts: of several the last.
-    pub(super) fn image(&self, of: Of<'_>) -> Option<&Image<'a>> {
-        Some(self.mapped(of)?.image)
+    /// The effective `providerConfig` entry of an image. The last duplicate wins.
+    pub(super) fn image(&self, key: Of<'_>) -> Option<&Image<'a>> {
+        Some(self.mapped(key)?.image)
     }
 
-    /// All provider images of that name.
-    pub(super) fn images(&self, of: Of<'_>) -> impl Iterator<Item = &'a Image<'a>> {
+    /// All `providerConfig` images with this name.
+    pub(super) fn images(&self, key: Of<'_>) -> impl Iterator<Item = &'a Image<'a>> {
         let images = self.part.map_or(&[][..], |part| &part.config.images);
-        images.iter().filter(move |image| *image.name == of.image)
+        images.iter().filter(move |image| *image.name == key.image)
     }
 
-    /// The entries of a version in the provider image that counts.
-    pub(super) fn entries(&self, of: Of<'_>) -> Vec<&Version<'a>> {
-        self.mapped(of)
-            .map_or_else(Vec::new, |mapped| mapped.entries(of.version).collect())
+    /// The entries of a version in the effective image.
+    pub(super) fn entries(&self, key: Of<'_>) -> Vec<&Version<'a>> {
+        self.mapped(key)
+            .map_or_else(Vec::new, |mapped| mapped.entries(key.version).collect())
     }
 
-    /// The version of the core part.
-    pub(super) fn core(&self, of: Of<'_>) -> Option<&'a MachineImageVersion<'a>> {
-        self.core.get(&(of.image, of.version)).copied()
+    /// The version in `spec.machineImages`.
+    pub(super) fn core(&self, key: Of<'_>) -> Option<&'a MachineImageVersion<'a>> {
+        self.core.get(&(key.image, key.version)).copied()
     }
 
     /// The version of the parent.
-    pub(super) fn parent(&self, of: Of<'_>) -> Option<&'a MachineImageVersion<'a>> {
-        self.parent.get(&(of.image, of.version)).copied()
+    pub(super) fn parent(&self, key: Of<'_>) -> Option<&'a MachineImageVersion<'a>> {
+        self.parent.get(&(key.image, key.version)).copied()
     }
 
-    /// The names of the provider images.
+    /// The image names in `providerConfig`.
     pub(super) fn image_names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
         let images = self.part.map_or(&[][..], |part| &part.config.images);
         images
@@ -190,17 +193,16 @@ impl<'a> Compared<'a> {
             .filter(|name| !name.is_empty())
     }
 
-    /// The provider flavor of a version that differs from a flavor in the fewest capabilities, and
-    /// in what.
+    /// Returns the most similar `providerConfig` flavor, and a description of the difference.
     pub(super) fn nearest(
         &self,
-        of: Of<'_>,
+        key: Of<'_>,
         flavor: &Capabilities<'a>,
     ) -> Option<(&Flavor<'a>, String)> {
         let mapping = self.mapping.as_ref()?;
         let row = mapping.layout.row(flavor);
         let flavors = self
-            .entries(of)
+            .entries(key)
             .into_iter()
             .flat_map(|entry| entry.flavors.iter());
         let distance =
@@ -209,16 +211,16 @@ impl<'a> Compared<'a> {
         Some((nearest, self.difference(flavor, &nearest.capabilities)))
     }
 
-    /// The flavor of a version of the core part that differs from a provider flavor in the fewest
-    /// capabilities, and in what: its values first.
+    /// Returns the most similar flavor in `spec.machineImages`, and a description of the
+    /// difference.
     pub(super) fn nearest_core(
         &self,
-        of: Of<'_>,
+        key: Of<'_>,
         flavor: &Capabilities<'a>,
     ) -> Option<(&'a CoreFlavor<'a>, String)> {
         let layout = &self.mapping.as_ref()?.layout;
         let row = layout.row(flavor);
-        let flavors = self.core(of)?.capability_flavors.iter();
+        let flavors = self.core(key)?.capability_flavors.iter();
         let nearest = flavors.take(MOST_FLAVORS).min_by_key(|other| {
             layout
                 .differing(&row, &layout.row(&other.capabilities))
@@ -227,14 +229,14 @@ impl<'a> Compared<'a> {
         Some((nearest, self.difference(flavor, &nearest.capabilities)))
     }
 
-    /// The difference of one flavor, the subject, from another; nothing where they are equal.
+    /// Describes how `other` differs from `wanted`. Empty if they are equal.
     fn difference(&self, wanted: &Capabilities<'a>, other: &Capabilities<'a>) -> String {
         let Some(mapping) = &self.mapping else {
             return String::new();
         };
         let layout = &mapping.layout;
-        let values = |of: &Capabilities<'a>, name: &str| {
-            let values = self.vocabulary.defaulted(of, name).unwrap_or_default();
+        let values = |map: &Capabilities<'a>, name: &str| {
+            let values = self.vocabulary.defaulted(map, name).unwrap_or_default();
             if values.is_empty() {
                 "none".to_owned()
             } else {
@@ -286,7 +288,7 @@ fn spellings<'a>(image: &'a Image<'a>) -> Spellings<'a> {
     spellings
 }
 
-/// The version that a path of the core part leads to, where it goes on into its flavors.
+/// Returns the image and version if the path points into its flavors.
 fn lost_flavor<'a>(view: &ProvidedView<'a>, path: &FieldPath) -> Option<(&'a str, &'a str)> {
     let (image, rest) = element(path.after(["spec"])?, "machineImages")?;
     let (version, rest) = element(rest, "versions")?;
@@ -296,9 +298,9 @@ fn lost_flavor<'a>(view: &ProvidedView<'a>, path: &FieldPath) -> Option<(&'a str
 }
 
 fn versions<'a>(
-    of: &'a CloudProfile<'a>,
+    profile: &'a CloudProfile<'a>,
 ) -> BTreeMap<(&'a str, &'a str), &'a MachineImageVersion<'a>> {
-    let versions = of
+    let versions = profile
         .machine_images
         .iter()
         .flat_map(|image| image.versions.iter().map(move |version| (image, version)));

@@ -8,13 +8,13 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "Settings of `providerConfig` that exclude each other.",
+    "`providerConfig` has mutually exclusive settings.",
     Part
 );
 
 pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, fields: &[&str]) -> Report {
     let message = format!(
-        "{} set the same thing in different ways, but {} takes only one of them",
+        "{} are mutually exclusive: {} accepts only one of them",
         messages::all(fields.iter().copied()),
         names::extension(view)
     );

@@ -9,14 +9,14 @@ rule!(
     Provider,
     Error,
     Fault,
-    "A value in a Shoot that the extension does not find in the profile."
+    "A Shoot uses a provider-specific value that its profile does not allow."
 );
 
-/// How many allowed values are named.
+/// Maximum number of allowed values listed.
 const NAMED: usize = 5;
 
-/// The noun phrase for this part of the profile.
-const ALLOWS: &str = "what `providerConfig` allows";
+/// The label for the list of allowed values.
+const ALLOWS: &str = "allowed values";
 
 pub(in crate::check::rules) fn value(
     view: &ShootView<'_>,
@@ -26,7 +26,7 @@ pub(in crate::check::rules) fn value(
     in_region: bool,
     at: Span,
 ) -> Report {
-    let of_pool = if fault.worker.is_some() {
+    let pool_suffix = if fault.worker.is_some() {
         format!(" of {}", view.pool(fault))
     } else {
         String::new()
@@ -37,7 +37,7 @@ pub(in crate::check::rules) fn value(
         String::new()
     };
     let why = format!(
-        "{} does not allow {what} {}{of_pool}{region}",
+        "{} does not allow {what} {}{pool_suffix}{region}",
         view.profile_name(),
         messages::quoted(fault.value)
     );
@@ -73,7 +73,7 @@ pub(in crate::check::rules) fn lost_image(
         .offer()
         .map_or_else(Span::default, |offer| offer.profile().machine_images.span);
     view.in_profile(
-        report(fault, &why).help("choose a version of the profile"),
+        report(fault, &why).help("use a version listed in the profile"),
         images,
         "the images of the profile",
     )
@@ -82,13 +82,13 @@ pub(in crate::check::rules) fn lost_image(
 fn report(fault: &Fault<'_>, why: &str) -> Report {
     ShootView::report(
         fault,
-        format!("{why}; the webhook of the extension refuses the Shoot"),
+        format!("{why}; the extension's webhook rejects the Shoot"),
     )
 }
 
 fn allows(allowed: &[&str]) -> String {
     if allowed.is_empty() {
-        "remove it, or ask for it in `providerConfig` of the profile".to_owned()
+        "remove it, or allow it in the profile's `providerConfig`".to_owned()
     } else {
         let mut seen = BTreeSet::new();
         format!(

@@ -17,14 +17,14 @@ pub(super) fn flavor<'a>(
     view: &ProvidedView<'a>,
     compared: &Compared<'a>,
     fault: &Fault<'a>,
-    of: Of<'a>,
+    key: Of<'a>,
     flavor: &Capabilities<'a>,
 ) -> Report {
     let message = format!(
-        "`providerConfig` has {} for {}, which `spec.machineImages` does not list: {} refuses \
+        "`providerConfig` has {} for {}, which `spec.machineImages` does not list: {} rejects \
          the {}",
         names::flavor(flavor),
-        names::version(of),
+        names::version(key),
         names::extension(view),
         names::kind(view)
     );
@@ -32,9 +32,9 @@ pub(super) fn flavor<'a>(
         "list a flavor with the same values of each capability in `spec.machineImages`, or \
             remove it here",
     );
-    match compared.nearest_core(of, flavor) {
+    match compared.nearest_core(key, flavor) {
         Some((nearest, difference)) => {
-            report.also(nearest.at, format!("the nearest: {difference}"))
+            report.also(nearest.at, format!("closest match: {difference}"))
         }
         None => report,
     }
@@ -44,7 +44,7 @@ pub(super) fn architecture<'a>(
     view: &ProvidedView<'a>,
     compared: &Compared<'a>,
     fault: &Fault<'a>,
-    of: Of<'a>,
+    key: Of<'a>,
     architecture: &str,
     region: Option<&str>,
 ) -> Report {
@@ -53,10 +53,10 @@ pub(super) fn architecture<'a>(
         format!(" in region {}", messages::quoted(region))
     });
     let message = format!(
-        "`providerConfig` has an artifact of {}{place} for architecture {name}",
-        names::version(of)
+        "`providerConfig` has a provider image of {}{place} for architecture {name}",
+        names::version(key)
     );
-    let core = compared.core(of);
+    let core = compared.core(key);
     let report = |message: String| names::report(view, fault, message).value(architecture);
     let Some(version) = core else {
         return report(format!(
@@ -64,7 +64,7 @@ pub(super) fn architecture<'a>(
         ))
         .help("add the version to `spec.machineImages`, or remove the entry");
     };
-    // The API server fills in `amd64` for versions of CloudProfiles, but not here.
+    // `architectures` defaults to `amd64` only in CloudProfiles.
     if view.vocabulary.is_empty() && version.architectures.is_empty() {
         return report(format!(
             "{message}, but the version lists no architectures: a NamespacedCloudProfile has no \
@@ -85,13 +85,13 @@ pub(super) fn architecture<'a>(
         )
     };
     report(format!(
-        "{message}, which {list} do not name: {} refuses the {}",
+        "{message}, which {list} do not include: {} rejects the {}",
         names::extension(view),
         names::kind(view)
     ))
     .also(span, "listed here")
     .help(format!(
-        "name {name} in `spec.machineImages` too, or remove the artifact (one \
-            without `architecture` is for `amd64`)"
+        "add {name} to `spec.machineImages`, or remove the provider image (its `architecture` \
+         defaults to `amd64`)"
     ))
 }

@@ -7,14 +7,15 @@ rule!(
     Selection,
     Error,
     Provided(check),
-    "A flavor of `providerConfig` without the architecture that the extension needs."
+    "A `providerConfig` flavor omits the architecture, which the extension needs to create \
+     machines."
 );
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = &view.provided.part else {
         return;
     };
-    // With several architectures the webhook itself refuses such flavors.
+    // With several architectures the webhook itself rejects such flavors.
     let [single] = view.vocabulary.architectures() else {
         return;
     };
@@ -28,8 +29,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                     continue;
                 }
                 let message = format!(
-                    "a flavor of version {} of image {} does not name its architecture: the \
-                     webhooks accept that, but the {} extension then creates no worker with it",
+                    "a flavor of version {} of image {} has no architecture: the webhooks accept \
+                     this, but the {} extension then fails to create machines",
                     messages::quoted(*version.version),
                     messages::quoted(*image.name),
                     view.title()
@@ -45,8 +46,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                     ))
                     .also(
                         single.span,
-                        "the only architecture, which everybody but the extension's controller \
-                         takes as the default",
+                        "the only architecture, but the extension's controller does not default \
+                         to it",
                     );
                 reporter.report(report);
             }

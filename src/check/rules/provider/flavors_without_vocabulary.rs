@@ -11,16 +11,16 @@ rule!(
     "Flavors in `providerConfig` of a profile that defines no capabilities."
 );
 
-pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, of: Of<'_>) -> Report {
+pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
     let legacy = match view.provided.provider.fields.in_region {
         Some(_) => "`regions`",
-        None => "the artifact",
+        None => "the provider image",
     };
     let report = |definer: String| {
         let message = format!(
             "{} has `capabilityFlavors` in `providerConfig`, but {definer} no capabilities to \
              choose between them",
-            names::version(of)
+            names::version(key)
         );
         names::report(view, fault, message)
     };

@@ -10,7 +10,7 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "An architecture that look-ups of artifacts ignore.",
+    "An architecture is ignored when the provider image is looked up.",
     Part
 );
 
@@ -36,7 +36,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     for (at, image) in part.config.images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
             for (place, region) in region_mapping::all(version) {
-                // Decoding has dropped the text; its bytes are still there.
+                // Decoding drops this value, so read it from the source.
                 let text = view
                     .item
                     .text
@@ -47,15 +47,14 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 }
                 let (message, help) = if place.flavor.is_some() {
                     (
-                        "the text `ignore` does not count as an architecture; the capabilities of \
-                         a flavor name it",
+                        "`ignore` is treated as unset; a flavor's architecture comes from its \
+                         capabilities",
                         "leave the field out",
                     )
                 } else {
                     (
-                        "the text `ignore` does not count as an architecture, so this artifact \
-                         silently serves amd64",
-                        "name the architecture, or leave the field out",
+                        "`ignore` is treated as unset, so this provider image is used for amd64",
+                        "set a real architecture, or omit the field",
                     )
                 };
                 let report = Report::new(
@@ -69,8 +68,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The legacy format knows no architecture, and the first artifact of a region counts, whatever the
-/// pool has.
+/// Reports non-amd64 versions for providers whose legacy format always uses a region's first image.
 fn versions(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
@@ -88,9 +86,9 @@ fn versions(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             };
             let path = path.index(index);
             let message = format!(
-                "version {} of image {} is for {}, but without `machineCapabilities` the \
-                 artifacts of {} are only for {DEFAULT_ARCHITECTURE}. A pool gets the first \
-                 artifact of its region for any architecture",
+                "version {} of image {} lists {}, but without `machineCapabilities` {} supports \
+                 only {DEFAULT_ARCHITECTURE}: every pool gets the region's first provider image, \
+                 regardless of architecture",
                 messages::quoted(*version.version()),
                 messages::quoted(*image.name),
                 messages::quoted(architecture.value),
@@ -102,7 +100,7 @@ fn versions(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 message,
             );
             reporter.report(report.value(architecture.value).help(
-                "remove it, or describe the artifacts with `machineCapabilities` and flavors",
+                "remove it, or describe the provider images with `machineCapabilities` and flavors",
             ));
         }
     }

@@ -8,30 +8,30 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "An entry of `providerConfig` without a required value."
+    "A `providerConfig` entry lacks a required value."
 );
 
 pub(super) fn images(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
     let message = format!(
         "`providerConfig` maps no machine image: {} needs at least one so that worker pools find \
-         an artifact",
+         a provider image",
         names::extension(view)
     );
     names::report(view, fault, message)
-        .help("list every image of `spec.machineImages` here, each version with its artifacts")
+        .help("list every image of `spec.machineImages` here, each version with its provider images")
 }
 
-/// `what`: the noun of what has no name.
+/// `what` is the kind of entry that lacks a name.
 pub(super) fn name(view: &ProvidedView<'_>, fault: &Fault<'_>, what: &str) -> Report {
     let at = names::at(view, &fault.field);
-    // An image without a name cannot be named.
+    // An unnamed image cannot be mentioned by name.
     let within = if at.version.is_some() {
         at.of()
     } else {
         " of `providerConfig`".to_owned()
     };
     let message = format!("a {what}{within} has no name: `name` is missing or empty");
-    names::report(view, fault, message).help("add `name`; look-ups compare it byte by byte")
+    names::report(view, fault, message).help("add `name`; it must match exactly")
 }
 
 pub(super) fn versions(view: &ProvidedView<'_>, fault: &Fault<'_>, image: &str) -> Report {
@@ -47,23 +47,23 @@ pub(super) fn version(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
         Some(image) => format!("image {}", messages::quoted(*image.name)),
         None => "an image".to_owned(),
     };
-    let message = format!("an entry of {image} does not say which version it is for");
+    let message = format!("an entry of {image} has no `version`");
     names::report(view, fault, message)
-        .help("add `version`, spelt exactly as in `spec.machineImages`")
+        .help("add `version`, spelled exactly as in `spec.machineImages`")
 }
 
-pub(super) fn regions(view: &ProvidedView<'_>, fault: &Fault<'_>, of: Of<'_>) -> Report {
+pub(super) fn regions(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
     let holder = match names::at(view, &fault.field).flavor {
         Some(_) => "a flavor of ",
         None => "",
     };
     let message = format!(
-        "{holder}{} has no artifact in any region: `regions` is missing or empty",
-        names::version(of)
+        "{holder}{} has no provider image in any region: `regions` is missing or empty",
+        names::version(key)
     );
     let report =
-        names::report(view, fault, message).help("list each region with its artifact in `regions`");
-    // With a vocabulary the regions of flavors count.
+        names::report(view, fault, message).help("list each region with its provider image in `regions`");
+    // With capability definitions, the regions of the flavors would be used.
     if names::has_flavors(view, fault) && view.parent.is_none() {
         report.needs("spec.machineCapabilities")
     } else {
@@ -81,10 +81,10 @@ pub(super) fn one_of(view: &ProvidedView<'_>, fault: &Fault<'_>, fields: &[&str]
     names::report(view, fault, message).help("set one of them")
 }
 
-/// A field that may be left out, but not be empty.
+/// Reports an optional field that is set but empty.
 pub(super) fn filled(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> Report {
     let message = format!(
-        "`{name}` is empty{}: {} needs a text, or no such field{}",
+        "`{name}` is empty{}: {} requires a value if the field is set{}",
         names::at(view, &fault.field).of(),
         names::extension(view),
         names::misnomer(&fault.field, &[name])
@@ -93,7 +93,7 @@ pub(super) fn filled(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> 
 }
 
 pub(super) fn value(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> Report {
-    // Some are named by what they are, not by their field.
+    // Some errors carry a description instead of a field name.
     let name = if name.contains(' ') {
         fault.field.last_name()
     } else {
@@ -108,12 +108,12 @@ pub(super) fn value(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> R
     names::report(view, fault, message).help(format!("set `{name}`"))
 }
 
-/// A field that is there for something that must have it.
+/// Reports a field that its enclosing setting requires.
 pub(super) fn empty(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> Report {
     let message = format!(
         "`{name}`{} is missing or empty: {} requires a value",
         names::at(view, &fault.field).of(),
         names::extension(view)
     );
-    names::report(view, fault, message).help(format!("set `{name}`, or remove what it belongs to"))
+    names::report(view, fault, message).help(format!("set `{name}`, or remove the enclosing setting"))
 }

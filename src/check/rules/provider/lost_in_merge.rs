@@ -13,10 +13,10 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "Artifacts of an image version that the merge of a child with its parent loses."
+    "Provider images are lost when a NamespacedCloudProfile is merged with its parent."
 );
 
-/// How many names a message shows.
+/// Maximum number of names listed.
 const NAMED: usize = 3;
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
@@ -82,7 +82,7 @@ fn of_parent<'a>(view: &ProvidedView<'a>) -> Vec<Lost<'a, 'a>> {
     lost
 }
 
-/// Whether there are two parts that are merged.
+/// Whether both profiles have a decodable `providerConfig`.
 fn merged_with(view: &ProvidedView<'_>) -> bool {
     let part = view
         .parent
@@ -93,16 +93,16 @@ fn merged_with(view: &ProvidedView<'_>) -> bool {
         && view.artifacts.undecodable.is_none()
 }
 
-/// The losses of a version for one reason.
+/// Reports the child's entries of one version that are lost for the same reason.
 fn of_child(view: &ProvidedView<'_>, all: &[Lost<'_, '_>]) -> Report {
     let lost = &all[0];
     let version = Owner::Image(*lost.image.name).version(*lost.version.version);
     let why = match lost.kept {
         Some(_) => {
-            "the parent's `providerConfig` has the image too, so only the last of several entries \
-             of a version stays"
+            "the parent's `providerConfig` also has the image, so only the last entry of each \
+             version is kept"
         }
-        None => "this `providerConfig` has the image twice, and only the last stays",
+        None => "this `providerConfig` lists the image twice, and only the last entry is kept",
     };
     let (entries, whose) = if all.len() == 1 {
         ("this entry", "its")
@@ -110,15 +110,15 @@ fn of_child(view: &ProvidedView<'_>, all: &[Lost<'_, '_>]) -> Report {
         ("these entries", "their")
     };
     let message = format!(
-        "merging with the parent loses {entries} of {version}: {why}; Shoots that use this \
-         NamespacedCloudProfile miss {whose} artifacts{}",
+        "merging with the parent drops {entries} of {version}: {why}; Shoots that use this \
+         NamespacedCloudProfile cannot find {whose} provider images{}",
         architectures(view, all)
     );
     let (image, entry) = lost.position;
     let mut report = Report::new(lost.version.version.span, entry_path(image, entry), message)
         .value(*lost.version.version);
     for other in &all[1..] {
-        report = report.also(other.version.version.span, "lost too");
+        report = report.also(other.version.version.span, "also dropped");
     }
     stays(view, report, lost).help(match lost.kept {
         Some(_) => one_entry(view),
@@ -126,7 +126,7 @@ fn of_child(view: &ProvidedView<'_>, all: &[Lost<'_, '_>]) -> Report {
     })
 }
 
-/// The losses of an image of the parent for one reason.
+/// Reports the parent's entries of one image that are lost for the same reason.
 fn of_image(view: &ProvidedView<'_>, image: &str, lost: &[Lost<'_, '_>]) -> Report {
     let first = &lost[0];
     let names: BTreeSet<&str> = lost
@@ -143,14 +143,14 @@ fn of_image(view: &ProvidedView<'_>, image: &str, lost: &[Lost<'_, '_>]) -> Repo
     });
     let why = match first.kept {
         Some(_) => {
-            "this `providerConfig` has the image too, so only the last of several entries of a \
-             version stays"
+            "this `providerConfig` also has the image, so only the last entry of each version is \
+             kept"
         }
-        None => "the parent has the image twice, and only the last stays",
+        None => "the parent lists the image twice, and only the last entry is kept",
     };
     let message = format!(
-        "merging loses entries of version{} {} of image {} of the parent: {why}; Shoots that use \
-         this NamespacedCloudProfile miss their artifacts{}",
+        "merging drops the parent's entries for version{} {} of image {}: {why}; Shoots that use \
+         this NamespacedCloudProfile cannot find their provider images{}",
         if names.len() == 1 { "" } else { "s" },
         messages::some(names.iter().copied(), NAMED),
         messages::quoted(image),
@@ -171,19 +171,19 @@ fn of_image(view: &ProvidedView<'_>, image: &str, lost: &[Lost<'_, '_>]) -> Repo
     };
     let report = stays(
         view,
-        report.also(first.version.version.span, "lost, in the parent"),
+        report.also(first.version.version.span, "dropped from the parent"),
         first,
     );
     report.help(match (first.kept, own) {
         (Some(_), _) => {
             "use an image name that the parent's `providerConfig` does not have, or put all \
-             artifacts of a version into one entry of the parent"
+             provider images of a version into one entry of the parent"
         }
         (None, _) => "put all versions of the parent under one entry of the image",
     })
 }
 
-/// Shows what stays in the place of what is lost.
+/// Labels the entry that is kept instead.
 fn stays(view: &ProvidedView<'_>, report: Report, lost: &Lost<'_, '_>) -> Report {
     let image = || {
         view.artifacts
@@ -197,12 +197,12 @@ fn stays(view: &ProvidedView<'_>, report: Report, lost: &Lost<'_, '_>) -> Report
         .map(|kept| kept.version.span)
         .or_else(|| image().map(|image| image.name.span))
     {
-        Some(span) => report.also(span, "stays"),
+        Some(span) => report.also(span, "kept"),
         None => report,
     }
 }
 
-/// The architectures of entries that state them at their versions.
+/// Lists the lost architectures, for providers that set them per version.
 fn architectures(view: &ProvidedView<'_>, lost: &[Lost<'_, '_>]) -> String {
     if view.provided.provider.fields.architecture != ArchitectureAt::Version {
         return String::new();
@@ -219,14 +219,14 @@ fn architectures(view: &ProvidedView<'_>, lost: &[Lost<'_, '_>]) -> String {
     }
 }
 
-/// How one entry says it all.
+/// Returns the help for combining the entries into one.
 fn one_entry(view: &ProvidedView<'_>) -> &'static str {
     let provider = view.provided.provider;
     if !view.vocabulary.is_empty()
         && provider.lookup.is_by_flavor()
         && matches!(provider.lookup.way, Way::Flavors)
     {
-        "put all artifacts of the version into the `capabilityFlavors` of one entry"
+        "put all provider images of the version into the `capabilityFlavors` of one entry"
     } else if provider.fields.in_region.is_some() {
         "put all regions of the version into one entry"
     } else {

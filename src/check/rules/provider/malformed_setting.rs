@@ -9,11 +9,11 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A value in `providerConfig` in a form that the extension does not accept.",
+    "A `providerConfig` value has an invalid format.",
     Part
 );
 
-/// A value in another form than it must have.
+/// Reports a value with an invalid format.
 pub(super) fn form(view: &ProvidedView<'_>, fault: &Fault<'_>, form: Form, value: &str) -> Report {
     let (form, help) = in_words(form);
     let message = format!(
@@ -52,7 +52,7 @@ pub(super) fn too_many(
     count: usize,
 ) -> Report {
     let message = format!(
-        "`{list}`{} has {count} entries, but there may be {limit}",
+        "`{list}`{} has {count} entries, but the limit is {limit}",
         names::at(view, &fault.field).of()
     );
     names::report(view, fault, message)
@@ -65,7 +65,7 @@ pub(super) fn too_long(view: &ProvidedView<'_>, fault: &Fault<'_>, limit: usize)
     names::report(view, fault, message).help("shorten it")
 }
 
-/// `what`: the use of the value, as a noun.
+/// `what` is a noun that describes the value.
 pub(super) fn not_known(
     view: &ProvidedView<'_>,
     fault: &Fault<'_>,
@@ -93,11 +93,11 @@ pub(super) fn not_known(
 
 /// The setting, as the subject of a sentence.
 fn setting(view: &ProvidedView<'_>, fault: &Fault<'_>) -> String {
-    let of = names::at(view, &fault.field).of();
-    format!("`{}`{of}", fault.field.last_name())
+    let owner = names::at(view, &fault.field).of();
+    format!("`{}`{owner}", fault.field.last_name())
 }
 
-/// The form of a value as a phrase, and the advice.
+/// Returns the description of a format, and its help.
 fn in_words(form: Form) -> (&'static str, &'static str) {
     match form {
         Form::Urn => (
@@ -106,11 +106,11 @@ fn in_words(form: Form) -> (&'static str, &'static str) {
         ),
         Form::CommunityGallery => (
             "an image `/CommunityGalleries/<gallery>/Images/<image>/Versions/<version>`",
-            "write this form, with no text before the first slash",
+            "use this format, starting with the slash",
         ),
         Form::SharedGallery => (
             "an image `/SharedGalleries/<gallery>/Images/<image>/Versions/<version>`",
-            "write this form, with no text before the first slash",
+            "use this format, starting with the slash",
         ),
         Form::Certificate => (
             "a PEM certificate",
@@ -129,26 +129,26 @@ fn in_words(form: Form) -> (&'static str, &'static str) {
             "write a plain name: it becomes part of a configuration file",
         ),
         Form::Cidr => (
-            "a network in CIDR form",
+            "a network in CIDR notation",
             "write address and prefix length, such as `10.0.0.0/16`",
         ),
         Form::Url => (
             "a URL",
             "write it with its scheme, such as `https://registry.example`",
         ),
-        Form::HttpUrl => ("a URL of http or https", "begin it with `https://`"),
+        Form::HttpUrl => ("an HTTP or HTTPS URL", "begin it with `https://`"),
         Form::RegistryHost => (
             "the host of a container registry",
             "write host and port alone, without scheme and path, such as `registry.example:5000`",
         ),
         Form::NamePrefix => (
-            "a prefix of names",
-            "write lower-case letters, digits and `-`, with a letter or digit at both ends",
+            "a name prefix",
+            "write lower-case letters, digits and `-`, starting and ending with a letter or digit",
         ),
         Form::DnsLabel => (
             "a DNS label",
-            "write at most 63 lower-case letters, digits and `-`, with a letter or digit at both \
-             ends",
+            "write at most 63 lower-case letters, digits and `-`, starting and ending with a \
+             letter or digit",
         ),
     }
 }

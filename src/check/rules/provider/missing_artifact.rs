@@ -8,23 +8,23 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A version or flavor of `providerConfig` that names no artifact, or several."
+    "A `providerConfig` version or flavor has no image reference, or more than one."
 );
 
 pub(super) fn reference(view: &ProvidedView<'_>, fault: &Fault<'_>, field: &str) -> Report {
     let message = format!(
-        "{} names no artifact: `{field}` is missing or empty{}",
+        "{} has no image reference: `{field}` is missing or empty{}",
         subject(&names::at(view, &fault.field)),
         names::misnomer(&fault.field, &[field])
     );
     report(view, fault, message, &[]).help(format!("set `{field}`"))
 }
 
-pub(super) fn no_format(view: &ProvidedView<'_>, fault: &Fault<'_>, of: Of<'_>) -> Report {
+pub(super) fn no_format(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
     let fields = view.provided.provider.fields.references;
     let message = format!(
-        "{} names no artifact in `providerConfig`: it has neither flavors nor {}{}",
-        names::version(of),
+        "{} has no image reference in `providerConfig`: it has neither flavors nor {}{}",
+        names::version(key),
         if fields.is_empty() {
             messages::all(["regions"])
         } else {
@@ -33,7 +33,7 @@ pub(super) fn no_format(view: &ProvidedView<'_>, fault: &Fault<'_>, of: Of<'_>) 
         names::misnomer(&fault.field, fields)
     );
     report(view, fault, message, fields)
-        .help("add `capabilityFlavors`, one entry for each artifact")
+        .help("add `capabilityFlavors`, one entry for each provider image")
 }
 
 pub(super) fn not_one(
@@ -43,9 +43,9 @@ pub(super) fn not_one(
     count: usize,
 ) -> Report {
     let (has, help, missing) = if count == 0 {
-        ("names no artifact".to_owned(), "set one of them", fields)
+        ("has no image reference".to_owned(), "set one of them", fields)
     } else {
-        let has = format!("names its artifact in {count} ways");
+        let has = format!("has {count} image references");
         (has, "keep one of them", &[][..])
     };
     let message = format!(
@@ -57,7 +57,7 @@ pub(super) fn not_one(
     report(view, fault, message, missing).help(help)
 }
 
-/// The entry that must name an artifact.
+/// Describes the entry that needs an image reference.
 fn subject(at: &names::At<'_>) -> String {
     match (&at.flavor, at.name()) {
         (Some(flavor), Some(name)) => format!(
@@ -69,10 +69,10 @@ fn subject(at: &names::At<'_>) -> String {
     }
 }
 
-/// `missing`: the fields that may be there under a wrong name.
+/// `missing` lists the fields that might be present under a misspelled key.
 fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, message: String, missing: &[&str]) -> Report {
     let report = names::report(view, fault, message);
-    // Artifacts in flavors count with a vocabulary only.
+    // Flavors are used only if capabilities are defined.
     let report = if names::has_flavors(view, fault) && view.parent.is_none() {
         report.needs("spec.machineCapabilities")
     } else {

@@ -17,7 +17,7 @@ pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
     let provider = view.provided.provider;
     let (extension, kind) = (names::extension(view), names::kind(view));
     let header = format!("`apiVersion: {}`", provider.api_version);
-    // A key without a value says nothing, but there it is.
+    // A null value counts as absent, but its key is the best location.
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let spec = Cursor::new(tree, text, view.item.object.node).field("spec");
     let key = spec
@@ -27,30 +27,30 @@ pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
     if let Some(span) = key {
         let message = format!(
             "`providerConfig` is empty, but {extension} requires it because it maps image \
-             versions to artifacts: the server refuses the {kind}"
+             versions to provider images: the API server rejects the {kind}"
         );
         let fault = Fault {
             span,
             ..fault.clone()
         };
         return names::report(view, &fault, message).help(format!(
-            "fill it: {header}, `kind: {CONFIG_KIND}` and `machineImages`"
+            "add {header}, `kind: {CONFIG_KIND}` and `machineImages`"
         ));
     }
-    // Not all say anything of images in it.
+    // Not all providers map images here.
     let images = provider
         .config
-        .is_some_and(|of| of.field("machineImages").is_some());
+        .is_some_and(|config| config.field("machineImages").is_some());
     let (maps, fields) = if images {
         (
-            ", which maps image versions to artifacts",
+            ", which maps image versions to provider images",
             format!("{header}, `kind: {CONFIG_KIND}` and `machineImages`"),
         )
     } else {
         ("", format!("{header} and `kind: {CONFIG_KIND}`"))
     };
     let message = format!(
-        "{extension} requires `spec.providerConfig`{maps}: without it the server refuses the {kind}"
+        "{extension} requires `spec.providerConfig`{maps}: the {kind} is rejected without it"
     );
     names::report(view, fault, message).help(format!("add `spec.providerConfig` with {fields}"))
 }

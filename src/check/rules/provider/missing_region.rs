@@ -10,20 +10,19 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A flavor or architecture of a new version that lacks an artifact in some regions of the \
-     version."
+    "The flavors or architectures of an added version are not all available in the same regions."
 );
 
-/// Nothing where cpcap could not read all artifacts.
+/// Returns `None` if some provider images are undecodable.
 pub(super) fn report(
     view: &ProvidedView<'_>,
     compared: &Compared<'_>,
     fault: &Fault<'_>,
-    of: Of<'_>,
+    key: Of<'_>,
     regions: &Names<'_>,
     flavor: &Capabilities<'_>,
 ) -> Option<Report> {
-    if !compared.knows(of) {
+    if !compared.knows(key) {
         return None;
     }
     let subject = if view.vocabulary.is_empty() {
@@ -39,31 +38,31 @@ pub(super) fn report(
     let several = regions.count() > 1;
     let names = messages::counted(&regions.first, regions.more);
     let message = format!(
-        "{subject} of {} has no artifact in region{} {names}, but others of the version have \
-         one there: {} wants all of them in the same regions",
-        names::version(of),
+        "{subject} of {} has no provider image in region{} {names}, unlike other variants of \
+         this version: {} requires the same regions for all of them",
+        names::version(key),
         if several { "s" } else { "" },
         names::extension(view)
     );
     let help = if several {
-        "add its artifacts for these regions to `providerConfig`, or remove the regions from \
-         the others"
+        "add its provider images for these regions to `providerConfig`, or remove the regions \
+         from the others"
             .to_owned()
     } else {
         format!(
-            "add its artifact for {} to `providerConfig`, or remove the region from the \
+            "add its provider image for {} to `providerConfig`, or remove the region from the \
              others",
             messages::quoted(region)
         )
     };
     let report = names::report(view, fault, message).help(help);
-    // The server says it of each region by itself.
+    // The API server reports each region separately.
     let report = if several {
         report
     } else {
         report.value(region)
     };
-    let entries = compared.entries(of);
+    let entries = compared.entries(key);
     let in_flavors = entries.iter().flat_map(|entry| {
         entry
             .flavors
@@ -78,7 +77,7 @@ pub(super) fn report(
     Some(match other {
         Some(mapping) => report.also(
             mapping.name.span,
-            "the region has an artifact for another one",
+            "another variant is available in this region",
         ),
         None => report,
     })

@@ -1,4 +1,4 @@
-//! Rules of the group `provider`: a module and a line in the list for each.
+//! Rules for `providerConfig` and the provider extensions' webhooks.
 
 mod already_in_parent;
 mod ambiguous_artifacts;
@@ -56,13 +56,13 @@ mod wrong_kind;
 use crate::base::model::path::FieldPath;
 use crate::check::rules::{Role, Rule};
 
-/// Those that have a role.
+/// The group's rules by [`Role`].
 pub(super) static ROLES: &[(Role, &[&Rule])] = &[
     (Role::Update, &[&changed_setting::RULE]),
     (Role::Unused, &[&unused_entry::RULE, &unused_setting::RULE]),
 ];
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &unknown_type::RULE,
     &missing_config::RULE,
@@ -109,7 +109,7 @@ pub static RULES: &[&Rule] = &[
     &unsupported_pool_setting::RULE,
 ];
 
-/// How many look-ups a rule may take: far more than people write.
+/// The lookup budget per rule. Realistic profiles stay far below it.
 const COMPARISONS: usize = 30_000_000;
 
 /// The path of an image of `providerConfig`.

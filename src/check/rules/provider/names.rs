@@ -1,5 +1,4 @@
-//! The names for things in findings of this group, and the entries that a path of `providerConfig`
-//! leads to.
+//! Message fragments for provider findings, and lookups of `providerConfig` entries by path.
 
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::{Capabilities, Capability};
@@ -10,15 +9,15 @@ use crate::gardener::provider::checks::Judge;
 use crate::gardener::provider::config::{Flavor, Image, Version};
 use crate::gardener::provider::fault::{Fault, Of};
 
-/// How many capabilities of a flavor, and values of a capability, a message shows.
+/// Maximum number of capabilities per flavor, and values per capability, in a message.
 const SHOWN: usize = 8;
 
-/// An image or a version of one.
-pub(super) fn version(of: Of<'_>) -> String {
-    if of.version.is_empty() {
-        format!("image {}", messages::quoted(of.image))
+/// Describes an image or image version.
+pub(super) fn version(key: Of<'_>) -> String {
+    if key.version.is_empty() {
+        format!("image {}", messages::quoted(key.image))
     } else {
-        Owner::Image(of.image).version(of.version)
+        Owner::Image(key.image).version(key.version)
     }
 }
 
@@ -31,7 +30,7 @@ pub(super) fn kind(view: &ProvidedView<'_>) -> &'static str {
     view.item.object.kind.as_str()
 }
 
-/// The parent by name, where there is one.
+/// The parent's quoted name.
 pub(super) fn parent(view: &ProvidedView<'_>) -> String {
     messages::quoted(
         view.parent
@@ -39,11 +38,11 @@ pub(super) fn parent(view: &ProvidedView<'_>) -> String {
     )
 }
 
-/// The consequence of a value that the extension does not accept, as a sentence of its own.
+/// Describes what the extension does with an invalid value, as a clause.
 pub(super) fn consequence(view: &ProvidedView<'_>) -> String {
     let (extension, kind) = (extension(view), kind(view));
     match view.provided.provider.checks.judge {
-        Judge::Webhook | Judge::WebhookInWords => format!("{extension} refuses the {kind}"),
+        Judge::Webhook | Judge::WebhookInWords => format!("{extension} rejects the {kind}"),
         Judge::Controller => {
             format!("the {kind} is admitted, but {extension} reconciles no Shoot that uses it")
         }
@@ -51,8 +50,8 @@ pub(super) fn consequence(view: &ProvidedView<'_>) -> String {
     }
 }
 
-/// The same after the reason, where a webhook refuses; else nothing, since the finding says it at
-/// its end.
+/// The consequence as a ", so ..." suffix if a webhook rejects the value. Otherwise empty, because
+/// `report` appends it.
 pub(super) fn so(view: &ProvidedView<'_>) -> String {
     match view.provided.provider.checks.judge {
         Judge::Webhook | Judge::WebhookInWords => format!(", so {}", consequence(view)),
@@ -60,7 +59,7 @@ pub(super) fn so(view: &ProvidedView<'_>) -> String {
     }
 }
 
-/// A finding about what the extension does not accept.
+/// Starts a report for an extension error.
 pub(super) fn report(
     view: &ProvidedView<'_>,
     fault: &Fault<'_>,
@@ -80,7 +79,7 @@ pub(super) fn report(
         field.clone_from(absolute);
     }
     let report = Report::new(fault.span, field, message);
-    // Unreadable values have paths from the root.
+    // Undecodable fields are tracked by absolute path.
     let report = absolute
         .into_iter()
         .chain((provider.settings.in_text)(&fault.field))
@@ -97,7 +96,7 @@ pub(super) fn report(
 }
 
 /// A capability map as it would be written on one line.
-pub(super) fn capabilities(of: &Capabilities<'_>) -> String {
+pub(super) fn capabilities(map: &Capabilities<'_>) -> String {
     let one = |capability: &Capability<'_>| {
         format!(
             "{}: [{}]",
@@ -105,7 +104,7 @@ pub(super) fn capabilities(of: &Capabilities<'_>) -> String {
             shown(capability.values.iter().map(|value| value.value))
         )
     };
-    format!("`{{{}}}`", shown(of.iter().map(one)))
+    format!("`{{{}}}`", shown(map.iter().map(one)))
 }
 
 fn shown<T: AsRef<str>>(mut parts: impl Iterator<Item = T>) -> String {
@@ -122,16 +121,16 @@ fn shown<T: AsRef<str>>(mut parts: impl Iterator<Item = T>) -> String {
     text
 }
 
-/// A flavor of the core part; one that names nothing stands for a version without flavors as well.
-pub(super) fn flavor(of: &Capabilities<'_>) -> String {
-    if of.is_empty() {
+/// Describes a flavor. An empty one also represents a version without flavors.
+pub(super) fn flavor(map: &Capabilities<'_>) -> String {
+    if map.is_empty() {
         "the flavor with all values of every capability".to_owned()
     } else {
-        format!("flavor {}", capabilities(of))
+        format!("flavor {}", capabilities(map))
     }
 }
 
-/// The entries that a path of `providerConfig` passes.
+/// The `providerConfig` entries along a path.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct At<'a> {
     pub(super) image: Option<&'a Image<'a>>,
@@ -140,7 +139,7 @@ pub(super) struct At<'a> {
 }
 
 impl At<'_> {
-    /// The image or version, as a sentence names it; none where the path leads to no image.
+    /// Describes the image or version, if the path is inside one.
     pub(super) fn name(&self) -> Option<String> {
         let version = self.version.map_or("", |version| *version.version);
         self.image.map(|image| {
@@ -151,14 +150,14 @@ impl At<'_> {
         })
     }
 
-    /// The same after a preposition: ` of version ...`, or nothing.
+    /// The description as an ` of version ...` suffix, or an empty string.
     pub(super) fn of(&self) -> String {
         self.name()
             .map_or_else(String::new, |name| format!(" of {name}"))
     }
 }
 
-/// The entries that a path of `providerConfig` passes.
+/// The `providerConfig` entries along a path.
 pub(super) fn at<'a>(view: &ProvidedView<'a>, path: &FieldPath) -> At<'a> {
     let mut at = At::default();
     let Some(part) = &view.provided.part else {
@@ -179,21 +178,20 @@ pub(super) fn at<'a>(view: &ProvidedView<'a>, path: &FieldPath) -> At<'a> {
     at
 }
 
-/// Whether a fault is in a version that has flavors.
+/// Whether an error is in a version that has flavors.
 pub(super) fn has_flavors(view: &ProvidedView<'_>, fault: &Fault<'_>) -> bool {
     at(view, &fault.field)
         .version
         .is_some_and(|version| !version.flavors.is_empty())
 }
 
-/// The steps of a path after `providerConfig`, where an extension begins there or at the root.
+/// The path relative to `providerConfig`. Extensions report either relative or absolute paths.
 fn in_part(path: &FieldPath) -> &[PathStep] {
     path.after(["spec", "providerConfig"])
         .unwrap_or(path.steps())
 }
 
-/// The path from the object's root of a field of the entry that a path of `providerConfig` leads
-/// to.
+/// The absolute path of the field `name` in the entry that contains `path`.
 pub(super) fn beside(path: &FieldPath, name: &str) -> FieldPath {
     let steps = in_part(path);
     let is_index = |step: &PathStep| step.position().is_some();
@@ -203,8 +201,7 @@ pub(super) fn beside(path: &FieldPath, name: &str) -> FieldPath {
         .field(name)
 }
 
-/// Whether `providerConfig` has an entry for an image: then no other entry was meant to be that
-/// one.
+/// Whether `providerConfig` lists the image, in which case it is not suggested for a typo.
 pub(super) fn part_has_image(view: &ProvidedView<'_>, name: &str) -> bool {
     view.provided
         .part
@@ -212,7 +209,7 @@ pub(super) fn part_has_image(view: &ProvidedView<'_>, name: &str) -> bool {
         .is_some_and(|part| part.config.images.iter().any(|image| *image.name == name))
 }
 
-/// The same of a machine type.
+/// Whether `providerConfig` lists the machine type.
 pub(super) fn part_has_machine_type(view: &ProvidedView<'_>, name: &str) -> bool {
     view.provided.part.as_ref().is_some_and(|part| {
         part.config
@@ -222,23 +219,22 @@ pub(super) fn part_has_machine_type(view: &ProvidedView<'_>, name: &str) -> bool
     })
 }
 
-/// An addition where the server's path names a field that no text has: "; the server calls it ...",
-/// or nothing.
+/// A message suffix for an error path that ends in a nonexistent field, or an empty string.
 pub(super) fn misnomer(path: &FieldPath, real: &[&str]) -> String {
     let name = path.last_name();
-    // An entry of a list is not a field, and nobody takes it for one.
+    // A list index cannot be mistaken for a field name.
     if real.is_empty() || real.contains(&name) || path.is_element() {
         return String::new();
     }
-    format!("; the server calls it `{name}`, which is not a field")
+    format!("; the API server's error calls this field `{name}`")
 }
 
-/// An addition where the server writes a position of the core part after a path of
-/// `providerConfig`, or nothing.
+/// A message suffix for a `providerConfig` path whose indices refer to `spec.machineImages`, or an
+/// empty string.
 pub(super) fn core_position(path: &FieldPath) -> String {
     let below = path.after(["spec", "providerConfig", "machineImages"]);
     if below.is_some_and(|below| !below.is_empty()) {
-        "; the positions in the path refer to `spec.machineImages`".to_owned()
+        "; the indices in the path refer to `spec.machineImages`".to_owned()
     } else {
         String::new()
     }

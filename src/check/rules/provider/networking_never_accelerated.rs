@@ -10,8 +10,8 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "Accelerated networking in `providerConfig` that a vocabulary without its capability turns \
-     off."
+    "`acceleratedNetworking` has no effect, because the `azure-networking` capability is not \
+     defined."
 );
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
@@ -37,7 +37,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             .enumerate()
             .map(move |(index, version)| (at, index, version))
     });
-    let of_version =
+    let in_version =
         versions
             .find(|(_, _, version)| accelerated(version))
             .map(|(at, index, version)| {
@@ -47,20 +47,20 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 )
             });
     let types = part.config.machine_types.iter().enumerate();
-    let of_type = || {
+    let in_machine_type = || {
         types
             .clone()
-            .find(|(_, of)| of.accelerated_networking.value == Some(true))
-            .map(|(index, of)| {
+            .find(|(_, machine_type)| machine_type.accelerated_networking.value == Some(true))
+            .map(|(index, machine_type)| {
                 (
-                    of.accelerated_networking.span,
+                    machine_type.accelerated_networking.span,
                     FieldPath::from("spec.providerConfig.machineTypes")
                         .index(index)
                         .field("acceleratedNetworking"),
                 )
             })
     };
-    let first: Option<(Span, FieldPath)> = of_version.or_else(of_type);
+    let first: Option<(Span, FieldPath)> = in_version.or_else(in_machine_type);
     let Some((span, path)) = first else { return };
     let message = format!(
         "this entry asks for accelerated networking, but `spec.machineCapabilities` does not \

@@ -17,13 +17,14 @@ rule!(
     Selection,
     Warning,
     Provided(check),
-    "An image version that fits a machine type but has no artifact in `providerConfig`."
+    "An image version is compatible with a machine type, but `providerConfig` has no provider \
+     image for it."
 );
 
 const NAMED: usize = 3;
 
-/// Versions of one image without an artifact in the same regions, for the same machine types and
-/// cause.
+/// Versions of one image without a provider image in the same regions, for the same machine types
+/// and cause.
 type Key<'a> = (usize, Vec<&'a str>, Vec<usize>, Cause);
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
@@ -41,7 +42,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         .flat_map(|image| image.versions.iter())
         .map(MachineImageVersion::at)
         .collect_ordered();
-    // Losses of the merge are reported where they occur.
+    // `provider/lost-in-merge` reports entries that merging drops.
     let mut refused = refused(view);
     refused.extend(lost_in_merge::versions(view));
     let offered = Offered::new(view);
@@ -54,12 +55,12 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             .expirable
             .classification_at(view.settings.now)
             .is_active();
-        let of = (*version.image.name, *version.version.version());
+        let key = (*version.image.name, *version.version.version());
         if !active
             || !own.contains(&version.version.at())
-            || refused.contains(&of)
-            || of.0.is_empty()
-            || of.1.is_empty()
+            || refused.contains(&key)
+            || key.0.is_empty()
+            || key.1.is_empty()
         {
             continue;
         }
@@ -80,18 +81,18 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The artifacts that the webhook itself reports as missing.
+/// The provider images that the webhook itself reports as missing.
 fn refused<'a>(view: &ProvidedView<'a>) -> BTreeSet<(&'a str, &'a str)> {
     let mut refused = BTreeSet::new();
     for fault in view.faults {
         match fault.what {
-            What::UnmappedVersion(of)
-            | What::UnmappedFlavor { of, .. }
-            | What::UnmappedArchitecture { of, .. }
-            | What::UnmappedRegion { of, .. }
-            | What::NoFormat(of)
-            | What::BothFormats(of)
-            | What::Missing(Missing::Regions(of)) => _ = refused.insert((of.image, of.version)),
+            What::UnmappedVersion(key)
+            | What::UnmappedFlavor { of: key, .. }
+            | What::UnmappedArchitecture { of: key, .. }
+            | What::UnmappedRegion { of: key, .. }
+            | What::NoFormat(key)
+            | What::BothFormats(key)
+            | What::Missing(Missing::Regions(key)) => _ = refused.insert((key.image, key.version)),
             What::Missing(Missing::Reference(_))
             | What::NotOneReference { .. }
             | What::ArtifactOutsideFlavors(_) => {
@@ -100,16 +101,16 @@ fn refused<'a>(view: &ProvidedView<'a>) -> BTreeSet<(&'a str, &'a str)> {
                     refused.insert((*image.name, *version.version));
                 }
             }
-            What::UnmappedImage(of) => {
+            What::UnmappedImage(key) => {
                 let image = view
                     .core
                     .machine_images
                     .iter()
-                    .filter(|image| *image.name == of.image);
+                    .filter(|image| *image.name == key.image);
                 refused.extend(
                     image
                         .flat_map(|image| image.versions.iter())
-                        .map(|version| (of.image, *version.version())),
+                        .map(|version| (key.image, *version.version())),
                 );
             }
             _ => {}
@@ -154,39 +155,39 @@ fn report(
         Cause::Unnamed => messages::artifacts::names_none(it),
         Cause::Region => format!("`providerConfig` has {it} in other regions only"),
         Cause::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
-            "no entry of `providerConfig` is for their architecture".to_owned()
+            "no `providerConfig` entry has the right architecture".to_owned()
         }
-        Cause::Incompatible => "no flavor of `providerConfig` fits".to_owned(),
+        Cause::Incompatible => "no `providerConfig` flavor is compatible".to_owned(),
         Cause::Nameless => if versions.len() == 1 {
-            "its artifact has no name"
+            "its image reference is empty"
         } else {
-            "their artifacts have no names"
+            "their image references are empty"
         }
         .to_owned(),
         Cause::NoArchitecture => {
-            "the entry of `providerConfig` names no architecture, so it serves no worker pool"
+            "the `providerConfig` entry has no architecture, so it matches no worker pool"
                 .to_owned()
         }
     };
-    // Another rule reports a flavor without an architecture, which the webhook lets pass.
+    // The webhook accepts a flavor without an architecture, which another rule reports.
     let refused = view.provided.provider.lookup.judges_shoots && cause != Cause::NoArchitecture;
-    // The server does not admit a Shoot that the extension refuses.
+    // Do not say "admitted" if the extension rejects the Shoot or the profile.
     let fits = match (refused || !view.faults.is_empty(), versions.len()) {
         (false, 1) => "is admitted for",
         (false, _) => "are admitted for",
-        (true, 1) => "fits",
-        (true, _) => "fit",
+        (true, 1) => "is compatible with",
+        (true, _) => "are compatible with",
     };
     let effect = match (refused, place.is_empty()) {
-        (true, true) => "the webhook of the extension refuses every Shoot that combines them",
+        (true, true) => "the extension's webhook rejects every Shoot with this combination",
         (true, false) => {
-            "the webhook of the extension refuses every Shoot there that combines them"
+            "the extension's webhook rejects every Shoot with this combination there"
         }
         (false, true) => {
-            "no machine can start, and a cluster that tries may hang when you delete it"
+            "machine creation fails, and deleting an affected Shoot may hang"
         }
         (false, false) => {
-            "no machine can start there, and a cluster that tries may hang when you delete it"
+            "machine creation fails there, and deleting an affected Shoot may hang"
         }
     };
     let message = format!(
@@ -196,7 +197,7 @@ fn report(
         if machines.len() == 1 { "" } else { "s" },
         messages::some(machines.iter().copied(), NAMED),
     );
-    // Positions are those of the profile that Shoots use.
+    // The indices refer to the effective profile.
     let spec = FieldPath::from(if view.parent.is_some() {
         "status.cloudProfileSpec"
     } else {
@@ -206,20 +207,19 @@ fn report(
     let path = images.field("versions").index(first.version_index);
     let help = match cause {
         Cause::Region => {
-            "add the artifact of the region; if there is none, mark the machine types as \
-             unavailable there"
+            "add a provider image for the region, or mark the machine types as unavailable there"
         }
         Cause::Absent => "add the version to `providerConfig`, or remove it here",
-        Cause::Unnamed => "name its artifacts in `providerConfig`, or remove the version",
+        Cause::Unnamed => "add its provider images to `providerConfig`, or remove the version",
         Cause::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
-            "add an artifact for the architecture of the machine type"
+            "add a provider image for the architecture of the machine type"
         }
         Cause::Incompatible => {
-            "add an artifact with the capabilities of the machine type, or remove the flavor from \
-             the profile"
+            "add a provider image with the capabilities of the machine type, or remove the \
+             flavor from the profile"
         }
-        Cause::Nameless => "name the artifact",
-        Cause::NoArchitecture => "name the architecture in `providerConfig`",
+        Cause::Nameless => "set the image reference",
+        Cause::NoArchitecture => "set the architecture in `providerConfig`",
     };
     let mut report = Report::new(first.version.version().span, path, message).help(help);
     let config = &view.artifacts.config;
@@ -232,7 +232,7 @@ fn report(
         .into_iter()
         .find(|entry| *entry.version == *first.version.version())
     {
-        report = report.also(entry.version.span, "its artifacts");
+        report = report.also(entry.version.span, "its provider images");
     }
     if let Some(region) = view
         .whole

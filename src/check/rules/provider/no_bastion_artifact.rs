@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use crate::analysis::messages::bastion as say;
+use crate::analysis::messages::bastion as bastion_messages;
 use crate::analysis::messages::{self, artifacts};
 use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::selection::names;
@@ -13,15 +13,14 @@ rule!(
     Selection,
     Warning,
     Provided(check),
-    "A region in which `providerConfig` has no artifact for the machine type and image \
-        version of a bastion."
+    "`providerConfig` has no provider image for the bastion in a region."
 );
 
-/// How many regions are named.
+/// Maximum number of regions listed.
 const NAMED: usize = 3;
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
-    // Nothing is proved from what the extension refuses.
+    // Draw no conclusions from a `providerConfig` that the extension rejects.
     let readable = view.undecodable.is_none()
         && !view.item.unread.hides(&"spec.bastion".into())
         && view.faults.is_empty();
@@ -46,7 +45,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let (name, at) = (machine.machine_type.name, version.version.version());
-    // The parent reports what it causes alone.
+    // An entirely inherited problem is reported on the parent.
     if name.span.is_elsewhere() && at.span.is_elsewhere() {
         return;
     }
@@ -63,7 +62,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     let catalog = view.artifacts.catalog(view.whole).for_bastion();
     for answer in catalog.by_region(image, &text, machine.machine_type, architecture, &regions) {
         let Err(why) = answer.found else { continue };
-        // The first one has no finding; `provider/ambiguous-artifacts` and `provider/no-artifact`
+        // `Elsewhere` is not a problem. `provider/ambiguous-artifacts` and `provider/no-artifact`
         // report the others.
         if matches!(
             why,
@@ -81,15 +80,15 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             "anywhere".to_owned()
         };
         let message = format!(
-            "no bastion can start {place}: it gets {}, {}, for {}, and {}",
+            "no bastion can start {place}: Gardener selects {}, {}, for {}, but {}",
             names::versions(&[version]),
-            say::by(chosen.by),
-            say::machine_type(machine),
+            bastion_messages::by(chosen.by),
+            bastion_messages::machine_type(machine),
             artifacts::reason(&why)
         );
         let help = if text == written {
-            "add the artifact, or choose a machine type and an image version in `spec.bastion` \
-             that have one in every region"
+            "add the provider image, or choose a machine type and an image version in \
+             `spec.bastion` that have one in every region"
                 .to_owned()
         } else {
             format!(
@@ -110,8 +109,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             report = report.also(
                 place,
                 match why {
-                    NoArtifact::Nameless(_) => "has no name",
-                    _ => "does not fit the machine type",
+                    NoArtifact::Nameless(_) => "empty image reference",
+                    _ => "incompatible with the machine type",
                 },
             );
         }

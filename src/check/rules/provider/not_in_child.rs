@@ -10,17 +10,17 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "An entry in `providerConfig` of a NamespacedCloudProfile that it does not need."
+    "A NamespacedCloudProfile's `providerConfig` maps an entry that the profile does not add."
 );
 
 pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, entry: Entry<'_>) -> Report {
     let near = match entry {
-        Entry::Version(of) => respelt(view, of),
+        Entry::Version(key) => respelt(view, key),
         Entry::Image(_) | Entry::MachineType(_) => entry.near(view),
     };
     let message = format!(
         "`providerConfig` has {}, which `{}` of this NamespacedCloudProfile does not have: {} \
-         refuses unused entries",
+         rejects unused entries",
         entry.what(),
         entry.list(),
         names::extension(view)
@@ -28,11 +28,11 @@ pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, entry: Entry<'_
     unlisted::report(view, fault, entry, near, message)
 }
 
-/// The same version of the image in other letters.
-fn respelt<'a>(view: &ProvidedView<'a>, of: Of<'_>) -> Option<&'a str> {
-    let parsed = Version::parse(of.version.strip_prefix('v').unwrap_or(of.version))?;
+/// Finds a different spelling of the same version.
+fn respelt<'a>(view: &ProvidedView<'a>, key: Of<'_>) -> Option<&'a str> {
+    let parsed = Version::parse(key.version.strip_prefix('v').unwrap_or(key.version))?;
     let mut images = view.core.machine_images.iter();
-    let versions = &images.find(|image| *image.name == of.image)?.versions;
+    let versions = &images.find(|image| *image.name == key.image)?.versions;
     let mut versions = versions.iter().map(|version| *version.version());
     versions.find(|other| Version::parse(other).is_some_and(|other| other == parsed))
 }

@@ -8,8 +8,8 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "An entry in `providerConfig` for something that the profile lacks, which the extension \
-     refuses."
+    "`providerConfig` has an entry that the CloudProfile does not list, and the extension \
+     rejects this."
 );
 
 pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, entry: Entry<'_>) -> Report {

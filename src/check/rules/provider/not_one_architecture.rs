@@ -10,10 +10,10 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A flavor of `providerConfig` that is not for exactly one architecture."
+    "A `providerConfig` flavor does not have exactly one architecture."
 );
 
-/// Nothing for a flavor that the core part has, too.
+/// Returns `None` for a flavor that the webhook copies into `spec.machineImages`.
 pub(super) fn report(
     view: &ProvidedView<'_>,
     compared: &Compared<'_>,
@@ -25,20 +25,20 @@ pub(super) fn report(
         return None;
     }
     let says = match count {
-        0 => "names no architecture".to_owned(),
-        count => format!("names {count} architectures"),
+        0 => "has no architecture".to_owned(),
+        count => format!("has {count} architectures"),
     };
     let architectures = view.vocabulary.architectures();
     let all = messages::all(architectures.iter().map(|value| value.value));
     let message = format!(
-        "a flavor{} {says}: a flavor is one artifact, so in a profile with {all} it must name \
-         exactly one of them",
+        "a flavor{} {says}: it represents one provider image, so it must have exactly one of {all}",
         at.of()
     );
     let help = if count == 0 {
-        "add `architecture: [<the one of this artifact>]` to its `capabilities`"
+        "add the provider image's `architecture` to its `capabilities`"
     } else {
-        "write one flavor for each architecture, otherwise identical, each with its own artifact"
+        "write one flavor for each architecture, otherwise identical, each with its own provider \
+         image"
     };
     let report = names::report(view, fault, message).help(help);
     Some(match view.vocabulary.get(ARCHITECTURE) {

@@ -1,14 +1,14 @@
-//! The regions that offer machine types at all: where every zone calls them unavailable, no
-//! artifact is missing.
+//! Machine type availability by region. No provider image is needed where a type is unavailable in
+//! all zones.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::ProvidedView;
 
-/// The places that offer machine types.
+/// The availability of machine classes by region.
 pub(super) struct Offered<'a> {
-    /// Classes whose machine types no zone of a region has, by region.
+    /// For each region, the classes that are unavailable in all its zones.
     nowhere: BTreeMap<&'a str, BTreeSet<usize>>,
 }
 

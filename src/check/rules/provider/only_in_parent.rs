@@ -17,7 +17,7 @@ pub(super) fn field(view: &ProvidedView<'_>, fault: &Fault<'_>, field: &str) -> 
     report(view, fault, &messages::quoted(field)).help("remove it here")
 }
 
-/// Several fields beside the allowed ones and `machineImages`.
+/// Reports fields other than `machineImages` and those in `allowed`.
 pub(super) fn fields(
     view: &ProvidedView<'_>,
     fault: &Fault<'_>,
@@ -33,7 +33,7 @@ pub(super) fn fields(
 
 fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, what: &str) -> Report {
     let message = format!(
-        "{} takes {what} only from the parent {}: a NamespacedCloudProfile must not set it",
+        "{} reads {what} only from the parent {}: a NamespacedCloudProfile must not set it",
         names::extension(view),
         names::parent(view)
     );

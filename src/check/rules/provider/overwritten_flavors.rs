@@ -13,7 +13,7 @@ rule!(
     "Flavors of an image version that the provider's webhook replaces."
 );
 
-/// Maximum number of flavors spelled out.
+/// Maximum number of flavors listed.
 const SHOWN: usize = 4;
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
@@ -66,13 +66,12 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             } else {
                 (
                     "replaces",
-                    format!(" by those of `providerConfig`: {}{more}", shown.join(", ")),
+                    format!(" with those from `providerConfig`: {}{more}", shown.join(", ")),
                 )
             };
             let message = format!(
                 "the {} webhook {does} the flavors of version {} of image {}{effective}; the \
-                 flavors in the file have no effect. Tools that compare the file with the cluster \
-                 always show a difference",
+                 flavors written here have no effect, and GitOps tools will always report drift",
                 view.title(),
                 messages::quoted(*before.version()),
                 messages::quoted(*written.name),
@@ -95,8 +94,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The difference between the flavors of both sides: equal ones are left out, and each other one is
-/// compared with the nearest.
+/// Labels the differences between the written and effective flavors, comparing each unmatched
+/// flavor with the most similar one.
 fn differences(
     layout: &Layout<'_>,
     before: &MachineImageVersion<'_>,
@@ -114,30 +113,30 @@ fn differences(
             None => unmatched.push((index, flavor)),
         }
     }
-    let mut told = Vec::new();
+    let mut labels = Vec::new();
     for (index, flavor) in unmatched {
         let nearest = (0..left.len()).min_by_key(|at| compare(index, flavor, left[*at]).len());
         match nearest.map(|at| left.remove(at)) {
-            Some(other) => told.append(&mut compare(index, flavor, other)),
-            None => told.push((
+            Some(other) => labels.append(&mut compare(index, flavor, other)),
+            None => labels.push((
                 flavor.at,
                 format!("`providerConfig` has no flavor for `capabilityFlavors[{index}]`"),
             )),
         }
     }
-    told.extend(left.into_iter().map(|other| {
+    labels.extend(left.into_iter().map(|other| {
         (
             other.at,
-            "the profile has no flavor for this one".to_owned(),
+            "no matching flavor in `spec.machineImages`".to_owned(),
         )
     }));
-    told.truncate(2 * SHOWN);
-    told
+    labels.truncate(2 * SHOWN);
+    labels
 }
 
-/// The capabilities and values that one flavor has and the other lacks, with the likely intention.
+/// Labels the capabilities and values that only one of two flavors has, with suggestions.
 fn compare(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, String)> {
-    let mut told = Vec::new();
+    let mut labels = Vec::new();
     for capability in &flavor.capabilities {
         let Some(same) = other
             .capabilities
@@ -149,17 +148,17 @@ fn compare(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, 
                 other.capabilities.iter().map(|other| *other.name),
             );
             let text = format!(
-                "`providerConfig` does not name {} here{}",
+                "`providerConfig` does not set {} here{}",
                 messages::quoted(*capability.name),
                 meant(near)
             );
-            told.push((capability.name.span, text));
+            labels.push((capability.name.span, text));
             continue;
         };
         let has = |value: &str| same.values.iter().any(|other| other.value == value);
         for value in capability.values.iter().filter(|value| !has(value.value)) {
             let near = messages::near(value.value, same.values.iter().map(|value| value.value));
-            told.push((
+            labels.push((
                 value.span,
                 format!(
                     "`providerConfig` does not have {} here{}",
@@ -170,7 +169,7 @@ fn compare(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, 
         }
         let lacks = |value: &str| !capability.values.iter().any(|own| own.value == value);
         for value in same.values.iter().filter(|value| lacks(value.value)) {
-            told.push((
+            labels.push((
                 value.span,
                 format!(
                     "`capabilityFlavors[{index}]` of the profile does not have {}",
@@ -186,21 +185,21 @@ fn compare(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, 
             .any(|own| *own.name == *other.name)
     }) {
         let name = messages::quoted(*capability.name);
-        told.push((
+        labels.push((
             capability.name.span,
-            format!("`capabilityFlavors[{index}]` of the profile does not name {name}"),
+            format!("`capabilityFlavors[{index}]` of the profile does not set {name}"),
         ));
     }
-    told
+    labels
 }
 
 fn meant(near: Option<&str>) -> String {
     near.map_or_else(String::new, |near| {
-        format!(", but {}", messages::quoted(near))
+        format!(" (it has {})", messages::quoted(near))
     })
 }
 
-/// Whether the flavors stand somewhere else than those that were written.
+/// Whether the effective flavors come from a different source location than the written ones.
 fn is_replaced(before: &MachineImageVersion<'_>, after: &MachineImageVersion<'_>) -> bool {
     let places = |version: &MachineImageVersion<'_>| {
         version

@@ -1,4 +1,4 @@
-//! The refusals of an extension, and the rule of each: there is no refusal without a rule.
+//! Maps every provider extension error to the rule that reports it.
 
 use std::cell::OnceCell;
 
@@ -15,7 +15,7 @@ use super::{
     unmapped_version, unregistered_capability, unusable_zone,
 };
 
-/// The refusals of a profile in the words of their rules.
+/// Returns the rule and report for each of a profile's errors.
 #[must_use]
 pub fn all(view: &ProvidedView<'_>) -> Vec<(&'static Rule, Report)> {
     let compared = OnceCell::new();
@@ -26,8 +26,9 @@ pub fn all(view: &ProvidedView<'_>) -> Vec<(&'static Rule, Report)> {
         .collect()
 }
 
-/// The rule that words a fault, and its message; nothing where the rest of the object makes it
-/// uncertain, or another finding says it. `compared`: both sides by name, which few faults need.
+/// Returns the rule and report for an error, or `None` if it is uncertain or reported elsewhere.
+/// `compared` builds the mapping index lazily, because few errors need it.
+#[allow(clippy::too_many_lines, reason = "one exhaustive dispatch table")]
 fn say<'a, 'c>(
     view: &ProvidedView<'a>,
     compared: &dyn Fn() -> &'c Compared<'a>,
@@ -56,9 +57,9 @@ where
             &incomplete_entry::RULE,
             incomplete_entry::version(view, fault),
         ),
-        What::Missing(Missing::Regions(of)) => (
+        What::Missing(Missing::Regions(key)) => (
             &incomplete_entry::RULE,
-            incomplete_entry::regions(view, fault, *of),
+            incomplete_entry::regions(view, fault, *key),
         ),
         What::Missing(Missing::Value(name)) => (
             &incomplete_entry::RULE,
@@ -80,26 +81,26 @@ where
             &missing_artifact::RULE,
             missing_artifact::reference(view, fault, field),
         ),
-        What::NoFormat(of) => (
+        What::NoFormat(key) => (
             &missing_artifact::RULE,
-            missing_artifact::no_format(view, fault, *of),
+            missing_artifact::no_format(view, fault, *key),
         ),
         What::NotOneReference { fields, count } => (
             &missing_artifact::RULE,
             missing_artifact::not_one(view, fault, fields, *count),
         ),
-        What::BothFormats(of) => (&both_formats::RULE, both_formats::both(view, fault, *of)),
-        What::ArtifactOutsideFlavors(of) => (
+        What::BothFormats(key) => (&both_formats::RULE, both_formats::both(view, fault, *key)),
+        What::ArtifactOutsideFlavors(key) => (
             &both_formats::RULE,
-            both_formats::artifact(view, fault, *of),
+            both_formats::artifact(view, fault, *key),
         ),
-        What::ArchitectureOutsideCapabilities(of) => (
+        What::ArchitectureOutsideCapabilities(key) => (
             &both_formats::RULE,
-            both_formats::architecture(view, fault, *of),
+            both_formats::architecture(view, fault, *key),
         ),
-        What::FlavorsWithoutVocabulary(of) => (
+        What::FlavorsWithoutVocabulary(key) => (
             &flavors_without_vocabulary::RULE,
-            flavors_without_vocabulary::report(view, fault, *of),
+            flavors_without_vocabulary::report(view, fault, *key),
         ),
         What::UnknownArchitecture(name) => (
             &unknown_architecture::RULE,
@@ -117,73 +118,73 @@ where
             &not_one_architecture::RULE,
             not_one_architecture::report(view, compared(), fault, *count)?,
         ),
-        What::UnmappedImage(of) => (
+        What::UnmappedImage(key) => (
             &unmapped_image::RULE,
-            unmapped_image::report(view, compared(), fault, *of)?,
+            unmapped_image::report(view, compared(), fault, *key)?,
         ),
-        What::UnmappedVersion(of) => (
+        What::UnmappedVersion(key) => (
             &unmapped_version::RULE,
-            unmapped_version::one(view, compared(), fault, *of)?,
+            unmapped_version::one(view, compared(), fault, *key)?,
         ),
         What::VersionsNotMapped { image, versions } => (
             &unmapped_version::RULE,
             unmapped_version::several(view, compared(), fault, image, versions)?,
         ),
-        What::UnmappedFlavor { of, flavor } => (
+        What::UnmappedFlavor { of: key, flavor } => (
             &unmapped_flavor::RULE,
-            unmapped_flavor::flavor(view, compared(), fault, *of, flavor)?,
+            unmapped_flavor::flavor(view, compared(), fault, *key, flavor)?,
         ),
-        What::UnmappedArchitecture { of, architecture } => (
+        What::UnmappedArchitecture { of: key, architecture } => (
             &unmapped_flavor::RULE,
-            unmapped_flavor::architecture(view, compared(), fault, *of, architecture)?,
+            unmapped_flavor::architecture(view, compared(), fault, *key, architecture)?,
         ),
         What::UnmappedRegion {
-            of,
+            of: key,
             regions,
             flavor,
         } => (
             &missing_region::RULE,
-            missing_region::report(view, compared(), fault, *of, regions, flavor)?,
+            missing_region::report(view, compared(), fault, *key, regions, flavor)?,
         ),
-        What::ExcessFlavor { of, flavor } => (
+        What::ExcessFlavor { of: key, flavor } => (
             &excess_flavor::RULE,
-            excess_flavor::flavor(view, compared(), fault, *of, flavor),
+            excess_flavor::flavor(view, compared(), fault, *key, flavor),
         ),
         What::ExcessArchitecture {
-            of,
+            of: key,
             architecture,
             region,
         } => (
             &excess_flavor::RULE,
-            excess_flavor::architecture(view, compared(), fault, *of, architecture, *region),
+            excess_flavor::architecture(view, compared(), fault, *key, architecture, *region),
         ),
-        What::InParent(of) => (
+        What::InParent(key) => (
             &already_in_parent::RULE,
-            already_in_parent::version(view, compared(), fault, *of),
+            already_in_parent::version(view, compared(), fault, *key),
         ),
         What::MachineTypeInParent(name) => (
             &already_in_parent::RULE,
             already_in_parent::machine_type(view, fault, name),
         ),
-        What::ImageNotInChild(of) => (
+        What::ImageNotInChild(key) => (
             &not_in_child::RULE,
-            not_in_child::report(view, fault, Entry::Image(*of)),
+            not_in_child::report(view, fault, Entry::Image(*key)),
         ),
-        What::VersionNotInChild(of) => (
+        What::VersionNotInChild(key) => (
             &not_in_child::RULE,
-            not_in_child::report(view, fault, Entry::Version(*of)),
+            not_in_child::report(view, fault, Entry::Version(*key)),
         ),
         What::MachineTypeNotInChild(name) => (
             &not_in_child::RULE,
             not_in_child::report(view, fault, Entry::MachineType(name)),
         ),
-        What::ImageNotInProfile(of) => (
+        What::ImageNotInProfile(key) => (
             &not_in_profile::RULE,
-            not_in_profile::report(view, fault, Entry::Image(*of)),
+            not_in_profile::report(view, fault, Entry::Image(*key)),
         ),
-        What::VersionNotInProfile(of) => (
+        What::VersionNotInProfile(key) => (
             &not_in_profile::RULE,
-            not_in_profile::report(view, fault, Entry::Version(*of)),
+            not_in_profile::report(view, fault, Entry::Version(*key)),
         ),
         What::MachineTypeNotInProfile(name) => (
             &not_in_profile::RULE,
@@ -234,9 +235,9 @@ where
             &repeated_setting::RULE,
             repeated_setting::repeated(view, fault, value, None),
         ),
-        What::SeveralDefaults { of, first } => (
+        What::SeveralDefaults { of: purpose, first } => (
             &repeated_setting::RULE,
-            repeated_setting::several_defaults(view, fault, of, *first),
+            repeated_setting::several_defaults(view, fault, purpose, *first),
         ),
         What::Exclusive { fields } => (
             &conflicting_settings::RULE,

@@ -1,26 +1,25 @@
-//! The region mappings of a version, in both formats, with where each stands. Paths are rendered
-//! only for a finding.
+//! Iterates over a version's region mappings in both formats. Paths are built only for findings.
 
 use crate::base::model::path::FieldPath;
 use crate::gardener::provider::config::{RegionMapping, Version};
 
-/// The place of a region mapping below its version.
+/// The position of a region mapping within its version.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Place {
-    /// The flavor, by position; none in the legacy format.
+    /// The flavor index, or `None` in the legacy format.
     pub(super) flavor: Option<usize>,
     /// The position in the list.
     pub(super) index: usize,
 }
 
 impl Place {
-    /// The path of the mapping in a version of that path.
+    /// The mapping's path, given that of its version.
     pub(super) fn below(self, version: FieldPath) -> FieldPath {
-        let of = match self.flavor {
+        let owner = match self.flavor {
             Some(flavor) => version.field("capabilityFlavors").index(flavor),
             None => version,
         };
-        of.field("regions").index(self.index)
+        owner.field("regions").index(self.index)
     }
 }
 

@@ -1,6 +1,5 @@
-//! The settings of `providerConfig` that are for one region each: lists of objects with a
-//! `region`, such as the fault domains of azure and the floating pools of openstack. Artifacts are
-//! in `region_mapping`.
+//! Per-region `providerConfig` settings, such as Azure fault domains and OpenStack floating pools.
+//! See `region_mapping` for images.
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::FieldPath;
@@ -10,11 +9,11 @@ use crate::check::rules::ProvidedView;
 pub(super) struct List<'t> {
     pub(super) name: &'t str,
     pub(super) path: FieldPath,
-    /// The region of each entry that names one, with its position.
+    /// The index and region of each entry that has one.
     pub(super) entries: Vec<(usize, Spanned<&'t str>)>,
 }
 
-/// All of them: in `providerConfig` itself, and in its `constraints`.
+/// Returns the per-region lists in `providerConfig` and its `constraints`.
 pub(super) fn lists<'t>(view: &ProvidedView<'t>) -> Vec<List<'t>> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let part = Cursor::new(tree, text, view.item.object.node)

@@ -11,10 +11,10 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "A region of the profile that a list of settings for each region lacks."
+    "A region is missing from a per-region `providerConfig` setting."
 );
 
-/// Maximum number of regions named.
+/// Maximum number of regions listed.
 const NAMED: usize = 5;
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
@@ -30,25 +30,25 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         check_floating_pools(view, part.cursor, reporter);
     }
     for list in view.provided.provider.settings.of_regions {
-        let holds = list
+        let has_fallback = list
             .otherwise
             .is_some_and(|field| !part.cursor.field(field).string().is_empty());
         let entries = part
             .cursor
             .field(list.name)
             .list(|entry| entry.field("region").string());
-        // An empty list is refused, and an entry without a region may be for any.
-        if holds || entries.is_empty() || entries.iter().any(|region| region.is_empty()) {
+        // The webhook rejects an empty list, and an entry without a region may apply to any.
+        if has_fallback || entries.is_empty() || entries.iter().any(|region| region.is_empty()) {
             continue;
         }
         let mut listed: BTreeSet<&str> =
             entries.iter().map(|region| region.value).collect_ordered();
-        // Another rule reports a region whose name is misspelt.
-        for of in region_setting::lists(view)
+        // Another rule reports a region whose name is misspelled.
+        for settings in region_setting::lists(view)
             .iter()
-            .filter(|of| of.name == list.name)
+            .filter(|settings| settings.name == list.name)
         {
-            listed.extend(unknown_region::misspelt(view, of).into_values());
+            listed.extend(unknown_region::misspelt(view, settings).into_values());
         }
         let lacking: Vec<_> = view
             .whole

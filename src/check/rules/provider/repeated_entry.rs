@@ -14,35 +14,35 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "An image, version or region that `providerConfig` has twice."
+    "`providerConfig` lists an image, version or region twice."
 );
 
-/// The longest list of regions of which all pairs are compared.
+/// Region lists up to this length are checked pairwise, which avoids allocating.
 const FEW: usize = 32;
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = &view.provided.part else {
         return;
     };
-    // Others either report it or take the first, in all places.
+    // Other providers either reject duplicates or consistently use the first.
     if !matches!(view.provided.provider.lookup.way, Way::Flavors) {
         return;
     }
     let fields = &view.provided.provider.fields;
     let counts = match view.provided.provider.lookup.entries {
-        Entries::Merged => "a worker can get the flavors of all of them",
-        Entries::First | Entries::FirstInAFormat => "a worker gets its artifact from the first",
+        Entries::Merged => "worker pools use the flavors of all entries",
+        Entries::First | Entries::FirstInAFormat => "worker pools use the first",
     };
     let image_counts = match view.provided.provider.lookup.entries {
-        Entries::Merged => "a worker can get the flavors of the first that has any for it",
+        Entries::Merged => "worker pools use the first with matching flavors",
         Entries::First | Entries::FirstInAFormat => {
-            "a worker gets its artifact from the first that has its version"
+            "worker pools use the first that lists their version"
         }
     };
     let lost = lost_in_merge::versions(view);
     let mut images: BTreeMap<&str, Span> = BTreeMap::new();
     for (at, image) in part.config.images.iter().enumerate() {
-        let whole = lost.iter().any(|(of, _)| *of == *image.name);
+        let whole = lost.iter().any(|(name, _)| *name == *image.name);
         if let Some(first) = seen(&mut images, *image.name, image.name.span).filter(|_| !whole) {
             let message = format!(
                 "`providerConfig` has image {} twice: the webhook compares the profile with the \
@@ -52,13 +52,13 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             let report = Report::new(image.name.span, image_path(at), message).value(*image.name);
             reporter.report(
                 report
-                    .also(first, "first here")
+                    .also(first, "first listed here")
                     .help("put all versions under one entry"),
             );
         }
         let mut versions: BTreeMap<(&str, &str, Option<bool>), Span> = BTreeMap::new();
         for (index, version) in image.versions.iter().enumerate() {
-            // One entry for each architecture is how the legacy format says several.
+            // The legacy format legitimately has one entry per architecture.
             let several =
                 fields.architecture == ArchitectureAt::Version && version.flavors.is_empty();
             let key = (
@@ -74,11 +74,11 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             if let Some(first) = first.filter(|_| !lost.contains(&(*image.name, *version.version)))
             {
                 let webhook = match (fields.architecture, version.flavors.is_empty()) {
-                    (ArchitectureAt::Version, true) => "the webhook looks at all entries",
+                    (ArchitectureAt::Version, true) => "the webhook validates all entries",
                     (ArchitectureAt::Version, false) => {
-                        "the webhook looks at the first that has flavors"
+                        "the webhook validates the first entry that has flavors"
                     }
-                    _ => "the webhook looks at the last",
+                    _ => "the webhook validates the last entry",
                 };
                 let message = format!(
                     "`providerConfig` has version {} of image {} twice: {webhook}, and {counts}",
@@ -89,8 +89,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                     .value(*version.version);
                 reporter.report(
                     report
-                        .also(first, "first here")
-                        .help("keep one entry; put what differs into its flavors or regions"),
+                        .also(first, "first listed here")
+                        .help("keep one entry, and merge the flavors or regions into it"),
                 );
             }
             for (flavor, list) in version.region_lists() {
@@ -100,7 +100,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// Repeated regions of one list; `entry`: image and version, by position.
+/// Reports duplicate regions in one list. `entry` holds the image and version indices.
 fn repeated(
     entry: (usize, usize),
     flavor: Option<usize>,
@@ -130,13 +130,13 @@ fn repeated(
             std::collections::btree_map::Entry::Occupied(known) => {
                 let (first, artifact) = *known.get();
                 let what = if artifact == here.1 {
-                    "the same artifact".to_owned()
+                    "the same provider image".to_owned()
                 } else {
-                    format!("another artifact, {}", messages::quoted(artifact))
+                    format!("a different provider image, {}", messages::quoted(artifact))
                 };
                 let message = format!(
-                    "region {} has two entries for architecture {}, first with {what}: the last \
-                     entry counts",
+                    "region {} has two entries for architecture {}, the first with {what}: the \
+                     last entry is used",
                     messages::quoted(*region.name),
                     messages::quoted(region.architecture())
                 );
@@ -149,8 +149,9 @@ fn repeated(
                 )
                 .value(*region.name);
                 reporter.report(
-                    report.also(first, "first here").help(
-                        "keep one; if this is for another architecture, name it in the entry",
+                    report.also(first, "first listed here").help(
+                        "keep one entry, or set `architecture` if they are for different \
+                         architectures",
                     ),
                 );
             }
@@ -158,7 +159,7 @@ fn repeated(
     }
 }
 
-/// The earlier place of a key, if it has one.
+/// Records a key, and returns its earlier span if it is a duplicate.
 fn seen<K: Ord>(known: &mut BTreeMap<K, Span>, key: K, span: Span) -> Option<Span> {
     match known.entry(key) {
         std::collections::btree_map::Entry::Occupied(entry) => Some(*entry.get()),

@@ -9,7 +9,7 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "Something that `providerConfig` sets twice, but may set only once.",
+    "`providerConfig` has a duplicate setting.",
     Part
 );
 
@@ -20,20 +20,20 @@ pub(super) fn repeated(
     first: Option<Span>,
 ) -> Report {
     let message = format!(
-        "this is the second entry for {}: {} takes each once",
+        "duplicate entry for {}: {} requires unique entries",
         messages::quoted(value),
         names::extension(view)
     );
-    // Some paths end in the list.
+    // Some error paths end at the list rather than at a field.
     let renamed = match fault.field.last_name() {
-        name @ ("name" | "region" | "version") => format!(", or give this one another `{name}`"),
+        name @ ("name" | "region" | "version") => format!(", or change its `{name}`"),
         _ => String::new(),
     };
     let report = names::report(view, fault, message)
         .value(value)
         .help(format!("remove one of the two entries{renamed}"));
     match first {
-        Some(first) => report.also(first, "first here"),
+        Some(first) => report.also(first, "first listed here"),
         None => report,
     }
 }
@@ -41,14 +41,14 @@ pub(super) fn repeated(
 pub(super) fn several_defaults(
     view: &ProvidedView<'_>,
     fault: &Fault<'_>,
-    of: &str,
+    purpose: &str,
     first: Span,
 ) -> Report {
     let message = format!(
-        "several load balancer classes are the {of} one, by purpose or name: {} takes one",
+        "several load balancer classes are marked as {purpose} by purpose or name: {} allows only one",
         names::extension(view)
     );
     names::report(view, fault, message)
-        .help(format!("keep one {of} class"))
+        .help(format!("keep one {purpose} class"))
         .also(first, "the first one")
 }

@@ -14,10 +14,10 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "One artifact for machines of different architectures."
+    "The same provider image is used for different architectures."
 );
 
-/// An artifact with the field that names it and the architecture of its machines.
+/// The field name, value and architecture of an image reference.
 type Named<'t> = (&'static str, Spanned<&'t str>, &'t str);
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
@@ -39,8 +39,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                     continue;
                 }
                 let message = format!(
-                    "artifact {} is for {} machines here, and for {} machines elsewhere: an image \
-                     has one architecture, so machines of the other never become nodes",
+                    "provider image {} is used for {} here and for {} elsewhere: an image has \
+                     one architecture, so machines of the other will not boot",
                     messages::quoted(*artifact),
                     messages::quoted(architecture),
                     messages::quoted(first.0),
@@ -52,27 +52,27 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                             first.1.span,
                             format!("for {} machines", messages::quoted(first.0)),
                         )
-                        .help("name the image that was built for each architecture"),
+                        .help("use the image built for each architecture"),
                 );
             }
         }
     }
 }
 
-/// The artifacts of a version that are for machines of one architecture.
+/// Returns the version's image references that have a single architecture.
 fn named<'t>(view: &ProvidedView<'t>, version: &Version<'t>) -> Vec<Named<'t>> {
     let fields = &view.provided.provider.fields;
     let mut all = Vec::new();
     let mut add = |references: &[Reference<'t>],
                    regions: &[RegionMapping<'t>],
-                   of: &dyn Fn(Option<&RegionMapping<'t>>) -> Option<&'t str>| {
-        let of_version = references
+                   architecture_for: &dyn Fn(Option<&RegionMapping<'t>>) -> Option<&'t str>| {
+        let version_references = references
             .iter()
-            .filter_map(|named| Some((named.field, named.value, of(None)?)));
-        let of_regions = regions
+            .filter_map(|named| Some((named.field, named.value, architecture_for(None)?)));
+        let region_references = regions
             .iter()
-            .filter_map(|region| Some((fields.in_region?, region.reference, of(Some(region))?)));
-        all.extend(of_version.chain(of_regions));
+            .filter_map(|region| Some((fields.in_region?, region.reference, architecture_for(Some(region))?)));
+        all.extend(version_references.chain(region_references));
     };
     add(
         &version.references,

@@ -7,8 +7,8 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "A mistake in `providerConfig` of a NamespacedCloudProfile that the extension \
-        refuses only in a CloudProfile."
+    "A mistake in `providerConfig` of a NamespacedCloudProfile that the extension rejects only \
+     in a CloudProfile."
 );
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
@@ -24,38 +24,38 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let message = format!(
-            "{what}: {} refuses that in a CloudProfile, but accepts it in a NamespacedCloudProfile",
+            "{what}: {} rejects that in a CloudProfile, but accepts it in a NamespacedCloudProfile",
             names::extension(view)
         );
         reporter.report(Report::new(fault.span, fault.field, message).help(help));
     }
 }
 
-/// The message about a fault, with its consequence, and the help.
+/// Returns the message and help for an error.
 fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'static str)> {
     Some(match fault.what {
         What::Missing(Missing::Name(_)) => (
-            "an image has no name, so no worker gets it".to_owned(),
-            "name the image",
+            "an image has no name, so it is never used".to_owned(),
+            "set `name`",
         ),
         What::Missing(Missing::Versions(image)) => (
             format!(
-                "image {} has no versions here, so the entry gives nothing",
+                "image {} has no versions here, so the entry has no effect",
                 messages::quoted(image)
             ),
             "list its versions, or remove it",
         ),
         What::Missing(Missing::Version) => (
-            "an entry names no version, so no worker gets it".to_owned(),
-            "name the version",
+            "an entry has no version, so it is never used".to_owned(),
+            "set `version`",
         ),
         What::Missing(Missing::Reference(field)) => (
             format!(
                 "`{field}` is missing or empty, so workers get no container image from this entry"
             ),
-            "name the container image",
+            "set the container image",
         ),
-        What::ArtifactOutsideFlavors(of)
+        What::ArtifactOutsideFlavors(key)
             if names::at(view, &fault.field)
                 .version
                 .is_some_and(|version| !version.flavors.is_empty()) =>
@@ -63,16 +63,16 @@ fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'stat
             (
                 format!(
                     "`image` of {} has no effect because it has flavors",
-                    names::version(of)
+                    names::version(key)
                 ),
                 "remove `image`",
             )
         }
-        What::ArtifactOutsideFlavors(of) => (
+        What::ArtifactOutsideFlavors(key) => (
             format!(
-                "`image` of {} becomes a flavor that fits everything, so machine types of {} all \
+                "`image` of {} becomes a flavor that matches everything, so {} machine types all \
                  get the same container image",
-                names::version(of),
+                names::version(key),
                 messages::all(
                     view.vocabulary
                         .architectures()
@@ -82,10 +82,11 @@ fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'stat
             ),
             "write `capabilityFlavors` with an image for each architecture",
         ),
-        What::FlavorsWithoutVocabulary(of) => (
+        What::FlavorsWithoutVocabulary(key) => (
             format!(
-                "the parent has no vocabulary, so only the image of the first flavor of {} stays",
-                names::version(of)
+                "the parent defines no capabilities, so only the first flavor's image of {} is \
+                 kept",
+                names::version(key)
             ),
             "write `image` instead of flavors",
         ),
@@ -106,12 +107,12 @@ fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'stat
         ),
         What::NotOneArchitecture { count } => (
             format!(
-                "a flavor names {count} architectures instead of one, so it also matches machines \
+                "a flavor has {count} architectures instead of one, so it also matches machines \
                  that cannot boot its image"
             ),
             "write a flavor for each architecture",
         ),
-        // No extension leaves these to the CloudProfile alone.
+        // No extension restricts these checks to CloudProfiles.
         What::Missing(
             Missing::Config
             | Missing::Images

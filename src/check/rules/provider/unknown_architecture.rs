@@ -11,19 +11,19 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "An architecture in `providerConfig` that Gardener does not know.",
+    "`providerConfig` uses an architecture that Gardener does not support.",
     Part
 );
 
 pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, value: &str) -> Option<Report> {
-    // The API server itself reports the core part.
+    // Core validation reports architectures in `spec.machineImages`.
     if fault.field.after(["spec", "machineImages"]).is_some() {
         return None;
     }
     let near = architecture::near(value);
-    let of = names::at(view, &fault.field).of();
+    let owner = names::at(view, &fault.field).of();
     let message = format!(
-        "Gardener does not know architecture {}{of}, so no worker pool would get this artifact",
+        "Gardener does not support architecture {}{owner}, so this provider image is never used",
         messages::quoted(value)
     );
     let help = format!(

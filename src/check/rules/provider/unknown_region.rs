@@ -15,10 +15,10 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "An artifact or a setting for a region that the profile does not have."
+    "A provider image or a setting for a region that the profile does not have."
 );
 
-/// Maximum number of regions named.
+/// Maximum number of regions listed.
 const NAMED: usize = 5;
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
@@ -34,10 +34,10 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     if known.is_empty() {
         return;
     }
-    // Each name once, with where it stands first and how often.
+    // Each region name with its first location and count.
     let mut found: Vec<(&str, Found)> = Vec::new();
     let mut positions: BTreeMap<&str, usize> = BTreeMap::new();
-    // Lists mostly name the same regions in the same order.
+    // Fast path: lists usually repeat the same regions in the same order.
     let mut next = 0;
     for (at, image) in part.config.images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
@@ -47,17 +47,17 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 let position = match expected {
                     Some(_) => next,
                     None => *positions.entry(name).or_insert_with(|| {
-                        let of_name = Found {
+                        let occurrences = Found {
                             span: mapping.name.span,
                             path: place.below(entry_path(at, index)).field("name"),
                             count: 0,
                         };
-                        found.push((name, of_name));
+                        found.push((name, occurrences));
                         found.len() - 1
                     }),
                 };
-                if let Some((_, of_name)) = found.get_mut(position) {
-                    of_name.count += 1;
+                if let Some((_, occurrences)) = found.get_mut(position) {
+                    occurrences.count += 1;
                 }
                 next = (position + 1) % found.len();
             }
@@ -76,8 +76,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             None => foreign.push((name, found)),
         }
     }
-    // Artifacts are often listed for all regions of a cloud: that is no mistake, and worth one
-    // line.
+    // Images are often listed for all of a cloud's regions, so one note is enough.
     foreign.order_by_key(|(_, found)| found.span);
     if let Some((name, first)) = foreign.first() {
         let entries: usize = foreign.iter().map(|(_, found)| found.count).sum();
@@ -88,12 +87,12 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             ("s", "are")
         };
         let message = format!(
-            "region{plural} {names} {verb} not in `spec.regions`: no worker can get {}",
+            "region{plural} {names} {verb} not in `spec.regions`: no worker pool can use {}",
             if entries == 1 {
-                "this artifact".to_owned()
+                "this provider image".to_owned()
             } else {
                 format!(
-                    "the {entries} artifacts for {}",
+                    "the {entries} provider images for {}",
                     if foreign.len() == 1 { "it" } else { "them" }
                 )
             }
@@ -103,14 +102,14 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             .severity(Severity::Note);
         reporter.report(
             report
-                .help("remove the entries if nobody will ever need them")
+                .help("remove the entries if they are not needed")
                 .also(view.whole.regions.span, "the regions of the profile"),
         );
     }
 }
 
-/// The region that a name was meant to be. Regions are called alike: only one that has no entry of
-/// its own.
+/// Suggests the intended region. Region names are similar, so only those without an entry are
+/// candidates.
 fn meant<'n>(name: &str, known: &BTreeSet<&'n str>, mapped: &BTreeSet<&str>) -> Option<&'n str> {
     let same = known
         .iter()
@@ -127,7 +126,7 @@ fn meant<'n>(name: &str, known: &BTreeSet<&'n str>, mapped: &BTreeSet<&str>) -> 
     })
 }
 
-/// The names in a list of settings that are slips, with the regions that were meant.
+/// Maps the misspelled regions in a settings list to the intended ones.
 pub(super) fn misspelt<'a>(
     view: &ProvidedView<'a>,
     list: &region_setting::List<'a>,
@@ -154,14 +153,13 @@ pub(super) fn misspelt<'a>(
         .collect_ordered()
 }
 
-/// Settings by region: each list may be for all regions of a cloud, so only what is surely a slip
-/// is a mistake.
+/// Reports only definite typos, because a settings list may cover all of a cloud's regions.
 fn misspelt_settings(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     for list in region_setting::lists(view) {
-        let slips = misspelt(view, &list);
+        let typos = misspelt(view, &list);
         for (index, region) in &list.entries {
             let name = region.value;
-            let Some(near) = slips.get(name).copied() else {
+            let Some(near) = typos.get(name).copied() else {
                 continue;
             };
             let why = if near.eq_ignore_ascii_case(name) {
@@ -191,7 +189,7 @@ fn misspelt_settings(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// With the region of the profile that was meant.
+/// Labels the intended region.
 fn beside(view: &ProvidedView<'_>, report: Report, near: &str) -> Report {
     match view
         .whole
@@ -204,7 +202,7 @@ fn beside(view: &ProvidedView<'_>, report: Report, near: &str) -> Report {
     }
 }
 
-/// The first place of an unknown name, and their number.
+/// The first location of a region name, and its number of occurrences.
 struct Found {
     span: Span,
     path: FieldPath,
@@ -213,20 +211,20 @@ struct Found {
 
 fn misspelt_mapping(view: &ProvidedView<'_>, name: &str, near: &str, found: &Found) -> Report {
     let more = if found.count > 1 {
-        format!(", {} times in `providerConfig`,", found.count)
+        format!(" (used {} times in `providerConfig`)", found.count)
     } else {
         String::new()
     };
     let message = if near.eq_ignore_ascii_case(name) {
         format!(
             "region {}{more} differs from the profile's {} only in case: the extension compares \
-             names exactly and does not find this artifact",
+             names exactly and does not find this provider image",
             messages::quoted(name),
             messages::quoted(near)
         )
     } else {
         format!(
-            "region {}{more} is not in `spec.regions`: no worker can get this artifact",
+            "region {}{more} is not in `spec.regions`: no worker pool can use this provider image",
             messages::quoted(name)
         )
     };

@@ -16,24 +16,24 @@ rule!(
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let item = view.item;
-    let of_type = view.written.provider_type;
+    let provider_type = view.written.provider_type;
     let part = Cursor::new(&item.document.tree, item.text, item.object.node)
         .field("spec")
         .field("providerConfig");
     if view.settings.provider_rules != ProviderRules::ByType
-        || of_type.is_empty()
+        || provider_type.is_empty()
         || !part.is_set()
-        || provider::find(*of_type).is_some()
+        || provider::find(*provider_type).is_some()
     {
         return;
     }
     let names = || provider::ALL.iter().map(|provider| provider.name);
-    let near = messages::near(*of_type, names());
+    let near = messages::near(*provider_type, names());
     let message = format!(
         "cpcap does not know type {}, so it did not check `providerConfig`",
-        messages::quoted(*of_type)
+        messages::quoted(*provider_type)
     );
-    // A part of a known extension was written for it, whatever it is called here.
+    // The `apiVersion` identifies a known extension even if the type has a custom name.
     let version = *part.field("apiVersion").string();
     let group = |version: &str| {
         version
@@ -56,9 +56,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         ),
         None => message,
     };
-    let report = Report::new(of_type.span, "spec.type", message)
+    let report = Report::new(provider_type.span, "spec.type", message)
         .severity(severity)
-        .value(*of_type)
+        .value(*provider_type)
         .also(part.at(), "not checked")
         .help(format!(
             "{}the types are {}; if an extension reads the same `providerConfig` under another \
@@ -66,7 +66,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             messages::did_you_mean(near),
             messages::all(names())
         ));
-    let edit = near.and_then(|near| Some((near, replace_scalar(item.text, of_type, near)?)));
+    let edit = near.and_then(|near| Some((near, replace_scalar(item.text, provider_type, near)?)));
     reporter.report(match edit {
         Some((near, edit)) => report.unsafe_fix(format!("write `{near}`"), vec![edit]),
         None => report,

@@ -1,4 +1,4 @@
-//! Entries of `providerConfig` for something that the core part does not have.
+//! `providerConfig` entries that have no counterpart in the profile.
 
 use crate::base::model::cursor::Spanned;
 use crate::check::rules::{ProvidedView, Report, edit, messages};
@@ -15,15 +15,15 @@ pub(super) enum Entry<'a> {
 }
 
 impl<'a> Entry<'a> {
-    /// The subject of the entry, as a sentence names it.
+    /// Describes the entry for a message.
     pub(super) fn what(self) -> String {
         match self {
-            Self::Image(of) | Self::Version(of) => names::version(of),
+            Self::Image(key) | Self::Version(key) => names::version(key),
             Self::MachineType(name) => format!("machine type {}", messages::quoted(name)),
         }
     }
 
-    /// The list of the core part that lacks it.
+    /// The profile list that lacks the entry.
     pub(super) fn list(self) -> &'static str {
         match self {
             Self::Image(_) | Self::Version(_) => "spec.machineImages",
@@ -33,31 +33,31 @@ impl<'a> Entry<'a> {
 
     fn value(self) -> &'a str {
         match self {
-            Self::Image(of) => of.image,
-            Self::Version(of) => of.version,
+            Self::Image(key) => key.image,
+            Self::Version(key) => key.version,
             Self::MachineType(name) => name,
         }
     }
 
-    /// The name in that list that was most likely meant. Versions that are near are often all
-    /// there.
+    /// Suggests a name from that list. Versions get no suggestion, because similar ones usually
+    /// coexist.
     pub(super) fn near(self, view: &ProvidedView<'a>) -> Option<&'a str> {
         let core = view.core;
         match self {
-            Self::Image(of) => {
+            Self::Image(key) => {
                 let known = core.machine_images.iter().map(|image| *image.name);
-                messages::near_beside(of.image, known, |near| names::part_has_image(view, near))
+                messages::near_beside(key.image, known, |near| names::part_has_image(view, near))
             }
             Self::Version(_) => None,
             Self::MachineType(name) => {
-                let known = core.machine_types.iter().map(|of| *of.name);
+                let known = core.machine_types.iter().map(|machine_type| *machine_type.name);
                 messages::near_beside(name, known, |near| names::part_has_machine_type(view, near))
             }
         }
     }
 }
 
-/// A finding about such an entry. `near`: the name that was most likely meant.
+/// Builds the report, with `near` as the suggested name.
 pub(super) fn report(
     view: &ProvidedView<'_>,
     fault: &Fault<'_>,
@@ -78,9 +78,9 @@ pub(super) fn report(
     let also = match entry {
         Entry::Image(_) => near
             .and_then(image)
-            .map(|image| (image, "the nearest image")),
-        Entry::Version(of) => {
-            image(of.image).map(|image| (image, "the image in `spec.machineImages`"))
+            .map(|image| (image, "similarly named image")),
+        Entry::Version(key) => {
+            image(key.image).map(|image| (image, "the image in `spec.machineImages`"))
         }
         Entry::MachineType(_) => None,
     };

@@ -13,55 +13,55 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A flavor or architecture of an image version without an equal one in `providerConfig`."
+    "A flavor or architecture of an image version has no exact match in `providerConfig`."
 );
 
-/// Nothing where cpcap could not read all that may be equal.
+/// Returns `None` if a matching flavor could be in an undecodable part.
 pub(super) fn flavor<'a>(
     view: &ProvidedView<'a>,
     compared: &Compared<'a>,
     fault: &Fault<'a>,
-    of: Of<'a>,
+    key: Of<'a>,
     flavor: &Capabilities<'a>,
 ) -> Option<Report> {
-    if !compared.knows_flavors(of) {
+    if !compared.knows_flavors(key) {
         return None;
     }
     let listed = compared
-        .core(of)
+        .core(key)
         .is_some_and(|version| !version.capability_flavors.is_empty());
     let without = if listed {
         ""
     } else {
-        " (the version lists no flavors, which counts as this one)"
+        " (implied because the version lists no flavors)"
     };
     let message = format!(
-        "{} of {} has no equal in `providerConfig`{without}: flavors that only cover it are not \
-         enough{}",
+        "{} of {} has no exact match in `providerConfig`{without}: a flavor with additional \
+         values does not count{}",
         names::flavor(flavor),
-        names::version(of),
+        names::version(key),
         names::core_position(&fault.field)
     );
     let report = names::report(view, fault, message);
-    let entries = compared.entries(of);
-    let add = "every flavor here needs one in `providerConfig` with the same values of each \
-        capability, which names the artifact";
+    let entries = compared.entries(key);
+    let add = "every flavor needs a `providerConfig` flavor with identical capability values and \
+         an image reference";
     if !compared.explains_one_more() {
         return Some(report.help(add));
     }
-    Some(match compared.nearest(of, flavor) {
+    Some(match compared.nearest(key, flavor) {
         Some((nearest, difference)) if difference.is_empty() => report
             .also(
                 nearest.at,
-                "this flavor is equal, but its entry does not count",
+                "this flavor matches, but its entry is ignored",
             )
             .help(format!(
-                "{} compares with only one of several entries of a version: put all flavors into \
-                 it",
+                "{} uses only one of a version's duplicate entries: put all flavors in a single \
+                 entry",
                 names::extension(view)
             )),
         Some((nearest, difference)) => report
-            .also(nearest.at, format!("the nearest: {difference}"))
+            .also(nearest.at, format!("closest match: {difference}"))
             .help(format!(
                 "{add}; \
                 add it, or make the two equal"
@@ -79,21 +79,20 @@ pub(super) fn architecture<'a>(
     view: &ProvidedView<'a>,
     compared: &Compared<'a>,
     fault: &Fault<'a>,
-    of: Of<'a>,
+    key: Of<'a>,
     architecture: &str,
 ) -> Option<Report> {
-    if !compared.knows_flavors(of) {
+    if !compared.knows_flavors(key) {
         return None;
     }
     let message = format!(
-        "`providerConfig` has no artifact of {} for architecture {}: worker pools with it find \
-         none{}",
-        names::version(of),
+        "`providerConfig` has no provider image of {} for architecture {}{}",
+        names::version(key),
         messages::quoted(architecture),
         names::so(view)
     );
     let report = names::report(view, fault, message).value(architecture);
-    let entries = compared.entries(of);
+    let entries = compared.entries(key);
     let fields = &view.provided.provider.fields;
     let has: BTreeSet<&str> = match fields.architecture {
         ArchitectureAt::Nowhere => BTreeSet::new(),
@@ -115,11 +114,10 @@ pub(super) fn architecture<'a>(
     };
     let add = match fields.architecture {
         ArchitectureAt::Nowhere => {
-            "add a flavor for it: artifacts outside flavors are for `amd64`".to_owned()
+            "add a flavor for it: provider images outside flavors are for `amd64`".to_owned()
         }
         _ => format!(
-            "add the artifact with `architecture: {architecture}` (without it an artifact is for \
-             `amd64`)"
+            "add a provider image with `architecture: {architecture}` (the default is `amd64`)"
         ),
     };
     let report = report.help(format!(

@@ -13,14 +13,14 @@ rule!(
     "An image of the profile that `providerConfig` does not map."
 );
 
-/// Nothing where cpcap could not read all images.
+/// Returns `None` if some images are undecodable.
 pub(super) fn report(
     view: &ProvidedView<'_>,
     compared: &Compared<'_>,
     fault: &Fault<'_>,
-    of: Of<'_>,
+    key: Of<'_>,
 ) -> Option<Report> {
-    if !compared.knows(of) {
+    if !compared.knows(key) {
         return None;
     }
     let neither = match view.parent {
@@ -31,24 +31,24 @@ pub(super) fn report(
         None => "`providerConfig` does not".to_owned(),
     };
     let knows = if view.parent.is_some() {
-        " knows"
+        " has"
     } else {
         " map"
     };
     let message = format!(
-        "{neither}{knows} image {}: worker pools with it find no artifact{}{}",
-        messages::quoted(of.image),
+        "{neither}{knows} image {}: worker pools would have no provider image{}{}",
+        messages::quoted(key.image),
         names::so(view),
         names::core_position(&fault.field)
     );
-    // One that the profile has by its own name is not meant.
+    // Do not suggest an entry that maps a different image of the profile.
     let has = |near: &str| {
         view.core
             .machine_images
             .iter()
             .any(|core| *core.name == near)
     };
-    let near = messages::near_beside(of.image, compared.image_names(), has);
+    let near = messages::near_beside(key.image, compared.image_names(), has);
     let mapped = match compared.image_names().next() {
         None => "it has no images yet".to_owned(),
         Some(_) => format!("it maps {}", messages::some(compared.image_names(), 5)),
@@ -56,14 +56,14 @@ pub(super) fn report(
     let help = match near {
         Some(near) => {
             format!(
-                "`{near}` has a mapping: spell the name the same way in both places (look-ups \
-                 compare bytes), or add the image to `providerConfig`"
+                "`{near}` has a mapping: use exactly the same name in both places, or add the \
+                 image to `providerConfig`"
             )
         }
         None => format!("add the image to `spec.providerConfig.machineImages`; {mapped}"),
     };
     let report = names::report(view, fault, message)
-        .value(of.image)
+        .value(key.image)
         .help(help);
     let Some(image) = near.and_then(|near| {
         compared.image(Of {
@@ -83,9 +83,9 @@ pub(super) fn report(
     };
     let report = report.also(image.name.span, "this image has a mapping");
     Some(
-        match replace_name(view.item.text, image.name.span, *image.name, of.image) {
+        match replace_name(view.item.text, image.name.span, *image.name, key.image) {
             Some(edit) => report.unsafe_fix(
-                format!("call it `{}` in `providerConfig`", of.image),
+                format!("rename it to `{}` in `providerConfig`", key.image),
                 vec![edit],
             ),
             None => report,

@@ -14,7 +14,7 @@ rule!(
     "A version of an image that `providerConfig` does not map."
 );
 
-/// Nothing where cpcap could not read all versions.
+/// Returns `None` if some versions are undecodable.
 pub(super) fn several(
     view: &ProvidedView<'_>,
     compared: &Compared<'_>,
@@ -33,82 +33,82 @@ pub(super) fn several(
     Some(
         names::report(view, fault, message)
             .value(versions.first.join(", "))
-            .help("add them, each with its artifact"),
+            .help("add them, each with its provider image"),
     )
 }
 
-/// Nothing where cpcap could not read all versions.
+/// Returns `None` if some versions are undecodable.
 pub(super) fn one(
     view: &ProvidedView<'_>,
     compared: &Compared<'_>,
     fault: &Fault<'_>,
-    of: Of<'_>,
+    key: Of<'_>,
 ) -> Option<Report> {
     compared
-        .knows(of)
-        .then(|| report(view, compared, fault, of))
+        .knows(key)
+        .then(|| report(view, compared, fault, key))
 }
 
 fn report(
     view: &ProvidedView<'_>,
     compared: &Compared<'_>,
     fault: &Fault<'_>,
-    of: Of<'_>,
+    key: Of<'_>,
 ) -> Report {
     let neither = match view.parent {
         Some(_) => format!(
             "neither `providerConfig` nor the parent {} has {}",
             names::parent(view),
-            names::version(of)
+            names::version(key)
         ),
-        None => format!("`providerConfig` does not map {}", names::version(of)),
+        None => format!("`providerConfig` does not map {}", names::version(key)),
     };
     let message = format!(
-        "{neither}: worker pools with it find no artifact{}{}",
+        "{neither}: worker pools would have no provider image{}{}",
         names::so(view),
         names::core_position(&fault.field)
     );
-    let report = names::report(view, fault, message).value(of.version);
-    let Some(image) = compared.image(of) else {
+    let report = names::report(view, fault, message).value(key.version);
+    let Some(image) = compared.image(key) else {
         return report.help(format!(
             "add the image {} with this version to `spec.providerConfig.machineImages`",
-            messages::quoted(of.image)
+            messages::quoted(key.image)
         ));
     };
     let lost = compared
-        .images(of)
+        .images(key)
         .filter(|other| other.at != image.at)
-        .find_map(|other| entry(other, |version| version == of.version));
+        .find_map(|other| entry(other, |version| version == key.version));
     if let Some(lost) = lost {
         let also = report.also(
             lost.version.span,
-            "mapped here, but not in the entry that counts",
+            "mapped here, in an ignored entry",
         );
-        return also.also(image.name.span, "the entry that counts").help(
-            "only the last of several entries of an image counts: put all versions into one",
+        return also.also(image.name.span, "this entry is used").help(
+            "only the last entry of an image is used: put all versions in one entry",
         );
     }
-    if let Some(respelt) = compared.respelt(image, of.version) {
+    if let Some(respelt) = compared.respelt(image, key.version) {
         let written = messages::quoted(*respelt.version);
         let report = report
             .also(respelt.version.span, "mapped under this spelling")
             .help(format!(
-                "spell it the same way in both places: {written} has a mapping, and look-ups \
-                 compare versions byte by byte"
+                "use the same spelling in both places: {written} has a mapping, but versions \
+                 must match exactly"
             ));
-        // One that the profile has in this spelling is not meant.
+        // Do not rename a mapping that another version of the profile uses.
         if compared
             .core(Of {
                 version: *respelt.version,
-                ..of
+                ..key
             })
             .is_some()
         {
             return report;
         }
-        return match replace_scalar(view.item.text, respelt.version, of.version) {
+        return match replace_scalar(view.item.text, respelt.version, key.version) {
             Some(edit) => report.unsafe_fix(
-                format!("write `{}` in `providerConfig`", of.version),
+                format!("write `{}` in `providerConfig`", key.version),
                 vec![edit],
             ),
             None => report,
@@ -131,7 +131,7 @@ fn report(
         .also(image.name.span, "the image is mapped here")
         .help(format!(
             "add the version to the image {} of `providerConfig`{known}",
-            messages::quoted(of.image)
+            messages::quoted(key.image)
         ))
 }
 

@@ -11,11 +11,11 @@ rule!(
     Provider,
     Error,
     ProviderFault,
-    "A flavor of `providerConfig` with a capability or value that the vocabulary does \
-        not define."
+    "A `providerConfig` flavor uses a capability or value that `machineCapabilities` does not \
+     define."
 );
 
-/// Nothing for a flavor that the core part has, too.
+/// Returns `None` for a flavor that the webhook copies into `spec.machineImages`.
 pub(super) fn capability(
     view: &ProvidedView<'_>,
     compared: &Compared<'_>,
@@ -26,7 +26,7 @@ pub(super) fn capability(
     if compared.is_copied(at.flavor) {
         return None;
     }
-    // A second key of the same name would be worse than the wrong one.
+    // Do not suggest a name that would create a duplicate key.
     let has = |near: &str| {
         at.flavor.is_some_and(|flavor| {
             flavor
@@ -37,8 +37,7 @@ pub(super) fn capability(
     };
     let near = messages::near_beside(name, view.vocabulary.names(), has);
     let message = format!(
-        "a flavor{} names capability {}, which `spec.machineCapabilities` does not define, so \
-         nothing can match it",
+        "a flavor{} uses capability {}, which `spec.machineCapabilities` does not define",
         at.of(),
         messages::quoted(name)
     );
@@ -50,13 +49,13 @@ pub(super) fn capability(
             messages::all(view.vocabulary.names())
         ));
     if let Some(first) = view.vocabulary.definitions().first() {
-        report = report.also(first.name.span, "the vocabulary begins here");
+        report = report.also(first.name.span, "capabilities are defined here");
     }
     let old = Spanned::new(name, fault.span);
     Some(edit::replace_by(report, view.item.text, old, near))
 }
 
-/// Nothing for a flavor that the core part has, too.
+/// Returns `None` for a flavor that the webhook copies into `spec.machineImages`.
 pub(super) fn value(
     view: &ProvidedView<'_>,
     compared: &Compared<'_>,

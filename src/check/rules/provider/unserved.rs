@@ -1,5 +1,4 @@
-//! Image versions without an artifact for machine types that the server admits them for: the
-//! regions, the classes of machine types, and the reason. The rule words it.
+//! Finds the regions and machine classes for which an admitted image version has no provider image.
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,7 +10,7 @@ use crate::gardener::matching::{Machine, Verdict, Version};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Absent, Catalog, NoArtifact};
 
-/// The reason, as far as it separates findings.
+/// The reason for a failed lookup, by which findings are grouped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Cause {
     Absent,
@@ -22,17 +21,17 @@ pub(super) enum Cause {
     NoArchitecture,
 }
 
-/// Machine types that differ in nothing that matters: all versions are asked for the same one.
+/// The representative of a class of equivalent machine types.
 pub(super) struct Class<'a> {
     machine: &'a Machine<'a, 'a>,
     row: OnceCell<Row<'a>>,
 }
 
-/// Regions and causes without an artifact, with classes of machine types.
+/// The affected machine classes, by regions and cause.
 pub(super) type Failing<'a> = BTreeMap<(Vec<&'a str>, Cause), Vec<usize>>;
 
-/// The regions and causes for which a version has no artifact, with the classes of machine types.
-/// `left`: the remaining comparisons; at zero, the answer is not whole.
+/// Returns the failed lookups of a version. `left` is the remaining comparison budget; if it
+/// reaches zero, the result is incomplete.
 pub(super) fn find<'a>(
     view: &ProvidedView<'a>,
     catalog: &Catalog<'_, 'a>,
@@ -49,7 +48,7 @@ pub(super) fn find<'a>(
     find(view, catalog, version, offered, classes, left)
 }
 
-/// The regions for which artifacts are looked up.
+/// The regions for which provider images are looked up.
 fn regions<'a>(view: &ProvidedView<'a>, catalog: &Catalog<'_, 'a>) -> Vec<&'a str> {
     if catalog.is_regional() {
         view.whole
@@ -77,7 +76,7 @@ pub(super) fn classes<'a>(view: &ProvidedView<'a>) -> Vec<Class<'a>> {
         .collect()
 }
 
-/// The classes for which the server admits a version.
+/// The classes for which the API server admits a version.
 fn admitted<'c, 'a>(
     view: &ProvidedView<'a>,
     classes: &'c [Class<'a>],
@@ -88,7 +87,7 @@ fn admitted<'c, 'a>(
     classes.iter().filter(fits)
 }
 
-/// The case in which flavors do not matter.
+/// The lookup for providers that do not select by flavor.
 fn by_entry<'a>(
     view: &ProvidedView<'a>,
     catalog: &Catalog<'_, 'a>,
@@ -130,7 +129,7 @@ fn by_entry<'a>(
     failing
 }
 
-/// Why there is no artifact; none where there is one, or other rules say why not.
+/// Classifies a failed lookup. Returns `None` on success, or if another rule reports the failure.
 fn cause(answer: &Result<(), NoArtifact>) -> Option<Cause> {
     match answer {
         Err(NoArtifact::Absent(Absent::Region { elsewhere: false })) => Some(Cause::Unnamed),
@@ -140,7 +139,7 @@ fn cause(answer: &Result<(), NoArtifact>) -> Option<Cause> {
         Err(NoArtifact::Nameless(_)) => Some(Cause::Nameless),
         Err(NoArtifact::NoArchitecture(_)) => Some(Cause::NoArchitecture),
         Ok(()) | Err(NoArtifact::Ambiguous(_) | NoArtifact::UnknownMachineType) => None,
-        // It is unknown whether there is one.
+        // The image may still exist in the cloud.
         Err(NoArtifact::Elsewhere) => None,
     }
 }

@@ -6,7 +6,7 @@ rule!(
     Provider,
     Error,
     Fault,
-    "A setting of a worker pool that the extension refuses."
+    "A worker pool has a setting that the provider extension does not support."
 );
 
 pub(in crate::check::rules) fn field(
@@ -35,5 +35,5 @@ pub(in crate::check::rules) fn zones(
 }
 
 fn report(fault: &Fault<'_>, why: &str) -> Report {
-    ShootView::report(fault, format!("{why}; its webhook refuses the Shoot"))
+    ShootView::report(fault, format!("{why}; its webhook rejects the Shoot"))
 }

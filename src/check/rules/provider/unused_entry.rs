@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::ordering::CollectOrdered as _;
-use crate::check::rules::provider::{entry_path, image_path, names as of_part};
+use crate::check::rules::provider::{entry_path, image_path, names as provider_names};
 use crate::check::rules::{ProvidedView, Report, Reporter, messages};
 use crate::gardener::provider::config::Image;
 use crate::gardener::provider::fault::What;
@@ -17,9 +17,8 @@ rule!(
 const NAMED: usize = 5;
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
-    // The webhook itself refuses such entries of a NamespacedCloudProfile, and a few do so of a
-    // CloudProfile.
-    let refused = |what: &What<'_>| {
+    // Webhooks reject such entries in a NamespacedCloudProfile, and a few also in a CloudProfile.
+    let is_rejected = |what: &What<'_>| {
         matches!(
             what,
             What::ImageNotInProfile(_) | What::VersionNotInProfile(_)
@@ -27,7 +26,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     };
     if view.parent.is_some()
         || view
-            .faults_of(|fault| refused(&fault.what))
+            .faults_of(|fault| is_rejected(&fault.what))
             .next()
             .is_some()
     {
@@ -78,7 +77,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         };
         let message = format!(
             "version{plural} {} of image {} {verb} in `providerConfig`, but not in \
-             `spec.machineImages`: no worker can get {}",
+             `spec.machineImages`: no worker pool can use {}",
             messages::some(names.iter().copied(), NAMED),
             messages::quoted(*image.name),
             if names.len() == 1 { "it" } else { "them" },
@@ -111,17 +110,18 @@ fn unknown_image<'a>(
     known: impl Iterator<Item = &'a str>,
 ) -> Report {
     let message = format!(
-        "image {} is in `providerConfig`, but not in `spec.machineImages`: no worker can get it",
+        "image {} is in `providerConfig`, but not in `spec.machineImages`: no worker pool can \
+         use it",
         messages::quoted(*image.name)
     );
     let near = messages::near_beside(*image.name, known, |near| {
-        of_part::part_has_image(view, near)
+        provider_names::part_has_image(view, near)
     });
     Report::new(image.name.span, image_path(index), message)
         .value(*image.name)
         .help(format!(
-            "{}remove it if nobody needs it, or list it in `spec.machineImages`",
+            "{}remove it, or list it in `spec.machineImages`",
             messages::did_you_mean(near)
         ))
-        .also(view.written.machine_images.span, "not among these")
+        .also(view.written.machine_images.span, "not listed here")
 }

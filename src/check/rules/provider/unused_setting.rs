@@ -12,14 +12,14 @@ rule!(
     Design,
     Note,
     Provided(check),
-    "A setting of `providerConfig` for a region, a zone or a machine type that the \
-        profile does not have."
+    "A `providerConfig` setting for a region, a zone or a machine type that the profile does not \
+     have."
 );
 
 /// Maximum number of names shown.
 const NAMED: usize = 5;
 
-/// Lists whose entries have the name of something in the profile.
+/// The `providerConfig` lists whose entries are named after a profile entry.
 const NAMED_LISTS: [(&str, Thing); 4] = [
     ("regions", Thing::Region),
     ("regionConfigs", Thing::Region),
@@ -66,7 +66,7 @@ impl Thing {
                 .flat_map(|region| region.zones.iter())
                 .map(|zone| *zone.name)
                 .collect(),
-            Self::MachineType => view.whole.machine_types.iter().map(|of| *of.name).collect(),
+            Self::MachineType => view.whole.machine_types.iter().map(|machine_type| *machine_type.name).collect(),
         }
     }
 }
@@ -93,20 +93,20 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             .collect();
         report(view, list.name, Thing::Region, entries, reporter);
     }
-    // Some extensions insist on the machine types themselves.
-    let refused = view
+    // Some extensions already reject unknown machine types.
+    let is_rejected = view
         .faults_of(|fault| matches!(fault.what, What::MachineTypeNotInProfile(_)))
         .next()
         .is_some();
-    for (field, thing) in NAMED_LISTS {
-        if refused && matches!(thing, Thing::MachineType) {
+    for (field, target) in NAMED_LISTS {
+        if is_rejected && matches!(target, Thing::MachineType) {
             continue;
         }
         let path = FieldPath::from("spec.providerConfig").field(field);
         report(
             view,
             field,
-            thing,
+            target,
             names(part.cursor.field(field), &path),
             reporter,
         );
@@ -138,15 +138,15 @@ fn names<'t>(list: Cursor<'t>, path: &FieldPath) -> Vec<(FieldPath, Spanned<&'t 
         .collect()
 }
 
-/// One finding a list: settings are often listed for all of a cloud.
+/// Reports one finding per list, since settings often cover an entire cloud.
 fn report(
     view: &ProvidedView<'_>,
     list: &str,
-    thing: Thing,
+    target: Thing,
     entries: Vec<(FieldPath, Spanned<&str>)>,
     reporter: &mut Reporter<'_>,
 ) {
-    let known = thing.known(view);
+    let known = target.known(view);
     let unused: Vec<_> = entries
         .into_iter()
         .filter(|(_, name)| !name.is_empty() && !known.contains(name.value))
@@ -162,18 +162,18 @@ fn report(
     };
     let entry = match list {
         "floatingPools" => "no Shoot can use the floating pool",
-        _ => "nobody needs the setting",
+        _ => "no Shoot uses the setting",
     };
     let message = format!(
-        "{}{plural} {} in `{list}` {verb} not among `{}`: {entry}{}",
-        thing.called(),
+        "{}{plural} {} in `{list}` {verb} not in `{}`: {entry}{}",
+        target.called(),
         messages::some(names.iter().copied(), NAMED),
-        thing.list(),
+        target.list(),
         if unused.len() == 1 { "" } else { "s" }
     );
     reporter.report(
         Report::new(first.span, path, message)
             .value(first.value)
-            .help("remove it if nobody needs it, or add it to the profile"),
+            .help("remove it, or add it to the profile"),
     );
 }

@@ -11,8 +11,7 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "A flavor of `providerConfig` with capabilities next to its artifact instead of in \
-     `capabilities`.",
+    "A `providerConfig` flavor lists capabilities directly instead of under `capabilities`.",
     Part
 );
 
@@ -38,8 +37,8 @@ fn report(view: &ObjectView<'_>, problems: &[&ShapeProblem], first: &ShapeProble
     };
     let shown = names().next().unwrap_or("architecture");
     let message = format!(
-        "a flavor of `providerConfig` has {} next to its artifact: put its capabilities into \
-         `capabilities`; only flavors of the core part are the bare map",
+        "a `providerConfig` flavor must nest {} under `capabilities`; only flavors in \
+         `spec.machineImages` list capabilities directly",
         messages::some(names(), 3)
     );
     let report = Report::new(first.span, &first.field, message)
@@ -50,8 +49,8 @@ fn report(view: &ObjectView<'_>, problems: &[&ShapeProblem], first: &ShapeProble
                 .field("capabilities"),
         )
         .help(format!(
-            "write `- capabilities: {{{shown}: […]}}` with the artifact here, and `- {shown}: […]` in \
-             the core part"
+            "write `- capabilities: {{{shown}: […]}}` with the image reference here, and `- \
+             {shown}: […]` in `spec.machineImages`"
         ));
     match flavor_of(view, &first.field).and_then(|flavor| wrap(tree, text, flavor, problems)) {
         Some(edits) => report.safe_fix("wrap them in `capabilities`", edits),
@@ -59,7 +58,7 @@ fn report(view: &ObjectView<'_>, problems: &[&ShapeProblem], first: &ShapeProble
     }
 }
 
-/// Puts the capabilities, if they stand together, one level deeper.
+/// Builds the edits that nest the capabilities, if they are adjacent.
 fn wrap(
     tree: &Tree<'_>,
     text: &str,

@@ -1,4 +1,4 @@
-//! The view of a profile that an extension looks at.
+//! The input of provider rules.
 
 use crate::analysis::landscape::Item;
 use crate::analysis::resolution::parents::Parent;
@@ -14,25 +14,24 @@ use crate::gardener::provider::part::Undecodable;
 #[derive(Debug)]
 pub struct ProvidedView<'a> {
     pub item: &'a Item<'a>,
-    /// The provider and the part.
+    /// The provider and the decoded `providerConfig`.
     pub provided: &'a Provided<'a>,
-    /// Why the validating webhook cannot decode the part, where it cannot.
+    /// Why the validating webhook cannot decode `providerConfig`, if it cannot.
     pub undecodable: Option<Undecodable>,
-    /// The faults that the validating webhook reports, or would report.
+    /// The errors that the validating webhook reports, or would report.
     pub faults: &'a [Fault<'a>],
-    /// The core part as validated: after the mutating webhook; of a NamespacedCloudProfile in the
-    /// format of its parent.
+    /// The spec after the mutating webhook. A NamespacedCloudProfile is converted to its parent's
+    /// format.
     pub core: &'a CloudProfile<'a>,
-    /// The core part as written.
+    /// The spec as written.
     pub written: &'a CloudProfile<'a>,
-    /// The profile after the mutating webhook; none where it changed nothing.
+    /// The profile after the mutating webhook, if that changed it.
     pub mutated: Option<&'a CloudProfile<'a>>,
-    /// The vocabulary; that of the parent for a NamespacedCloudProfile.
+    /// The capability definitions, which a NamespacedCloudProfile inherits.
     pub vocabulary: &'a Vocabulary<'a>,
-    /// The artifacts that workers get; for a NamespacedCloudProfile those of the merged
-    /// `providerConfig`.
+    /// The effective provider images, merged with the parent's for a NamespacedCloudProfile.
     pub artifacts: &'a Artifacts<'a>,
-    /// The profile that Shoots use: of a NamespacedCloudProfile the merged one.
+    /// The effective profile, merged with the parent for a NamespacedCloudProfile.
     pub whole: &'a CloudProfile<'a>,
     /// The matcher of the same profile.
     pub matcher: &'a Matcher<'a, 'a>,
@@ -43,13 +42,13 @@ pub struct ProvidedView<'a> {
 }
 
 impl<'a> ProvidedView<'a> {
-    /// The provider's name as people write it.
+    /// The provider's display name.
     #[must_use]
     pub fn title(&self) -> &'static str {
         self.provided.provider.title
     }
 
-    /// The faults of some kind.
+    /// Returns the errors that satisfy `wanted`.
     pub fn faults_of(
         &self,
         wanted: impl Fn(&Fault<'a>) -> bool,

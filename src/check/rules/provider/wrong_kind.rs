@@ -14,8 +14,7 @@ rule!(
     Provider,
     Error,
     Provided(check),
-    "A `providerConfig` whose `apiVersion` or `kind` is missing, or that its extension does not \
-     read."
+    "`providerConfig` has a missing or wrong `apiVersion` or `kind`."
 );
 
 fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
@@ -37,7 +36,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         (version, kind) => missing(view, part, version.is_none(), kind.is_none()),
     };
     reporter.report(report.help(format!(
-        "`providerConfig` begins with `apiVersion: {}` and `kind: {CONFIG_KIND}`",
+        "`providerConfig` needs `apiVersion: {}` and `kind: {CONFIG_KIND}`",
         provider.api_version
     )));
 }
@@ -56,35 +55,34 @@ fn other_version(
     let owner = provider::ALL
         .iter()
         .find(|other| other.api_version == version);
-    let says = match owner {
-        Some(owner) => format!("this `providerConfig` is one for {}", owner.title),
+    let problem = match owner {
+        Some(owner) => format!("this `providerConfig` is for {}", owner.title),
         None if version.ends_with("/__internal") => format!(
-            "apiVersion {} is internal to the server",
+            "apiVersion {} is internal to the API server",
             messages::quoted(version)
         ),
         None => format!("apiVersion {} is unknown", messages::quoted(version)),
     };
     let message = format!(
-        "{says}, but {} handles this profile: it cannot read `providerConfig`, so cpcap compared \
-         nothing in it",
+        "{problem}, but {} handles this profile and cannot decode it, so cpcap skipped its content",
         names::extension(view)
     );
-    let of_type = view.parent.map_or(view.core.provider_type.span, |parent| {
+    let type_span = view.parent.map_or(view.core.provider_type.span, |parent| {
         parent.profile.provider_type.span
     });
     let report = Report::new(span, "spec.providerConfig.apiVersion", message).value(version);
-    let report = if of_type.is_empty() {
+    let report = if type_span.is_empty() {
         report
     } else {
-        report.also(of_type, "the type selects the extension")
+        report.also(type_span, "the type selects the extension")
     };
     replaced(report, view, span, version, provider.api_version)
 }
 
-/// A `kind` that is none of a `providerConfig`.
+/// Reports a `kind` that is not valid in a profile.
 fn other_kind(view: &ProvidedView<'_>, provider: &Provider, kind: &str, span: Span) -> Report {
     let known = provider.others.iter().any(|(other, _)| *other == kind);
-    let says = match known {
+    let problem = match known {
         true if kind.ends_with("Status") => {
             "is state that the extension keeps for Shoots, and does not belong in a profile"
         }
@@ -92,7 +90,7 @@ fn other_kind(view: &ProvidedView<'_>, provider: &Provider, kind: &str, span: Sp
         false => "is unknown",
     };
     let message = format!(
-        "kind {} {says}: {} cannot read `providerConfig`, so cpcap compared nothing in it",
+        "kind {} {problem}: {} cannot decode `providerConfig`, so cpcap skipped its content",
         messages::quoted(kind),
         names::extension(view)
     );
@@ -105,7 +103,7 @@ fn other_kind(view: &ProvidedView<'_>, provider: &Provider, kind: &str, span: Sp
     )
 }
 
-/// Text that names may consist of, slashes included.
+/// Attaches a fix that replaces the value, which may contain slashes.
 fn replaced(report: Report, view: &ProvidedView<'_>, span: Span, old: &str, new: &str) -> Report {
     match replace_scalar(view.item.text, Spanned::new(old, span), new) {
         Some(edit) => report.unsafe_fix(format!("write `{new}`"), vec![edit]),
@@ -124,9 +122,9 @@ fn missing(view: &ProvidedView<'_>, part: &Part<'_>, version: bool, kind: bool) 
         names::extension(view),
         match view.provided.provider.checks.judge {
             Judge::Webhook | Judge::WebhookInWords =>
-                format!(", and refuses the {}", names::kind(view)),
+                format!(", and rejects the {}", names::kind(view)),
             Judge::Controller | Judge::Nobody =>
-                format!("; the server still admits the {}", names::kind(view)),
+                format!("; the API server still admits the {}", names::kind(view)),
         }
     );
     let report = Report::new(part.span(), "spec.providerConfig", message);
@@ -145,7 +143,7 @@ fn missing(view: &ProvidedView<'_>, part: &Part<'_>, version: bool, kind: bool) 
     }
 }
 
-/// Adds fields that are not there yet; one that is empty is left to people.
+/// Builds the edit that adds absent fields. Fields that are present but empty get no fix.
 fn edits(view: &ProvidedView<'_>, part: &Part<'_>, lines: &[(&str, &str)]) -> Option<Edit> {
     let tree = &view.item.document.tree;
     let node = part.cursor.node()?;

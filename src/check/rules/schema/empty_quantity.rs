@@ -11,7 +11,7 @@ rule!(
     Design,
     Warning,
     Object(check),
-    "A quantity that is only a unit, which the server reads as 0.",
+    "A quantity that is only a unit, which the API server reads as 0.",
     Part
 );
 
@@ -38,7 +38,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             }
             if Quantity::parse(text).is_ok_and(|quantity| !quantity.has_digits()) {
                 let message =
-                    format!("`{text}` has a unit and no number: the server accepts it, as 0");
+                    format!("`{text}` has a unit but no number: the API server reads it as 0");
                 reporter.report(
                     Report::new(tree.span(visit.node), visit.path, message)
                         .value(text)

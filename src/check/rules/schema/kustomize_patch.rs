@@ -6,7 +6,7 @@ rule!(
     Input,
     Note,
     Object(check),
-    "A patch of Kustomize, in which cpcap checks only the shape.",
+    "The file is a Kustomize patch, so only field names and types are checked.",
     Part
 );
 
@@ -14,7 +14,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let why = match &view.item.patch {
         Some(Patch::Listed(by)) => format!("{} lists this file as a patch", messages::quoted(by)),
         Some(Patch::Directive(key)) => {
-            format!("{} makes this a patch of Kustomize", messages::quoted(key))
+            format!("{} marks this as a Kustomize patch", messages::quoted(key))
         }
         None => return,
     };
@@ -23,7 +23,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         .get(view.item.object.node, "kind")
         .map_or(view.item.object.node, |entry| entry.value);
     let message =
-        format!("{why}: cpcap checked only its shape, because it is just a part of an object");
+        format!("{why}: a patch is not a complete object, so cpcap checked only field names and types");
     reporter.report(
         Report::new(tree.span(key), "", message)
             .help("lint the result: `kustomize build DIR | cpcap lint -`"),

@@ -1,4 +1,4 @@
-//! The place of a field that its object does not have.
+//! Searches the schema for where an unknown field belongs.
 
 use std::collections::BTreeSet;
 
@@ -19,12 +19,12 @@ pub enum Home {
     Path(FieldPath),
     /// The parent CloudProfile of a NamespacedCloudProfile.
     Parent,
-    /// Not a CloudProfile but a NamespacedCloudProfile.
+    /// A NamespacedCloudProfile, rather than this CloudProfile.
     Child,
 }
 
-/// The place of a field that stands one level off, or in the wrong kind of profile. None when a
-/// typing mistake explains it better.
+/// Finds the correct location of a field that is one level off or in the wrong kind of profile.
+/// Returns `None` if a typo is more likely.
 pub fn home(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<Home> {
     let ShapeKind::UnknownField { name, .. } = &problem.kind else {
         return None;
@@ -46,7 +46,7 @@ pub fn home(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<Home> {
         .iter()
         .filter(|field| {
             field.name != "status"
-                && object_of(&field.shape).is_some_and(|of| of.field(name).is_some())
+                && object_of(&field.shape).is_some_and(|object_type| object_type.field(name).is_some())
         })
         .map(|field| {
             let sibling = owner.path.clone().field(field.name);
@@ -70,7 +70,7 @@ pub fn home(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<Home> {
         .fields
         .iter()
         .filter(|field| {
-            matches!(field.shape, Shape::Object(of) if of.field(name).is_some())
+            matches!(field.shape, Shape::Object(object_type) if object_type.field(name).is_some())
                 && field.name != "status"
         })
         .map(|field| parent.path.clone().field(field.name).field(name))
@@ -105,7 +105,7 @@ fn spec_has(kind: &str, name: &str) -> bool {
     spec.is_some_and(|spec| spec.field(name).is_some())
 }
 
-/// The paths of all fields of that name in the spec of a kind, without positions.
+/// Returns the path patterns of all spec fields with this name.
 pub fn elsewhere(kind: &str, name: &str) -> Vec<String> {
     let mut search = Search {
         name,
@@ -122,19 +122,19 @@ pub fn elsewhere(kind: &str, name: &str) -> Vec<String> {
 
 struct Search<'a> {
     name: &'a str,
-    /// The types that were searched: each is met once.
+    /// The types already searched.
     seen: BTreeSet<&'static str>,
-    /// The fields that lead to the type that is searched.
+    /// The path to the current type.
     path: Vec<&'static Field>,
     found: Vec<String>,
 }
 
 impl Search<'_> {
-    fn object(&mut self, of: &'static Type) {
-        if !self.seen.insert(of.name) {
+    fn object(&mut self, object_type: &'static Type) {
+        if !self.seen.insert(object_type.name) {
             return;
         }
-        for field in of.fields {
+        for field in object_type.fields {
             if field.name == self.name {
                 let outer = self.path.iter().map(|field| {
                     format!(
@@ -155,8 +155,8 @@ impl Search<'_> {
     }
 }
 
-/// Whether the provider of an object knows a field of that name as a setting, and this is where its
-/// settings are: not those of other extensions, such as the network's.
+/// Whether `name` is a provider setting that belongs in the adjacent `providerConfig`. The
+/// configuration of other extensions, such as networking, is not considered.
 pub fn is_setting(view: &ObjectView<'_>, owner: &Owner, name: &str) -> bool {
     let (spec, kind) = (
         Cursor::new(
@@ -167,7 +167,7 @@ pub fn is_setting(view: &ObjectView<'_>, owner: &Owner, name: &str) -> bool {
         .field("spec"),
         view.item.object.kind,
     );
-    let (of_type, settings) = match kind {
+    let (provider_type, settings) = match kind {
         ObjectKind::Shoot => (
             spec.field("provider").field("type"),
             owner.path.after(["spec", "provider"]).is_some(),
@@ -176,27 +176,27 @@ pub fn is_setting(view: &ObjectView<'_>, owner: &Owner, name: &str) -> bool {
             (spec.field("type"), owner.path == "spec")
         }
     };
-    let of_part = view.part.map(|part| part.provider);
-    let Some(provider) = of_part.or_else(|| provider::find(*of_type.string())) else {
+    let config_provider = view.part.map(|part| part.provider);
+    let Some(provider) = config_provider.or_else(|| provider::find(*provider_type.string())) else {
         return false;
     };
     let types = provider
         .config
         .into_iter()
-        .chain(provider.others.iter().map(|(_, of)| *of));
+        .chain(provider.others.iter().map(|(_, object_type)| *object_type));
     settings
         && owner.of.field("providerConfig").is_some()
         && types
             .into_iter()
-            .any(|of| knows(of, name, &mut BTreeSet::new()))
+            .any(|object_type| knows(object_type, name, &mut BTreeSet::new()))
 }
 
-fn knows(of: &'static Type, name: &str, seen: &mut BTreeSet<&'static str>) -> bool {
+fn knows(object_type: &'static Type, name: &str, seen: &mut BTreeSet<&'static str>) -> bool {
     let inside = |field: &'static Field, seen: &mut BTreeSet<&'static str>| {
-        object_of(&field.shape).is_some_and(|of| knows(of, name, seen))
+        object_of(&field.shape).is_some_and(|object_type| knows(object_type, name, seen))
     };
-    seen.insert(of.name)
-        && of
+    seen.insert(object_type.name)
+        && object_type
             .fields
             .iter()
             .any(|field| field.name == name || inside(field, seen))

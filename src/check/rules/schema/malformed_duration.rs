@@ -11,7 +11,7 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "A text that is not a duration where the field requires one.",
+    "A duration field has an invalid value.",
     Part
 );
 

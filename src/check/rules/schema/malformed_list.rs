@@ -8,7 +8,7 @@ rule!(
     Input,
     Error,
     Other(check),
-    "A list with objects that cpcap cannot check."
+    "A malformed List, whose objects cannot be validated."
 );
 
 fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
@@ -20,7 +20,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     };
     let text = other.text.get(span.range()).unwrap_or_default();
     let is_marker = yaml::template(text).is_some();
-    // Another finding tells of the template.
+    // `yaml/unrendered-template` reports this.
     let is_open = foreign
         .kind
         .is_some_and(|kind| yaml::template(kind).is_some());
@@ -31,21 +31,21 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         ListFault::NoItems => Report::new(
             span,
             "items",
-            "`items` is not a list, so kubectl refuses the document, and cpcap checked none of its \
-             objects",
+            "`items` is not a list, so kubectl rejects the document, and cpcap checked none of \
+             its objects",
         )
         .help("begin each object below `items` with `- `"),
         ListFault::OtherItems => Report::new(
             span,
             "items",
-            "the key of the objects is `items`: kubectl does not find them here, and cpcap checked \
-             none",
+            "the objects of a List must be under `items`: kubectl does not find them here, and \
+             cpcap checked none",
         )
         .help("write `items:`"),
         ListFault::NoObject => Report::new(
             span,
             "",
-            "this item of the list is not an object, so kubectl refuses the list, and cpcap did \
+            "this item of the list is not an object, so kubectl rejects the list, and cpcap did \
              not check the item",
         )
         .help(if is_marker {
@@ -57,7 +57,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
             span,
             "",
             "this looks like a list of objects, but its `apiVersion` and `kind` do not say so: \
-             kubectl refuses the document, and cpcap checked none of its objects",
+             kubectl rejects the document, and cpcap checked none of its objects",
         )
         .help("write `apiVersion: v1` and `kind: List`"),
         ListFault::Nested => Report::new(

@@ -11,7 +11,7 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "A text that is not a quantity where the field requires one.",
+    "A quantity field has an invalid value.",
     Part
 );
 
@@ -23,7 +23,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         else {
             continue;
         };
-        // The server trims blanks before it reads.
+        // The API server trims whitespace before parsing.
         let read = trimmed(value);
         let start = value.find(read).unwrap_or(0);
         let at = match error {
@@ -55,7 +55,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     "write `{}{unit}`",
                     read.strip_suffix(suffix).unwrap_or_default()
                 ));
-                // `GiB` can only be `Gi`, and so can ` Gi`; what `g` was meant to be is a guess.
+                // `GiB` and ` Gi` can only mean `Gi`, whereas `g` is ambiguous.
                 let unit_alone = suffix.trim_start_matches(' ');
                 let certain = unit_alone.strip_suffix('B').unwrap_or(unit_alone) == unit;
                 if text.get(span.range()) != Some(suffix) {

@@ -11,7 +11,7 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "A text that is not an RFC 3339 time where the field requires one.",
+    "A timestamp is not in RFC 3339 format.",
     Part
 );
 
@@ -43,7 +43,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 }
                 (Some(time), None) => report.help(format!("write `{time}`")),
                 (None, _) if is_date(value) => report.help(format!(
-                    "name the time of day too: `{value}T23:59:59Z` for the end of the day, \
+                    "add the time of day: `{value}T23:59:59Z` for the end of the day, or \
                      `{value}T00:00:00Z` for its start"
                 )),
                 (None, _) => report.help("write an RFC 3339 time such as `2027-01-31T23:59:59Z`"),
@@ -52,7 +52,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// Whether a text is a day without a time.
+/// Whether `text` is a date without a time.
 fn is_date(text: &str) -> bool {
     text.len() == 10 && Time::parse(&format!("{text}T00:00:00Z")).is_ok()
 }

@@ -9,11 +9,11 @@ rule!(
     Design,
     Warning,
     Object(check),
-    "Memory of a machine type as a plain number, which means bytes.",
+    "A machine type's memory has no unit and is implausibly small.",
     Part
 );
 
-/// No machine on offer has less memory, in bytes.
+/// The smallest plausible amount of memory, in bytes.
 const LEAST: i128 = 512 << 20;
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
@@ -58,7 +58,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The unit with which the number is the memory of a machine.
+/// Returns the unit that makes the number a plausible amount of memory.
 fn likely_unit(number: i128) -> &'static str {
     match number {
         ..1024 => "Gi",

@@ -9,7 +9,7 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "A field that exists, but at another level or in another kind.",
+    "A field is at the wrong level, or in the wrong kind of object.",
     Part
 );
 
@@ -25,8 +25,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let (message, help) = match home {
             Home::Parent if matches!(name.as_str(), "machineCapabilities" | "capabilities") => (
                 format!(
-                    "a NamespacedCloudProfile has no field `{name}`: it inherits the \
-                    vocabulary of its parent"
+                    "a NamespacedCloudProfile has no field `{name}`: it inherits its parent's \
+                     capability definitions"
                 ),
                 "define capabilities in `spec.machineCapabilities` of the parent CloudProfile, \
                  and only use them here"
@@ -48,7 +48,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             ),
             Home::Path(path) => (
                 format!(
-                    "the field `{name}` does not belong here, but in `{}`: {}",
+                    "the field `{name}` belongs at `{}`: {}",
                     path.pattern(),
                     consequence(view, problem, REFUSES)
                 ),

@@ -7,11 +7,11 @@ rule!(
     Input,
     Error,
     Other(check),
-    "A document that looks like one of the three kinds but does not name its kind."
+    "A document looks like a profile or Shoot, but lacks `apiVersion` or `kind`."
 );
 
 fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
-    // A field in unreadable bytes may not be missing.
+    // The field may be in the unreadable part.
     if other.document.incomplete || !other.document.readable() {
         return;
     }
@@ -19,24 +19,24 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         OtherKind::Foreign(foreign) if foreign.looks_like_ours || foreign.is_fragment => foreign,
         OtherKind::List(span) => {
             let message = "the document is a list, which has no `apiVersion` and no `kind`: \
-                kubectl refuses it; cpcap still checks its objects";
+                 kubectl rejects it; cpcap still checks its objects";
             let help = "put each object into its own document, or write `apiVersion: v1`, `kind: \
                 List`, and the list below `items`";
             return reporter.report(Report::new(*span, "", message).help(help));
         }
         OtherKind::Foreign(_) | OtherKind::Unknown(_) => return,
     };
-    // It says what it is, and has a rule of its own.
+    // `schema/malformed-list` reports this.
     if foreign.list.is_some() {
         return;
     }
     match foreign.no_text {
-        // The reader has reported the reason.
+        // Already reported as a YAML problem.
         Some((_, None)) => return,
         Some((name, Some(span))) => {
             let message = format!(
-                "`{name}` is not text, so the kind of this object is unknown: cpcap skipped it, \
-                 and kubectl refuses it"
+                "`{name}` is not a string, so the kind of this object is unknown: cpcap skipped \
+                 it, and kubectl rejects it"
             );
             return reporter.report(Report::new(span, name, message).help(format!(
                 "write the text without brackets, such as `apiVersion: {API_VERSION}`"
@@ -51,7 +51,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     };
     if !foreign.looks_like_ours {
         let message =
-            format!("this document has {missing}, so cpcap skipped it and kubectl refuses it");
+            format!("this document has {missing}, so cpcap skipped it and kubectl rejects it");
         return reporter
             .report(Report::new(foreign.at, "", message).help(
                 "if it belongs to the object before it, remove the line `---` between them",
@@ -67,8 +67,8 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
             foreign.at,
             "",
             format!(
-                "this looks like a profile or a Shoot, but has {missing}, so cpcap skipped it and \
-                 kubectl refuses it"
+                "this looks like a profile or a Shoot, but has {missing}, so cpcap skipped it \
+                 and kubectl rejects it"
             ),
         )
         .help(format!("write `apiVersion: {API_VERSION}`{example}")),

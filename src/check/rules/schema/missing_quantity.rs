@@ -33,7 +33,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         let message = format!(
-            "the machine type has no {}: the server takes 0",
+            "the machine type has no {}: the API server defaults to 0",
             messages::all(missing.iter().copied())
         );
         let report = Report::new(machine_type.at, list.index(index), message);
@@ -44,7 +44,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             ));
             continue;
         }
-        // Most machines have no GPU, and 0 is what is meant.
+        // Most machines have no GPU, so 0 is probably intended.
         let report = report
             .severity(Severity::Note)
             .help("write `gpu: \"0\"` if the machine has none");

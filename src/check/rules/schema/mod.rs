@@ -1,4 +1,4 @@
-//! Rules of the group `schema`: a module and a line in the list for each.
+//! Rules for API versions, kinds, field names and value types.
 
 mod empty_quantity;
 mod kustomize_patch;
@@ -33,7 +33,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{Expected, Found, ShapeKind, ShapeProblem};
 use crate::check::rules::{ObjectView, Role, Rule};
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &unknown_version::RULE,
     &unknown_kind::RULE,
@@ -57,11 +57,11 @@ pub static RULES: &[&Rule] = &[
     &kustomize_patch::RULE,
 ];
 
-/// Those that have a role.
+/// The group's rules by [`Role`].
 pub(super) static ROLES: &[(Role, &[&Rule])] = &[(Role::Outdated, &[&retired_group::RULE])];
 
-/// The one rule of the group that words a shape problem; none for a capability beside an artifact,
-/// which the group `provider` has.
+/// Maps a decoding problem to its rule. Returns `None` for unwrapped flavor capabilities, which
+/// `provider/unwrapped-flavor` reports.
 fn rule_of(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Rule> {
     Some(match &problem.kind {
         ShapeKind::UnknownField { name, owner, .. } if renames::find(owner, name).is_some() => {
@@ -85,7 +85,7 @@ fn rule_of(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Rul
     })
 }
 
-/// The shape problems of an object that a rule words.
+/// Returns the decoding problems that belong to `rule`.
 fn problems<'a>(
     view: &'a ObjectView<'_>,
     rule: &'static Rule,
@@ -95,43 +95,43 @@ fn problems<'a>(
     })
 }
 
-/// The capabilities of flavors that stand beside the artifact.
+/// Returns the capabilities written directly in a `providerConfig` flavor.
 pub(super) fn unwrapped<'a>(view: &'a ObjectView<'_>) -> impl Iterator<Item = &'a ShapeProblem> {
     of(view, true, |found| found.is_none())
 }
 
-/// The choice between the rules about fields takes a search; the other rules need not know its
-/// result.
+/// Filters decoding problems. Classifying an unknown field requires a schema search, so it is done
+/// only if `fields` is set.
 fn of<'a>(
     view: &'a ObjectView<'_>,
     fields: bool,
     wanted: impl Fn(Option<&'static Rule>) -> bool,
 ) -> impl Iterator<Item = &'a ShapeProblem> {
     let unknown = |problem: &ShapeProblem| matches!(problem.kind, ShapeKind::UnknownField { .. });
-    // A `providerConfig` of another kind has only this finding.
-    let of_part = view
+    // A `providerConfig` of the wrong kind is reported only as such.
+    let config_problems = view
         .part
         .filter(|part| !part.is_foreign())
         .map_or(&[][..], |part| &part.problems);
     view.item
         .shape
         .iter()
-        .chain(of_part)
+        .chain(config_problems)
         .filter(move |problem| unknown(problem) == fields && wanted(rule_of(view, problem)))
 }
 
-/// The verb phrase for the server's answer to unknown fields.
-const REFUSES: &str = "refuses the whole object";
+/// The API server's handling of an unknown field depends on the client's field validation mode.
+const REFUSES: &str = "rejects the object when kubectl sends it, and silently drops the field for lenient clients";
 
-/// The consequence of a problem: the server cannot decode the object, or the extension cannot
+/// The consequence of a problem: the API server cannot decode the object, or the extension cannot
 /// decode its `providerConfig`.
-fn consequence(view: &ObjectView<'_>, problem: &ShapeProblem, of_server: &str) -> String {
+fn consequence(view: &ObjectView<'_>, problem: &ShapeProblem, server_outcome: &str) -> String {
     match view
         .part
         .filter(|_| problem.field.after(["spec", "providerConfig"]).is_some())
     {
         Some(part) => format!("the {} extension cannot decode it", part.provider.title),
-        None => format!("the server {of_server}"),
+        None => format!("the API server {server_outcome}"),
     }
 }
 
@@ -141,7 +141,7 @@ fn is_wrapped(path: &FieldPath) -> bool {
         && path.last_name() == "capabilities"
 }
 
-/// `spec.machineTypes`; none of a Shoot.
+/// `spec.machineTypes`, or an empty list for a Shoot.
 fn machine_types<'i, 't>(item: &'i Item<'t>) -> &'i [MachineType<'t>] {
     item.body
         .profile()

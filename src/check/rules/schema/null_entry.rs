@@ -9,7 +9,7 @@ rule!(
     Input,
     Warning,
     Object(check),
-    "An entry of a list that is empty or null."
+    "A list entry is null."
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
@@ -28,14 +28,14 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         let what = match visit.shape {
-            Shape::Object(_) => "an object without any field",
-            Shape::Map(_) => "an empty map, which is a flavor that names no capability",
+            Shape::Object(_) => "an empty object",
+            Shape::Map(_) => "an empty map, meaning a flavor without capabilities",
             Shape::List(_) => "an empty list",
-            Shape::String => "an empty text",
+            Shape::String => "an empty string",
             _ => return,
         };
         let span = tree.span(visit.node);
-        // Nothing stands there: point at the dash before it.
+        // The span is empty, so point at the preceding dash.
         let dash = (span.start as usize)
             .checked_sub(1)
             .filter(|at| span.is_empty() && view.item.text.as_bytes().get(*at) == Some(&b'-'));
@@ -44,7 +44,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             Report::new(
                 span,
                 visit.path,
-                format!("this entry of the list is null, which the server reads as {what}"),
+                format!("this list entry is null, which the API server reads as {what}"),
             )
             .help("remove the entry, or complete it"),
         );

@@ -7,7 +7,7 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "An integer that does not fit its field.",
+    "An integer is out of range for its field.",
     Part
 );
 
@@ -15,20 +15,20 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     for problem in problems(view, &RULE) {
         let ShapeKind::OutOfRange {
-            range: (least, most),
+            range: (min, max),
         } = problem.kind
         else {
             continue;
         };
         let raw = tree.raw(tree.target(problem.node), text);
         let message = format!(
-            "{raw} does not fit this field, so {}",
+            "{raw} is out of range, so {}",
             consequence(view, problem, "cannot decode the object")
         );
         reporter.report(
             Report::new(problem.span, &problem.field, message)
                 .value(raw)
-                .help(format!("write a number from {least} to {most}")),
+                .help(format!("write a number from {min} to {max}")),
         );
     }
 }

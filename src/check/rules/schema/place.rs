@@ -1,4 +1,4 @@
-//! The place of a shape problem: the types and nodes along its path, and bytes inside its value.
+//! Locates decoding problems: the objects along a field path, and spans inside scalars.
 
 use std::ops::Range;
 
@@ -10,7 +10,7 @@ use crate::base::yaml::{Kind, NodeId, Style, Tree, Value};
 use crate::check::rules::{ObjectView, messages};
 use crate::gardener::provider::part::Part;
 
-/// An object on the way to a value.
+/// An object that encloses a value.
 #[derive(Clone, Debug)]
 pub struct Owner {
     pub of: &'static Type,
@@ -18,15 +18,14 @@ pub struct Owner {
     pub node: NodeId,
 }
 
-/// The objects along a path, outermost first, and the shape that the path ends in, if its last step
-/// is known.
+/// Returns the objects along a path, outermost first, and the schema of its last step if known.
 pub fn along(view: &ObjectView<'_>, path: &FieldPath) -> (Vec<Owner>, Option<&'static Shape>) {
     let item = view.item;
     let tree = &item.document.tree;
     let (mut owners, mut shape) = (Vec::new(), None::<&'static Shape>);
-    let (mut of, mut node) = (schema::root(item.object.kind.as_str()), item.object.node);
+    let (mut object_type, mut node) = (schema::root(item.object.kind.as_str()), item.object.node);
     for (at, step) in path.steps().iter().enumerate() {
-        if let Some(owner) = of {
+        if let Some(owner) = object_type {
             let path = FieldPath::of(&path.steps()[..at]);
             owners.push(Owner {
                 of: owner,
@@ -34,7 +33,7 @@ pub fn along(view: &ObjectView<'_>, path: &FieldPath) -> (Vec<Owner>, Option<&'s
                 node,
             });
         }
-        let next = match (step, of, shape) {
+        let next = match (step, object_type, shape) {
             (PathStep::Name(name), Some(owner), _) => owner
                 .field(name)
                 .and_then(|known| Some((tree.get(node, known.name)?.value, &known.shape))),
@@ -46,11 +45,11 @@ pub fn along(view: &ObjectView<'_>, path: &FieldPath) -> (Vec<Owner>, Option<&'s
             }
             _ => None,
         };
-        let Some((below, its)) = next else {
+        let Some((below, next_shape)) = next else {
             return (owners, None);
         };
-        (node, shape) = (below, Some(its));
-        of = match its {
+        (node, shape) = (below, Some(next_shape));
+        object_type = match next_shape {
             Shape::Object(next) => Some(next),
             Shape::Raw => view
                 .part
@@ -66,7 +65,7 @@ pub fn along(view: &ObjectView<'_>, path: &FieldPath) -> (Vec<Owner>, Option<&'s
 pub fn flavor_of(view: &ObjectView<'_>, path: &FieldPath) -> Option<NodeId> {
     let tree = &view.item.document.tree;
     let (version, index) = flavor_step(path)?;
-    // One step further, so that the last object on the way is the version.
+    // Extend the path by one step, so that the innermost enclosing object is the version.
     let list = FieldPath::of(version).field("capabilityFlavors");
     let flavors = tree
         .get(along(view, &list).0.last()?.node, "capabilityFlavors")?
@@ -74,7 +73,7 @@ pub fn flavor_of(view: &ObjectView<'_>, path: &FieldPath) -> Option<NodeId> {
     tree.items(flavors).get(index).copied()
 }
 
-/// The steps to the version of the last flavor that a path leads through, and the position there.
+/// Returns the path of the version that contains the innermost flavor, and the flavor's index.
 pub fn flavor_step(path: &FieldPath) -> Option<(&[PathStep], usize)> {
     let steps = path.steps();
     (0..steps.len()).rev().find_map(|at| {
@@ -86,13 +85,13 @@ pub fn flavor_step(path: &FieldPath) -> Option<(&[PathStep], usize)> {
 /// The type of an object or of the objects in a list.
 pub fn object_of(shape: &Shape) -> Option<&'static Type> {
     match shape {
-        Shape::Object(of) => Some(of),
+        Shape::Object(object_type) => Some(object_type),
         Shape::List(inner) => object_of(inner),
         _ => None,
     }
 }
 
-/// The bytes of a part of a text value; of the whole value where escapes or folding moved them.
+/// The span of a substring of a scalar, or of the whole scalar if it has escapes or folding.
 pub fn inside(tree: &Tree<'_>, text: &str, node: NodeId, range: Range<usize>) -> Span {
     match content(tree, text, node) {
         Some(content) if range.end <= content.len() && !range.is_empty() => Span::new(
@@ -103,7 +102,7 @@ pub fn inside(tree: &Tree<'_>, text: &str, node: NodeId, range: Range<usize>) ->
     }
 }
 
-/// The bytes of a text value without its quotes, where they are exactly its text.
+/// The span of a scalar without its quotes, if the source equals the value.
 pub fn content(tree: &Tree<'_>, text: &str, node: NodeId) -> Option<Span> {
     let Kind::Scalar { text: value, style } = tree.node(node).kind else {
         return None;
@@ -121,7 +120,7 @@ pub fn content(tree: &Tree<'_>, text: &str, node: NodeId) -> Option<Span> {
     (text.get(content.range()) == Some(value)).then_some(content)
 }
 
-/// Whether a value is a plain scalar whose bytes stand right here: no alias, no tag.
+/// Whether the node is a plain scalar, and neither an alias nor tagged.
 pub fn is_plain(tree: &Tree<'_>, node: NodeId) -> bool {
     tree.tag(node).is_none()
         && matches!(
@@ -133,8 +132,8 @@ pub fn is_plain(tree: &Tree<'_>, node: NodeId) -> bool {
         )
 }
 
-/// Whether an unknown field of a flavor is a capability: a list of texts by a name that is near
-/// none of the flavor's own fields.
+/// Whether an unknown flavor field looks like a capability: a list of strings whose name resembles
+/// none of the flavor's fields.
 pub(in crate::check::rules) fn is_unwrapped(view: &ObjectView<'_>, problem: &ShapeProblem) -> bool {
     let ShapeKind::UnknownField { name, .. } = &problem.kind else {
         return false;

@@ -90,7 +90,7 @@ fn fix(
                 None => report,
             }
         }
-        // The field means nothing when it is switched off.
+        // A removed field set to `false` had no effect.
         Change::Gone if tree.value(problem.node) == Value::Bool(false) => {
             match remove_entry(tree, text, map, key) {
                 Some(edit) => report.safe_fix("remove the field", vec![edit]),
@@ -101,8 +101,7 @@ fn fix(
     }
 }
 
-/// Whether only one field of a map moves below that parent: two such fixes would write the parent
-/// twice.
+/// Whether exactly one field moves under `parent`. Two such fixes would create the parent twice.
 fn alone(view: &ObjectView<'_>, map: NodeId, parent: &str) -> bool {
     let tree = &view.item.document.tree;
     let moves = |name: &str| {

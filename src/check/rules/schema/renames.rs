@@ -1,12 +1,12 @@
 //! Names that fields had in drafts and in earlier versions of the API, and their successors.
 
-/// A field that has another name now, or none.
+/// A renamed or removed field.
 #[derive(Debug)]
 pub struct Rename {
     /// The types that had it.
     pub owners: &'static [&'static str],
     pub old: &'static str,
-    /// The new name, as the rest of a sentence that begins with the old one.
+    /// What happened to the field, as a predicate whose subject is the old name.
     pub now: &'static str,
     pub help: &'static str,
     pub change: Change,
@@ -14,17 +14,17 @@ pub struct Rename {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// The key has another name.
+    /// The key was renamed.
     Key(&'static str),
     /// A map of capabilities became the list of definitions `machineCapabilities`.
     Definitions,
     /// A list of names became the list of objects `zones`.
     Zones,
-    /// The value moved into an object beside it.
+    /// The value moved into a sibling object.
     Under(&'static str, &'static str),
-    /// The date became the start of a stage of the life cycle.
+    /// The date became the start of a stage of the lifecycle.
     Stage(&'static str),
-    /// The field is gone; with `false` it meant nothing.
+    /// The field was removed; `false` had no effect.
     Gone,
 }
 
@@ -34,7 +34,7 @@ const MAPPED_VERSION: &[&str] = &["v1alpha1.MachineImageVersion"];
 const KUBERNETES: &[&str] = &["v1beta1.Kubernetes"];
 const API_SERVER: &[&str] = &["v1beta1.KubeAPIServerConfig"];
 const WORKER: &[&str] = &["v1beta1.Worker"];
-const DRAFT_33: &str = "this is the name of an earlier draft of GEP-33";
+const DRAFT_33: &str = "the old name comes from an earlier draft of GEP-33";
 const STAGE: &str = "write `lifecycle`, a list of stages of `classification` and `startTime`; it \
     needs the feature gate VersionClassificationLifecycle";
 
@@ -85,24 +85,23 @@ static RENAMES: &[Rename] = &[
     Rename {
         owners: MAPPED_VERSION,
         old: "capabilities",
-        now: "belongs in `capabilityFlavors`, a list with one entry for each artifact of the \
-            version",
-        help: "write `capabilityFlavors: [{capabilities: {architecture: [amd64]}, …}]`, each \
-            entry with its artifact",
+        now: "belongs in `capabilityFlavors`, a list with one entry per provider image",
+        help: "write `capabilityFlavors: [{capabilities: {architecture: [amd64]}, …}]`, with an \
+             image reference in each entry",
         change: Change::Gone,
     },
     Rename {
         owners: &["v1alpha1.CloudProfileConfig"],
         old: "useOctavia",
-        now: "no longer exists: the OpenStack extension supports only load balancers of Octavia",
-        help: "remove it; list the providers of Octavia in `constraints.loadBalancerProviders`",
+        now: "no longer exists: the OpenStack extension supports only Octavia load balancers",
+        help: "remove it; list Octavia providers in `constraints.loadBalancerProviders`",
         change: Change::Gone,
     },
     Rename {
         owners: IMAGE_VERSION,
         old: "minVersionForInPlaceUpdate",
-        now: "is `inPlaceUpdates.minVersionForUpdate`; only the server's messages use the other \
-            name",
+        now: "is `inPlaceUpdates.minVersionForUpdate`; only the API server's messages use the \
+             other name",
         help: "write `inPlaceUpdates: {supported: true, minVersionForUpdate: …}`",
         change: Change::Under("inPlaceUpdates", "minVersionForUpdate"),
     },
@@ -123,21 +122,21 @@ static RENAMES: &[Rename] = &[
     Rename {
         owners: EXPIRABLE,
         old: "previewDate",
-        now: "became a stage of `lifecycle`: this is a draft of GEP-32",
+        now: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
         help: STAGE,
         change: Change::Stage("preview"),
     },
     Rename {
         owners: EXPIRABLE,
         old: "supportedDate",
-        now: "became a stage of `lifecycle`: this is a draft of GEP-32",
+        now: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
         help: STAGE,
         change: Change::Stage("supported"),
     },
     Rename {
         owners: EXPIRABLE,
         old: "deprecationDate",
-        now: "became a stage of `lifecycle`: this is a draft of GEP-32",
+        now: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
         help: STAGE,
         change: Change::Stage("deprecated"),
     },
@@ -148,7 +147,7 @@ static RENAMES: &[Rename] = &[
             "v1beta1.MachineImageVersion",
         ],
         old: "classificationState",
-        now: "is called `classification`: this is a draft of GEP-32",
+        now: "comes from a draft of GEP-32 and is now `classification`",
         help: "write `classification`",
         change: Change::Key("classification"),
     },
@@ -163,7 +162,7 @@ static RENAMES: &[Rename] = &[
     Rename {
         owners: KUBERNETES,
         old: "enableStaticTokenKubeconfig",
-        now: "no longer exists: Gardener has no kubeconfig with a static token any more",
+        now: "no longer exists: Gardener has removed static token kubeconfigs",
         help: "request a short-lived kubeconfig from the subresource `shoots/adminkubeconfig` or \
             `shoots/viewerkubeconfig`",
         change: Change::Gone,
@@ -180,8 +179,8 @@ static RENAMES: &[Rename] = &[
         owners: API_SERVER,
         old: "oidcConfig",
         now: "was replaced by `structuredAuthentication`",
-        help: "put issuer, client id and claims into an AuthenticationConfiguration in a \
-            ConfigMap, and name that in `structuredAuthentication.configMapName`",
+        help: "put the issuer, client ID and claims in an AuthenticationConfiguration in a \
+             ConfigMap, and reference it in `structuredAuthentication.configMapName`",
         change: Change::Gone,
     },
     Rename {

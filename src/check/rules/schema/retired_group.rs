@@ -7,8 +7,7 @@ rule!(
     Input,
     Error,
     Other(check),
-    "An object of `garden.sapcloud.io`, the API group that Gardener had before \
-        `core.gardener.cloud`.",
+    "An object uses the removed API group `garden.sapcloud.io`.",
     Part
 );
 
@@ -27,8 +26,8 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
             foreign.at,
             "apiVersion",
             format!(
-                "current Gardener does not serve the group {RETIRED_GROUP}: cpcap skipped this {kind}, \
-                 and every server refuses it"
+                "current Gardener does not serve the group {RETIRED_GROUP}: cpcap skipped this \
+                 {kind}, and every API server rejects it"
             ),
         )
         .value(version)
@@ -39,7 +38,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     );
 }
 
-/// Whether an API version is of the group.
+/// Whether an API version belongs to the removed group.
 pub(super) fn is_retired(version: &str) -> bool {
     group_of(version) == Some(RETIRED_GROUP)
 }

@@ -1,4 +1,4 @@
-//! The messages about a value of the wrong type, by its own type and the expected one.
+//! Messages and fixes for type mismatches, by actual and expected type.
 
 use crate::base::finding::Edit;
 use crate::base::model::path::{FieldPath, PathStep};
@@ -17,7 +17,7 @@ use crate::edit::{map_to_definitions, names_to_objects};
 pub struct About<'a> {
     pub view: &'a ObjectView<'a>,
     pub problem: &'a ShapeProblem,
-    /// How a message names it.
+    /// The field's description in messages.
     pub what: String,
 }
 
@@ -30,7 +30,7 @@ impl About<'_> {
         Report::new(self.problem.span, &self.problem.field, message).value(self.raw())
     }
 
-    /// The value as written; of a collection its first line.
+    /// The value as written, limited to its first line.
     fn raw(&self) -> &str {
         let tree = &self.view.item.document.tree;
         tree.raw(tree.target(self.problem.node), self.view.item.text)
@@ -50,54 +50,53 @@ impl About<'_> {
         }]
     }
 
-    /// Whether the value stands here as it is read: no alias and no tag.
+    /// Whether the value is a plain scalar, and neither an alias nor tagged.
     fn is_plain(&self) -> bool {
         is_plain(&self.view.item.document.tree, self.problem.node)
     }
 }
 
-/// A number or boolean where text belongs.
-pub fn unquoted(about: &About<'_>) -> Report {
-    let (raw, what) = (about.raw(), &about.what);
-    let sent = about
+/// Reports a number or boolean in a string field.
+pub fn unquoted(mismatch: &About<'_>) -> Report {
+    let (raw, what) = (mismatch.raw(), &mismatch.what);
+    let sent = mismatch
         .view
         .item
         .document
         .tree
-        .to_json(about.problem.node)
+        .to_json(mismatch.problem.node)
         .to_string();
     let boolean = matches!(sent.as_str(), "true" | "false");
     let kind = if boolean { "boolean" } else { "number" };
     let message = if raw == sent {
         format!(
-            "{what} takes text, and without quotes `{raw}` is a {kind}: {}",
-            about.consequence()
+            "{what} must be a string, but unquoted `{raw}` is a {kind}: {}",
+            mismatch.consequence()
         )
     } else {
         format!(
-            "{what} takes text, and without quotes `{raw}` is the {kind} {sent}: {}",
-            about.consequence()
+            "{what} must be a string, but unquoted `{raw}` is the {kind} {sent}: {}",
+            mismatch.consequence()
         )
     };
-    let report = about.report(message);
-    if !about.is_plain() {
-        return report.help("put the text in quotes at its source");
+    let report = mismatch.report(message);
+    if !mismatch.is_plain() {
+        return report.help("quote the value where it is defined");
     }
     // Quotes alone would only lead to the next error.
     let full = format!("{raw}.1");
-    if is_listed_version(&about.problem.field)
+    if is_listed_version(&mismatch.problem.field)
         && !is_kubernetes_version(raw)
         && is_kubernetes_version(&full)
     {
         return report.help(format!(
-            "name the patch version too, such as `{full}`: each patch \
-            version is an entry of its own"
+            "add the patch version, as in `{full}`: each patch version needs its own entry"
         ));
     }
     let quoted = format!("\"{raw}\"");
     report
         .help(format!("write `{quoted}`"))
-        .safe_fix("put it in quotes", about.replace(quoted))
+        .safe_fix("put it in quotes", mismatch.replace(quoted))
 }
 
 /// Whether a path is that of a Kubernetes version in a profile; in a Shoot the patch version may be
@@ -107,10 +106,10 @@ fn is_listed_version(path: &FieldPath) -> bool {
     below.is_some_and(|below| below.len() == 2) && path.last_name() == "version"
 }
 
-/// Text where a boolean or a number belongs.
-pub fn quoted(about: &About<'_>, expected: Expected) -> Report {
-    let tree = &about.view.item.document.tree;
-    let text = if let Value::String(text) = tree.value(about.problem.node) {
+/// Reports a string in a boolean or numeric field.
+pub fn quoted(mismatch: &About<'_>, expected: Expected) -> Report {
+    let tree = &mismatch.view.item.document.tree;
+    let text = if let Value::String(text) = tree.value(mismatch.problem.node) {
         text
     } else {
         ""
@@ -129,20 +128,20 @@ pub fn quoted(about: &About<'_>, expected: Expected) -> Report {
                 .map(|_| text.to_owned()),
         ),
     };
-    let report = about.report(format!(
-        "{} takes {kind}, and {} is text: {}",
-        about.what,
-        about.raw(),
-        about.consequence()
+    let report = mismatch.report(format!(
+        "{} must be {kind}, but {} is a string: {}",
+        mismatch.what,
+        mismatch.raw(),
+        mismatch.consequence()
     ));
     match meant {
         Some(meant) => {
             let report = report.help(format!("write `{meant}` without quotes"));
-            // Only where quotes make it text; an alias or a tag is left alone.
-            let here = content(tree, about.view.item.text, about.problem.node).is_some()
-                && tree.tag(about.problem.node).is_none();
-            if here && !about.is_plain() {
-                report.safe_fix(format!("write `{meant}`"), about.replace(meant))
+            // Fix only directly quoted values, not aliases or tagged ones.
+            let here = content(tree, mismatch.view.item.text, mismatch.problem.node).is_some()
+                && tree.tag(mismatch.problem.node).is_none();
+            if here && !mismatch.is_plain() {
+                report.safe_fix(format!("write `{meant}`"), mismatch.replace(meant))
             } else {
                 report
             }
@@ -161,31 +160,31 @@ fn boolean(text: &str) -> Option<&'static str> {
 }
 
 /// A map where a list belongs.
-pub fn map_for_list(about: &About<'_>) -> Report {
-    let (tree, text) = (&about.view.item.document.tree, about.view.item.text);
-    let report = about.report(format!(
-        "{} takes a list, and this is a map: {}",
-        about.what,
-        about.consequence()
+pub fn map_for_list(mismatch: &About<'_>) -> Report {
+    let (tree, text) = (&mismatch.view.item.document.tree, mismatch.view.item.text);
+    let report = mismatch.report(format!(
+        "{} must be a list, not a map: {}",
+        mismatch.what,
+        mismatch.consequence()
     ));
-    if about.problem.field == "spec.machineCapabilities" {
+    if mismatch.problem.field == "spec.machineCapabilities" {
         let report = report.help(
-            "definitions have an order, so they are a list: `- \
-            {name: architecture, values: [amd64, arm64]}`",
+            "capability definitions are an ordered list: `- {name: architecture, values: [amd64, \
+             arm64]}`",
         );
-        return match map_to_definitions(tree, text, about.problem.node) {
+        return match map_to_definitions(tree, text, mismatch.problem.node) {
             Some(edits) => report.safe_fix("write it as a list", edits),
             None => report,
         };
     }
     report.help(
-        match about
+        match mismatch
             .shape()
             .and_then(object_of)
-            .and_then(|of| Some((of.field("name"), of.fields.first()?)))
+            .and_then(|object_type| Some((object_type.field("name"), object_type.fields.first()?)))
         {
             Some((Some(_), _)) => {
-                "begin each entry with `- `; names are not keys here, but values of `name`"
+                "start each entry with `- `, and put its name in a `name` field"
                     .to_owned()
             }
             Some((None, first)) => {
@@ -197,39 +196,39 @@ pub fn map_for_list(about: &About<'_>) -> Report {
 }
 
 /// A single value where a list belongs.
-pub fn one_for_list(about: &About<'_>) -> Report {
-    let raw = about.raw();
-    if let Some(report) = of_provider(about) {
+pub fn one_for_list(mismatch: &About<'_>) -> Report {
+    let raw = mismatch.raw();
+    if let Some(report) = of_provider(mismatch) {
         return report;
     }
-    let report = about.report(format!(
-        "{} takes a list, and this is a single value: {}",
-        about.what,
-        about.consequence()
+    let report = mismatch.report(format!(
+        "{} must be a list, not a single value: {}",
+        mismatch.what,
+        mismatch.consequence()
     ));
-    let text = matches!(about.shape(), Some(Shape::List(inner)) if matches!(inner, Shape::String));
-    let one_line = !about
+    let text = matches!(mismatch.shape(), Some(Shape::List(inner)) if matches!(inner, Shape::String));
+    let one_line = !mismatch
         .view
         .item
         .text
-        .get(about.problem.span.range())
+        .get(mismatch.problem.span.range())
         .unwrap_or_default()
         .contains('\n');
-    let tree = &about.view.item.document.tree;
-    let here = tree.target(about.problem.node) == about.problem.node
-        && tree.tag(about.problem.node).is_none();
+    let tree = &mismatch.view.item.document.tree;
+    let here = tree.target(mismatch.problem.node) == mismatch.problem.node
+        && tree.tag(mismatch.problem.node).is_none();
     if !(text && one_line && here) || raw.is_empty() {
         return report.help("write a list, such as `[a, b]`, or lines that begin with `- `");
     }
     let special = ['[', ']', '{', '}', '#', ':', '"', '\''];
-    let text = matches!(tree.value(about.problem.node), Value::String(_));
-    let list = if !about.is_plain() || (text && !raw.contains(',') && !raw.contains(special)) {
+    let text = matches!(tree.value(mismatch.problem.node), Value::String(_));
+    let list = if !mismatch.is_plain() || (text && !raw.contains(',') && !raw.contains(special)) {
         format!("[{raw}]")
     } else if raw.contains(',') && !raw.contains(special) {
-        // Several values without their brackets: what they mean is a guess.
+        // The commas may or may not separate values, so the fix is unsafe.
         return report
             .help(format!("write `[{raw}]`"))
-            .unsafe_fix("put brackets around it", about.replace(format!("[{raw}]")));
+            .unsafe_fix("put brackets around it", mismatch.replace(format!("[{raw}]")));
     } else if raw.contains(['"', '\\']) {
         return report.help("put brackets around it");
     } else {
@@ -237,67 +236,67 @@ pub fn one_for_list(about: &About<'_>) -> Report {
     };
     report
         .help(format!("write `{list}`"))
-        .safe_fix("put brackets around it", about.replace(list))
+        .safe_fix("put brackets around it", mismatch.replace(list))
 }
 
-/// A value in a flavor that is written like one of `providerConfig`.
-fn of_provider(about: &About<'_>) -> Option<Report> {
-    let tree = &about.view.item.document.tree;
-    let flavor = flavor_of(about.view, &about.problem.field)?;
+/// Reports a `providerConfig` field in a `spec.machineImages` flavor.
+fn of_provider(mismatch: &About<'_>) -> Option<Report> {
+    let tree = &mismatch.view.item.document.tree;
+    let flavor = flavor_of(mismatch.view, &mismatch.problem.field)?;
     tree.get(flavor, "capabilities")
         .filter(|entry| tree.value(entry.value) == Value::Mapping)?;
     let message = format!(
-        "{} is not a capability: a flavor of the core part only says what the image can do",
-        about.what
+        "{} is not a capability: flavors in `spec.machineImages` list only capabilities",
+        mismatch.what
     );
     Some(
-        about
+        mismatch
             .report(message)
             .help("put image ids and regions into `spec.providerConfig.machineImages`"),
     )
 }
 
 /// A single value where an object belongs: usually the name of one.
-pub fn name_for_object(about: &About<'_>) -> Report {
-    let (tree, text) = (&about.view.item.document.tree, about.view.item.text);
-    let report = about.report(format!(
-        "{} is an object, and this is a single value: {}",
-        about.what,
-        about.consequence()
+pub fn name_for_object(mismatch: &About<'_>) -> Report {
+    let (tree, text) = (&mismatch.view.item.document.tree, mismatch.view.item.text);
+    let report = mismatch.report(format!(
+        "{} must be an object, not a single value: {}",
+        mismatch.what,
+        mismatch.consequence()
     ));
-    if matches!(about.raw(), "..." | "…") {
+    if matches!(mismatch.raw(), "..." | "…") {
         return report.help("if it marks omitted text, write a comment (`# …`) instead");
     }
-    let Some(of) = about.shape().and_then(object_of) else {
+    let Some(object_type) = mismatch.shape().and_then(object_of) else {
         return report;
     };
     let Some(field) = ["name", "version", "type"]
         .into_iter()
-        .find(|field| of.field(field).is_some())
+        .find(|field| object_type.field(field).is_some())
     else {
         return report.help("write its fields, one on each line");
     };
-    if let Some(help) = lookalike::help(about.raw()) {
+    if let Some(help) = lookalike::help(mismatch.raw()) {
         return report.help(help);
     }
-    // `name:x` without a blank is one word.
-    if let Some((key, value)) = about
+    // `name:x` without a space is one word.
+    if let Some((key, value)) = mismatch
         .raw()
         .split_once(':')
-        .filter(|(key, _)| of.field(key).is_some())
+        .filter(|(key, _)| object_type.field(key).is_some())
     {
-        return report.help(format!("write a blank after the colon: `{key}: {value}`"));
+        return report.help(format!("write a space after the colon: `{key}: {value}`"));
     }
-    let report = report.help(format!("write `{field}: {}`", about.raw()));
-    // The first entry mends the whole list; the others would only do it again.
-    let path = &about.problem.field;
+    let report = report.help(format!("write `{field}: {}`", mismatch.raw()));
+    // Attach the fix to the first entry only, since it converts the whole list.
+    let path = &mismatch.problem.field;
     let Some((PathStep::Index(0), list)) = path.steps().split_last() else {
         return report;
     };
-    let node = along(about.view, &FieldPath::of(list))
+    let node = along(mismatch.view, &FieldPath::of(list))
         .0
         .last()
-        .and_then(|step| tree.get(step.node, about.problem.field.last_name()));
+        .and_then(|step| tree.get(step.node, mismatch.problem.field.last_name()));
     match node.and_then(|entry| names_to_objects(tree, text, entry.value, field)) {
         Some(edits) => report.safe_fix(format!("write each as an object with a `{field}`"), edits),
         None => report,
@@ -305,13 +304,13 @@ pub fn name_for_object(about: &About<'_>) -> Report {
 }
 
 /// A list where a map or an object belongs.
-pub fn list_for_map(about: &About<'_>) -> Report {
-    let report = about.report(format!(
-        "{} is a map, and this is a list: {}",
-        about.what,
-        about.consequence()
+pub fn list_for_map(mismatch: &About<'_>) -> Report {
+    let report = mismatch.report(format!(
+        "{} must be a map, not a list: {}",
+        mismatch.what,
+        mismatch.consequence()
     ));
-    let path = &about.problem.field;
+    let path = &mismatch.problem.field;
     if path.last_name() == "capabilities" && !path.is_element() || flavor_step(path).is_some() {
         return report.help(
             "capabilities are a map from name to values here: `architecture: \
@@ -321,12 +320,12 @@ pub fn list_for_map(about: &About<'_>) -> Report {
     report.help("write `key: value` lines without `- `")
 }
 
-pub fn other(about: &About<'_>, expected: Expected, found: Found) -> Report {
-    if let Some(report) = of_provider(about) {
+pub fn other(mismatch: &About<'_>, expected: Expected, found: Found) -> Report {
+    if let Some(report) = of_provider(mismatch) {
         return report;
     }
-    let (takes, help) = match expected {
-        Expected::String => ("text", "write a single value"),
+    let (expected_type, help) = match expected {
+        Expected::String => ("a string", "write a single value"),
         Expected::Bool => ("a boolean", "write `true` or `false`"),
         Expected::Integer => ("an integer", "write a number without a fraction"),
         Expected::Number => ("a number", "write a number"),
@@ -343,25 +342,25 @@ pub fn other(about: &About<'_>, expected: Expected, found: Found) -> Report {
             "write text with a unit, such as `30s` or `1h30m`",
         ),
         Expected::IntOrString => (
-            "an integer or text",
+            "an integer or a string",
             "write a single value, such as `1` or `10%`",
         ),
         Expected::List => ("a list", "write a list"),
         Expected::Map | Expected::Object => ("a map", "write `key: value` lines"),
     };
-    let stands = match found {
+    let actual = match found {
         Found::Bool(value) => format!("this is the boolean {value}"),
-        Found::Number if expected == Expected::Integer => format!("{} has a fraction", about.raw()),
-        Found::Number => format!("{} is a number", about.raw()),
-        Found::String => format!("{} is text", about.raw()),
+        Found::Number if expected == Expected::Integer => format!("{} has a fraction", mismatch.raw()),
+        Found::Number => format!("{} is a number", mismatch.raw()),
+        Found::String => format!("{} is a string", mismatch.raw()),
         Found::List => "this is a list".to_owned(),
         Found::Map => "this is a map".to_owned(),
     };
-    about
+    mismatch
         .report(format!(
-            "{} takes {takes}, and {stands}: {}",
-            about.what,
-            about.consequence()
+            "{} must be {expected_type}, but {actual}: {}",
+            mismatch.what,
+            mismatch.consequence()
         ))
         .help(help)
 }

@@ -17,18 +17,18 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "A field that its object does not have.",
+    "A field is not in the object's schema.",
     Part
 );
 
-/// Shorter lists of fields are shown whole.
+/// Maximum number of valid fields listed in the help.
 const FEW: usize = 14;
-/// Maximum number of named places of a field with the same name.
+/// Maximum number of other locations suggested for a field.
 const PLACES: usize = 2;
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;
-    // The known fields that each owner has already: none of them can be meant.
+    // Fields that an object already has are never suggested.
     let mut present: BTreeMap<NodeId, BTreeSet<&str>> = BTreeMap::new();
     for problem in problems(view, &RULE) {
         let ShapeKind::UnknownField { name, crowd, .. } = &problem.kind else {
@@ -36,13 +36,13 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         };
         if *crowd {
             let message = format!(
-                "`{name}` and many other fields do not exist here: {}",
+                "`{name}` is one of many unknown fields: {}",
                 consequence(view, problem, REFUSES)
             );
             reporter.report(
                 Report::new(problem.span, &problem.field, message)
                     .value(name)
-                    .help("look at the first ones"),
+                    .help("fix the earlier unknown fields first"),
             );
             continue;
         }
@@ -84,7 +84,7 @@ fn report(
     }
     if let Some(entry) = name.strip_prefix('-').filter(|entry| !entry.is_empty()) {
         return report.help(format!(
-            "a blank is missing after `-`: an entry of a list begins with `- {entry}:`"
+            "a space is missing after `-`: write `- {entry}:`"
         ));
     }
     let fields = || step.of.fields.iter().map(|field| field.name);
@@ -104,11 +104,11 @@ fn report(
         };
     }
     let places = elsewhere(kind, name);
-    // A writer of a preview's field knows its meaning.
+    // A preview field is intentional, so point to the flag that enables it.
     if let Some(preview) = step.of.preview_field(name) {
         let help = format!(
-            "`{}` belongs to the preview of worker capabilities; --preview worker-capabilities \
-             judges it",
+            "`{}` is part of the worker capabilities preview; pass --preview worker-capabilities \
+             to validate it",
             preview.name
         );
         return report.help(help);
@@ -117,7 +117,7 @@ fn report(
         [] => String::new(),
         places if places.len() <= PLACES => {
             format!(
-                "the field with this name is {}; ",
+                "a field with this name exists at {}; ",
                 messages::all(places.iter().map(String::as_str))
             )
         }
@@ -125,18 +125,18 @@ fn report(
     };
     if help.is_empty() && lookup::is_setting(view, step, name) {
         help.push_str(&format!(
-            "put a setting of the provider into `{}.providerConfig`",
+            "provider settings belong in `{}.providerConfig`",
             step.path
         ));
     } else if step.of.fields.len() <= FEW {
-        help.push_str(&format!("the fields here are {}", messages::all(fields())));
+        help.push_str(&format!("valid fields here: {}", messages::all(fields())));
     } else {
         help.push_str("remove it here");
     }
     report.help(help)
 }
 
-/// The path of the field beside another.
+/// The path of a sibling field.
 fn sibling(path: &FieldPath, other: &str) -> FieldPath {
     path.parent().unwrap_or_default().field(other)
 }

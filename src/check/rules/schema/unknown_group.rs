@@ -13,8 +13,7 @@ rule!(
     Input,
     Error,
     Other(check),
-    "A CloudProfile, NamespacedCloudProfile or Shoot whose API group is missing or \
-        nearly `core.gardener.cloud`.",
+    "A CloudProfile, NamespacedCloudProfile or Shoot has a missing or misspelled API group.",
     Part
 );
 
@@ -25,13 +24,13 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     let (Some(version), Some(kind)) = (*foreign.api_version, foreign.kind) else {
         return;
     };
-    // Other groups may well have a kind of the same name: only a slip is meant.
+    // Unrelated groups may have kinds with the same name, so only typos are reported.
     if !ObjectKind::is_meant_by(kind) || retired_group::is_retired(version) {
         return;
     }
-    // The core group of Kubernetes has none of the kinds.
+    // The Kubernetes core group has none of these kinds.
     let what = match group_of(version).unwrap_or_default() {
-        "" => format!("{} names no API group", messages::quoted(version)),
+        "" => format!("{} has no API group", messages::quoted(version)),
         group if near(group, [GROUP]).is_some() => {
             format!("there is no API group {}", messages::quoted(group))
         }
@@ -39,7 +38,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     };
     let written = Spanned::new(version, foreign.api_version.span);
     let message =
-        format!("{what}: cpcap skipped this {kind} without checking it, and the server refuses it");
+        format!("{what}: cpcap skipped this {kind} without checking it, and the API server rejects it");
     let report = Report::new(written.span, "apiVersion", message)
         .value(version)
         .help(format!("did you mean `{API_VERSION}`?"));

@@ -11,7 +11,7 @@ rule!(
     Decode,
     Error,
     Other(check),
-    "An object of `core.gardener.cloud/v1beta1` with a kind that does not exist.",
+    "A `core.gardener.cloud/v1beta1` object has a missing or unknown kind.",
     Part
 );
 
@@ -26,7 +26,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     let ours = || ObjectKind::ALL.into_iter().map(ObjectKind::as_str);
     let known = || ours().chain(OTHER_KINDS.iter().copied());
     let names = messages::all(ours());
-    // Another finding tells of the template.
+    // `yaml/unrendered-template` reports this.
     let is_marker = yaml::template(kind).is_some();
     if is_marker || kind.is_empty() && !other.document.readable() {
         return;
@@ -36,15 +36,15 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
             Report::new(
                 unknown.kind.span,
                 "kind",
-                format!("this object of {API_VERSION} has no kind, so nobody knows what it is"),
+                format!("this {API_VERSION} object has no kind"),
             )
             .help(format!("add `kind`; cpcap checks {names}")),
         );
         return;
     }
     let message = format!(
-        "{API_VERSION} has no kind `{kind}`: the server refuses the object, and cpcap did not \
-         check it"
+        "{API_VERSION} has no kind `{kind}`: the API server rejects the object, and cpcap did \
+         not check it"
     );
     let report = Report::new(unknown.kind.span, "kind", message).value(kind);
     reporter.report(match near(kind, known()) {

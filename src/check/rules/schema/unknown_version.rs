@@ -9,7 +9,7 @@ rule!(
     Decode,
     Error,
     Other(check),
-    "An object of `core.gardener.cloud` in a version that cpcap does not know.",
+    "A `core.gardener.cloud` object has an API version other than `v1beta1`.",
     Part
 );
 
@@ -21,7 +21,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let version = *unknown.api_version;
-    // Another finding tells of the template.
+    // `yaml/unrendered-template` reports this.
     if yaml::template(version).is_some() {
         return;
     }

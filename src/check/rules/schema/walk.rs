@@ -1,4 +1,4 @@
-//! Visits every value of an object together with what its field takes.
+//! Visits the values of an object together with their schemas.
 
 use std::collections::BTreeSet;
 
@@ -11,22 +11,22 @@ use crate::base::yaml::{NodeId, Tree, Value};
 #[derive(Clone, Copy, Debug)]
 pub struct Visit<'v> {
     pub node: NodeId,
-    /// The key that leads to it; none for an entry of a list.
+    /// The key, or `None` for a list entry.
     pub key: Option<NodeId>,
     pub shape: &'v Shape,
     pub path: &'v Path<'v>,
 }
 
-/// Shapes whose values somebody looks for.
+/// Restricts a traversal to values of certain shapes.
 #[derive(Debug)]
 pub struct Wanted {
     is: fn(&Shape) -> bool,
-    /// The types of objects that can hold such values.
+    /// The object types that can contain such values.
     holders: BTreeSet<&'static str>,
 }
 
 impl Wanted {
-    /// Finds out which types hold values of these shapes: once for all objects.
+    /// Precomputes which object types can contain matching values.
     #[must_use]
     pub fn new(is: fn(&Shape) -> bool) -> Self {
         let mut wanted = Self {
@@ -41,16 +41,16 @@ impl Wanted {
         wanted
     }
 
-    /// Adds the types in a shape, and says whether it can hold such values itself.
+    /// Records the types inside `shape`, and returns whether it can contain a match.
     fn add(&mut self, shape: &Shape) -> bool {
         let holds = match shape {
             Shape::List(inner) | Shape::Map(inner) => self.add(inner),
-            Shape::Object(of) => {
-                // All of them are looked at, for the types in each.
-                let fields = of.fields.iter();
+            Shape::Object(object_type) => {
+                // No short-circuiting: the types in every field must be recorded.
+                let fields = object_type.fields.iter();
                 let holds = fields.filter(|field| self.add(&field.shape)).count() > 0;
                 if holds {
-                    self.holders.insert(of.name);
+                    self.holders.insert(object_type.name);
                 }
                 holds
             }
@@ -63,15 +63,14 @@ impl Wanted {
         (self.is)(shape)
             || match shape {
                 Shape::List(inner) | Shape::Map(inner) => self.may_be_in(inner),
-                Shape::Object(of) => self.holders.contains(of.name),
+                Shape::Object(object_type) => self.holders.contains(object_type.name),
                 _ => false,
             }
     }
 }
 
-/// Visits the values of an object, in the order of the text. What has no known field, or the wrong
-/// type, is left out. `wanted`: only these values, and what cannot hold any of them is not walked
-/// through.
+/// Visits values in source order, skipping unknown fields and type mismatches. With `wanted`,
+/// visits only matching values and prunes subtrees that cannot contain any.
 pub fn each(
     tree: &Tree<'_>,
     object: NodeId,
@@ -126,10 +125,10 @@ impl Walk<'_> {
                     });
                 }
             }
-            (Shape::Object(of), Value::Mapping) => {
+            (Shape::Object(object_type), Value::Mapping) => {
                 for entry in tree.entries(at.node) {
                     let name = tree.key(entry.key);
-                    let Some(field) = of.field(name) else {
+                    let Some(field) = object_type.field(name) else {
                         continue;
                     };
                     if self

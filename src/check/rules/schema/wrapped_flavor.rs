@@ -8,7 +8,7 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "A flavor of the core part with a level `capabilities`, which only `providerConfig` has.",
+    "A flavor in `spec.machineImages` is wrapped in `capabilities`, as in `providerConfig`.",
     Part
 );
 
@@ -23,8 +23,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let report = Report::new(
             problem.key.map_or(problem.span, |key| tree.span(key)),
             &problem.field,
-            "a flavor of the core part is the bare map of capabilities; only flavors of \
-             `providerConfig` wrap it in `capabilities`, next to their image",
+            "flavors in `spec.machineImages` list their capabilities directly; only \
+             `providerConfig` flavors nest them under `capabilities`",
         )
         .help(format!(
             "remove this level: write `- {shown}: […]` here, and `- capabilities: {{{shown}: […]}}` \

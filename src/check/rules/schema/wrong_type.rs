@@ -8,7 +8,7 @@ rule!(
     Decode,
     Error,
     Object(check),
-    "A value whose type its field does not accept.",
+    "A value has the wrong type for its field.",
     Part
 );
 
@@ -17,28 +17,28 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let ShapeKind::WrongType { expected, found } = problem.kind else {
             continue;
         };
-        let about = About {
+        let mismatch = About {
             view,
             problem,
             what: what(problem),
         };
         reporter.report(match (expected, found) {
-            (Expected::String, Found::Number | Found::Bool(_)) => types::unquoted(&about),
+            (Expected::String, Found::Number | Found::Bool(_)) => types::unquoted(&mismatch),
             (Expected::Bool | Expected::Integer | Expected::Number, Found::String) => {
-                types::quoted(&about, expected)
+                types::quoted(&mismatch, expected)
             }
-            (Expected::List, Found::Map) => types::map_for_list(&about),
-            (Expected::List, _) => types::one_for_list(&about),
+            (Expected::List, Found::Map) => types::map_for_list(&mismatch),
+            (Expected::List, _) => types::one_for_list(&mismatch),
             (Expected::Object, Found::String | Found::Number | Found::Bool(_)) => {
-                types::name_for_object(&about)
+                types::name_for_object(&mismatch)
             }
-            (Expected::Map | Expected::Object, Found::List) => types::list_for_map(&about),
-            _ => types::other(&about, expected, found),
+            (Expected::Map | Expected::Object, Found::List) => types::list_for_map(&mismatch),
+            _ => types::other(&mismatch, expected, found),
         });
     }
 }
 
-/// How a message names the value: its field, or an entry of the list that holds it.
+/// Describes the field or list entry for a message.
 fn what(problem: &ShapeProblem) -> String {
     let name = messages::quoted(problem.field.last_name());
     if problem.field.is_element() {

@@ -65,22 +65,12 @@ fn report(
         .map_or((0, group), |(first, others)| (*first, others));
     let last = others.last().copied().unwrap_or(first);
     let message = format!(
-        "{} of {} have the same values and both fit {}: selection cannot decide. Its worker pools \
-         fail at run time with an error that no admission check reports",
+        "{} of {} have the same values and are equally compatible with {}: admission accepts \
+         this, but flavor selection is ambiguous, so machine creation fails",
         names::flavors(group),
         names::versions(versions),
         names::machine_types(machines),
     );
-    let message = if group.len() == 2 {
-        message
-    } else {
-        message.replacen(" and both fit ", " and all fit ", 1)
-    };
-    let message = if machines.len() == 1 {
-        message
-    } else {
-        message.replacen(" its worker pools ", " their worker pools ", 1)
-    };
     let mut report = Report::new(
         names::flavor_span(version, last),
         names::flavor_path(version, last),
@@ -91,15 +81,15 @@ fn report(
         "has the same values after defaulting",
     )
     .help(
-        "name the capability in which the image artifacts differ (define it in \
-         `spec.machineCapabilities` if it is missing), or keep one flavor. The order of the \
-         flavors does not matter",
+        "add the capability that distinguishes the provider images (define it in \
+         `spec.machineCapabilities` if needed), or keep only one flavor; their order does not \
+         matter",
     );
     if let Some(machine) = machines.first() {
-        report = report.also(machine.machine_type.name.span, "fits both");
+        report = report.also(machine.machine_type.name.span, "compatible with both");
     }
     report.also(
         view.profile.machine_capabilities.span,
-        "no value of the vocabulary tells them apart",
+        "no defined capability distinguishes them",
     )
 }

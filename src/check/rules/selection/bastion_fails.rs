@@ -1,6 +1,6 @@
 use std::ops::Range;
 
-use crate::analysis::messages::bastion as say;
+use crate::analysis::messages::bastion as bastion_messages;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::model::path::{FieldPath, Path};
@@ -18,7 +18,7 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "A profile without an image for the machine type of a bastion, so that no bastion can start."
+    "No image version is compatible with the bastion's machine type."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -47,7 +47,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     reporter.report(report.help(help(view, matcher, &bastion)));
 }
 
-/// Whether the rule can read all that it needs: nothing follows from an unreadable value.
+/// Whether all fields that bastion selection depends on are present and decodable.
 pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
     let spec = Path::new("spec");
     let read = [
@@ -70,16 +70,17 @@ pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
             .any(|field| view.refused.touches(&spec.field(field)))
 }
 
-/// Why there is none; nothing where there is one, or the server refuses what leads to it.
+/// Explains why no bastion can start. Returns `None` on success, or if the cause is already a
+/// validation error.
 fn message<'a>(
     view: &ProfileView<'a>,
     matcher: &'a Matcher<'a, 'a>,
     bastion: &Bastion<'_>,
 ) -> Option<String> {
-    let refused = match bastion.fault {
+    let already_reported = match bastion.fault {
         None => return misfit(view, matcher, bastion),
         Some(NoBastion::NoImage) => false,
-        // A machine type without an architecture is refused itself.
+        // A machine type without an architecture is already a validation error.
         Some(NoBastion::NoMachineType) => matcher
             .machines()
             .iter()
@@ -104,14 +105,14 @@ fn message<'a>(
             | NoBastion::UnsupportedVersion(_),
         ) => true,
     };
-    if refused || might_fit(view, matcher, bastion) {
+    if already_reported || might_fit(view, matcher, bastion) {
         None
     } else {
-        say::reason(matcher, bastion, view.settings.now)
+        bastion_messages::reason(matcher, bastion, view.settings.now)
     }
 }
 
-/// Whether something may fit, were it not for what the server refuses.
+/// Whether a version might be compatible once the validation errors are fixed.
 fn might_fit<'a>(
     view: &ProfileView<'a>,
     matcher: &'a Matcher<'a, 'a>,
@@ -138,21 +139,21 @@ fn might_fit<'a>(
         || versions(matcher, bastion).any(might)
 }
 
-/// The versions that are chosen from.
+/// The candidate versions.
 fn versions(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>) -> Range<usize> {
     bastion.image.map_or(0..matcher.versions().len(), |image| {
         matcher.range_of(image.index)
     })
 }
 
-/// A named version need not fit, and a refused one has its own finding.
+/// Reports an explicitly set version that passes validation but is incompatible.
 fn misfit<'a>(
     view: &ProfileView<'a>,
     matcher: &'a Matcher<'a, 'a>,
     bastion: &Bastion<'_>,
 ) -> Option<String> {
     let (machine, version) = (bastion.machine?, bastion.version?);
-    let by = say::by(machine.by);
+    let by = bastion_messages::by(machine.by);
     let (machine, version) = (
         &matcher.machines()[machine.index],
         &matcher.versions()[version.index],
@@ -161,22 +162,22 @@ fn misfit<'a>(
         || Need::new(view).fault(version.version).is_some();
     (!fits && !might_fit(view, matcher, bastion)).then(|| {
         format!(
-            "{}, which `spec.bastion` names, does not fit {}, {by}",
+            "{}, set in `spec.bastion`, is incompatible with {}, {by}",
             names::versions(&[version]),
-            say::machine_type(machine)
+            bastion_messages::machine_type(machine)
         )
     })
 }
 
-/// The bytes and the path of what decides.
+/// The span and path of the field that determines the selection.
 fn place(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>) -> (Span, FieldPath) {
     let profile = matcher.profile();
     let spec = Path::new("spec");
-    let (of_bastion, named) = (spec.field("bastion"), profile.bastion.as_ref());
+    let (bastion_path, named) = (spec.field("bastion"), profile.bastion.as_ref());
     if let (Some(_), Some((name, version))) =
         (bastion.image, named.and_then(|named| named.machine_image))
     {
-        let path = of_bastion.field("machineImage");
+        let path = bastion_path.field("machineImage");
         return if version.is_some() {
             (version.span, path.field("version").into())
         } else {
@@ -184,7 +185,7 @@ fn place(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>) -> (Span, FieldPath) 
         };
     }
     match (bastion.machine, named.and_then(|named| named.machine_type)) {
-        (_, Some(name)) => at(name, &of_bastion.field("machineType").field("name")),
+        (_, Some(name)) => at(name, &bastion_path.field("machineType").field("name")),
         (Some(machine), None) => at(
             profile.machine_types[machine.index].name,
             &spec.field("machineTypes").index(machine.index),
@@ -201,7 +202,7 @@ fn at(name: Spanned<&str>, path: &Path<'_>) -> (Span, FieldPath) {
 }
 
 fn help(view: &ProfileView<'_>, matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>) -> String {
-    // A named version only needs to fit.
+    // An explicitly set version only needs to be compatible.
     let serves = |machine: &&Machine<'_, '_>, version: usize| match bastion.version {
         Some(named) => {
             named.index == version
@@ -218,16 +219,16 @@ fn help(view: &ProfileView<'_>, matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>
     let mut machines = matcher.machines().iter().filter(usable);
     match machines.find(|machine| versions.iter().any(|version| serves(machine, *version))) {
         Some(machine) => format!(
-            "set `spec.bastion.machineType` to a machine type that it fits, such as {}, or offer \
-             a supported version that fits",
+            "set `spec.bastion.machineType` to a compatible machine type such as {}, or add a \
+             compatible supported version",
             messages::quoted(*machine.machine_type.name)
         ),
         None if bastion.machine.is_none() => {
-            "set one in `spec.bastion.machineType`: Gardener takes it although it is not usable"
+            "set `spec.bastion.machineType`, which Gardener uses even if it is marked as unusable"
                 .to_owned()
         }
         None => {
-            "offer an image version that is supported and fits a usable machine type".to_owned()
+            "add a supported image version that is compatible with a usable machine type".to_owned()
         }
     }
 }

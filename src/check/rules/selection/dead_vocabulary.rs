@@ -9,7 +9,7 @@ rule!(
     Selection,
     Note,
     Effective(check),
-    "A capability or value that no machine type and no flavor names."
+    "A capability or value is not used by any machine type or flavor."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -19,8 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let definitions = spec.field("machineCapabilities");
     for (i, written) in view.profile.machine_capabilities.iter().enumerate() {
-        // A single architecture must be defined and need not be named; of repeated definitions the
-        // last counts.
+        // A single architecture must be defined even if unused. The last duplicate definition wins.
         let definition = view
             .vocabulary
             .get(*written.name)
@@ -32,7 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         let path = definitions.index(i);
         if !named.names(*definition.name) {
-            // A name that is misspelled is reported where it stands; so is a value.
+            // It may only look unused because of a typo, which is reported separately.
             if !named.strange_names {
                 reporter.report(capability(definition, &path));
             }
@@ -62,14 +61,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn capability(definition: &Definition<'_>, path: &Path<'_>) -> Report {
     let name = messages::quoted(*definition.name);
     let message = format!(
-        "no machine type and no flavor names the capability {name}: everything counts as having \
-         all of its values, so it has no effect"
+        "no machine type or flavor uses the capability {name}: all of them default to every \
+         value, so it has no effect"
     );
     Report::new(definition.name.span, path.field("name"), message)
         .value(*definition.name)
         .help(
-            "remove the definition until you need it, or name it on the machine types and flavors \
-             that it must separate",
+            "remove the definition, or set the capability on the machine types and flavors that \
+             differ in it",
         )
 }
 
@@ -82,8 +81,8 @@ fn values(definition: &Definition<'_>, dead: &[usize], path: &Path<'_>) -> Optio
         .collect();
     let first_value = definition.values.get(*first)?;
     let message = format!(
-        "no machine type and no flavor names {} of capability {name}: only machine types and \
-         flavors without {name} have {}, and nothing needs {}",
+        "no machine type or flavor lists {} of capability {name}: only those that omit {name} \
+         have {}, and nothing requires {}",
         messages::all(all.iter().map(|value| value.value)),
         if rest.is_empty() { "it" } else { "them" },
         if rest.is_empty() { "it" } else { "them" },
@@ -95,14 +94,14 @@ fn values(definition: &Definition<'_>, dead: &[usize], path: &Path<'_>) -> Optio
     )
     .value(first_value.value)
     .help(format!(
-        "remove {} from the definition until you need {}, or name {} where {} meant",
+        "remove {} from the definition until you need {}, or list {} where {} supported",
         if rest.is_empty() { "it" } else { "them" },
         if rest.is_empty() { "it" } else { "them" },
         if rest.is_empty() { "it" } else { "them" },
         if rest.is_empty() { "it is" } else { "they are" },
     ));
     for value in all.iter().skip(1).take(2) {
-        report = report.also(value.span, "and this one");
+        report = report.also(value.span, "also unused");
     }
     Some(report)
 }

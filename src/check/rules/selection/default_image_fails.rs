@@ -14,19 +14,19 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "A machine type whose worker pools need a Shoot that names an image."
+    "Image defaulting fails for a machine type, so Shoots must specify an image."
 );
 
-/// The most pairs of a kind of machine types and a version to compare.
+/// Maximum number of machine class and version pairs compared.
 const MOST_PAIRS: usize = 1_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Why {
-    /// The image is picked by its architecture, but no version fits by all capabilities.
+    /// The image is selected by architecture, but no version has compatible capabilities.
     Capabilities,
     /// The image is picked though no version has the architecture.
     Architecture,
-    /// Everything that fits is in preview.
+    /// All compatible versions are in preview.
     Preview,
     /// The version that is chosen is no longer active.
     Inactive(usize),
@@ -46,7 +46,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .take(MOST_PAIRS / matcher.versions().len().max(1))
     {
         let fits = |version: &Version<'_, '_>| matcher.answer(kind.first, version).compatible;
-        // A flavor that fits nothing has its own finding.
+        // `selection/machine-type-without-image` reports this.
         if !view.vocabulary.is_empty() && !matcher.versions().iter().any(fits) {
             continue;
         }
@@ -55,7 +55,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for ((image, why), classes) in found {
-        // The server itself refuses the cause, and the finding stands there.
+        // Skip images with validation errors, which are the real cause.
         let known = |version: &Version<'_, '_>| {
             version
                 .architectures
@@ -79,7 +79,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// Why a worker pool that leaves the image out is refused, and which image is to blame.
+/// Returns the selected image and the reason why defaulting fails.
 fn failure<'a>(view: &ProfileView<'a>, machine: &'a Machine<'a, 'a>) -> Option<(usize, Why)> {
     let matcher = view.matcher?;
     let architecture = machine.architecture.unwrap_or("amd64");
@@ -130,7 +130,7 @@ fn report<'a>(
     let written = images.get(image)?;
     let name = messages::quoted(*written.name);
     let architecture = messages::quoted(machine.architecture.unwrap_or("amd64"));
-    let of_image = || {
+    let image_versions = || {
         matcher
             .versions()
             .iter()
@@ -138,32 +138,32 @@ fn report<'a>(
     };
     let because = match why {
         Why::Capabilities => format!(
-            "Gardener takes image {name} because a version of it supports {architecture}, but no \
-             version fits by all capabilities"
+            "Gardener selects image {name} because one of its versions supports {architecture}, \
+             but none has compatible capabilities"
         ),
         Why::Architecture if matcher.vocabulary().is_empty() => {
             format!(
-                "Gardener takes image {name} because it is the first, but no version of it \
-                 supports {architecture}"
+                "Gardener selects image {name} because it is listed first, but none of its \
+                 versions supports {architecture}"
             )
         }
         Why::Architecture => {
             format!(
-                "Gardener takes image {name} because a version of it fits by its capabilities, \
-                 but no version supports {architecture}"
+                "Gardener selects image {name} because one of its versions has compatible \
+                 capabilities, but none supports {architecture}"
             )
         }
         Why::Preview => format!(
-            "Gardener takes image {name}, but all versions of it that fit are in preview, which \
-             is never a default"
+            "Gardener selects image {name}, but all its compatible versions are in preview, \
+             which is never a default"
         ),
         Why::Inactive(version) => {
-            let version = of_image().find(|other| other.version_index == version)?;
+            let version = image_versions().find(|other| other.version_index == version)?;
             let state = version
                 .version
                 .expirable
                 .classification_at(view.settings.now);
-            let best = of_image().filter(|other| {
+            let best = image_versions().filter(|other| {
                 other.version.expirable.classification_at(view.settings.now)
                     == Classification::Supported
             });
@@ -177,34 +177,33 @@ fn report<'a>(
                 )
             });
             format!(
-                "Gardener takes version {} of image {name}, the highest that is not in preview, \
-                 but it is {state} on {}{other}",
+                "Gardener selects version {} of image {name}, the highest that is not in \
+                 preview, but it is {state} as of {}{other}",
                 messages::quoted(*version.version.version()),
                 view.settings.now
             )
         }
     };
     let message = format!(
-        "the server refuses a Shoot with {} that names no image: {because}",
+        "the API server rejects a Shoot that uses {} without specifying an image: {because}",
         names::machine_types(machines)
     );
-    let would_do = images
+    let alternatives = images
         .iter()
         .filter(|other| failure_free(view, machine, *other.name))
         .map(|other| *other.name);
-    let would_do = messages::some(would_do, 2);
+    let alternatives = messages::some(alternatives, 2);
     let help = match why {
         Why::Inactive(_) => {
-            "remove the version from the profile once nobody uses it, or extend its life; Shoots \
-             can name another version"
+            "remove the version once it is unused, or extend its expiration date; until then, \
+             Shoots must specify a version"
                 .to_owned()
         }
-        _ if would_do.is_empty() => "no other image fits either: offer a version that fits and is \
-            not in preview"
+        _ if alternatives.is_empty() => "no other image is compatible either: add a compatible version that is not in preview"
             .to_owned(),
         _ => format!(
-            "move an image that fits, such as {would_do}, to the front of `spec.machineImages`, \
-             or add a version that fits to {name}. Gardener takes the first image that may fit"
+            "move a compatible image such as {alternatives} to the top of `spec.machineImages`, or \
+             add a compatible version to {name}; Gardener tries only the first candidate"
         ),
     };
     let mut report = Report::new(
@@ -213,16 +212,16 @@ fn report<'a>(
         message,
     )
     .help(help)
-    .also(machine.machine_type.name.span, "a refused machine type");
+    .also(machine.machine_type.name.span, "affected machine type");
     if let Why::Inactive(version) = why
-        && let Some(version) = of_image().find(|other| other.version_index == version)
+        && let Some(version) = image_versions().find(|other| other.version_index == version)
     {
-        report = report.also(version.version.expirable.because(), "ends it");
+        report = report.also(version.version.expirable.because(), "inactive because of this");
     }
     Some(report)
 }
 
-/// Whether a worker pool that names this image, and no version, gets one.
+/// Whether version defaulting succeeds for a pool that specifies this image.
 fn failure_free<'a>(view: &ProfileView<'a>, machine: &Machine<'a, 'a>, image: &str) -> bool {
     let architecture = machine.architecture.unwrap_or("amd64");
     let wanted = Wanted {

@@ -10,7 +10,7 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "A machine type that gets another flavor than the operator guide says."
+    "Gardener selects a different flavor than the operator guide's tie-breaker predicts."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -46,23 +46,23 @@ fn report<'a>(kinds: &Kinds<'a>, group: &Group<'a>) -> Report {
             );
             (
                 format!(
-                    ": it also lists {value} for {capability}, which counts before the next \
-                     capability"
+                    ": it also lists {value} for {capability}, which takes precedence over the \
+                     next capability"
                 ),
                 format!(
-                    "list {value} for {capability} in both flavors, or give it its own flavor. \
-                     Both rules agree if the flavors of a version share all values of a \
-                     capability or none"
+                    "list {value} for {capability} in both flavors, or give it its own flavor; \
+                     the two algorithms agree if the flavors' value lists are identical or \
+                     disjoint"
                 ),
             )
         }
         None => (
             String::new(),
-            "let the flavors of a version share all values of a capability or none".to_owned(),
+            "make the flavors' value lists for each capability identical or disjoint".to_owned(),
         ),
     };
     let message = format!(
-        "{} get{} {} of {}, not {} as the operator guide has it{because}",
+        "{} select{} {} of {}, not {} as the operator guide predicts{because}",
         names::machine_types(&group.machines),
         names::verb(&group.machines),
         names::flavor(duel.winner),
@@ -70,6 +70,6 @@ fn report<'a>(kinds: &Kinds<'a>, group: &Group<'a>) -> Report {
         names::flavor(duel.loser),
     );
     group
-        .report(kinds, message, "the flavor by the operator guide")
+        .report(kinds, message, "predicted by the operator guide")
         .help(help)
 }

@@ -1,5 +1,4 @@
-//! Two flavors, one of which Gardener selects though one might expect the other: the common part of
-//! the findings about that.
+//! Shared code for rules about an unexpected choice between two flavors.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +18,7 @@ pub(super) struct Duel<'a> {
     pub(super) loser: usize,
 }
 
-/// Duels of the same flavors on the same machine types, with the versions in which they are fought.
+/// Unexpected selections, grouped by flavor pair and machine classes.
 #[derive(Default)]
 pub(super) struct Duels<'a> {
     found: BTreeMap<(Rows<'a>, Vec<usize>), Vec<Duel<'a>>>,
@@ -27,7 +26,7 @@ pub(super) struct Duels<'a> {
 
 type Rows<'a> = (Option<&'a Row<'a>>, Option<&'a Row<'a>>);
 
-/// Duels that share one message.
+/// Unexpected selections that share one finding.
 pub(super) struct Group<'a> {
     pub(super) duel: Duel<'a>,
     pub(super) versions: Vec<&'a Version<'a, 'a>>,
@@ -35,8 +34,8 @@ pub(super) struct Group<'a> {
 }
 
 impl<'a> Duels<'a> {
-    /// Adds the duels of a kind of versions. `expected`: for a kind of machine types the selected
-    /// flavor and the expected one, where they differ.
+    /// Adds the selections for one version class. For a machine class, `expected` returns the
+    /// selected and the expected flavor if they differ.
     pub(super) fn add(
         &mut self,
         kinds: &Kinds<'a>,
@@ -88,7 +87,7 @@ impl<'a> Group<'a> {
             .deciding(row(self.duel.winner)?, row(self.duel.loser)?)
     }
 
-    /// A report at the flavor that wins.
+    /// Starts a report at the selected flavor.
     pub(super) fn report(&self, kinds: &Kinds<'a>, message: String, loser: &str) -> Report {
         let Duel {
             version,
@@ -109,7 +108,7 @@ impl<'a> Group<'a> {
             let has = values.map_or_else(String::new, |values| {
                 format!(" and has {}", names::list(&values))
             });
-            report = report.also(machine.machine_type.name.span, format!("fits both{has}"));
+            report = report.also(machine.machine_type.name.span, format!("is compatible with both{has}"));
         }
         let definition = self
             .deciding(kinds)

@@ -13,7 +13,7 @@ rule!(
     Selection,
     Error,
     Effective(check),
-    "Flavors of an image version with the same values that no machine type gets today."
+    "An image version has identical flavors that no machine type currently selects."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -29,7 +29,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let hit = ties::hit(&kinds, kind);
         for group in equal {
             let sound = |flavor: &usize| kinds.is_sound_flavor(kind.first, *flavor);
-            // Flavors that a machine type meets are reported as ambiguous.
+            // `selection/ambiguous-flavors` reports those that a machine type selects.
             if hit
                 .keys()
                 .any(|hit| hit.iter().any(|index| group.contains(index)))
@@ -69,8 +69,8 @@ fn report(
         group.last().copied().unwrap_or_default(),
     );
     let message = format!(
-        "{} of {} have the same values: no machine type matches them today, but the first one \
-         that does matches all. Its worker pools then fail at run time",
+        "{} of {} have the same values: no machine type selects them today, but machine creation \
+         will fail for any that does",
         names::flavors(group),
         names::versions(versions),
     );
@@ -85,10 +85,10 @@ fn report(
     )
     .also(
         view.profile.machine_capabilities.span,
-        "no value of the vocabulary tells them apart",
+        "no defined capability distinguishes them",
     )
     .help(
-        "name the capability in which the image artifacts differ, or keep one flavor; a \
-         capability that you leave out counts as all its values",
+        "add the capability that distinguishes the provider images, or keep only one flavor; an \
+         omitted capability means all values",
     )
 }

@@ -1,5 +1,5 @@
-//! Machine types and image versions by kind, as far as they count for a proof: one of each kind
-//! decides for all of them.
+//! Groups machine types and image versions into equivalence classes, so that the selection rules
+//! need to check only one member of each.
 
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::lifecycle::Classification;
@@ -9,11 +9,11 @@ use crate::check::rules::ProfileView;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Row, Selected};
 use crate::gardener::matching::{Machine, Matcher, Version};
 
-/// How many comparisons of a capability a proof may take. No profile that fits into etcd comes near
-/// with lists that people write; beyond it, the remaining kinds of versions are left out.
+/// The budget of capability comparisons, after which the remaining version classes are skipped.
+/// Realistic profiles stay far below it.
 const MOST_COMPARISONS: usize = 50_000_000;
 
-/// The kinds of machine types and versions.
+/// The equivalence classes of a profile's machine types and versions.
 pub(super) struct Kinds<'a> {
     pub(super) matcher: &'a Matcher<'a, 'a>,
     machines: Vec<Kind<&'a Machine<'a, 'a>>>,
@@ -23,17 +23,17 @@ pub(super) struct Kinds<'a> {
 }
 
 pub(super) struct Kind<T> {
-    /// The class, as the matcher numbers it.
+    /// The matcher's class index.
     pub(super) class: usize,
     pub(super) first: T,
-    /// All of them, in the order of the profile.
+    /// All members, in profile order.
     pub(super) all: Vec<T>,
 }
 
 impl<'a> Kinds<'a> {
-    /// The kinds of a profile with a vocabulary. None where an architecture is missing or unknown,
-    /// or where strict decoding refuses part of the comparison: then a proof would be about a
-    /// profile that does not exist.
+    /// Builds the classes of a profile with capability definitions. Returns `None` if an
+    /// architecture is missing or unknown, or if relevant fields are undecodable, since such a
+    /// profile cannot be stored.
     pub(super) fn with_vocabulary(view: &ProfileView<'a>) -> Option<Self> {
         if !view.vocabulary.is_empty() && has_known_architectures(view) && is_readable(view) {
             Self::new(view)
@@ -42,7 +42,7 @@ impl<'a> Kinds<'a> {
         }
     }
 
-    /// The kinds of a profile.
+    /// Builds the classes of any profile.
     pub(super) fn new(view: &ProfileView<'a>) -> Option<Self> {
         let matcher = view.matcher?;
         let usable = |machine: &&Machine<'_, '_>| machine.machine_type.usable.value != Some(false);
@@ -87,8 +87,8 @@ impl<'a> Kinds<'a> {
         })
     }
 
-    /// Without versions whose flavors are for different worker pools: their choice does not depend
-    /// on the machine type alone.
+    /// Excludes versions that use worker capabilities, whose selection does not depend on the
+    /// machine type alone.
     pub(super) fn without_workers(mut self, view: &ProfileView<'_>) -> Self {
         if view.settings.preview.worker_capabilities {
             let by_worker = |capability: &Capability<'_>| {
@@ -111,7 +111,7 @@ impl<'a> Kinds<'a> {
         &self.machines
     }
 
-    /// One of each kind of machine types that are not usable.
+    /// One representative of each class of unusable machine types.
     pub(super) fn unusable(&self) -> &[&'a Machine<'a, 'a>] {
         &self.unusable
     }
@@ -121,26 +121,25 @@ impl<'a> Kinds<'a> {
         &self.versions
     }
 
-    /// Whether the proof covers all versions. Else it cannot say what no version does.
+    /// Whether all versions are covered, as required for claims that no version matches.
     pub(super) fn are_complete(&self) -> bool {
         self.complete
     }
 
     /// The usable machine types of these classes (in ascending order), in the order of the profile.
     pub(super) fn machines_of(&self, classes: &[usize]) -> Vec<&'a Machine<'a, 'a>> {
-        let of_class = |kind: &&Kind<_>| classes.binary_search(&kind.class).is_ok();
+        let in_classes = |kind: &&Kind<_>| classes.binary_search(&kind.class).is_ok();
         let mut machines: Vec<_> = self
             .machines
             .iter()
-            .filter(of_class)
+            .filter(in_classes)
             .flat_map(|kind| kind.all.iter().copied())
             .collect();
         machines.order_by_key(|machine| machine.machine_type.at);
         machines
     }
 
-    /// The flavor that is selected for a kind of machine types in a kind of versions, where there
-    /// is exactly one.
+    /// The selection result for a machine class and a version class.
     pub(super) fn selected(
         &self,
         machine: &Kind<&Machine<'_, '_>>,
@@ -152,13 +151,13 @@ impl<'a> Kinds<'a> {
             .selected
     }
 
-    /// Whether a machine type fits a row.
+    /// Whether a machine type is compatible with a flavor.
     pub(super) fn fits(&self, machine: &Machine<'_, 'a>, flavor: &Row<'a>) -> bool {
         self.matcher.layout().compatible(&machine.row, flavor)
     }
 
-    /// Whether a machine type does not fit a flavor of a version only because of lists that are
-    /// reported themselves.
+    /// Whether an incompatibility is caused only by invalid value lists, which are reported
+    /// separately.
     pub(super) fn might_fit(
         &self,
         machine: &Machine<'_, 'a>,
@@ -191,8 +190,8 @@ impl<'a> Kinds<'a> {
                 .all(|clash| unsound(layout.name(clash)))
     }
 
-    /// Whether every capability and value is defined, and every list has values. What others lead
-    /// to is not worth saying: they are reported themselves.
+    /// Whether all capabilities and values are defined and no list is empty. Other rules report
+    /// violations, so their consequences are skipped.
     pub(super) fn is_sound(&self, capabilities: &[Capability<'_>]) -> bool {
         capabilities.iter().all(|capability| {
             self.matcher
@@ -208,7 +207,7 @@ impl<'a> Kinds<'a> {
         })
     }
 
-    /// The same of a flavor of a version, which also needs an architecture where there are several.
+    /// Whether a flavor's capabilities are valid, including an architecture if several are defined.
     pub(super) fn is_sound_flavor(&self, version: &Version<'_, '_>, flavor: usize) -> bool {
         version
             .version
@@ -225,12 +224,12 @@ impl<'a> Kinds<'a> {
     }
 }
 
-/// Whether Gardener knows all architectures of a profile, and a vocabulary has some. What follows
-/// from others is not worth saying: they are reported themselves.
+/// Whether all architectures are supported, and the capability definitions, if any, include some.
+/// Other rules report violations.
 pub(super) fn has_known_architectures(view: &ProfileView<'_>) -> bool {
     let profile = view.profile;
     let vocabulary = view.vocabulary.architectures();
-    let of_machines = profile
+    let machine_architectures = profile
         .machine_types
         .iter()
         .filter_map(|machine| *machine.architecture);
@@ -238,19 +237,19 @@ pub(super) fn has_known_architectures(view: &ProfileView<'_>) -> bool {
         .machine_images
         .iter()
         .flat_map(|image| image.versions.iter());
-    let of_versions = versions
+    let version_architectures = versions
         .flat_map(|version| version.architectures.iter())
         .map(|name| name.value);
     (view.vocabulary.is_empty() || !vocabulary.is_empty())
         && vocabulary
             .iter()
             .map(|name| name.value)
-            .chain(of_machines)
-            .chain(of_versions)
+            .chain(machine_architectures)
+            .chain(version_architectures)
             .all(|name| ARCHITECTURES.contains(&name))
 }
 
-/// Whether vocabulary, flavors and capabilities of machine types could be read.
+/// Whether the capability definitions, flavors and machine type capabilities were decoded.
 pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
     const COMPARED: [&str; 3] = ["machineCapabilities", "capabilityFlavors", "capabilities"];
     !view.item.shape.iter().any(|problem| {

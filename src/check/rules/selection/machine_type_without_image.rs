@@ -12,7 +12,7 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "A machine type that no image version fits."
+    "A usable machine type has no compatible image version."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -46,7 +46,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// Whether some version fits, or would but for what is reported itself.
+/// Whether any version is compatible, or might be once validation errors are fixed.
 fn fits_some(kinds: &Kinds<'_>, machine: &Kind<&Machine<'_, '_>>) -> bool {
     kinds.versions().iter().any(|version| {
         let might_fit = |flavor| kinds.might_fit(machine.first, version.first, flavor);
@@ -61,8 +61,8 @@ fn fits_some(kinds: &Kinds<'_>, machine: &Kind<&Machine<'_, '_>>) -> bool {
 fn report(kinds: &Kinds<'_>, nearest: &Nearest<'_>, machines: &[&Machine<'_, '_>]) -> Report {
     let machine = machines.first().copied().unwrap_or(nearest.machine);
     let message = format!(
-        "no image version fits {}, so the server refuses every worker pool with {}; the nearest \
-         is {} of {}: {}",
+        "no image version is compatible with {}, so the API server rejects every worker pool \
+         that uses {}; the closest is {} of {}: {}",
         names::machine_types(machines),
         if machines.len() == 1 { "it" } else { "them" },
         names::flavor(nearest.flavor),
@@ -75,9 +75,8 @@ fn report(kinds: &Kinds<'_>, nearest: &Nearest<'_>, machines: &[&Machine<'_, '_>
         message,
     )
     .help(
-        "add a flavor for these machine types to an image, correct their capabilities, or set \
-         `usable: false` until there is an image. A capability that you leave out counts as all \
-         its values",
+        "add a compatible flavor to an image, correct the machine type's capabilities, or set \
+         `usable: false` until an image exists; an omitted capability means all values",
     );
     if let Some(clash) = nearest.clashes.first() {
         report = report
@@ -87,7 +86,7 @@ fn report(kinds: &Kinds<'_>, nearest: &Nearest<'_>, machines: &[&Machine<'_, '_>
             )
             .also(
                 clash.flavor.span,
-                format!("wants {}", names::list(&clash.flavor)),
+                format!("requires {}", names::list(&clash.flavor)),
             );
         if let Some(definition) = kinds.matcher.vocabulary().get(clash.capability) {
             report = report.also(definition.name.span, "defined here");

@@ -12,14 +12,14 @@ rule!(
     Selection,
     Note,
     Effective(check),
-    "A machine type for which no image version is in state `supported`."
+    "A usable machine type has no compatible image version classified as `supported`."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(kinds) = Kinds::with_vocabulary(view).filter(Kinds::are_complete) else {
         return;
     };
-    // Position of each kind of version, and whether one of it is supported.
+    // For each version class, whether it contains a supported version.
     let supported: Vec<bool> = kinds
         .versions()
         .iter()
@@ -31,29 +31,29 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .collect();
     let mut found: BTreeMap<Vec<usize>, Vec<usize>> = BTreeMap::new();
     for machine in kinds.machines() {
-        let fitting = kinds.versions().iter().enumerate();
-        let fitting = fitting.filter(|(_, version)| {
+        let compatible = kinds.versions().iter().enumerate();
+        let compatible = compatible.filter(|(_, version)| {
             kinds
                 .matcher
                 .answer_of_classes(machine.class, version.class)
                 .compatible
         });
-        let fitting: Vec<usize> = fitting.map(|(index, _)| index).collect();
-        if !fitting.is_empty()
-            && !fitting
+        let compatible: Vec<usize> = compatible.map(|(index, _)| index).collect();
+        if !compatible.is_empty()
+            && !compatible
                 .iter()
                 .any(|index| supported.get(*index) == Some(&true))
         {
-            found.entry(fitting).or_default().push(machine.class);
+            found.entry(compatible).or_default().push(machine.class);
         }
     }
-    for (fitting, classes) in found {
-        let versions = fitting
+    for (compatible, classes) in found {
+        let versions = compatible
             .iter()
             .filter_map(|index| kinds.versions().get(*index))
             .flat_map(|kind| kind.all.iter().copied());
         let versions: Vec<_> = versions.collect();
-        // Nearest to supported.
+        // Prefer the classification closest to `supported`.
         let best = versions
             .iter()
             .min_by_key(|version| match state(view, version).rank() {
@@ -62,8 +62,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 _ => 2,
             });
         let machines = kinds.machines_of(&classes);
-        // A machine type of the parent lacks an image because of the child, or already in the
-        // parent, which reports it.
+        // If the problem is entirely inherited, it is reported on the parent.
         let inherited = |machine: &&Machine<'_, '_>| machine.machine_type.name.span.is_elsewhere();
         if machines.iter().any(inherited)
             && versions
@@ -96,20 +95,20 @@ fn report(
     state: &str,
 ) -> Report {
     let consequence = match state {
-        "deprecated" => "; new worker pools can only start on a version that users should leave",
+        "deprecated" => "; new worker pools must start on a version that is being phased out",
         "preview" => {
-            "; the server refuses a Shoot that names no version, because preview is never a \
+            "; the API server rejects a Shoot that omits the version, because preview is never a \
              default"
         }
         _ => "",
     };
-    let of = if versions.len() == 1 {
+    let out_of = if versions.len() == 1 {
         String::new()
     } else {
-        format!(" of {} that fit", versions.len())
+        format!(" of {} compatible versions", versions.len())
     };
     let message = format!(
-        "no image version that fits {} is in state `supported`: the best{of} is {}, which is \
+        "no image version compatible with {} is `supported`: the best{out_of} is {}, which is \
          {}{consequence}",
         names::machine_types(machines),
         names::versions(&[best]),

@@ -1,4 +1,4 @@
-//! Rules of the group `selection`: a module and a line in the list for each.
+//! Rules for image compatibility and flavor selection.
 
 mod ambiguous_flavors;
 mod bastion_fails;
@@ -23,7 +23,7 @@ mod version_without_machine_type;
 
 use crate::check::rules::{Role, Rule};
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &ambiguous_flavors::RULE,
     &indistinguishable_flavors::RULE,
@@ -40,7 +40,7 @@ pub static RULES: &[&Rule] = &[
     &unavailable_bastion_machine_type::RULE,
 ];
 
-/// Those that have a role.
+/// The group's rules by [`Role`].
 pub(super) static ROLES: &[(Role, &[&Rule])] = &[(
     Role::Unused,
     &[&unreachable_flavor::RULE, &dead_vocabulary::RULE],

@@ -1,4 +1,4 @@
-//! The capabilities and values that machine types and flavors name themselves.
+//! The capabilities and values that machine types and flavors list explicitly.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,20 +7,20 @@ use crate::check::rules::ProfileView;
 use crate::check::rules::selection::kinds::is_readable;
 use crate::gardener::capability::Vocabulary;
 
-/// The values that a name states, by capability.
+/// The explicitly listed values, by capability.
 pub(super) struct NamedValues<'t> {
     pub(super) machine_types: BTreeMap<&'t str, BTreeSet<&'t str>>,
     pub(super) flavors: BTreeMap<&'t str, BTreeSet<&'t str>>,
-    /// Whether the profile names an undefined capability, which may be a misspelt defined one.
+    /// Whether the profile uses an undefined capability, which may be a typo.
     pub(super) strange_names: bool,
     /// The capabilities with an undefined value in use.
     pub(super) strange_values: BTreeSet<&'t str>,
-    /// Capability and value where a flavor names the value and no other.
+    /// The capability and value pairs that are a flavor's only value for that capability.
     pub(super) alone: BTreeSet<(&'t str, &'t str)>,
 }
 
 impl<'t> NamedValues<'t> {
-    /// For a profile with a vocabulary that cpcap could read in full.
+    /// Returns `None` for legacy or partly undecodable profiles.
     pub(super) fn of_view(view: &ProfileView<'t>) -> Option<Self> {
         if view.vocabulary.is_empty() || !is_readable(view) {
             return None;
@@ -28,7 +28,7 @@ impl<'t> NamedValues<'t> {
         Self::of(view.matcher?.profile(), view.vocabulary)
     }
 
-    /// A profile with both machine types and image versions.
+    /// Returns `None` unless the profile has both machine types and image versions.
     pub(super) fn of(profile: &CloudProfile<'t>, vocabulary: &Vocabulary<'t>) -> Option<Self> {
         let mut named = Self {
             machine_types: BTreeMap::new(),
@@ -70,13 +70,13 @@ impl<'t> NamedValues<'t> {
         Some(named)
     }
 
-    /// Whether anybody names the capability.
+    /// Whether any machine type or flavor lists the capability.
     pub(super) fn names(&self, capability: &str) -> bool {
         self.machine_types.contains_key(capability) || self.flavors.contains_key(capability)
     }
 }
 
-/// Whether a value is among those that are named.
+/// Whether the value is listed explicitly.
 pub(super) fn has(named: &BTreeMap<&str, BTreeSet<&str>>, capability: &str, value: &str) -> bool {
     named
         .get(capability)

@@ -1,11 +1,11 @@
-//! How findings of this group name machine types, versions, flavors and what keeps them apart.
+//! Formats machine types, versions, flavors and incompatibilities for selection findings.
 
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::source::Span;
 use crate::check::rules::messages;
 use crate::gardener::matching::{Clash, Machine, Values, ValuesOrigin, Version};
 
-/// How many machine types or versions a message names.
+/// Maximum number of machine types or versions listed.
 const NAMED: usize = 3;
 
 /// `machine type ...` or `machine types ...`.
@@ -47,17 +47,17 @@ pub(in crate::check::rules) fn versions(versions: &[&Version<'_, '_>]) -> String
     }
 }
 
-/// An `s` where there are several.
+/// The plural suffix of a noun.
 pub(in crate::check::rules) fn plural<T>(things: &[T]) -> &'static str {
     if things.len() == 1 { "" } else { "s" }
 }
 
-/// The end of a verb in the third person.
+/// The suffix of a verb whose subject is `things`.
 pub(in crate::check::rules) fn verb<T>(things: &[T]) -> &'static str {
     if things.len() == 1 { "s" } else { "" }
 }
 
-/// Runs with the path of a version.
+/// Calls `with` with the path of a version.
 fn at_version<R>(version: &Version<'_, '_>, with: impl FnOnce(&Path<'_>) -> R) -> R {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
@@ -91,7 +91,7 @@ pub(in crate::check::rules) fn machine_path(
     spec.field("machineTypes").index(index).into()
 }
 
-/// A flavor of a version, as messages call it.
+/// Formats a flavor by its index.
 pub(in crate::check::rules) fn flavor(index: usize) -> String {
     format!("`capabilityFlavors[{index}]`")
 }
@@ -104,7 +104,7 @@ pub(in crate::check::rules) fn flavors(indexes: &[usize]) -> String {
     messages::all(names.iter().map(String::as_str))
 }
 
-/// The bytes of a flavor.
+/// The span of a flavor.
 pub(in crate::check::rules) fn flavor_span(version: &Version<'_, '_>, flavor: usize) -> Span {
     let at = version.version.capability_flavors.span;
     version
@@ -120,7 +120,7 @@ pub(in crate::check::rules) fn flavor_span(version: &Version<'_, '_>, flavor: us
         })
 }
 
-/// The difference between a machine type and a flavor, as the end of a sentence.
+/// Describes why a machine type and a flavor are incompatible, as a clause.
 pub(in crate::check::rules) fn clashes(clashes: &[Clash<'_>]) -> String {
     let one = |clash: &Clash<'_>| {
         let (capability, machine, flavor) = (
@@ -131,19 +131,19 @@ pub(in crate::check::rules) fn clashes(clashes: &[Clash<'_>]) -> String {
         match clash.worker {
             Some(worker) => {
                 format!(
-                    "for {capability} the worker pool asks for {worker}, the machine type has \
-                     {machine} and the flavor {flavor}"
+                    "for {capability}, the worker pool requires {worker}, the machine type has \
+                     {machine} and the flavor has {flavor}"
                 )
             }
             None => {
-                format!("for {capability} the machine type has {machine} and the flavor {flavor}")
+                format!("for {capability}, the machine type has {machine} but the flavor has {flavor}")
             }
         }
     };
     clashes.iter().map(one).collect::<Vec<_>>().join(", ")
 }
 
-/// The values of one side.
+/// Formats the values of a machine type or flavor.
 pub(in crate::check::rules) fn list(values: &Values<'_>) -> String {
     match values.origin {
         ValuesOrigin::Written | ValuesOrigin::Converted if values.values.is_empty() => {

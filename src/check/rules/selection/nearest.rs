@@ -1,23 +1,23 @@
-//! The pair that comes nearest to fitting: it explains best why nothing fits.
+//! Finds the closest incompatible pair, which best explains why nothing is compatible.
 
 use crate::gardener::matching::{Clash, Machine, Version};
 
 use super::kinds::Kinds;
 
-/// A machine type and a flavor that do not fit.
+/// An incompatible machine type and flavor.
 pub(super) struct Nearest<'a> {
     pub(super) machine: &'a Machine<'a, 'a>,
     pub(super) version: &'a Version<'a, 'a>,
-    /// The flavor, by position.
+    /// The flavor's index.
     pub(super) flavor: usize,
     pub(super) clashes: Vec<Clash<'a>>,
 }
 
-/// A clash as the message shows it: equal ones are one cause.
+/// The conflicting capabilities and values. Equal conflicts share a finding.
 pub(super) type Cause<'a> = Vec<(&'a str, Vec<&'a str>, Vec<&'a str>)>;
 
 impl<'a> Nearest<'a> {
-    /// The pair with the fewest clashes; the first of several.
+    /// Returns the first pair with the fewest conflicts.
     pub(super) fn of(
         kinds: &Kinds<'a>,
         machines: impl Iterator<Item = &'a Machine<'a, 'a>>,
@@ -51,7 +51,7 @@ impl<'a> Nearest<'a> {
         })
     }
 
-    /// The key by which findings differ.
+    /// The key by which findings are grouped.
     pub(super) fn cause(&self) -> Cause<'a> {
         self.clashes
             .iter()

@@ -11,7 +11,7 @@ rule!(
     Selection,
     Note,
     Effective(check),
-    "A flavor that wins by a value that the machine type does not have."
+    "A flavor is preferred because of a value that the machine type does not support."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -35,8 +35,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// A flavor that would be chosen as well or instead if only values counted that the machine type
-/// has.
+/// Returns a flavor that would win or tie if only the machine type's values were considered.
 fn other_choice<'a>(
     kinds: &Kinds<'a>,
     machine: &Machine<'a, 'a>,
@@ -44,7 +43,7 @@ fn other_choice<'a>(
     selected: usize,
 ) -> Option<usize> {
     let fits = |row: &&Row<'a>| kinds.fits(machine, row);
-    // A single fitting flavor leaves nothing to prefer.
+    // Preference matters only with at least two compatible flavors.
     version.flavors.iter().filter(fits).nth(1)?;
     let rows: Vec<Row<'_>> = version
         .flavors
@@ -60,8 +59,8 @@ fn other_choice<'a>(
 
 fn report<'a>(kinds: &Kinds<'a>, group: &Group<'a>) -> Report {
     let duel = group.duel;
-    // The deciding value is never one of the machine type: then it would decide among its own
-    // values, too.
+    // The machine type cannot have the deciding value, or the restricted comparison would have the
+    // same result.
     let because = group.deciding(kinds).map_or_else(String::new, |bit| {
         let lack = if group.machines.len() == 1 {
             "the machine type does"
@@ -75,16 +74,16 @@ fn report<'a>(kinds: &Kinds<'a>, group: &Group<'a>) -> Report {
         )
     });
     let message = format!(
-        "{} get{} {} of {} rather than {}{because}",
+        "{} select{} {} of {} rather than {}{because}",
         names::machine_types(&group.machines),
         names::verb(&group.machines),
         names::flavor(duel.winner),
         names::versions(&group.versions),
         names::flavor(duel.loser),
     );
-    group.report(kinds, message, "fits as well").help(
-        "if you want the other flavor for these machine types, remove the values that they have \
-         from the flavor that wins. The machine type only decides which flavors fit; preference \
-         looks at all values that a flavor lists",
+    group.report(kinds, message, "also compatible").help(
+        "to select the other flavor, remove the machine type's values from the winning one; the \
+         machine type determines only compatibility, while preference considers all of a \
+         flavor's values",
     )
 }

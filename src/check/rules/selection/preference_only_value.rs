@@ -9,8 +9,7 @@ rule!(
     Selection,
     Note,
     Effective(check),
-    "A capability or value of flavors that only decides preference, because no machine type names \
-     it."
+    "A capability or value affects only flavor preference, because no machine type lists it."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -24,7 +23,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .vocabulary
             .get(*written.name)
             .filter(|definition| definition.name.span == written.name.span);
-        // A missing architecture has rules of its own; a single value has nothing to choose from.
+        // Architectures have their own rules, and a single value cannot express a preference.
         let Some(definition) = definition
             .filter(|definition| *definition.name != ARCHITECTURE && definition.values.len() > 1)
         else {
@@ -34,7 +33,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let Some(in_flavors) = named.flavors.get(name) else {
             continue;
         };
-        // A misspelt value has its own finding.
+        // A misspelled value has its own finding.
         if named.strange_names || named.strange_values.contains(name) {
             continue;
         }
@@ -42,8 +41,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             reporter.report(capability(definition, &path));
             continue;
         }
-        // A flavor that has nothing but this value fits machine types that leave the capability
-        // out, and no others.
+        // A flavor's only value does affect compatibility: it matches only machine types that omit
+        // the capability.
         let only_preferred = |value: &str| {
             in_flavors.contains(value)
                 && !has(&named.machine_types, name, value)
@@ -66,14 +65,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn capability(definition: &Definition<'_>, path: &Path<'_>) -> Report {
     let name = messages::quoted(*definition.name);
     let message = format!(
-        "no machine type names the capability {name}, so each has all of its values: it excludes \
-         no flavor, and only decides which flavor Gardener prefers"
+        "no machine type sets the capability {name}, so all default to every value: it affects \
+         only flavor preference, not compatibility"
     );
     Report::new(definition.name.span, path.field("name"), message)
         .value(*definition.name)
         .help(format!(
-            "name {name} on the machine types that do not support all of {}; if all do, remove it \
-         from the flavors",
+            "set {name} on the machine types that do not support all of {}; if all do, remove it \
+             from the flavors",
             messages::all(definition.values.iter().map(|value| value.value))
         ))
 }
@@ -89,13 +88,13 @@ fn values(definition: &Definition<'_>, found: &[usize], path: &Path<'_>) -> Opti
         .filter_map(|n| definition.values.get(*n))
         .collect();
     let (them, they) = if rest.is_empty() {
-        ("it", "it decides")
+        ("it", "it affects")
     } else {
-        ("them", "they decide")
+        ("them", "they affect")
     };
     let message = format!(
-        "no machine type names {} of capability {name}, and every flavor that lists {them} lists \
-         another value too: {they} only which flavor Gardener prefers",
+        "no machine type lists {} of capability {name}, and every flavor that lists {them} also \
+         has another value: {they} only flavor preference",
         messages::all(all.iter().map(|value| value.value)),
     );
     let mut report = Report::new(
@@ -105,11 +104,11 @@ fn values(definition: &Definition<'_>, found: &[usize], path: &Path<'_>) -> Opti
     )
     .value(first_value.value)
     .help(format!(
-        "name {them} on the machine types that support {them}, or leave {them} out \
-            of the flavors and the definition"
+        "list {them} on the machine types that support {them}, or remove {them} from the flavors \
+         and the definition"
     ));
     for value in all.iter().skip(1).take(2) {
-        report = report.also(value.span, "and this one");
+        report = report.also(value.span, "also affects only preference");
     }
     Some(report)
 }

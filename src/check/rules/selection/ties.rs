@@ -19,8 +19,7 @@ pub(super) fn equal(version: &Version<'_, '_>) -> Vec<Vec<usize>> {
         .collect()
 }
 
-/// The groups of flavors that are selected together, with the classes of usable machine types that
-/// hit them.
+/// Returns the groups of ambiguous flavors, with the usable machine classes that select them.
 pub(super) fn hit<'a>(
     kinds: &Kinds<'a>,
     version: &Kind<&Version<'a, 'a>>,

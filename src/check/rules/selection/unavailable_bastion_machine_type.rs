@@ -1,4 +1,4 @@
-use crate::analysis::messages::bastion as say;
+use crate::analysis::messages::bastion as bastion_messages;
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::Region;
 use crate::base::model::path::Path;
@@ -13,10 +13,10 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "A machine type for bastions that is not usable, or that no zone of some region has."
+    "The bastion's machine type is unusable, or unavailable in all zones of a region."
 );
 
-/// How many regions are named.
+/// Maximum number of regions listed.
 const NAMED: usize = 3;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -24,7 +24,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let bastion = bastion(matcher, view.settings.now);
-    // A profile that names none may not want bastions at all.
+    // A profile without an explicit machine type may not use bastions at all.
     let named = matcher
         .profile()
         .bastion
@@ -35,12 +35,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     };
     let machine = &matcher.machines()[chosen.index];
     let spec = Path::new("spec");
-    let (of_bastion, says) = (
+    let (bastion_path, description) = (
         spec.field("bastion"),
-        format!("{}, {}", say::machine_type(machine), say::by(chosen.by)),
+        format!("{}, {}", bastion_messages::machine_type(machine), bastion_messages::by(chosen.by)),
     );
-    let of_type = of_bastion.field("machineType");
-    let path = of_type.field("name");
+    let type_path = bastion_path.field("machineType");
+    let path = type_path.field("name");
 
     let regions: Vec<&Region<'_>> =
         without(matcher.profile(), *machine.machine_type.name).collect();
@@ -50,22 +50,22 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             plural(&regions),
         );
         let message = format!(
-            "{says}, is not available in any zone of region{s} {what}: no bastion can start there"
+            "{description}, is not available in any zone of region{s} {what}: no bastion can start there"
         );
         let report =
-            Report::new(name.span, path, message).also(first.name.span, "a region without it");
-        reporter.report(report.help("name a machine type that every region has in some zone"));
+            Report::new(name.span, path, message).also(first.name.span, "unavailable in this region");
+        reporter.report(report.help("use a machine type that is available in at least one zone of every region"));
     }
     if machine.machine_type.usable.value == Some(false) {
         let message = format!(
-            "{says}, is not usable: Gardener takes it anyway, and fails if the cloud no longer \
-             has it"
+            "{description}, is marked as unusable: Gardener still uses it, and fails if the provider no \
+             longer offers it"
         );
         let report = Report::new(name.span, path, message).severity(Severity::Note);
-        let help = "name a usable machine type, unless you keep this one only for bastions";
+        let help = "use a usable machine type, unless this one is reserved for bastions";
         reporter.report(
             report
-                .also(machine.machine_type.usable.span, "here")
+                .also(machine.machine_type.usable.span, "marked as unusable")
                 .help(help),
         );
     }

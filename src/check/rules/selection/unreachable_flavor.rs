@@ -15,7 +15,8 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "A flavor that no machine type can get: it fits none, or another flavor always wins."
+    "A flavor is never selected: it is incompatible with all machine types, or another is always \
+     preferred."
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -25,8 +26,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut found: BTreeMap<Cause<'_>, Vec<Unreached<'_>>> = BTreeMap::new();
     for kind in kinds.versions() {
         for (cause, flavor, winner) in unreached(&kinds, kind) {
-            // A child cannot change what it inherits, and can only add machine types: the finding
-            // belongs to the parent.
+            // Inherited flavors are reported on the parent, since a child cannot change them.
             let own = kind
                 .all
                 .iter()
@@ -113,13 +113,12 @@ fn unfit(
             let why = nearest.as_ref().map_or_else(String::new, |nearest| {
                 let name = messages::quoted(*nearest.machine.machine_type.name);
                 format!(
-                    "; {name} comes nearest: {}",
+                    "; the closest is {name}: {}",
                     names::clashes(&nearest.clashes)
                 )
             });
             format!(
-                "{subject} {verb} never selected: no {usable}machine type has everything that it \
-                 asks for{why}"
+                "{subject} {verb} never selected: no {usable}machine type is compatible{why}"
             )
         }
     };
@@ -137,7 +136,7 @@ fn unfit(
             report = report.also(
                 clash.machine.span,
                 format!(
-                    "the nearest machine type has {}",
+                    "the closest machine type has {}",
                     names::list(&clash.machine)
                 ),
             );
@@ -149,7 +148,7 @@ fn unfit(
     };
     if let Some(unusable) = unusable {
         message.push_str(&format!(
-            "; only machine types that are not usable do, such as {}",
+            "; only unusable machine types such as {} are compatible",
             messages::quoted(*unusable.machine_type.name)
         ));
         help = "remove the flavor together with these machine types, once no worker pool uses them";
@@ -189,9 +188,9 @@ fn beaten(kinds: &Kinds<'_>, first: Unreached<'_>, found: &[Unreached<'_>]) -> R
     )
     .also(names::flavor_span(version, winner), "is preferred")
     .help(
-        "remove the flavor and its entry in `providerConfig` if nobody needs it. Otherwise let \
-         machine types that need it list only its values, or remove these values from the winning \
-         flavor",
+        "remove the flavor and its `providerConfig` entry if it is not needed; otherwise \
+         restrict the intended machine types to its values, or remove those values from the \
+         winning flavor",
     );
     let fitting = version.flavors.get(flavor).and_then(|row| {
         kinds
@@ -200,7 +199,7 @@ fn beaten(kinds: &Kinds<'_>, first: Unreached<'_>, found: &[Unreached<'_>]) -> R
             .find(|machine| kinds.fits(machine.first, row))
     });
     if let Some(machine) = fitting {
-        report = report.also(machine.first.machine_type.name.span, "fits both");
+        report = report.also(machine.first.machine_type.name.span, "compatible with both");
     }
     if let Some(definition) =
         deciding.and_then(|bit| kinds.matcher.vocabulary().get(bit.capability))

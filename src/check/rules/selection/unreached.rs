@@ -23,13 +23,14 @@ pub(super) enum Cause<'a> {
 #[derive(Clone, Copy)]
 pub(super) struct Unreached<'a> {
     pub(super) version: &'a Version<'a, 'a>,
-    /// The flavor, by position.
+    /// The flavor's index.
     pub(super) flavor: usize,
     /// A flavor that wins instead.
     pub(super) winner: Option<usize>,
 }
 
-/// The flavors of a kind of versions that selection never chooses, with a flavor that wins instead.
+/// Returns the flavors of a version class that are never selected, each with a flavor that wins
+/// instead.
 pub(super) fn unreached<'a>(
     kinds: &Kinds<'a>,
     kind: &Kind<&'a Version<'a, 'a>>,
@@ -44,11 +45,11 @@ pub(super) fn unreached<'a>(
             Selected::Ambiguous(flavors) => chosen.extend(flavors.iter().copied()),
         }
     }
-    // Where nothing fits at all, another rule reports the version.
+    // `selection/version-without-machine-type` reports versions with no compatible flavor.
     if chosen.is_empty() || chosen.len() == kind.first.flavors.len() {
         return Vec::new();
     }
-    // Flavors that are equal to others are reported as such.
+    // Identical flavors have their own rules.
     chosen.extend(ties::equal(kind.first).into_iter().flatten());
     let mut unreached = Vec::new();
     for (index, row) in kind.first.flavors.iter().enumerate() {

@@ -14,10 +14,10 @@ rule!(
     Selection,
     Warning,
     Effective(check),
-    "An image version that fits no machine type."
+    "An image version is incompatible with all usable machine types."
 );
 
-/// The nearest pair, and the versions for which it holds.
+/// The closest mismatch, and the versions that share it.
 type Found<'a> = (Nearest<'a>, Vec<&'a Version<'a, 'a>>);
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -27,7 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if kinds.machines().is_empty() {
         return;
     }
-    // A fit with unusable machine types only is another cause.
+    // Versions that are compatible only with unusable machine types are grouped separately.
     let mut found: BTreeMap<(Option<&str>, Cause<'_>), Found<'_>> = BTreeMap::new();
     for kind in kinds
         .versions()
@@ -75,7 +75,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// Whether some usable machine type fits.
+/// Whether any usable machine type is compatible.
 fn fits_some(kinds: &Kinds<'_>, version: &Kind<&Version<'_, '_>>) -> bool {
     kinds.machines().iter().any(|machine| {
         kinds
@@ -92,16 +92,16 @@ fn report(
     unusable: Option<&str>,
 ) -> Report {
     let version = versions.first().copied().unwrap_or(nearest.version);
-    let subject = format!("{} fit{}", names::versions(versions), names::verb(versions));
+    let subject = format!("{} support{}", names::versions(versions), names::verb(versions));
     let name = messages::quoted(*nearest.machine.machine_type.name);
     let nearest_text = format!(
-        "nearest is machine type {name}: {}",
+        "the closest is machine type {name}: {}",
         names::clashes(&nearest.clashes)
     );
     let (message, help) = match unusable {
         None => (
             format!(
-                "{subject} no machine type, so nobody can use {}; {nearest_text}",
+                "{subject} none of the machine types, so no worker pool can use {}; {nearest_text}",
                 if versions.len() == 1 { "it" } else { "them" }
             ),
             "add the intended machine types, correct its flavors, or remove the version and its \
@@ -126,12 +126,12 @@ fn report(
         report = report
             .also(
                 clash.flavor.span,
-                format!("wants {}", names::list(&clash.flavor)),
+                format!("requires {}", names::list(&clash.flavor)),
             )
             .also(
                 clash.machine.span,
                 format!(
-                    "the nearest machine type has {}",
+                    "the closest machine type has {}",
                     names::list(&clash.machine)
                 ),
             );

@@ -10,10 +10,10 @@ rule!(
     Input,
     Note,
     Shoot(check),
-    "A profile of a Shoot with the same name as others among the files."
+    "Several profiles in the input match a Shoot's profile reference."
 );
 
-/// How many of the others are shown.
+/// Maximum number of other candidates shown.
 const SHOWN: usize = 3;
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
@@ -41,14 +41,14 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         span: item.object.meta.name.span,
     };
     let message = format!(
-        "{} {}s among the files are named {}: cpcap checked this Shoot against {}",
+        "{} {}s in the input are named {}: cpcap checked this Shoot against {}",
         view.namesakes.len(),
         name.kind.as_str(),
         messages::quoted(name.name),
         if !is_checked {
-            "none, because several are equally near and may lead to different answers"
+            "none of them, because several conflicting ones are equally close"
         } else if tied {
-            "the first of the equally near ones"
+            "the first of the closest ones"
         } else {
             "the one in the nearest directory"
         }
@@ -68,18 +68,18 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             if is_checked {
                 "cpcap used this one"
             } else {
-                "this may be meant"
+                "candidate"
             },
         )
         .help(if is_in_file {
-            "keep one of those in its file"
+            "remove the duplicate profiles from the file"
         } else {
             "check each landscape in its own run, or pass only the right profile"
         });
     for other in view.namesakes.iter().filter(is_other).take(SHOWN) {
         report = report.also_in(
             place(other),
-            if is_checked { "not used" } else { "or this" },
+            if is_checked { "not used" } else { "also a candidate" },
         );
     }
     reporter.report(report);

@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "A `minimum` or `maximum` of a pool that is negative, or a minimum above the maximum."
+    "A worker pool's `minimum` or `maximum` is negative, or `minimum` exceeds `maximum`."
 );
 
 pub(in crate::check::rules) fn negative(
@@ -16,7 +16,7 @@ pub(in crate::check::rules) fn negative(
     name: &str,
 ) -> Report {
     let message = format!("the `{name}` of {} is negative", view.pool(fault));
-    ShootView::report(fault, message).help("write the number of nodes, 0 or more")
+    ShootView::report(fault, message).help("set a node count of 0 or more")
 }
 
 pub(in crate::check::rules) fn swapped(

@@ -6,7 +6,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A reference to a profile that the server cannot follow."
+    "A Shoot's profile reference is invalid."
 );
 
 pub(in crate::check::rules) fn report(fault: &Fault<'_>, why: ReferenceFault) -> Report {
@@ -14,7 +14,7 @@ pub(in crate::check::rules) fn report(fault: &Fault<'_>, why: ReferenceFault) ->
         ReferenceFault::Both => (
             "the Shoot has both `cloudProfile` and `cloudProfileName`, but a new Shoot may have \
              only one of them",
-            "remove `cloudProfileName`, which the server refuses from Kubernetes 1.34 on",
+            "remove `cloudProfileName`, which is forbidden in Kubernetes 1.34 and later",
         ),
         ReferenceFault::Kind => (
             "a Shoot can only refer to a CloudProfile or a NamespacedCloudProfile",
@@ -22,8 +22,8 @@ pub(in crate::check::rules) fn report(fault: &Fault<'_>, why: ReferenceFault) ->
              CloudProfile",
         ),
         ReferenceFault::NoName => (
-            "the reference to the profile has no name, so the server finds no profile",
-            "name the profile under `cloudProfile.name`",
+            "the profile reference has no name",
+            "set `cloudProfile.name`",
         ),
     };
     ShootView::report(fault, message).help(help)

@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "A `maxSurge` or `maxUnavailable` that no rollout can work with."
+    "A worker pool has an invalid `maxSurge` or `maxUnavailable`."
 );
 
 pub(in crate::check::rules) fn report(
@@ -19,14 +19,14 @@ pub(in crate::check::rules) fn report(
     let (message, help) = match why {
         BudgetFault::Malformed => (
             format!("`{name}` of {pool} is neither a number of nodes nor a percentage"),
-            "write `1` or `10%`, and nothing negative",
+            "use a non-negative number or percentage, such as `1` or `10%`",
         ),
         BudgetFault::TooMuch => (
-            format!("`{name}` of {pool} is more than all of its nodes"),
+            format!("`{name}` of {pool} exceeds 100%"),
             "write at most `100%`",
         ),
         BudgetFault::Manual => (
-            format!("{pool} needs manual updates, so `{name}` has no effect"),
+            format!("{pool} is updated manually, so `{name}` has no effect"),
             "remove `maxSurge` and `maxUnavailable`, or use `AutoInPlaceUpdate`",
         ),
         BudgetFault::BothZero => (
@@ -34,7 +34,7 @@ pub(in crate::check::rules) fn report(
                 "`maxSurge` and `maxUnavailable` of {pool} are both zero, so no node could ever \
                  be replaced"
             ),
-            "let at least one of them be 1 or more; the defaults are `maxSurge: 1` and \
+            "set at least one of them to 1 or more; the defaults are `maxSurge: 1` and \
              `maxUnavailable: 0`",
         ),
     };

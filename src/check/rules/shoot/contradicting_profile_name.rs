@@ -7,7 +7,7 @@ rule!(
     Design,
     Warning,
     Shoot(check),
-    "A `cloudProfileName` that names another profile than `cloudProfile`."
+    "`cloudProfileName` and `cloudProfile` reference different profiles."
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
@@ -19,7 +19,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let Some(kind) = reference.object_kind() else {
         return;
     };
-    // Where the name must not be there at all, that is the finding.
+    // Other rules report a `cloudProfileName` that is forbidden altogether.
     let refused = |reason: &Reason<'_>| {
         matches!(
             reason,
@@ -32,12 +32,12 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let then = if kind == ObjectKind::CloudProfile {
-        "overwrites the name with that"
+        "overwrites `cloudProfileName`"
     } else {
-        "removes the name"
+        "removes `cloudProfileName`"
     };
     let message = format!(
-        "`cloudProfileName` says {}, but `cloudProfile` refers to the {} {}: the server follows \
+        "`cloudProfileName` is {}, but `cloudProfile` refers to the {} {}: the API server uses \
          `cloudProfile` and silently {then}",
         messages::quoted(name_text),
         kind.as_str(),
@@ -46,7 +46,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     reporter.report(
         Report::new(name.span, "spec.cloudProfileName", message)
             .value(name_text)
-            .also(reference.name.span, "the profile that the Shoot gets")
+            .also(reference.name.span, "this profile is used")
             .help(
                 "remove `cloudProfileName`: `cloudProfile` replaces it, and Kubernetes 1.34 \
                  forbids it",

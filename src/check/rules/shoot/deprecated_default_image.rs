@@ -8,7 +8,7 @@ rule!(
     Selection,
     Warning,
     Shoot(check),
-    "A pool whose default image is a deprecated version."
+    "A worker pool defaults to a deprecated image version."
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
@@ -52,11 +52,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let list = provider.field("workers");
         let path = list.index(index);
         let among = begun.map_or_else(String::new, |begun| {
-            format!(" of {}", messages::quoted(begun))
+            format!(" matching {}", messages::quoted(begun))
         });
         let message = format!(
-            "pool {} gets version {} of image {}, which is deprecated: no better version{among} \
-             fits that is not in preview",
+            "pool {} defaults to version {} of image {}, which is deprecated: all compatible \
+             versions{among} are deprecated or in preview",
             messages::quoted(*worker.name),
             messages::quoted(*version.version.version()),
             messages::quoted(*version.image.name)
@@ -66,7 +66,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             path.field("machine").field("image"),
             message,
         )
-        .help("name another image or version; a pool gets a preview version only by name");
+        .help("specify a different image or version; preview versions must be requested explicitly");
         reporter.report(view.in_profile(report, version.version.version().span, "deprecated"));
     }
 }

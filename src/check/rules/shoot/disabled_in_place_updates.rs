@@ -6,12 +6,12 @@ rule!(
     Static,
     Error,
     Fault,
-    "A pool with in-place updates while the feature gate for them is off."
+    "A worker pool uses in-place updates while their feature gate is disabled."
 );
 
 pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>) -> Report {
     let message = format!(
-        "{} asks for in-place updates, but the feature gate `InPlaceNodeUpdates` is off",
+        "{} uses in-place updates, but the feature gate `InPlaceNodeUpdates` is disabled",
         view.pool(fault)
     );
     let help = "use `AutoRollingUpdate`; if the gate is on in your landscape, pass \

@@ -9,7 +9,7 @@ rule!(
     Time,
     Warning,
     Shoot(check),
-    "A version that the next maintenance window must move but cannot."
+    "A version must be updated in the next maintenance window, but has no upgrade path."
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
@@ -19,7 +19,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         };
         let (way, help) = (maintenance::no_way(*fault, Names::Quoted), way_out(*fault));
         let message = format!(
-            "the next maintenance window must move {} from {} and fails: {}, and {way}",
+            "the next maintenance window will fail to update {} from {}: {}, and {way}",
             moving.who(),
             moving.version(),
             moving.because(cause)
@@ -28,7 +28,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let others = if candidates.is_empty() {
             String::new()
         } else {
-            format!("; of the other versions, {}", candidates.join("; "))
+            format!("; excluded versions: {}", candidates.join("; "))
         };
         let mut report = moving.report(message).help(format!("{help}{others}"));
         if let Some(listed) = moving.listed(moving.index) {
@@ -39,8 +39,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     images_blocked(view, reporter);
 }
 
-/// One pool whose machine type or image the profile does not have keeps the images of all pools
-/// from moving.
+/// Reports a pool whose missing machine type or image blocks the image updates of all pools.
 fn images_blocked(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let Some(Err(fault)) = view.planned.as_ref().map(|planned| &planned.plan.images) else {
         return;
@@ -83,7 +82,7 @@ fn images_blocked(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         }
     };
     reporter.report(report.help(
-        "replace the pool by one that the profile supports, or add the missing entry \
-            to the profile",
+        "replace the pool with one that the profile supports, or add the missing entry to the \
+         profile",
     ));
 }

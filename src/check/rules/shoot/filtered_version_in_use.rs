@@ -7,8 +7,8 @@ rule!(
     Time,
     Warning,
     Shoot(check),
-    "An image version in use that no longer fits its pool, so that maintenance forces it \
-        away."
+    "An image version is no longer compatible with its worker pool, so maintenance force-updates \
+     it."
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
@@ -24,8 +24,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             ", although automatic updates are off"
         };
         let message = format!(
-            "the next maintenance window moves {} from {} to {} by force{although}: it {}, so it \
-             counts as missing",
+            "the next maintenance window force-updates {} from {} to {}{although}: the current \
+             version {}, so it counts as missing",
             moving.who(),
             moving.version(),
             messages::quoted(to.to),
@@ -39,7 +39,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             report = moving.in_profile(report, listed.version.span, "the version in use");
         }
         if let Some(listed) = moving.listed(to.index) {
-            report = moving.in_profile(report, listed.version.span, "moves here");
+            report = moving.in_profile(report, listed.version.span, "update target");
         }
         reporter.report(report);
     }

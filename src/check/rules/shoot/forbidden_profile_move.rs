@@ -8,7 +8,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "An update that moves a Shoot to a profile outside its family."
+    "An update switches a Shoot to an unrelated or incompatible profile."
 );
 
 pub(in crate::check::rules) fn report(
@@ -20,16 +20,16 @@ pub(in crate::check::rules) fn report(
     let (message, help) = match why {
         MoveFault::Family { kind, old } => (
             format!(
-                "a Shoot can only move between a CloudProfile and its NamespacedCloudProfiles, \
-                 and {new} is not in the family of {kind} {}",
+                "a Shoot can only switch between a CloudProfile and its NamespacedCloudProfiles, \
+                 but {new} is unrelated to {kind} {}",
                 messages::quoted(old)
             ),
-            "stay within the family, or create a new Shoot",
+            "use a profile based on the same CloudProfile, or create a new Shoot",
         ),
         MoveFault::UnknownFamily { old } => (
             format!(
-                "the NamespacedCloudProfile {} that the Shoot leaves is not among the files: \
-                 unless its parent is the CloudProfile {}, the server refuses the move to {new}",
+                "the Shoot's previous NamespacedCloudProfile {} is not in the input: unless its \
+                 parent is the CloudProfile {}, the API server rejects the switch to {new}",
                 messages::quoted(old),
                 messages::quoted(view.offer().map_or("", |offer| offer.identity.family)),
             ),
@@ -41,16 +41,16 @@ pub(in crate::check::rules) fn report(
             version,
         } => (
             format!(
-                "the Shoot cannot move to {new}: it has no {}, which pool {} uses",
+                "the Shoot cannot switch to {new}: it has no {}, which pool {} uses",
                 Owner::Image(image).version(version),
                 messages::quoted(pool)
             ),
-            "add the version to the new profile first, or move the pool to a version that both \
-             have",
+            "add the version to the new profile first, or update the pool to a version that both \
+             profiles list",
         ),
         MoveFault::MachineType { pool, machine_type } => (
             format!(
-                "the Shoot cannot move to {new}: it has no machine type {}, which pool {} uses",
+                "the Shoot cannot switch to {new}: it has no machine type {}, which pool {} uses",
                 messages::quoted(machine_type),
                 messages::quoted(pool)
             ),
@@ -58,7 +58,7 @@ pub(in crate::check::rules) fn report(
         ),
         MoveFault::VolumeType { pool, volume_type } => (
             format!(
-                "the Shoot cannot move to {new}: it has no volume type {}, which pool {} uses",
+                "the Shoot cannot switch to {new}: it has no volume type {}, which pool {} uses",
                 messages::quoted(volume_type),
                 messages::quoted(pool)
             ),
@@ -74,6 +74,6 @@ pub(in crate::check::rules) fn report(
     view.in_old(
         ShootView::report(fault, message).help(help),
         old,
-        "the profile that the stored Shoot has",
+        "previous profile",
     )
 }

@@ -1,10 +1,10 @@
-//! The image versions that a pool could have instead, for the rules that refuse its own.
+//! Finds alternative image versions to suggest when a pool's version is rejected.
 
 use crate::base::model::shoot::Worker;
 use crate::check::rules::ShootView;
 use crate::gardener::shoot::Fault;
 
-/// Whether the server filled in the version of a pool's image.
+/// Whether the pool's image version was defaulted.
 pub(super) fn is_chosen(written: &Worker<'_>, worker: &Worker<'_>) -> bool {
     match (written.image, worker.image) {
         (None, Some(_)) => true,
@@ -13,7 +13,7 @@ pub(super) fn is_chosen(written: &Worker<'_>, worker: &Worker<'_>) -> bool {
     }
 }
 
-/// The versions of an image that the pool of a fault could have now, the newest first.
+/// The versions of an image that the rejected pool could use now, newest first.
 pub(super) fn that_fit<'a>(
     view: &ShootView<'a>,
     fault: &Fault<'_>,

@@ -25,22 +25,22 @@ pub(in crate::check::rules) fn report(
     };
     let (because, help) = match why {
         ImmutableWhy::Always => (
-            "it decides where the Shoot runs",
-            "create a new Shoot, and move its workload",
+            "it determines where the Shoot runs",
+            "create a new Shoot and migrate the workload",
         ),
         ImmutableWhy::Strategy => (
-            "a pool keeps rolling updates or in-place updates",
-            "add a pool with another name and the new strategy, and remove this one",
+            "a pool cannot switch between rolling and in-place updates",
+            "replace the pool with one that has a different name and the new strategy",
         ),
         ImmutableWhy::InPlace => (
             "the pool updates its nodes in place, so their settings cannot change",
-            "add a pool with another name, and remove this one",
+            "replace the pool with one that has a different name",
         ),
     };
     let message = format!("`{name}` cannot change ({was}): {because}");
     view.in_old(
         ShootView::report(fault, message).help(help),
         old_at,
-        "as stored",
+        "stored value",
     )
 }

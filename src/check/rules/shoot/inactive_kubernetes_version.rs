@@ -28,7 +28,7 @@ pub(in crate::check::rules) fn report(
         "Shoot"
     };
     let message = format!(
-        "Kubernetes version {} of {} {}, so no new {new} can have it",
+        "Kubernetes version {} of {} {}, so a new {new} cannot use it",
         messages::quoted(fault.value),
         view.profile_name(),
         versions::state(state, Some(version), view.settings.now)
@@ -36,7 +36,7 @@ pub(in crate::check::rules) fn report(
     let mut help = versions::would_do(supported, preview);
     if view.old.is_none() {
         help.push_str(
-            "; a Shoot that has the version already keeps it: pass the stored object with `--old`",
+            "; an existing Shoot can keep this version: pass the stored object with `--old`",
         );
     }
     let report = ShootView::report(fault, message).help(help);

@@ -9,7 +9,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "An image version whose capabilities do not fit the machine type of the pool."
+    "An image version's capabilities are incompatible with the worker pool's machine type."
 );
 
 /// How many flavors a message explains.
@@ -38,7 +38,7 @@ pub(in crate::check::rules) fn report(
         more => format!("; and {more} more"),
     };
     let message = format!(
-        "version {} of image {} does not fit machine type {} of {} by its capabilities: {}{more}",
+        "version {} of image {} is incompatible with machine type {} of {}: {}{more}",
         messages::quoted(fault.value),
         messages::quoted(*version.image.name),
         messages::quoted(*machine.machine_type.name),
@@ -49,11 +49,12 @@ pub(in crate::check::rules) fn report(
         .take(6)
         .collect();
     let help = if fit.is_empty() {
-        "no version of the image fits this machine type: choose another image or machine type"
+        "no version of the image is compatible with this machine type: choose a different image \
+         or machine type"
             .to_owned()
     } else {
         format!(
-            "these versions fit: {}",
+            "compatible versions: {}",
             messages::some(fit.iter().map(String::as_str), 5)
         )
     };
@@ -66,9 +67,9 @@ pub(in crate::check::rules) fn report(
         report = view.in_profile(
             report,
             clash.machine.span,
-            format!("its values of {}", messages::quoted(clash.capability)),
+            format!("its {} values", messages::quoted(clash.capability)),
         );
-        report = view.in_profile(report, clash.flavor.span, "the values of the flavor");
+        report = view.in_profile(report, clash.flavor.span, "the flavor's values");
     }
     Some(report)
 }

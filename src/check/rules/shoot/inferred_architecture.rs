@@ -8,10 +8,10 @@ rule!(
     Design,
     Note,
     Shoot(check),
-    "A pool without an architecture whose machine type is not for amd64."
+    "A worker pool omits `architecture`, and its machine type is not amd64."
 );
 
-/// The architecture that was always filled in.
+/// The unconditional default of older Gardener versions.
 const USUAL: &str = "amd64";
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
@@ -39,8 +39,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let list = provider.field("workers");
         let path = list.index(index);
         let message = format!(
-            "pool {} gets the architecture {} of machine type {}; older versions of Gardener \
-             filled in `{USUAL}` and then refused the Shoot",
+            "pool {} inherits the architecture {} from machine type {}; older Gardener versions \
+             default to `{USUAL}` and then reject the Shoot",
             messages::quoted(*worker.name),
             messages::quoted(architecture),
             messages::quoted(*worker.machine_type)
@@ -69,7 +69,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The architecture after the machine type of a pool.
+/// Builds the edit that inserts `architecture` after the pool's machine type.
 fn written_out(view: &ShootView<'_>, pool: usize, architecture: &str) -> Option<Edit> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let mut node = view.item.object.node;

@@ -6,12 +6,12 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A `providerConfig` with the internal version of an API."
+    "A `providerConfig` uses an internal API version."
 );
 
 pub(in crate::check::rules) fn report(fault: &Fault<'_>) -> Report {
     let message = format!(
-        "{} is a version for the server's internal use only",
+        "{} is an internal API version",
         messages::quoted(fault.value)
     );
 

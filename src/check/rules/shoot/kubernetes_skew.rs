@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "A pool whose Kubernetes version does not fit the control plane's."
+    "A worker pool's Kubernetes version violates the version skew policy."
 );
 
 pub(in crate::check::rules) fn skew(
@@ -24,21 +24,21 @@ pub(in crate::check::rules) fn skew(
     );
     let (message, help) = if above {
         (
-            format!("{pool} has Kubernetes {own}, above the {theirs} of the control plane"),
-            "raise the control plane first; a pool without its own version follows it",
+            format!("{pool} has Kubernetes {own}, which is newer than the control plane ({theirs})"),
+            "upgrade the control plane first; a pool without its own version follows it",
         )
     } else {
         (
             format!(
-                "{pool} has Kubernetes {own}, more than three minors below the {theirs} of the \
-                 control plane"
+                "{pool} has Kubernetes {own}, more than three minor versions behind the control \
+                 plane ({theirs})"
             ),
-            "raise the pool first; a kubelet may be at most three minors older",
+            "upgrade the pool first; a kubelet may be at most three minor versions older",
         )
     };
     ShootView::report(fault, message)
         .help(help)
-        .also(at, "the version of the control plane")
+        .also(at, "control plane version")
 }
 
 pub(in crate::check::rules) fn unreadable(fault: &Fault<'_>) -> Report {
@@ -47,8 +47,7 @@ pub(in crate::check::rules) fn unreadable(fault: &Fault<'_>) -> Report {
             .to_owned()
     } else {
         format!(
-            "cpcap cannot compare the Kubernetes version {}: it, or the version to compare it \
-             with, is not a version",
+            "cannot compare Kubernetes version {}: one of the two versions is invalid",
             messages::quoted(fault.value)
         )
     };

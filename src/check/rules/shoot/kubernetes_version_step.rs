@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "An update that lowers a Kubernetes version, or skips a minor."
+    "An update downgrades Kubernetes or skips a minor version."
 );
 
 pub(in crate::check::rules) fn report(
@@ -29,13 +29,14 @@ pub(in crate::check::rules) fn report(
             ""
         };
         (
-            format!("{who} cannot go down from Kubernetes {old} to {new}{with}"),
-            "keep the version: Kubernetes has no downgrades",
+            format!("{who} cannot be downgraded from Kubernetes {old} to {new}{with}"),
+            "keep the current version: Kubernetes does not support downgrades",
         )
     } else {
         (
-            format!("{who} cannot go from Kubernetes {old} to {new}: that skips a minor version"),
-            "go up one minor version at a time",
+            format!("{who} cannot be upgraded from Kubernetes {old} to {new}: that skips a minor \
+                 version"),
+            "upgrade one minor version at a time",
         )
     };
     ShootView::report(fault, message).help(help)

@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "An update that lowers the image version of a pool with in-place updates."
+    "An update downgrades the image of a worker pool that uses in-place updates."
 );
 
 pub(in crate::check::rules) fn lowered(
@@ -22,11 +22,10 @@ pub(in crate::check::rules) fn lowered(
     ShootView::report(
         fault,
         format!(
-            "{pool} has in-place updates, so it cannot go down from image version {old} to \
-            {new}"
+            "{pool} uses in-place updates, so its image cannot be downgraded from {old} to {new}"
         ),
     )
-    .help("keep the version, or add a pool with another name")
+    .help("keep the version, or add a pool with a different name")
 }
 
 pub(in crate::check::rules) fn unreadable(
@@ -43,5 +42,5 @@ pub(in crate::check::rules) fn unreadable(
              before, {new} now"
         ),
     )
-    .help("write full versions of the profile")
+    .help("use full versions listed in the profile")
 }

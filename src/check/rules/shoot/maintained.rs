@@ -1,5 +1,4 @@
-//! The common part of rules about the next maintenance window: the version, its place, and the
-//! reason of its move.
+//! The updates planned for the next maintenance window, shared by the maintenance rules.
 
 use std::collections::BTreeSet;
 
@@ -13,24 +12,24 @@ use crate::check::rules::shoot::view::Planned;
 use crate::check::rules::{Report, ShootView, messages};
 use crate::gardener::maintenance::{Cause, Fault, Filter, Outcome, Pool};
 
-/// Maximum number of versions of a reason named before the rest is counted.
+/// Maximum number of versions listed per exclusion reason.
 const NAMED: usize = 3;
 
-/// A version of a Shoot in the next window.
+/// A version that the next maintenance window tries to update.
 pub(super) struct Moving<'v, 'a> {
     view: &'v ShootView<'a>,
     planned: &'v Planned<'a>,
-    /// The position of the pool; none for the control plane.
+    /// The pool index, or `None` for the control plane.
     pub pool: Option<usize>,
-    /// The name of its image; none for a Kubernetes version.
+    /// The image name, or `None` for a Kubernetes version.
     pub image: Option<&'a str>,
     pub version: &'a str,
-    /// Its position in its list, where the profile has it.
+    /// The version's index in the profile, if it is listed.
     pub index: Option<usize>,
     pub outcome: &'v Outcome<'a>,
 }
 
-/// The versions that the next window touches, without those that the server already refuses.
+/// Returns the updates of the next window, except for versions that admission already rejects.
 pub(super) fn moving<'v, 'a>(view: &'v ShootView<'a>) -> Vec<Moving<'v, 'a>> {
     let Some(planned) = &view.planned else {
         return Vec::new();
@@ -95,7 +94,7 @@ pub(super) fn moving<'v, 'a>(view: &'v ShootView<'a>) -> Vec<Moving<'v, 'a>> {
 }
 
 impl<'a> Moving<'_, 'a> {
-    /// A report at the version.
+    /// Starts a report at the version field.
     pub fn report(&self, message: String) -> Report {
         let spec = Path::new("spec");
         let shoot = &self.view.judged.shoot;
@@ -127,12 +126,12 @@ impl<'a> Moving<'_, 'a> {
         report.value(self.version)
     }
 
-    /// Adds a place in the profile.
+    /// Adds a label in the profile.
     pub fn in_profile(&self, report: Report, span: Span, text: &str) -> Report {
         self.view.in_profile(report, span, text)
     }
 
-    /// `pool `a``, or the control plane.
+    /// Describes the pool or the control plane.
     pub fn who(&self) -> String {
         self.pool().map_or_else(
             || "the control plane".to_owned(),
@@ -156,7 +155,7 @@ impl<'a> Moving<'_, 'a> {
         self.planned.cluster.pools.get(self.pool?)
     }
 
-    /// The version of the list at a position.
+    /// Looks up a version in the profile by index.
     pub fn listed(&self, index: Option<usize>) -> Option<&'a ExpirableVersion<'a>> {
         let matcher = self.view.maintenance?.matcher();
         match self.image {
@@ -168,7 +167,7 @@ impl<'a> Moving<'_, 'a> {
         }
     }
 
-    /// Whether the Shoot has automatic updates of such versions.
+    /// Whether automatic updates are enabled for this kind of version.
     pub fn is_automatic(&self) -> bool {
         let auto_update = self.planned.cluster.auto_update;
         if self.image.is_some() {
@@ -178,7 +177,7 @@ impl<'a> Moving<'_, 'a> {
         }
     }
 
-    /// Why the version is to move: a clause about it.
+    /// Explains why the version is updated, as a clause.
     pub fn because(&self, cause: &Cause<'_>) -> String {
         let since = self
             .listed(self.index)
@@ -186,7 +185,7 @@ impl<'a> Moving<'_, 'a> {
         maintenance::because(cause, since, &self.view.profile_name(), &self.in_pool())
     }
 
-    /// The effect of a filter on a version: the rest of a sentence that begins with the version.
+    /// Explains why a filter excludes a version, as a predicate whose subject is the version.
     pub fn filtered(&self, filter: &Filter<'_>) -> String {
         self.in_pool().filtered(filter)
     }
@@ -199,8 +198,7 @@ impl<'a> Moving<'_, 'a> {
         }
     }
 
-    /// The obstacle of each version of the image, with versions of the same obstacle together: ``
-    /// `a` and `b`: in preview ``.
+    /// Lists the image's other versions, grouped by the reason for their exclusion.
     pub fn candidates(&self) -> Vec<String> {
         let (Some(prepared), Some(pool)) = (self.view.maintenance, self.pool()) else {
             return Vec::new();
@@ -235,15 +233,15 @@ impl<'a> Moving<'_, 'a> {
     }
 }
 
-/// A way out for a version that must move and cannot.
+/// Returns the help for a version without an upgrade path.
 pub(super) fn way_out(fault: Fault) -> &'static str {
     match fault {
-        Fault::NoHigherMinor => "add a higher version of its major to the profile",
+        Fault::NoHigherMinor => "add a newer version with the same major version to the profile",
         Fault::NoHigherMajor => "add a higher version to the profile, or change the pool",
         Fault::CannotForce => {
-            "add a higher version that fits the pool to the profile, or change the pool"
+            "add a newer compatible version to the profile, or change the pool"
         }
-        Fault::NoNextMinor => "add a patch version, or one of the next minor, to the profile",
-        Fault::NotAVersion => "give it a version of the profile",
+        Fault::NoNextMinor => "add a newer patch or a version of the next minor to the profile",
+        Fault::NotAVersion => "use a version listed in the profile",
     }
 }

@@ -8,7 +8,7 @@ rule!(
     Time,
     Warning,
     Shoot(check),
-    "A Shoot that the next maintenance window moves to a deprecated version."
+    "The next maintenance window updates a Shoot to a deprecated version."
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
@@ -21,7 +21,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         if !to.state.is_some_and(is_deprecated) {
             continue;
         }
-        // Nothing gets worse for what is deprecated already.
+        // Not worth a warning if the current version is already deprecated.
         if moving
             .listed(moving.index)
             .is_some_and(|listed| is_deprecated(listed.classification_at(view.settings.now)))
@@ -34,16 +34,16 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let until = end.map_or_else(String::new, |date| {
             format!(" and expires after {}", messages::day(date))
         });
-        let how = if cause.forces() { " by force" } else { "" };
+        let how = if cause.forces() { " (forced)" } else { "" };
         let message = format!(
-            "the next maintenance window moves {} from {} to {}{how}, which is deprecated{until}: \
-             {}{}",
+            "the next maintenance window updates {} from {} to {}{how}, which is \
+             deprecated{until}: {}{}",
             moving.who(),
             moving.version(),
             messages::quoted(to.to),
             moving.because(cause),
             if to.how == How::Capped {
-                ", and no pool goes above its control plane"
+                ", and a pool cannot be newer than its control plane"
             } else {
                 ""
             }
@@ -52,7 +52,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             .report(message)
             .help("choose a version that is not deprecated, or add one to the profile");
         if let Some(listed) = listed {
-            report = moving.in_profile(report, listed.version.span, "moves here");
+            report = moving.in_profile(report, listed.version.span, "update target");
         }
         reporter.report(report);
     }

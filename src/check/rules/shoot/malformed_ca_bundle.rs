@@ -7,7 +7,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "A CA bundle of a pool that does not begin with a certificate."
+    "A worker pool's CA bundle does not start with a certificate."
 );
 
 pub(in crate::check::rules) fn report(
@@ -16,11 +16,10 @@ pub(in crate::check::rules) fn report(
     why: &CertificateFault,
 ) -> Report {
     let message = format!(
-        "`caBundle` of {} does not begin with a certificate, so its nodes could not trust any \
-         certificate: {why}",
+        "`caBundle` of {} does not start with a valid certificate: {why}",
         view.pool(fault)
     );
-    let help = "paste the whole PEM text behind `caBundle: |`, every line indented alike, from \
-        the line with BEGIN to the line with END";
+    let help = "paste the complete PEM block, including the BEGIN and END lines, below \
+         `caBundle: |` with uniform indentation";
     ShootView::report(fault, message).help(help)
 }

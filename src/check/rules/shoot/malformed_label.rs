@@ -7,18 +7,18 @@ rule!(
     Static,
     Error,
     Fault,
-    "A label, annotation or taint of a pool that Kubernetes refuses."
+    "A worker pool has an invalid label, annotation or taint."
 );
 
 pub(in crate::check::rules) fn key(fault: &Fault<'_>, what: &str, why: &NameFault) -> Report {
     let article = if what == "annotation" { "an" } else { "a" };
     let message = format!(
-        "the key {} {why}, so it cannot be the key of {article} {what}",
+        "{} is not valid as {article} {what} key: it {why}",
         messages::quoted(fault.value)
     );
     ShootView::report(fault, message).help(
-        "use up to 63 letters, digits, `-`, `_` and `.`, with a letter or a digit at both ends, \
-         and before it, if needed, a domain and `/`",
+        "use up to 63 letters, digits, `-`, `_` and `.`, starting and ending with a letter or \
+         digit, optionally prefixed with a domain and `/`",
     )
 }
 
@@ -26,13 +26,13 @@ pub(in crate::check::rules) fn value(fault: &Fault<'_>, why: &NameFault) -> Repo
     ShootView::report(
         fault,
         format!(
-            "the value {} {why}, so no node could carry it",
+            "the value {} is invalid: it {why}",
             messages::quoted(fault.value)
         ),
     )
     .help(
-        "use up to 63 letters, digits, `-`, `_` and `.`, with a letter or a digit at both \
-            ends, or leave it empty",
+        "use up to 63 letters, digits, `-`, `_` and `.`, starting and ending with a letter or \
+         digit, or leave it empty",
     )
 }
 
@@ -42,8 +42,7 @@ pub(in crate::check::rules) fn too_long(
     bytes: usize,
 ) -> Report {
     let message = format!(
-        "the annotations of {} have {bytes} bytes, but the server allows 262144 for all \
-         annotations of a pool",
+        "the annotations of {} total {bytes} bytes, which exceeds the limit of 262144",
         view.pool(fault)
     );
     ShootView::report(fault, message)

@@ -16,7 +16,7 @@ pub(in crate::check::rules) fn too_long(fault: &Fault<'_>, kind: NameKind, most:
         fault,
         kind,
         format_args!(
-            "has {} bytes, but at most {most} are possible",
+            "is {} bytes long, but the limit is {most}",
             fault.value.len()
         ),
     )
@@ -29,14 +29,14 @@ pub(in crate::check::rules) fn report(
 ) -> Report {
     let (what, why) = match kind {
         NameKind::ProviderType => (
-            "the type of the provider",
-            "it names the extension that manages the Shoot",
+            "the provider type",
+            "it identifies the extension that manages the Shoot",
         ),
         NameKind::Worker => (
             "the name of a worker pool",
-            "the names of machines contain it",
+            "it becomes part of machine names",
         ),
-        NameKind::Volume => ("the name of a volume", "the names of disks contain it"),
+        NameKind::Volume => ("the name of a volume", "it becomes part of disk names"),
     };
     let message = format!(
         "{} cannot be {what}: it {clause}; {why}",
@@ -45,7 +45,8 @@ pub(in crate::check::rules) fn report(
     let help = if kind == NameKind::ProviderType {
         "write the `type` of the profile: lower-case letters, digits and `-`"
     } else {
-        "use at most 15 lower-case letters, digits and `-`, with a letter or a digit at both ends"
+        "use at most 15 lower-case letters, digits and `-`, starting and ending with a letter or \
+         digit"
     };
     ShootView::report(fault, message).help(help)
 }

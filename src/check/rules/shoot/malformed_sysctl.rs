@@ -6,14 +6,14 @@ rule!(
     Static,
     Error,
     Fault,
-    "A sysctl of a pool whose key does not name a kernel parameter."
+    "A worker pool's sysctl key is not a valid kernel parameter name."
 );
 
 pub(in crate::check::rules) fn report(fault: &Fault<'_>, why: SysctlFault) -> Report {
     let why = match why {
-        SysctlFault::Malformed => "has characters that such names cannot have, or an empty part",
+        SysctlFault::Malformed => "contains an invalid character or an empty segment",
         SysctlFault::TooLong => "is longer than 4086 bytes",
-        SysctlFault::PartTooLong => "has a part of more than 255 bytes",
+        SysctlFault::PartTooLong => "has a segment longer than 255 bytes",
     };
     let key: String = fault.value.chars().take(100).collect();
     let message = format!(

@@ -6,15 +6,15 @@ rule!(
     Static,
     Error,
     Fault,
-    "A volume of a pool that is malformed or does not exist."
+    "A worker pool has an invalid volume size or references an unknown volume."
 );
 
 pub(in crate::check::rules) fn size(fault: &Fault<'_>) -> Report {
     let message = format!(
-        "{} is not the size of a volume: it must be a whole number of gibibytes",
+        "invalid volume size {}: it must be a whole number of gibibytes",
         messages::quoted(fault.value)
     );
-    ShootView::report(fault, message).help("write it like `50Gi`")
+    ShootView::report(fault, message).help("use a size such as `50Gi`")
 }
 
 pub(in crate::check::rules) fn unknown_name(
@@ -26,7 +26,7 @@ pub(in crate::check::rules) fn unknown_name(
         "remove the field: the pool has no data volumes".to_owned()
     } else {
         let near = messages::did_you_mean(messages::near(fault.value, names.iter().copied()));
-        format!("{near}it has {}", messages::all(names.iter().copied()))
+        format!("{near}available: {}", messages::all(names.iter().copied()))
     };
     let report = ShootView::report(
         fault,

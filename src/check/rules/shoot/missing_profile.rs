@@ -11,14 +11,14 @@ rule!(
 
 pub(in crate::check::rules) fn report(fault: &Fault<'_>, retired: bool) -> Report {
     if retired {
-        let message = "from Kubernetes 1.34 on the server no longer fills in `cloudProfile` from \
-            `cloudProfileName`, so the Shoot refers to no profile";
+        let message = "the Shoot references no profile: in Kubernetes 1.34 and later, \
+             `cloudProfile` is no longer defaulted from `cloudProfileName`";
         return ShootView::report(fault, message)
             .follows()
             .help("move the name to `cloudProfile.name`");
     }
-    let message = "the Shoot refers to no profile, which decides which versions, machine types \
-        and zones it can have";
+    let message = "the Shoot references no profile, which is required to validate its versions, \
+         machine types and zones";
     ShootView::report(fault, message)
-        .help("name one: `cloudProfile: {kind: CloudProfile, name: ...}`")
+        .help("add `cloudProfile: {kind: CloudProfile, name: ...}`")
 }

@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "A required field of a Shoot that is not set."
+    "A required Shoot field is not set."
 );
 
 pub(in crate::check::rules) fn report(
@@ -17,48 +17,48 @@ pub(in crate::check::rules) fn report(
     let (what, help) = match what {
         Missing::KubernetesVersion => (
             "the Kubernetes version",
-            "write a version of the profile, such as `version: 1.33.1`",
+            "use a version listed in the profile, such as `version: 1.33.1`",
         ),
-        Missing::Region => ("the region", "name a region of the profile"),
+        Missing::Region => ("the region", "use a region listed in the profile"),
         Missing::ProviderType => (
-            "the type of the provider",
+            "the provider type",
             "write the `type` of the profile",
         ),
-        Missing::MachineType => ("the machine type", "name a machine type of the profile"),
-        Missing::Image => ("the machine image", "name an image of the profile"),
+        Missing::MachineType => ("the machine type", "use a machine type listed in the profile"),
+        Missing::Image => ("the machine image", "use an image listed in the profile"),
         Missing::ImageName => (
-            "the name of the machine image",
-            "the server does not change a full version, so name the image too",
+            "the machine image name",
+            "set the image name; it is not defaulted when a full version is given",
         ),
         Missing::ImageVersion => (
-            "the version of the machine image",
+            "the machine image version",
             "write a version of the image, exactly as in the profile",
         ),
         Missing::VolumeName => (
-            "the name of the volume",
+            "the volume name",
             "give it a short name; a root volume needs none",
         ),
         Missing::Volume => (
-            "the root volume, which a pool with data volumes must have",
-            "add `volume: {size: 50Gi}` with a type of the profile",
+            "the root volume (required with data volumes)",
+            "add `volume: {size: 50Gi}` with a volume type listed in the profile",
         ),
         Missing::TaintEffect => (
-            "the effect of the taint",
+            "the taint effect",
             "write `NoSchedule`, `PreferNoSchedule` or `NoExecute`",
         ),
         Missing::RuntimeType => (
-            "the type of the container runtime",
-            "name a container runtime that the image version offers",
+            "the container runtime type",
+            "use a container runtime that the image version supports",
         ),
         Missing::SysctlValue => (
-            "the value of the sysctl",
+            "the sysctl value",
             "write a value, or remove the entry",
         ),
     };
-    let of = if fault.worker.is_some() {
+    let owner = if fault.worker.is_some() {
         format!(" of {}", view.pool(fault))
     } else {
         String::new()
     };
-    ShootView::report(fault, format!("{what}{of} is missing")).help(help)
+    ShootView::report(fault, format!("{what}{owner} is missing")).help(help)
 }

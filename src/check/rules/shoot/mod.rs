@@ -1,5 +1,4 @@
-//! Rules of the group `shoot`: a module and a line in the list for each, and their common words for
-//! versions.
+//! Rules that validate Shoots.
 
 mod images;
 mod maintained;
@@ -83,7 +82,7 @@ mod zone_without_subnet;
 
 use crate::check::rules::{Role, Rule};
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &unknown_profile::RULE,
     &ambiguous_profile::RULE,
@@ -160,7 +159,7 @@ pub static RULES: &[&Rule] = &[
     &maintained_onto_deprecated::RULE,
 ];
 
-/// Those that have a role.
+/// The group's rules by [`Role`].
 pub(super) static ROLES: &[(Role, &[&Rule])] = &[
     (
         Role::Update,

@@ -9,8 +9,7 @@ rule!(
     Provider,
     Error,
     Fault,
-    "A worker pool for which `providerConfig` of the profile has no artifact in the \
-        region of the Shoot."
+    "The profile has no provider image, such as an AMI, for a worker pool in the Shoot's region."
 );
 
 pub(in crate::check::rules) fn report(
@@ -23,7 +22,7 @@ pub(in crate::check::rules) fn report(
     let image = worker.image?;
     let (name, version) = (*image.name, image.version.unwrap_or_default());
     let what = format!(
-        "{} gets no artifact of version {} of image {} for machine type {} in region {}: {}",
+        "{} has no provider image for version {} of image {} with machine type {} in region {}: {}",
         view.pool(fault),
         messages::quoted(version),
         messages::quoted(name),
@@ -32,9 +31,9 @@ pub(in crate::check::rules) fn report(
         artifacts::reason(why),
     );
     let message = if refused {
-        format!("{what}; the webhook of the extension refuses the Shoot")
+        format!("{what}; the extension's webhook rejects the Shoot")
     } else {
-        format!("{what}; the server admits the Shoot, but no machine of the pool can start")
+        format!("{what}; the API server admits the Shoot, but machine creation fails")
     };
     let mut report = ShootView::report(fault, message).help(help(why));
     if !refused {
@@ -55,7 +54,7 @@ pub(in crate::check::rules) fn report(
         _ => &[],
     };
     for flavor in flavors {
-        report = view.in_profile(report, *flavor, "a flavor of `providerConfig`");
+        report = view.in_profile(report, *flavor, "`providerConfig` flavor");
     }
     Some(report)
 }
@@ -66,21 +65,22 @@ fn help(why: &NoArtifact) -> &'static str {
             "choose a machine type that the profile has; `cpcap match` lists them"
         }
         NoArtifact::Absent(Absent::Region { elsewhere: true }) => {
-            "choose a version that the region has (see `cpcap match --region`), or ask for its \
-             artifact in `providerConfig`"
+            "choose a version available in the region (see `cpcap match --region`), or add the \
+             provider image to `providerConfig`"
         }
         NoArtifact::Absent(_) | NoArtifact::Elsewhere => {
-            "choose another version, or ask for the artifact in `providerConfig` of the profile"
+            "choose a different version, or add the provider image to the profile's \
+             `providerConfig`"
         }
         NoArtifact::Incompatible { .. } => {
-            "choose another version or machine type (see `cpcap match`), or ask for an artifact \
-             that fits"
+            "choose a different version or machine type (see `cpcap match`), or add a compatible \
+             provider image"
         }
         NoArtifact::Ambiguous(_) => {
-            "make the flavors of `providerConfig` differ, or remove one of them; `cpcap match` \
-             shows the tie"
+            "give the `providerConfig` flavors different capabilities, or remove one; `cpcap \
+             match` shows the ambiguity"
         }
-        NoArtifact::NoArchitecture(_) => "name the architecture in `providerConfig`",
-        NoArtifact::Nameless(_) => "name the artifact in `providerConfig`",
+        NoArtifact::NoArchitecture(_) => "set the architecture in `providerConfig`",
+        NoArtifact::Nameless(_) => "set the image reference in `providerConfig`",
     }
 }

@@ -9,7 +9,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A worker pool for which the server finds no machine image."
+    "The API server cannot default a worker pool's machine image."
 );
 
 pub(in crate::check::rules) fn report(
@@ -34,11 +34,11 @@ pub(in crate::check::rules) fn report(
     let others = messages::some(would_do(view, worker), 3);
     let named = if others.is_empty() {
         format!(
-            "no image of {} fits: choose another machine type",
+            "no image in {} is compatible: choose a different machine type",
             view.profile_name()
         )
     } else {
-        format!("name an image under `machine.image`; these fit: {others}")
+        format!("set `machine.image` to a compatible image: {others}")
     };
     let (because, help) = match why {
         DefaultFault::NoImages => (
@@ -52,25 +52,25 @@ pub(in crate::check::rules) fn report(
                 messages::quoted(fault.value)
             ),
             format!(
-                "{}it has {}",
+                "{}available: {}",
                 messages::did_you_mean(messages::near(fault.value, names())),
                 messages::all(names())
             ),
         ),
         DefaultFault::NoImageFits => (
             format!(
-                "no image has a version that supports {architecture} or fits machine type \
-                {machine}"
+                "no image has a version that supports {architecture} or is compatible with \
+                 machine type {machine}"
             ),
-            "choose another machine type, or ask for an image for that architecture".to_owned(),
+            "choose a different machine type, or add an image for this architecture to the profile".to_owned(),
         ),
         DefaultFault::NotAVersion => (
             format!(
-                "{} is not a version of the image, nor the beginning of one",
+                "{} is neither a version of the image nor a version prefix",
                 messages::quoted(written)
             ),
-            "write a version of the image exactly as in the profile, its first one or two \
-             numbers, or nothing"
+            "use an exact version from the profile or a major or major.minor prefix, or omit the \
+             version"
                 .to_owned(),
         ),
         DefaultFault::NoCandidate { image, preview } => {
@@ -78,8 +78,7 @@ pub(in crate::check::rules) fn report(
                 String::new()
             } else {
                 format!(
-                    " that begins \
-                with {}",
+                    " with prefix {}",
                     messages::quoted(written)
                 )
             };
@@ -90,23 +89,23 @@ pub(in crate::check::rules) fn report(
             };
             let what = if *preview > 0 {
                 format!(
-                    "all versions of image {}{begins} that fit are in preview; a pool gets these \
-                     only by name",
+                    "all compatible versions of image {}{begins} are in preview and must be \
+                     requested explicitly",
                     messages::quoted(image)
                 )
             } else {
                 format!(
-                    "Gardener takes image {} because a version of it supports {architecture} or \
-                     fits machine type {machine}, but none{begins} does both{place}; it does not \
-                     try later images",
+                    "Gardener selects image {} because one of its versions supports \
+                     {architecture} or is compatible with machine type {machine}, but no \
+                     version{begins} meets both conditions{place}; later images are not tried",
                     messages::quoted(image)
                 )
             };
             let named_image = worker.image.is_some_and(|image| !image.name.is_empty());
             let what = if *preview == 0 && named_image {
                 format!(
-                    "no version of image {}{begins} supports {architecture} and fits machine type \
-                     {machine}{place}",
+                    "no version of image {}{begins} supports {architecture} and is compatible \
+                     with machine type {machine}{place}",
                     messages::quoted(image)
                 )
             } else {
@@ -116,7 +115,7 @@ pub(in crate::check::rules) fn report(
         }
     };
     let message = format!(
-        "{} gets no machine image, so the server refuses the Shoot: {because}",
+        "cannot default the machine image of {}, so the API server rejects the Shoot: {because}",
         view.pool(fault)
     );
     let machine = offer
@@ -134,7 +133,7 @@ pub(in crate::check::rules) fn report(
     Some(report)
 }
 
-/// The images that the pool gets a version of by naming them.
+/// The images for which defaulting would succeed if the pool specified them.
 fn would_do<'a>(view: &ShootView<'a>, worker: &'a Worker<'a>) -> impl Iterator<Item = &'a str> {
     let offer = view.offer();
     let images = offer.into_iter().flat_map(|offer| {

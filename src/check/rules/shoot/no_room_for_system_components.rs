@@ -7,14 +7,14 @@ rule!(
     Static,
     Error,
     Fault,
-    "A Shoot whose pools leave no room for system components."
+    "A Shoot's worker pools cannot run its system components."
 );
 
 pub(in crate::check::rules) fn nowhere(view: &ShootView<'_>, fault: &Fault<'_>) -> Option<Report> {
-    let message = "no worker pool may run system components such as the cluster's DNS: each \
-        forbids it or has `maximum: 0`";
-    let help = "remove `systemComponents` of a pool, or write `allow: true` there (without \
-        `allow` it forbids them)";
+    let message = "no worker pool can run system components such as cluster DNS: each pool \
+         disallows them or has `maximum: 0`";
+    let help = "remove `systemComponents` from a pool, or set its `allow: true` (`allow` \
+         defaults to false)";
     is_certain(view).then(|| ShootView::report(fault, message).help(help))
 }
 
@@ -35,13 +35,13 @@ pub(in crate::check::rules) fn too_few(
          spread over all zones"
     );
     let help = format!(
-        "raise `maximum` of a pool to {zones} or more, name fewer zones, or let another pool run \
-         system components"
+        "raise a pool's `maximum` to at least {zones}, use fewer zones, or allow system \
+         components on another pool"
     );
     is_certain(view).then(|| ShootView::report(fault, message).help(help))
 }
 
-/// Whether all values of the pools are readable: an unreadable one may be the reason.
+/// Whether all pool fields were decoded. An undecodable one could be the real cause.
 fn is_certain(view: &ShootView<'_>) -> bool {
     let of_pools = |field: &FieldPath| field.after(["spec", "provider", "workers"]).is_some();
     !view

@@ -18,7 +18,7 @@ pub(in crate::check::rules) fn report(
     at: Span,
 ) -> Report {
     let message = format!(
-        "the pools need at least {minimum} nodes together, and {} allows {limit} for a Shoot",
+        "the pool minimums add up to {minimum} nodes, but {} allows {limit} per Shoot",
         view.profile_name()
     );
     let help = "lower the `minimum` of pools; only the minimums count, so a `maximum` may exceed the \

@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A Shoot with another provider than its profile."
+    "A Shoot's provider type differs from that of its profile."
 );
 
 pub(in crate::check::rules) fn report(
@@ -26,5 +26,5 @@ pub(in crate::check::rules) fn report(
         "write `type: {profile}`, or refer to a profile for the other provider"
     ));
     let report = view.meant(report, fault, Some(profile));
-    view.in_profile(report, at, "the provider of the profile")
+    view.in_profile(report, at, "the profile's provider type")
 }

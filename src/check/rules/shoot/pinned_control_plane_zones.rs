@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "Zones for the control plane, although the profile does not allow Shoots to choose them."
+    "A Shoot pins its control plane zones, but the profile does not allow it."
 );
 
 pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>, at: Span) -> Report {
@@ -15,8 +15,7 @@ pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>, a
         "{} does not allow Shoots to choose the zones of the control plane",
         view.profile_name()
     );
-    let help = "remove `controlPlane.zones`, or ask for `controlPlane.allowZonePinning: true` in \
-        the profile";
+    let help = "remove `controlPlane.zones`, or set `controlPlane.allowZonePinning: true` in the profile";
     let report = ShootView::report(fault, message).help(help);
     let at = view
         .offer()

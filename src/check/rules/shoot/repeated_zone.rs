@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A zone that a pool names twice."
+    "A worker pool lists a zone twice."
 );
 
 pub(in crate::check::rules) fn report(
@@ -16,12 +16,12 @@ pub(in crate::check::rules) fn report(
     first: Span,
 ) -> Report {
     let message = format!(
-        "{} names the zone {} twice",
+        "{} lists the zone {} twice",
         view.pool(fault),
         messages::quoted(fault.value)
     );
     let report = ShootView::report(fault, message)
         .help("remove one of the two")
-        .also(first, "first named here");
+        .also(first, "first listed here");
     edit::without_repetition(report, view.item, &fault.path, fault.span)
 }

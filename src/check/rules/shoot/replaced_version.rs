@@ -9,8 +9,8 @@ rule!(
     Selection,
     Warning,
     Shoot(check),
-    "A version with more than three parts that the server silently replaces by another of its \
-     major."
+    "The API server silently replaces an unlisted version that has more than three dot-separated \
+     parts."
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
@@ -30,7 +30,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
                 reporter.report(view.in_profile(
                     report(view, path, who, written, taken),
                     listed,
-                    "filled in",
+                    "selected instead",
                 ));
             }
         };
@@ -91,14 +91,14 @@ fn report(
     taken: &str,
 ) -> Report {
     let message = format!(
-        "{who} gets version {} and not {}, which {} does not have: the server reads only the \
-         first of more than three parts",
+        "{who} resolves to version {} instead of {}, which {} does not list: if a version has \
+         more than three parts, the API server uses only the major version",
         messages::quoted(taken),
         messages::quoted(*written),
         view.profile_name(),
     );
     let help = format!(
-        "write a version of the profile exactly, such as {}",
+        "use an exact version from the profile, such as {}",
         messages::quoted(taken)
     );
     Report::new(written.span, path, message)

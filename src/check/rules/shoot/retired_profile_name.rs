@@ -13,11 +13,11 @@ rule!(
 
 pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>) -> Report {
     let message = format!(
-        "from Kubernetes 1.34 on a Shoot cannot have `cloudProfileName`, and this one is of {}",
+        "`cloudProfileName` is forbidden in Kubernetes 1.34 and later, and this Shoot uses {}",
         messages::quoted(*view.judged.shoot.kubernetes_version)
     );
     let help = match view.written.cloud_profile {
-        Some(_) => "remove it: `cloudProfile` is what counts".to_owned(),
+        Some(_) => "remove it: `cloudProfile` is already set".to_owned(),
         None => format!(
             "write `cloudProfile: {{kind: CloudProfile, name: {}}}` instead",
             fault.value
@@ -28,12 +28,12 @@ pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>) -
         "the Kubernetes version",
     );
     match rewritten(view) {
-        Some(edits) => report.safe_fix("write it as `cloudProfile`", edits),
+        Some(edits) => report.safe_fix("convert to `cloudProfile`", edits),
         None => report,
     }
 }
 
-/// The reference in its new form, where there is none beside it.
+/// Builds the edits that convert the field to `cloudProfile`, unless that is already set.
 fn rewritten(view: &ShootView<'_>) -> Option<Vec<Edit>> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let spec = tree.get(view.item.object.node, "spec")?.value;

@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "A setting of a pool that is out of range, or lacks the update strategy that it needs."
+    "A worker pool setting is out of range, or requires a different update strategy."
 );
 
 pub(in crate::check::rules) fn needs_in_place(
@@ -17,7 +17,7 @@ pub(in crate::check::rules) fn needs_in_place(
     ShootView::report(
         fault,
         format!(
-            "`{name}` has an effect only for in-place updates, and {} has none",
+            "`{name}` requires in-place updates, which {} does not use",
             view.pool(fault)
         ),
     )
@@ -34,10 +34,10 @@ pub(in crate::check::rules) fn report(
         Range::NotNegative => ("is negative", "write 0 or more".to_owned()),
         Range::Priority => (
             "is below -1",
-            "write -1 or more; the pool with the highest priority grows first".to_owned(),
+            "use -1 or more; the pool with the highest priority is scaled up first".to_owned(),
         ),
         Range::Share => (
-            "is not a share between 0 and 1",
+            "is not between 0 and 1",
             "write a number such as `0.5`".to_owned(),
         ),
         Range::AtMost {

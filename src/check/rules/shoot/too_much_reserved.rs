@@ -26,8 +26,8 @@ pub(in crate::check::rules) fn report(
         messages::quoted(*worker.machine_type),
         messages::quoted(machine)
     );
-    let help = "reserve less under `kubelet.kubeReserved`, or choose a larger machine type; a \
-        pool without kubelet settings takes those of an earlier pool";
+    let help = "lower `kubelet.kubeReserved`, or choose a larger machine type; a pool without \
+         kubelet settings inherits those of an earlier pool";
     Some(view.in_profile(
         ShootView::report(fault, message).help(help),
         at,

@@ -26,7 +26,7 @@ pub(in crate::check::rules) fn report(
     for cause in causes {
         match cause {
             ImageCause::Inactive(state) => {
-                // One that is not available yet is refused as an expired one is.
+                // A version that is not yet available is rejected like an expired one.
                 let like = if *state == Classification::Expired {
                     ""
                 } else {
@@ -36,7 +36,7 @@ pub(in crate::check::rules) fn report(
                     "it {}{like}",
                     versions::state(state, Some(expirable), view.settings.now)
                 ));
-                places.push((expirable.because(), "ends it"));
+                places.push((expirable.because(), "inactive because of this"));
             }
             ImageCause::Architecture { pool } => {
                 let has = messages::all(version.architectures.iter().copied());
@@ -46,7 +46,7 @@ pub(in crate::check::rules) fn report(
                     has
                 };
                 clauses.push(format!(
-                    "it does not support the architecture {} of the pool, only {has}",
+                    "it does not support the pool's architecture {} (supported: {has})",
                     messages::quoted(pool)
                 ));
                 places.push((version.version.architectures.span, "its architectures"));
@@ -77,7 +77,7 @@ pub(in crate::check::rules) fn report(
                         .in_place_updates
                         .as_ref()
                         .map_or(expirable.at, |updates| updates.at),
-                    "its in-place updates",
+                    "in-place update settings",
                 ));
             }
         }
@@ -86,10 +86,10 @@ pub(in crate::check::rules) fn report(
     let chosen = written
         .zip(view.worker(fault))
         .is_some_and(|(written, worker)| images::is_chosen(written, worker));
-    // The stored Shoot may already have the filled-in value.
+    // On update, the defaulted value may come from the stored Shoot.
     let taken = match (chosen, view.old) {
         (true, None) => ", which is the default",
-        (true, Some(_)) => ", which is filled in",
+        (true, Some(_)) => " (defaulted)",
         (false, _) => "",
     };
     let message = format!(
@@ -102,10 +102,10 @@ pub(in crate::check::rules) fn report(
         .take(6)
         .collect();
     let mut help = if fit.is_empty() {
-        "no version of the image fits now: choose another image".to_owned()
+        "the image currently has no compatible version: choose a different image".to_owned()
     } else {
         format!(
-            "these versions fit: {}",
+            "compatible versions: {}",
             messages::some(fit.iter().map(String::as_str), 5)
         )
     };
@@ -115,7 +115,7 @@ pub(in crate::check::rules) fn report(
             .any(|cause| matches!(cause, ImageCause::Inactive(_)))
     {
         help.push_str(
-            "; a pool that has the version already keeps it: pass the stored object with `--old`",
+            "; an existing pool can keep this version: pass the stored object with `--old`",
         );
     }
     let mut report = ShootView::report(fault, message).help(help);

@@ -27,11 +27,11 @@ pub(in crate::check::rules) fn report(
                 let pool = messages::quoted(pool);
                 clauses.push(match machine_type {
                     Some(other) => format!(
-                        "its architecture is {}, and the pool asks for {pool}",
+                        "its architecture is {}, but the pool requires {pool}",
                         messages::quoted(other)
                     ),
                     None => {
-                        format!("its architecture is unknown, and the pool asks for {pool}")
+                        format!("its architecture is unknown, but the pool requires {pool}")
                     }
                 });
                 advice.push(match machine_type {
@@ -45,7 +45,7 @@ pub(in crate::check::rules) fn report(
             MachineTypeCause::Unusable(at) => {
                 clauses.push("the profile marks it as unusable".to_owned());
                 advice.push(
-                    "choose another machine type; pools that have it already keep it".to_owned(),
+                    "choose a different machine type; existing pools can keep this one".to_owned(),
                 );
                 places.push((*at, "unusable".to_owned()));
             }

@@ -34,7 +34,7 @@ pub(in crate::check::rules) fn report(
         clauses.join("; ")
     );
     let mut report = ShootView::report(fault, message).help(if unusable.is_some() {
-        "choose another volume type; pools that have it already keep it"
+        "choose a different volume type; existing pools can keep this one"
     } else {
         "choose another volume type, or remove the zones that lack it"
     });

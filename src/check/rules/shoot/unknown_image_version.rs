@@ -50,16 +50,16 @@ pub(in crate::check::rules) fn report(
             .collect();
         let fit = messages::all(names.iter().map(String::as_str));
         if fit.is_empty() {
-            "no version of the image fits this pool now".to_owned()
+            "the image currently has no version compatible with this pool".to_owned()
         } else {
             format!(
-                "{}these fit this pool: {fit}; or write only the first one or two numbers",
+                "{}compatible with this pool: {fit}; a major or major.minor prefix also works",
                 messages::did_you_mean(meant)
             )
         }
     } else {
         format!(
-            "{}it has {}",
+            "{}available: {}",
             messages::did_you_mean(messages::near(image, names())),
             messages::all(names())
         )

@@ -16,13 +16,13 @@ pub(in crate::check::rules) fn report(
     supported: &[&str],
     preview: &[&str],
 ) -> Report {
-    let of = if fault.worker.is_some() {
+    let owner = if fault.worker.is_some() {
         format!(" of {}", view.pool(fault))
     } else {
         String::new()
     };
     let message = format!(
-        "{} does not have the Kubernetes version {}{of}",
+        "{} does not have the Kubernetes version {}{owner}",
         view.profile_name(),
         messages::quoted(fault.value)
     );

@@ -9,7 +9,7 @@ rule!(
     "A machine type that the profile does not have."
 );
 
-/// How many of the machine types that would do are named.
+/// Maximum number of alternative machine types listed.
 const SHOWN: usize = 5;
 
 pub(in crate::check::rules) fn report(
@@ -34,22 +34,22 @@ pub(in crate::check::rules) fn report(
         view.pool(fault)
     );
     let help = if fit.is_empty() {
-        format!("{near}no machine type fits the architecture and the zones of the pool")
+        format!("{near}no machine type is available for the pool's architecture and zones")
     } else {
         format!(
-            "{near}these fit the architecture and the zones of the pool: {}",
+            "{near}available for the pool's architecture and zones: {}",
             messages::some(fit.iter().copied(), SHOWN)
         )
     };
     Some(view.meant(ShootView::report(fault, message).help(help), fault, meant))
 }
 
-/// A pool keeps a machine type that is gone.
+/// Reports an existing pool whose machine type was removed from the profile.
 pub(in crate::check::rules) fn lost(view: &ShootView<'_>, fault: &Fault<'_>) -> Option<Report> {
     let machine_type = view.worker(fault).map_or("", |worker| *worker.machine_type);
     let message = format!(
-        "{} keeps machine type {}, which {} no longer has: the server compares capabilities, \
-         fails with an internal error, and so refuses every change of this Shoot",
+        "{} still uses machine type {}, which {} no longer lists: the API server's capability \
+         check fails with an internal error, so every update of this Shoot is rejected",
         view.pool(fault),
         messages::quoted(machine_type),
         view.profile_name()

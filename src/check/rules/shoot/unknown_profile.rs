@@ -10,10 +10,10 @@ rule!(
     Input,
     Warning,
     Shoot(check),
-    "A Shoot whose profile is not among the files, or could not be read in full."
+    "A Shoot's profile is not in the input, or is partly unreadable."
 );
 
-/// The parts of a profile that Shoots are checked against, each with its name in sentences.
+/// The profile fields that Shoots are validated against, with their display names.
 const PARTS: &[(&str, &str)] = &[
     ("spec.kubernetes", "Kubernetes versions"),
     ("spec.machineTypes", "machine types"),
@@ -22,11 +22,11 @@ const PARTS: &[(&str, &str)] = &[
     ("spec.volumeTypes", "volume types"),
     ("spec.regions", "regions"),
     ("spec.limits", "limits"),
-    ("spec.controlPlane", "settings of the control plane"),
+    ("spec.controlPlane", "control plane settings"),
     ("spec.type", "provider type"),
 ];
 
-/// Says what of a Shoot is not checked because values of its profile could not be read.
+/// Reports the checks that were skipped because parts of the profile are unreadable.
 fn in_part<'a>(view: &ShootView<'a>, usable: &Usable<'a>, reporter: &mut Reporter<'_>) {
     let unread = |part: &&(&'static str, &'static str)| usable.unread(&[part.0]).is_some();
     let parts: Vec<&str> = PARTS.iter().filter(unread).map(|(_, name)| *name).collect();
@@ -35,17 +35,16 @@ fn in_part<'a>(view: &ShootView<'a>, usable: &Usable<'a>, reporter: &mut Reporte
     };
     let name = usable.name();
     let message = format!(
-        "cpcap could not read everything of the {} {}, so it did not check the Shoot against its \
-         {}, and what depends on them",
+        "the {} {} is partly unreadable, so cpcap skipped the checks that depend on its {}",
         name.kind.as_str(),
         messages::quoted(name.name),
         crate::analysis::messages::and(&parts)
     );
     let report = Report::new(reference.name.span, path(view), message).value(*reference.name);
-    reporter.report(report.help("mend what cpcap reports about the profile"));
+    reporter.report(report.help("fix the problems reported for the profile"));
 }
 
-/// The path of the name of the profile.
+/// The path of the profile reference.
 fn path(view: &ShootView<'_>) -> FieldPath {
     let spec = Path::new("spec");
     if view.written.cloud_profile.is_none() {
@@ -62,11 +61,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             ..
         } => return in_part(view, usable, reporter),
         Profile::Nothing | Profile::Unread { .. } | Profile::Known(..) => return,
-        Profile::Absent(reference) => (reference, "is not among the files".to_owned()),
+        Profile::Absent(reference) => (reference, "is not in the input".to_owned()),
         Profile::NoParent(reference, no_parent) => (
             reference,
             format!(
-                "is among the files, but its parent CloudProfile {} is not",
+                "is in the input, but its parent CloudProfile {} is not",
                 messages::quoted(no_parent.parent)
             ),
         ),
@@ -79,11 +78,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         messages::quoted(*reference.name)
     );
     let report = Report::new(reference.name.span, path(view), message).value(*reference.name);
-    let pass = format!("pass the file of the {kind} too, or as context: `--with FILE`");
+    let pass = format!("add the {kind} to the input, or pass it as context with `--with FILE`");
     if matches!(view.profile, Profile::NoParent(..)) {
         return reporter.report(report.help(pass));
     }
-    // A NamespacedCloudProfile serves the Shoots of its namespace alone.
+    // A NamespacedCloudProfile can be used only within its namespace.
     let namespace = *view.item.object.meta.namespace;
     if let Some(other) = view
         .referred
@@ -97,8 +96,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let elsewhere = messages::quoted(*other.object.meta.namespace);
         return reporter.report(report.also_in(place, format!("the {kind} with this name in \
             namespace {elsewhere}")).help(format!(
-            "the one in namespace {elsewhere} serves only Shoots there, and this Shoot is in {}: \
-             put both into one namespace; if there is one here too, {pass}",
+            "the profile in namespace {elsewhere} cannot be used by a Shoot in {}: move both \
+             into the same namespace; if the Shoot's namespace has its own, {pass}",
             messages::quoted(namespace)
         )));
     }
@@ -117,7 +116,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
                     file: near.file,
                     span: near.object.meta.name.span,
                 },
-                format!("the {kind} with that name"),
+                format!("similarly named {kind}"),
             ),
             None => report,
         },

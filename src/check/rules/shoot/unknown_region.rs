@@ -25,7 +25,7 @@ pub(in crate::check::rules) fn report(
         ),
     )
     .help(format!(
-        "{near}it has {}",
+        "{near}available: {}",
         messages::all(names.iter().copied())
     ));
     let slips = names
@@ -40,8 +40,8 @@ pub(in crate::check::rules) fn of_restrictions(view: &ShootView<'_>, fault: &Fau
     ShootView::report(
         fault,
         format!(
-            "the server cannot check the access restrictions: {profile} has no region {region}"
+            "the API server cannot check the access restrictions: {profile} has no region {region}"
         ),
     )
-    .help("name a region of the profile")
+    .help("use a region listed in the profile")
 }

@@ -31,15 +31,15 @@ pub(in crate::check::rules) fn report(
     let (message, help) = if !known_region {
         (
             format!(
-                "the server cannot check zone {}: the profile has no region {region}",
+                "the API server cannot check zone {}: the profile has no region {region}",
                 messages::quoted(fault.value)
             ),
-            "name a region of the profile".to_owned(),
+            "use a region listed in the profile".to_owned(),
         )
     } else if zones.is_empty() {
         (
             format!(
-                "region {region} has no zones, and so no zone {}",
+                "region {region} has no zones, so zone {} is invalid",
                 messages::quoted(fault.value)
             ),
             "remove the zones".to_owned(),

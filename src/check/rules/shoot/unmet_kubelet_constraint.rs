@@ -43,11 +43,11 @@ pub(in crate::check::rules) fn report(
         .take(6)
         .collect();
     let help = if fit.is_empty() {
-        "no version of the image fits: choose another image, or another Kubernetes version"
+        "no version of the image is compatible: choose a different image or Kubernetes version"
             .to_owned()
     } else {
         format!(
-            "these versions fit: {}",
+            "compatible versions: {}",
             messages::some(fit.iter().map(String::as_str), 5)
         )
     };

@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "The beginning of a Kubernetes version that matches no supported version of the profile."
+    "A Kubernetes version prefix matches no supported version in the profile."
 );
 
 pub(in crate::check::rules) fn report(
@@ -17,11 +17,11 @@ pub(in crate::check::rules) fn report(
 ) -> Report {
     let written = messages::quoted(fault.value);
     let message = if malformed {
-        format!("{written} is not a Kubernetes version, nor the beginning of one")
+        format!("{written} is neither a Kubernetes version nor a version prefix")
     } else {
         format!(
-            "no supported version of {} begins with {written}, and the server fills in only a \
-             supported one",
+            "no supported version in {} matches the prefix {written}; prefixes resolve only to \
+             supported versions",
             view.profile_name()
         )
     };
@@ -37,7 +37,7 @@ pub(in crate::check::rules) fn report(
     let help = if supported.is_empty() {
         "write a full version, such as `1.33.1`; the profile has no supported one".to_owned()
     } else {
-        format!("write a full version, or the beginning of a supported one: {supported}")
+        format!("use a full version, or a prefix of a supported version: {supported}")
     };
     ShootView::report(fault, message).help(help)
 }

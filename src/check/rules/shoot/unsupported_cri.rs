@@ -7,7 +7,7 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A container runtime that the image version of a pool does not offer."
+    "A worker pool's image version does not support its container runtime."
 );
 
 pub(in crate::check::rules) fn cri(
@@ -68,13 +68,13 @@ fn report(
         "remove it, or choose an image version that offers it; this one offers none".to_owned()
     } else {
         format!(
-            "choose an image version that offers it, or what this one offers: {}",
+            "choose an image version that offers it, or use one of: {}",
             messages::all(offered)
         )
     };
     view.in_profile(
         ShootView::report(fault, message).help(help),
         version.version.cri.span,
-        "what the version offers",
+        "supported by this version",
     )
 }

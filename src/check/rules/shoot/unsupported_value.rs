@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "A value of a worker pool that is not one of the allowed ones."
+    "A Shoot field has a value outside its allowed set."
 );
 
 pub(in crate::check::rules) fn report(
@@ -18,11 +18,11 @@ pub(in crate::check::rules) fn report(
     let what = match what {
         Word::Architecture => "an architecture",
         Word::UpdateStrategy => "an update strategy",
-        Word::TaintEffect => "an effect of a taint",
+        Word::TaintEffect => "a taint effect",
         Word::Cri => "a container runtime interface",
     };
     let message = format!(
-        "{} is not {what} that a worker pool can have",
+        "{} is not {what} that worker pools support",
         messages::quoted(fault.value)
     );
     let meant = match fault.value {
@@ -33,9 +33,9 @@ pub(in crate::check::rules) fn report(
     let meant = meant.filter(|meant| supported.contains(meant));
     let near = messages::did_you_mean(meant);
     let help = match supported {
-        [only] => format!("{near}only {} is possible", messages::quoted(only)),
+        [only] => format!("{near}the only supported value is {}", messages::quoted(only)),
         _ => format!(
-            "{near}possible: {}",
+            "{near}supported values: {}",
             messages::all(supported.iter().copied())
         ),
     };

@@ -1,4 +1,4 @@
-//! The words of the group for versions: the end of one, and the versions that fit.
+//! Message fragments about version states and available versions.
 
 use std::fmt::Display;
 
@@ -8,7 +8,8 @@ use crate::check::rules::walk::Owner;
 use crate::check::rules::{Report, messages};
 use crate::gardener::merge::DroppedVersion;
 
-/// `has been expired since 2026-01-31`, where a date in the past brought the state, or `is expired`.
+/// Formats a state as `has been expired since 2026-01-31`, or as `is expired` if it has no start
+/// date.
 pub(in crate::check::rules) fn state(
     state: impl Display,
     version: Option<&ExpirableVersion<'_>>,
@@ -21,31 +22,31 @@ pub(in crate::check::rules) fn state(
     )
 }
 
-/// A finding about a version that the server drops. `how`: a sentence about when it does.
+/// Reports a version that the API server drops. `how` explains when that happens.
 pub(in crate::check::rules) fn dropped(
-    of: &DroppedVersion<'_, '_>,
+    entry: &DroppedVersion<'_, '_>,
     how: &str,
     now: Time,
 ) -> Report {
-    let (version, name) = (of.version, *of.version.version);
-    let owner = of
+    let (version, name) = (entry.version, *entry.version.version);
+    let owner = entry
         .image
         .map_or(Owner::Kubernetes, |(_, image)| Owner::Image(image));
-    let is = version.classification_at(now).as_str();
+    let current = version.classification_at(now).as_str();
     let message = format!(
         "{} {}: {how}",
         owner.version(name),
-        state(is, Some(version), now)
+        state(current, Some(version), now)
     );
-    Report::new(version.version.span, of.list().index(of.index), message)
+    Report::new(version.version.span, entry.list().index(entry.index), message)
         .value(name)
-        .also(version.because(), format!("makes it {is}"))
+        .also(version.because(), format!("makes it {current}"))
 }
 
-/// The versions that would do, those in preview marked.
+/// Lists the available versions, marking previews.
 pub(super) fn would_do(supported: &[&str], preview: &[&str]) -> String {
     if supported.is_empty() {
-        return "the profile has no version that fits".to_owned();
+        return "the profile has no usable version".to_owned();
     }
     let shown: Vec<String> = supported
         .iter()
@@ -58,7 +59,7 @@ pub(super) fn would_do(supported: &[&str], preview: &[&str]) -> String {
         })
         .collect();
     format!(
-        "these fit: {}",
+        "available versions: {}",
         messages::all(shown.iter().map(String::as_str))
     )
 }

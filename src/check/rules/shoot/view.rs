@@ -1,4 +1,4 @@
-//! The view of a Shoot: the object, its form on the server, the server's faults, and the profile.
+//! The input of Shoot rules: the manifest, its admission result and its profile.
 
 use std::sync::Arc;
 
@@ -14,28 +14,28 @@ use crate::check::rules::{Report, edit, messages};
 use crate::gardener::maintenance::{Cluster, Maintenance, Plan};
 use crate::gardener::shoot::{Fault, Judged, Offer};
 
-/// A Shoot as the server judges it.
+/// A Shoot and its admission result.
 #[derive(Debug)]
 pub struct ShootView<'a> {
     pub item: &'a Item<'a>,
     pub written: &'a Shoot<'a>,
-    /// The Shoot on the server, with the faults that the server reports.
+    /// The defaulted Shoot and the errors that the API server reports.
     pub judged: &'a Judged<'a>,
-    /// The faults of the extension's webhook, and the remarks on the artifacts of the pools.
+    /// Errors from the extension's webhook and from provider image lookups.
     pub of_extension: &'a [Fault<'a>],
     /// The profile that it refers to.
     pub profile: Profile<'a>,
     /// The profiles of the run.
     pub referred: &'a Referred<'a>,
-    /// All profiles that it may mean, where there are several of one name.
+    /// All candidates, if several profiles have the referenced name.
     pub namesakes: &'a [&'a Item<'a>],
-    /// The stored object that it replaces, where one was given.
+    /// The stored object that it replaces, if any.
     pub old: Option<&'a Item<'a>>,
     /// The settings of the run.
     pub settings: &'a Settings,
-    /// The profile, prepared for questions about maintenance.
+    /// The profile, indexed for maintenance planning.
     pub maintenance: Option<&'a Maintenance<'a, 'a, 'a>>,
-    /// The next maintenance window as if it were now; none where the server refuses the Shoot before.
+    /// The plan for a maintenance window starting now, unless the Shoot is rejected first.
     pub planned: Option<Planned<'a>>,
 }
 
@@ -49,25 +49,25 @@ pub struct Planned<'a> {
 /// The profile of a Shoot.
 #[derive(Clone, Copy, Debug)]
 pub enum Profile<'a> {
-    /// The Shoot refers to nothing, or to what cannot exist.
+    /// The reference is missing or invalid.
     Nothing,
-    /// The profile is not among the files.
+    /// The profile is not in the input.
     Absent(ProfileReference<'a>),
-    /// The profile is a NamespacedCloudProfile whose parent is not among the files.
+    /// The profile is a NamespacedCloudProfile whose parent is not in the input.
     NoParent(ProfileReference<'a>, NoParent<'a>),
-    /// Part of the profile could not be read, or it may stand in what could not be read.
+    /// The profile is partly unreadable, or may be in an unreadable document.
     Unread {
-        /// The CloudProfile of its family, where that is known.
+        /// The name of the underlying CloudProfile, if known.
         family: Option<&'a str>,
-        /// The rest of it, where only single values could not be read.
+        /// The readable remainder, if only individual values are unreadable.
         rest: Option<(&'a Usable<'a>, &'a Offer<'a>)>,
     },
-    /// The profile, and what it offers.
+    /// The profile and its lookup index.
     Known(&'a Usable<'a>, &'a Offer<'a>),
 }
 
 impl<'a> ShootView<'a> {
-    /// Everything that the server refuses, in the order of its stages.
+    /// All admission errors, in stage order.
     pub fn faults(&self) -> impl Iterator<Item = &'a Fault<'a>> {
         self.judged.faults()
     }
@@ -81,30 +81,30 @@ impl<'a> ShootView<'a> {
         }
     }
 
-    /// Whether spec or metadata differ from the stored object: an update that leaves both as they
-    /// are is not checked on the server.
+    /// Whether the spec or metadata differ from the stored object. The API server skips admission
+    /// checks for no-op updates.
     pub(super) fn is_changed(&self) -> bool {
         let Some(old) = self.old else { return true };
         let root = |item: &Item<'a>| Cursor::new(&item.document.tree, item.text, item.object.node);
         let (new, old) = (root(self.item), root(old));
-        let differs = |of: Cursor<'a>, other: Cursor<'a>, name: &str| {
-            !of.field(name).same_as(other.field(name))
+        let differs = |current: Cursor<'a>, other: Cursor<'a>, name: &str| {
+            !current.field(name).same_as(other.field(name))
         };
         let (meta, old_meta) = (new.field("metadata"), old.field("metadata"));
-        // The rest of the metadata is the server's own, and files leave it out.
+        // Other metadata is managed by the API server and omitted from manifests.
         differs(new, old, "spec")
             || ["labels", "annotations", "finalizers"]
                 .iter()
                 .any(|name| differs(meta, old_meta, name))
     }
 
-    /// The pool that a fault is about, after defaulting.
+    /// The defaulted pool that an error refers to.
     #[must_use]
     pub fn worker(&self, fault: &Fault<'_>) -> Option<&'a Worker<'a>> {
         self.judged.shoot.workers.get(fault.worker?)
     }
 
-    /// A report about a fault.
+    /// Starts a report for an admission error.
     pub(in crate::check::rules) fn report(fault: &Fault<'_>, message: impl Into<String>) -> Report {
         let mut report = Report::new(fault.span, &fault.path, message);
         if let Some(error) = fault.error {
@@ -117,7 +117,7 @@ impl<'a> ShootView<'a> {
         }
     }
 
-    /// Offers to write the one of these names that was most likely meant, if no other is as near.
+    /// Attaches a fix with the most similar of `names`, if that is unambiguous.
     pub(in crate::check::rules) fn misspelt<'n>(
         &self,
         report: Report,
@@ -127,7 +127,7 @@ impl<'a> ShootView<'a> {
         self.meant(report, fault, messages::only_near(fault.value, names))
     }
 
-    /// Offers to write another value, for a person to look at.
+    /// Attaches an unsafe fix that replaces the value.
     pub(in crate::check::rules) fn meant(
         &self,
         report: Report,
@@ -138,7 +138,7 @@ impl<'a> ShootView<'a> {
         edit::write_instead(report, self.item.text, old, value)
     }
 
-    /// Adds a place in the profile.
+    /// Adds a label in the profile.
     pub(in crate::check::rules) fn in_profile(
         &self,
         report: Report,
@@ -164,7 +164,7 @@ impl<'a> ShootView<'a> {
         }
     }
 
-    /// Adds a place in the stored object.
+    /// Adds a label in the stored object.
     pub(super) fn in_old(&self, report: Report, span: Span, text: impl Into<String>) -> Report {
         match self.old {
             Some(item) if !span.is_empty() => report.also_in(

@@ -13,12 +13,12 @@ rule!(
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
     fault: &Fault<'_>,
-    least: &str,
+    minimum: &str,
     at: Span,
     by_machine_type: bool,
 ) -> Option<Report> {
     let worker = view.worker(fault)?;
-    let of = if by_machine_type {
+    let required_by = if by_machine_type {
         format!("machine type {}", messages::quoted(*worker.machine_type))
     } else {
         format!(
@@ -27,11 +27,11 @@ pub(in crate::check::rules) fn report(
         )
     };
     let message = format!(
-        "a root volume of {} is too small: {of} needs at least {}",
+        "a root volume of {} is too small: {required_by} needs at least {}",
         messages::quoted(fault.value),
-        messages::quoted(least)
+        messages::quoted(minimum)
     );
-    let report = ShootView::report(fault, message).help(format!("write `size: {least}` or more"));
-    let report = view.meant(report, fault, Some(least));
-    Some(view.in_profile(report, at, "the smallest size"))
+    let report = ShootView::report(fault, message).help(format!("write `size: {minimum}` or more"));
+    let report = view.meant(report, fault, Some(minimum));
+    Some(view.in_profile(report, at, "minimum size"))
 }

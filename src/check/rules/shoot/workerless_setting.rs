@@ -6,11 +6,11 @@ rule!(
     Static,
     Error,
     Fault,
-    "A setting for worker pools on a Shoot without worker pools."
+    "A workerless Shoot has a setting that requires worker pools."
 );
 
 pub(in crate::check::rules) fn report(fault: &Fault<'_>, name: &str) -> Report {
-    let message = format!("`{name}` only makes sense with worker pools, and this Shoot has none");
+    let message = format!("`{name}` is not allowed in a Shoot without worker pools");
     ShootView::report(fault, message)
         .needs("spec.provider.workers")
         .help("remove it, or add a worker pool under `provider.workers`")

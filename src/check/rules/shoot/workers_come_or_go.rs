@@ -6,19 +6,19 @@ rule!(
     Static,
     Error,
     Fault,
-    "An update that gives a Shoot its first worker pools, or removes the last."
+    "An update adds worker pools to a workerless Shoot, or removes all worker pools."
 );
 
 pub(in crate::check::rules) fn report(fault: &Fault<'_>, now: bool, mutator: bool) -> Report {
     let mut message = if now {
-        "the stored Shoot has no worker pools, and the server never lets it get any".to_owned()
+        "worker pools cannot be added to an existing workerless Shoot".to_owned()
     } else {
-        "the stored Shoot has worker pools, and the server never lets it lose all of them"
+        "an existing Shoot with worker pools cannot become workerless"
             .to_owned()
     };
     if mutator {
-        message.push_str(" (the server even fails here with an internal error)");
+        message.push_str(" (the API server fails with an internal error)");
     }
     ShootView::report(fault, message)
-        .help("create a new Shoot; to have no nodes for a while, hibernate it")
+        .help("create a new Shoot; to remove all nodes temporarily, use hibernation")
 }

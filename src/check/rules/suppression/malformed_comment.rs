@@ -6,7 +6,7 @@ rule!(
     Input,
     Warning,
     Silence(check),
-    "A malformed comment or annotation that should silence findings.",
+    "A suppression comment or annotation is malformed.",
     Part
 );
 
@@ -18,7 +18,7 @@ fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
         ignore-file[group/name] reason`";
     let (what, help) = match fault {
         Fault::Word(word, meant) => (
-            format!("`{word}` does not silence anything"),
+            format!("`{word}` is not a known directive"),
             format!("did you mean `{meant}`? {form}"),
         ),
         Fault::NoColon => (
@@ -26,7 +26,7 @@ fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
             form.to_owned(),
         ),
         Fault::NoBracket => (
-            "the rules in brackets are missing".to_owned(),
+            "the bracketed rule list is missing".to_owned(),
             form.to_owned(),
         ),
         Fault::Open => (
@@ -34,19 +34,19 @@ fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
             "close it with `]`".to_owned(),
         ),
         Fault::NoRules if matches!(view.silence.reach, Reach::Object { .. }) => (
-            "the annotation names no rules".to_owned(),
-            "name them, with commas between them, or remove the annotation".to_owned(),
+            "the annotation lists no rules".to_owned(),
+            "add a comma-separated list of rules, or remove the annotation".to_owned(),
         ),
         Fault::NoRules => (
-            "the list names no rules".to_owned(),
-            "name them, with commas between them, or remove the comment".to_owned(),
+            "the rule list is empty".to_owned(),
+            "add a comma-separated list of rules, or remove the comment".to_owned(),
         ),
     };
     reporter.report(
         Report::new(
             view.silence.place.span,
             "",
-            format!("{what}, so it silences nothing"),
+            format!("{what}, so nothing is suppressed"),
         )
         .help(help),
     );

@@ -6,7 +6,7 @@ rule!(
     Input,
     Note,
     Silence(check),
-    "A comment that silences rules without saying why.",
+    "A suppression comment has no reason.",
     Part
 );
 
@@ -18,7 +18,7 @@ fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
     {
         return;
     }
-    let message = "the comment does not say why, so nobody will know when to remove it";
+    let message = "the suppression has no reason, so it is unclear when it can be removed";
     reporter.report(
         Report::new(silence.place.span, "", message).help("write the reason after the bracket"),
     );

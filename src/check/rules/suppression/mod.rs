@@ -1,4 +1,4 @@
-//! Rules of the group `suppression`: a module and a line in the list for each.
+//! Rules for suppression comments, annotations and baselines.
 
 mod malformed_comment;
 mod missing_reason;
@@ -7,7 +7,7 @@ mod unused;
 
 use crate::check::rules::{Role, Rule};
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &unused::RULE,
     &malformed_comment::RULE,
@@ -15,5 +15,5 @@ pub static RULES: &[&Rule] = &[
     &outdated_baseline::RULE,
 ];
 
-/// Those that have a role.
+/// The group's rules by [`Role`].
 pub(super) static ROLES: &[(Role, &[&Rule])] = &[(Role::Unused, &[&unused::RULE])];

@@ -5,7 +5,7 @@ rule!(
     Input,
     Warning,
     Baseline(check),
-    "A baseline that accepts a finding that no longer occurs.",
+    "A baseline entry no longer matches a finding.",
     Part
 );
 
@@ -16,8 +16,8 @@ fn check(view: &BaselineView<'_>, reporter: &mut Reporter<'_>) {
         count => format!("{count} findings of `{}`", entry.rule),
     };
     let gone = match rules::find(&entry.rule) {
-        Some(_) => "gone: it would also accept a new finding of this kind",
-        None => "gone for good: this rule does not exist",
+        Some(_) => "no longer reported: the entry would hide a recurrence",
+        None => "no longer reported: this rule does not exist",
     };
     let verb = if view.count == 1 { "is" } else { "are" };
     let message = format!(

@@ -9,7 +9,7 @@ rule!(
     Input,
     Warning,
     Silence(check),
-    "A comment or annotation that silences nothing, or a rule that does not exist.",
+    "A suppression matches no finding, or refers to an unknown rule.",
     Part
 );
 
@@ -25,7 +25,7 @@ fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
             Report::new(
                 selector.span,
                 "",
-                format!("there is no rule or group `{name}`, so it silences nothing"),
+                format!("there is no rule or group `{name}`, so nothing is suppressed"),
             )
             .help(help)
         } else {
@@ -33,11 +33,11 @@ fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
                 Reach::Line(_) if silence.alone => "on the line below",
                 Reach::Line(_) => "on this line",
                 Reach::File => "in this file",
-                Reach::Object { .. } => "about this object",
+                Reach::Object { .. } => "for this object",
             };
             let message = format!(
-                "`{name}` finds nothing {place}: the silenced finding is gone, and this would \
-                 hide the next one"
+                "`{name}` reports nothing {place}: the suppression is unused and would hide a \
+                 future finding"
             );
             let report = Report::new(selector.span, "", message);
             let comment = !matches!(silence.reach, Reach::Object { .. });
@@ -52,8 +52,8 @@ fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// Takes the comment away: with its line where nothing else stands there, else with the blanks
-/// before it.
+/// Builds the edit that removes the comment with its leading whitespace, or its whole line if it is
+/// alone.
 fn removal(view: &SilenceView<'_>) -> Edit {
     let (source, span) = (view.source, view.silence.place.span);
     let line = source.line_index(span.start);

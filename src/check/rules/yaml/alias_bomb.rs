@@ -6,7 +6,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "Aliases that multiply the text beyond what kubectl accepts.",
+    "YAML aliases expand beyond kubectl's limit.",
     Part
 );
 
@@ -16,8 +16,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             Report::new(
                 problem.span,
                 "",
-                "aliases repeat so much of the text that kubectl treats the document as an attack \
-                 and refuses it",
+                "excessive alias expansion: kubectl rejects the document",
             )
             .help(
                 "write out the repeated parts, or generate the file with a tool, and use anchors \

@@ -7,7 +7,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A key that the server cannot accept.",
+    "A YAML key cannot be converted to a string.",
     Part
 );
 
@@ -18,18 +18,18 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         };
         let raw = view.text.get(problem.span.range()).unwrap_or_default();
         let help = if raw.starts_with(['{', '[']) {
-            "keys of Kubernetes objects are text; if this is a template marker such as `{{ … }}`, \
-             lint the rendered output"
+            "keys must be strings; if this is a template marker such as `{{ … }}`, lint the \
+             rendered output"
         } else if raw.is_empty() {
-            "write the key that is missing before the colon"
+            "add the missing key before the colon"
         } else {
-            "put the key in quotes, so that it is text"
+            "quote the key to make it a string"
         };
         reporter.report(
             Report::new(
                 problem.span,
                 "",
-                format!("{why}: kubectl refuses the document"),
+                format!("{why}: kubectl rejects the document"),
             )
             .help(help),
         );

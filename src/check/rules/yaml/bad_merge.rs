@@ -11,7 +11,7 @@ rule!(
 );
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
-    // A spiff template is full of them; once is enough.
+    // spiff templates contain many of these, so report only the first.
     let mut spiff = false;
     for problem in problems(view, &RULE) {
         if view
@@ -33,8 +33,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let mut report = Report::new(
             problem.span,
             "",
-            "`<<` can only merge a map, an alias of one or a list \
-                of these: kubectl refuses the document",
+            "`<<` can only merge a map, an alias of one or a list of these: kubectl rejects the \
+             document",
         )
         .help(
             "point the alias at a map; YAML cannot merge a single value or a list, so repeat it \

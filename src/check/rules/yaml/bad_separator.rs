@@ -9,7 +9,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A line that begins with `---` and continues, which kubectl does not accept as a separator.",
+    "A document separator `---` is followed by text other than a comment.",
     Part
 );
 
@@ -20,7 +20,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let mut report = Report::new(
             problem.span,
             "",
-            "only a comment may follow `---`: kubectl refuses the separator, and the documents \
+            "only a comment may follow `---`: kubectl rejects the separator, and the documents \
              before and after it",
         )
         .help("write `---` alone on its line and put what follows it on the next line");

@@ -7,7 +7,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "An explicit tag that does not fit its value.",
+    "An explicit YAML tag does not match its value.",
     Part
 );
 
@@ -24,21 +24,20 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             "null" => "null",
             "timestamp" => "a timestamp",
             "binary" => "base64",
-            _ => "what it says",
+            _ => "of that type",
         };
         reporter.report(
             Report::new(
                 problem.span,
                 "",
                 format!(
-                    "the tag `!!{name}` says that this is {what}, but it is not: kubectl refuses \
-                     the document"
+                    "the value is tagged `!!{name}` but is not {what}: kubectl rejects the \
+                     document"
                 ),
             )
             .value(raw)
             .help(
-                "remove the tag, or write a value that fits it; Kubernetes manifests hardly \
-                ever need tags",
+                "remove the tag, or use a matching value; Kubernetes manifests rarely need tags",
             ),
         );
     }

@@ -8,7 +8,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A control character, which no YAML reader accepts.",
+    "The file contains a control character that YAML does not allow.",
     Part
 );
 
@@ -27,8 +27,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             ),
         )
         .help(format!(
-            "delete the character (it is invisible), or write it in double \
-                    quotes as `\\x{code:02X}` if it is meant"
+            "delete the invisible character; if it is intended, write `\\x{code:02X}` inside \
+             double quotes"
         ))
         .unsafe_fix(
             "delete the character",

@@ -20,8 +20,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             problem.span,
             "",
             format!(
-                "kubectl splits the text at `---` before it reads directives, so `{word}` makes \
-                 its document unreadable"
+                "`{word}` directives are not supported: kubectl splits the file at `---` before \
+                 parsing it"
             ),
         )
         .help("remove the line: Kubernetes manifests need no directives");
@@ -39,7 +39,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The length of the line end at an offset.
+/// The length of the line ending at an offset.
 fn line_end(text: &str, at: usize) -> usize {
     let rest = text.get(at..).unwrap_or_default();
     if rest.starts_with("\r\n") {

@@ -12,7 +12,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A key that one map has twice.",
+    "A map contains a duplicate key.",
     Part
 );
 
@@ -27,18 +27,18 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let ProblemKind::DuplicateKey { key, random } = &problem.kind else {
             continue;
         };
-        // Repetitions between two manifests in one document are reported once.
+        // Duplicates caused by a missing `---` are reported once, by `yaml/missing-separator`.
         if merged.contains(&problem.span) {
             continue;
         }
         let shown = view.text.get(problem.span.range()).unwrap_or(key);
         let message = if *random {
             format!(
-                "`{shown}` and the first key both mean `{key}`: the server gets one of the two \
-                 values at random"
+                "`{shown}` and the first key both mean `{key}`: the API server gets one of the \
+                 two values at random"
             )
         } else if view.document.json {
-            format!("this object has `{key}` twice: the server refuses JSON with duplicate fields")
+            format!("this object has `{key}` twice: the API server rejects JSON with duplicate fields")
         } else {
             format!(
                 "this map has `{key}` twice: kubectl sends the last one and silently drops the \
@@ -51,19 +51,18 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             .filter(|first| !view.document.json && begins_entry(view.text, *first))
         {
             Some(_) if !*random => report.help(format!(
-                "if a new entry of the list begins here, write `- {shown}`; otherwise keep one of \
-                 the two"
+                "if this starts a new list entry, write `- {shown}`; otherwise keep one of the two"
             )),
             _ => report.help("keep one of the two, or merge their values by hand"),
         };
         if let Some(first) = problem.related {
-            report = report.also(first, "first here");
+            report = report.also(first, "first defined here");
         }
         reporter.report(report);
     }
 }
 
-/// Whether a key is the first one of a list's entry: after a dash on its line.
+/// Whether the key directly follows the dash of a list entry.
 fn begins_entry(text: &str, key: Span) -> bool {
     let before = text.get(..key.start as usize).unwrap_or_default();
     before

@@ -25,8 +25,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let mut report = Report::new(
             problem.span,
             "",
-            "the document ends before this text, so kubectl silently drops it: the server gets \
-             nothing from here on",
+            "the document ends before this text, so kubectl silently ignores everything from \
+             here on",
         );
         report = match dots {
             Some(at) => report

@@ -8,11 +8,11 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A merge key `<<` after a key that it overrides in kubectl, against the rules of YAML.",
+    "A merge key `<<` follows an explicit key, which it overrides in kubectl.",
     Part
 );
 
-/// More keys are counted, not named.
+/// Maximum number of keys listed.
 const NAMED: usize = 3;
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {

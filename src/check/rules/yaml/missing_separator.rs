@@ -9,7 +9,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "Two manifests in one document, without a line `---` between them.",
+    "The `---` separator between two manifests is missing.",
     Part
 );
 
@@ -35,7 +35,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         "a second manifest begins here without a separator: kubectl reads both as one object, \
          whose later keys replace the earlier ones",
     )
-    .help("put a line `---` between the two manifests")
+    .help("add a `---` line between the two manifests")
     .also(first.earlier, "the first one begins here")
     .safe_fix("insert the separator", edits);
     for manifest in rest {

@@ -1,4 +1,4 @@
-//! Rules of the group `yaml`: a module and a line in the list for each.
+//! Rules for YAML and JSON syntax.
 
 mod alias_bomb;
 mod bad_key;
@@ -28,7 +28,7 @@ pub(crate) use syntax_error::stopped;
 use crate::base::yaml::{Problem, ProblemKind};
 use crate::check::rules::{DocumentView, Rule};
 
-/// The rules of the group, in the order of the rule table.
+/// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
     &not_utf8::RULE,
     &unrendered_template::RULE,
@@ -51,8 +51,8 @@ pub static RULES: &[&Rule] = &[
     &not_finite_number::RULE,
 ];
 
-/// The one rule that words a kind of problem. (A missing separator has a rule of its own for its
-/// duplicate keys.)
+/// Maps a parser problem to its rule. Duplicate keys caused by a missing separator are handled
+/// separately.
 fn rule_of(kind: &ProblemKind) -> &'static Rule {
     match kind {
         ProblemKind::Encoding(_) => &not_utf8::RULE,
@@ -77,8 +77,7 @@ fn rule_of(kind: &ProblemKind) -> &'static Rule {
     }
 }
 
-/// The problems of a document that a rule words; none where the document is a template that was not
-/// rendered.
+/// Returns the document's problems that belong to `rule`, or none for an unrendered template.
 fn problems<'a>(
     view: &'a DocumentView<'_>,
     rule: &'static Rule,

@@ -7,7 +7,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "Infinity or not-a-number, which JSON and so the API server do not have.",
+    "Infinity or NaN, which JSON cannot represent.",
     Part
 );
 
@@ -19,7 +19,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         );
         let mut report = Report::new(problem.span, "", message)
             .value(raw)
-            .help("put it in quotes if it is text, or write a finite number");
+            .help("quote it if it is a string, or use a finite number");
         if !view.document.json {
             report = report.unsafe_fix(
                 "quote it",

@@ -1,20 +1,18 @@
-//! Finds the bracket or quote that opens, and that a parser misses lines below: a person must look
-//! there.
+//! Locates an unclosed bracket or quote, which parsers only report several lines later.
 
 use crate::base::source::Span;
 use crate::check::rules::yaml::reason::Reason;
 
-/// A quote or bracket that opens, and does not close as intended.
+/// An unclosed quote or bracket.
 pub struct Opened {
     pub span: Span,
-    /// The fault, with its advice.
+    /// The message and help.
     pub reason: Reason,
-    /// The text at which the parser stopped.
+    /// The label for the position at which the parser stopped.
     pub end: &'static str,
 }
 
-/// Finds the bracket or quote on an earlier line that causes a message of the YAML parser at a
-/// place.
+/// Finds the bracket or quote on an earlier line that caused a YAML error at `at`.
 pub fn yaml(reason: &str, text: &str, at: usize) -> Option<Opened> {
     let open = Open::before(text, at);
     let above = |opened: usize| {
@@ -28,13 +26,13 @@ pub fn yaml(reason: &str, text: &str, at: usize) -> Option<Opened> {
             .copied()
             .filter(|opened| above(*opened))?;
         let reason = (
-            "a bracket opens here and never closes".to_owned(),
+            "this bracket is never closed".to_owned(),
             "close the bracket, or separate its entries by commas",
         );
         return Some(Opened {
             span: Span::new(opened, opened + 1),
             reason,
-            end: "the text after this is not an entry of it",
+            end: "expected a comma or closing bracket before this",
         });
     }
     if reason.contains("content after double-quoted")
@@ -42,7 +40,7 @@ pub fn yaml(reason: &str, text: &str, at: usize) -> Option<Opened> {
     {
         let opened = open.quote.filter(|opened| above(*opened))?;
         let reason = (
-            "a quote opens here, and closes only at a quote some lines below".to_owned(),
+            "this quote is not closed until several lines later".to_owned(),
             "close the quote on its line",
         );
         return Some(Opened {
@@ -54,7 +52,7 @@ pub fn yaml(reason: &str, text: &str, at: usize) -> Option<Opened> {
     None
 }
 
-/// Finds the open bracket for a message of the JSON reader at a place, where another one closes it.
+/// Finds the opening bracket for a JSON error about a mismatched closing bracket.
 pub fn json(reason: &str, text: &str, at: usize) -> Option<Span> {
     let found = text.get(at..)?.chars().next()?;
     let wrong = reason.contains("array element") && found == '}'
@@ -67,18 +65,17 @@ pub fn json(reason: &str, text: &str, at: usize) -> Option<Span> {
     Some(Span::new(opened, opened + 1))
 }
 
-/// A quote or bracket that is open at a place.
+/// The delimiters that are open at a position.
 #[derive(Default)]
 struct Open {
-    /// The brackets that are open, from outside to inside.
+    /// The offsets of the open brackets, outermost first.
     brackets: Vec<usize>,
-    /// The place of the last quote before.
+    /// The offset of the most recent opening quote.
     quote: Option<usize>,
 }
 
 impl Open {
-    /// Reads the document up to a place, well enough to separate brackets and quotes from those in
-    /// texts and comments.
+    /// Scans the document up to `at`, ignoring delimiters inside scalars and comments.
     fn before(text: &str, at: usize) -> Self {
         let Some(text) = text.get(..at) else {
             return Self::default();
@@ -86,7 +83,7 @@ impl Open {
         let start = text.rfind("\n---").map_or(0, |line| line + 4);
         let mut open = Self::default();
         let mut quoted: Option<u8> = None;
-        // Whether a value may begin here, and what stands directly before.
+        // Whether a value can start here, and the previous byte.
         let (mut fresh, mut before) = (true, b'\n');
         let mut skip = false;
         for (offset, byte) in text.bytes().enumerate().skip(start) {
@@ -97,7 +94,7 @@ impl Open {
             match (quoted, byte) {
                 (Some(b'"'), b'\\') => skip = true,
                 (Some(quote), _) if quote == byte => {
-                    // Two single quotes are one in the text.
+                    // `''` is an escaped single quote.
                     if quote == b'\'' && text.as_bytes().get(offset + 1) == Some(&b'\'') {
                         skip = true;
                     } else {

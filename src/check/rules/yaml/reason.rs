@@ -1,19 +1,17 @@
-//! Rewords what the parsers say about broken texts for people who do not know how a parser thinks.
+//! Translates parser errors into messages that need no knowledge of the parser.
 
 use crate::base::source::Span;
 use crate::check::rules::lookalike::LOOKALIKES;
 
-/// A clause that says what is wrong, and what to do.
+/// A message clause and its help.
 pub type Reason = (String, &'static str);
 
-/// Parts of the YAML parser's reasons, what they come down to and what usually helps. The first
-/// that fits counts.
+/// Rows of parser error substring, message and help. The first match is used.
 const YAML: &[(&str, &str, &str)] = &[
     (
         "mapping values are not allowed",
-        "a `: ` is at a place where no key can be",
-        "put a value that contains `: ` in quotes, or give the line the indentation of the keys \
-         that it belongs to",
+        "unexpected `: ` where no key is allowed",
+        "quote values that contain `: `, or align the line with its sibling keys",
     ),
     (
         "illegal placement of ':'",
@@ -23,25 +21,24 @@ const YAML: &[(&str, &str, &str)] = &[
     (
         "mapping keys are not allowed",
         "a key cannot begin here",
-        "give the line the indentation of the keys that it belongs to, or put the value in quotes",
+        "align the line with its sibling keys, or quote the value",
     ),
     (
         "simple key",
         "this line is not of the form `key: value`",
-        "write a colon and a blank after the key; if the line continues the text above, indent it \
-         deeper than its key",
+        "write a colon and a space after the key; if the line continues the text above, indent \
+         it deeper than its key",
     ),
     (
         "did not find expected key",
-        "this line does not fit into the map above it",
-        "give the line the indentation of the keys that it belongs to, and check that the text \
-         before it is complete",
+        "this line is not aligned with the map above it",
+        "align the line with its sibling keys, and check that the previous line is complete",
     ),
     (
         "expected '-' indicator",
         "this line does not continue the list above it",
-        "begin each entry of the list with `-` in the same column, or indent the line to the keys \
-         of its entry",
+        "start each list entry with `-` in the same column, or align the line with the keys of \
+         its entry",
     ),
     (
         "block sequence entries are not allowed",
@@ -50,22 +47,22 @@ const YAML: &[(&str, &str, &str)] = &[
     ),
     (
         "\"-\" is only valid inside a block",
-        "`-` cannot stand inside brackets",
+        "`-` is not allowed inside brackets",
         "separate the entries of a bracketed list by commas, without dashes",
     ),
     (
         "'-' must be followed",
-        "a blank is missing after `-`",
-        "write a blank between `-` and the entry",
+        "a space is missing after `-`",
+        "write a space between `-` and the entry",
     ),
     (
         "cannot start with '-'",
-        "a blank is missing after `-`",
-        "write a blank between `-` and the entry, or put the value in quotes",
+        "a space is missing after `-`",
+        "write a space between `-` and the entry, or put the value in quotes",
     ),
     (
         "unclosed quote",
-        "a quote opens here and never closes",
+        "this quote is never closed",
         "close the quote",
     ),
     (
@@ -85,12 +82,12 @@ const YAML: &[(&str, &str, &str)] = &[
     ),
     (
         "unclosed bracket",
-        "a bracket opens here and never closes",
+        "this bracket is never closed",
         "close the bracket",
     ),
     (
         "mismatched bracket",
-        "a bracket of the other kind closes this one",
+        "the closing bracket does not match",
         "close `[` with `]` and `{` with `}`",
     ),
     (
@@ -111,16 +108,16 @@ const YAML: &[(&str, &str, &str)] = &[
     (
         "tab",
         "a tab is used as indentation",
-        "indent with blanks only",
+        "indent with spaces only",
     ),
     (
         "comments must be separated",
         "a `#` directly follows a value",
-        "write a blank before `#` if a comment begins there; otherwise put the value in quotes",
+        "write a space before `#` if a comment begins there; otherwise put the value in quotes",
     ),
     (
         "comment intercepting",
-        "a comment interrupts a multi-line text",
+        "a comment interrupts a multi-line string",
         "move the comment, or put the text in quotes or after `|`",
     ),
     (
@@ -135,12 +132,12 @@ const YAML: &[(&str, &str, &str)] = &[
     ),
     (
         "block scalar",
-        "the text after `|` or `>` does not have the indentation of its first line",
-        "indent every line of the text by the same number of blanks",
+        "inconsistent indentation in the block after `|` or `>`",
+        "indent every line of the block by the same number of spaces",
     ),
     (
         "invalid indentation",
-        "the line needs a deeper indentation than the key that it continues",
+        "the line must be indented more than its key",
         "indent the line deeper than the key that it belongs to",
     ),
     (
@@ -150,25 +147,25 @@ const YAML: &[(&str, &str, &str)] = &[
     ),
     (
         "tag",
-        "`!` begins a tag here, which is malformed",
+        "`!` starts a malformed tag",
         "put the value in quotes if it begins with `!`",
     ),
     (
         "handle wasn't declared",
-        "`!` begins a tag here, which nobody declares",
+        "`!` starts a tag with an undeclared handle",
         "put the value in quotes if it begins with `!`",
     ),
     (
         "BOM",
         "the text contains a byte order mark",
-        "delete the invisible character, a trace of joined files",
+        "delete the invisible character; it usually comes from concatenating files",
     ),
     (
         "content after document end",
         "text follows `...` on its line",
         "`...` ends a document; put the text in quotes, or make it a comment",
     ),
-    ("EOF", "the text breaks off", "complete the last value"),
+    ("EOF", "unexpected end of file", "complete the last value"),
     (
         "node content",
         "a value is missing",
@@ -181,7 +178,7 @@ const YAML: &[(&str, &str, &str)] = &[
     ),
 ];
 
-/// Rewords the YAML parser's reason. `before` is the text before the place, `line` the rest of its
+/// Translates a YAML parser error. `before` is the text before the error, `line` the rest of its
 /// line.
 pub fn yaml(reason: &str, before: &str, line: &str) -> Reason {
     if left_out(before, line) {
@@ -205,16 +202,17 @@ pub fn yaml(reason: &str, before: &str, line: &str) -> Reason {
         Some((_, clause, help)) => ((*clause).to_owned(), help),
         None => (
             reason.to_owned(),
-            "check quotes, brackets and indentation around this place",
+            "check the surrounding quotes, brackets and indentation",
         ),
     }
 }
 
-/// Number of lines searched from the place on: parsers stop at the beginning of what they could not
-/// finish.
+/// The number of lines searched after an error, since parsers report the start of the unfinished
+/// construct.
 const LINES: usize = 3;
 
-/// The fault that a person sees at once in the lines from a place on: its bytes and its reason.
+/// Looks for an obvious cause near an error: a C-style comment, a conflict marker or a Unicode
+/// space.
 pub fn seen(text: &str, at: usize) -> Option<(Span, Reason)> {
     let first = text.len()
         - text
@@ -225,8 +223,8 @@ pub fn seen(text: &str, at: usize) -> Option<(Span, Reason)> {
         .find(|comment| text[first..].starts_with(comment))
     {
         let clause = format!(
-            "the text begins with `{comment}`, which is not a comment: JSON has none, and \
-             comments of YAML begin with `#`"
+            "the file starts with `{comment}`, which is not a comment: JSON has no comments, and \
+             YAML uses `#`"
         );
         return Some((
             Span::new(first, first + comment.len()),
@@ -237,7 +235,8 @@ pub fn seen(text: &str, at: usize) -> Option<(Span, Reason)> {
         ));
     }
     let here = text.get(..at)?.rfind('\n').map_or(0, |end| end + 1);
-    // A marker of git reads as the beginning of a text that goes on in the next line.
+    // A conflict marker parses as the start of a multi-line scalar, so the error is on the next
+    // line.
     let before = text[..here].trim_end_matches('\n');
     let mut start = before.rfind('\n').map_or(0, |end| end + 1);
     for line in text[start..].split_inclusive('\n').take(1 + LINES) {
@@ -249,7 +248,7 @@ pub fn seen(text: &str, at: usize) -> Option<(Span, Reason)> {
             .any(|marker| line.strip_prefix(marker).is_some_and(ends_marker))
         {
             let reason = (
-                "this is a conflict marker of git".to_owned(),
+                "this is a Git conflict marker".to_owned(),
                 "resolve the conflict: keep the right lines and remove the markers",
             );
             return Some((Span::new(line_start, line_start + line.len()), reason));
@@ -266,7 +265,7 @@ pub fn seen(text: &str, at: usize) -> Option<(Span, Reason)> {
             .find(|(_, c)| LOOKALIKES.contains(c))
         {
             let clause = format!(
-                "the indentation has the character U+{:04X}, which only looks like a blank",
+                "the indentation has the character U+{:04X}, which only looks like a space",
                 u32::from(found)
             );
             let place = Span::new(line_start + offset, line_start + offset + found.len_utf8());
@@ -274,8 +273,8 @@ pub fn seen(text: &str, at: usize) -> Option<(Span, Reason)> {
                 place,
                 (
                     clause,
-                    "replace it by a blank; such characters come from text copied from web pages \
-                     and chats",
+                    "replace it with a regular space; such characters usually come from text \
+                     pasted from a web page or chat",
                 ),
             ));
         }
@@ -287,7 +286,7 @@ fn ends_marker(rest: &str) -> bool {
     rest.is_empty() || rest.starts_with(' ')
 }
 
-/// Whether the place is at or just after a line that only says that something was left out.
+/// Whether the error is on or just after a line that contains only an ellipsis.
 fn left_out(before: &str, line: &str) -> bool {
     let only_dots = |line: &str| {
         let line = line
@@ -306,13 +305,13 @@ fn left_out(before: &str, line: &str) -> bool {
     only_dots(&format!("{begun}{line}")) || only_dots(previous)
 }
 
-/// Rewords what Go's JSON reader says. `before` is the text before the place, `found` the character
-/// that stands there.
+/// Translates a Go JSON error. `before` is the text before the error, `found` the offending
+/// character.
 pub fn json(reason: &str, before: &str, found: Option<char>) -> Reason {
     let last = before.trim_end().chars().next_back();
     match (last, found) {
         (_, None) => (
-            "the text ends before all brackets and quotes close".to_owned(),
+            "the file ends with an unclosed bracket or quote".to_owned(),
             "complete the text",
         ),
         (Some(','), Some(close @ ('}' | ']'))) => (
@@ -324,11 +323,11 @@ pub fn json(reason: &str, before: &str, found: Option<char>) -> Reason {
             "remove the comma, or write the entry",
         ),
         (_, Some('}')) if reason.contains("array element") => (
-            "`}` stands where the list is still open".to_owned(),
+            "unexpected `}` inside an unclosed list".to_owned(),
             "close the list with `]` before it",
         ),
         (_, Some(']')) if reason.contains("key:value pair") => (
-            "`]` stands where the map is still open".to_owned(),
+            "unexpected `]` inside an unclosed map".to_owned(),
             "close the map with `}` before it",
         ),
         (_, Some('\'')) => ("JSON has no single quotes".to_owned(), "use double quotes"),
@@ -354,7 +353,7 @@ pub fn json(reason: &str, before: &str, found: Option<char>) -> Reason {
         ),
         _ => (
             reason.to_owned(),
-            "check quotes, commas and brackets around this place",
+            "check the surrounding quotes, commas and brackets",
         ),
     }
 }
@@ -396,13 +395,13 @@ mod tests {
                 after,
                 "{\"a\": [{\"b\": 1",
                 Some(']'),
-                "`]` stands where the map is still open",
+                "unexpected `]` inside an unclosed map",
             ),
             (
                 "invalid character '}' after array element",
                 "[1",
                 Some('}'),
-                "`}` stands where the list is still open",
+                "unexpected `}` inside an unclosed list",
             ),
             ("", "{\"a\": ", Some('\''), "JSON has no single quotes"),
             (
@@ -415,7 +414,7 @@ mod tests {
                 "",
                 "{\"a\"",
                 None,
-                "the text ends before all brackets and quotes close",
+                "the file ends with an unclosed bracket or quote",
             ),
             ("something else", "{\"a\": ", Some('?'), "something else"),
         ] {

@@ -20,8 +20,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             problem.span,
             "",
             format!(
-                "the alias `*{name}` stands inside the value that `&{name}` names, so the \
-                value would contain itself: kubectl refuses the document"
+                "the alias `*{name}` is inside its own anchor `&{name}`, so the value would \
+                 contain itself: kubectl rejects the document"
             ),
         )
         .help("write out the inner value, or move the anchor to the part that you want to repeat");

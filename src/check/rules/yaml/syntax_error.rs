@@ -11,11 +11,11 @@ rule!(
     Input,
     Error,
     Document(check),
-    "A text that is neither YAML nor JSON.",
+    "The file is not valid YAML or JSON.",
     Part
 );
 
-/// Why cpcap stops in a text that kubectl takes.
+/// The reason for giving up on a document that kubectl accepts.
 const GAVE_UP: &str = "too much of this document uses YAML that only kubectl's reader accepts";
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
@@ -27,9 +27,9 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             ProblemKind::Syntax(reason) => {
                 let (clause, help) = reason::yaml(reason, before, line);
                 let tab = tab(view, reason, problem.span);
-                // The others are the same fault, whatever other readers would make of them.
+                // Report the other tabs as the same error, even those that other parsers accept.
                 for other in tabs(view).filter(|other| tab.is_some_and(|tab| tab != *other)) {
-                    let message = format!("{clause} here, too: kubectl refuses the document");
+                    let message = format!("{clause} here, too: kubectl rejects the document");
                     reporter.report(Report::new(other, "", message).help(help));
                 }
                 if let Some(Opened {
@@ -39,7 +39,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 }) = opened::yaml(reason, view.text, at)
                 {
                     let message = format!(
-                        "{clause}: kubectl refuses the document, and cpcap read only a part of it"
+                        "{clause}: kubectl rejects the document, and cpcap read only a part of it"
                     );
                     reporter.report(
                         Report::new(span, "", message)
@@ -53,22 +53,21 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     span,
                     "",
                     format!(
-                        "{clause}: kubectl refuses the document, and cpcap read it only up to here"
+                        "{clause}: kubectl rejects the document, and cpcap read it only up to here"
                     ),
                 )
                 .help(help)
             }
             ProblemKind::GaveUp => {
                 let message = format!("{GAVE_UP}: cpcap read it only up to here");
-                let help = "write these places so that other YAML readers accept them too, such \
-                    as a blank before each `#` of a comment";
+                let help = "use standard YAML, for example a space before the `#` of each comment";
                 Report::new(place(problem.span, before, line), "", message).help(help)
             }
             ProblemKind::JsonSyntax(reason) => {
                 let (clause, help) = reason::json(reason, before, rest.chars().next());
                 let message = format!(
-                    "{clause}: a text that begins with `{{` is read as JSON, and kubectl refuses \
-                     the document"
+                    "{clause}: a file that starts with `{{` is parsed as JSON, and kubectl \
+                     rejects the document"
                 );
                 let mut report =
                     Report::new(place(problem.span, before, line), "", message).help(help);
@@ -90,7 +89,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     );
                 }
                 match problem.related {
-                    // On the same line it is the same fault.
+                    // A YAML error on the same line has the same cause.
                     Some(yaml)
                         if rest
                             .get(..(yaml.start.saturating_sub(problem.span.start)) as usize)
@@ -107,24 +106,24 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// The place of a syntax error, and what is wrong there.
-fn culprit(view: &DocumentView<'_>, said: &str, stopped: Span) -> (Span, Reason) {
+/// Returns the location and explanation of a syntax error.
+fn culprit(view: &DocumentView<'_>, parser_message: &str, stopped: Span) -> (Span, Reason) {
     let at = stopped.start as usize;
     let (before, line) = around(view.text, at);
-    let reason = reason::yaml(said, before, line);
-    if let Some(tab) = tab(view, said, stopped) {
+    let reason = reason::yaml(parser_message, before, line);
+    if let Some(tab) = tab(view, parser_message, stopped) {
         return (tab, reason);
     }
     reason::seen(view.text, at).unwrap_or((place(stopped, before, line), reason))
 }
 
-/// The text before a place, and the rest of its line.
+/// Returns the text before an offset, and the rest of its line.
 fn around(text: &str, at: usize) -> (&str, &str) {
     let (before, rest) = text.split_at_checked(at).unwrap_or((text, ""));
     (before, rest.lines().next().unwrap_or_default())
 }
 
-/// Where cpcap stopped reading a document, and why; none where it read all.
+/// Returns where and why parsing stopped, or `None` if the document is complete.
 pub fn stopped(document: &Document<'_>, text: &str) -> Option<(Span, String)> {
     let view = DocumentView {
         document,
@@ -154,13 +153,12 @@ pub fn stopped(document: &Document<'_>, text: &str) -> Option<(Span, String)> {
     })
 }
 
-/// The tab at which the parser stopped, where that is why. (The rule about unportable syntax then
-/// leaves it to this one.)
+/// The tab that stopped the parser, if any. `yaml/unportable-syntax` then skips all tabs.
 pub(super) fn tab(view: &DocumentView<'_>, reason: &str, stopped: Span) -> Option<Span> {
     tabs(view).find(|tab| reason.contains("tab") && tab.end >= stopped.start)
 }
 
-/// The tabs that kubectl does not take.
+/// The tabs that kubectl rejects.
 fn tabs<'v>(view: &'v DocumentView<'_>) -> impl Iterator<Item = Span> + 'v {
     let problems = view.document.problems.iter().filter(|problem| {
         matches!(problem.kind, ProblemKind::Unportable(_))
@@ -169,7 +167,7 @@ fn tabs<'v>(view: &'v DocumentView<'_>) -> impl Iterator<Item = Span> + 'v {
     problems.map(|problem| problem.span)
 }
 
-/// Parsers name a point; shown is the word that begins there, or the last one before the text ends.
+/// Widens the parser's position to the word that starts there, or to the last word before the end.
 fn place(point: Span, before: &str, line: &str) -> Span {
     let at = point.start as usize;
     let word = line.find(|c: char| c.is_whitespace()).unwrap_or(line.len());
@@ -182,7 +180,7 @@ fn place(point: Span, before: &str, line: &str) -> Span {
         .rev()
         .find(|(_, c)| c.is_whitespace())
         .map_or(0, |(blank, c)| blank + c.len_utf8());
-    // A point in the middle of a line, before blanks, is shown as it is.
+    // Keep a position that precedes spaces in the middle of a line.
     if before[end..].contains(['\n', '\r']) || line.is_empty() {
         Span::new(start, end)
     } else {

@@ -6,7 +6,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "Collections nested deeper than any Kubernetes object is.",
+    "Lists and maps are nested more than 100 levels deep.",
     Part
 );
 
@@ -16,11 +16,10 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             Report::new(
                 problem.span,
                 "",
-                "the text nests more than 100 collections, which no Gardener object does: cpcap \
-                 did not read the rest",
+                "the document is nested more than 100 levels deep, so cpcap did not read the rest",
             )
             .help(
-                "look for brackets that open by mistake; the cause is usually wrong generated text",
+                "look for stray opening brackets, or for a bug in the tool that generated the file",
             ),
         );
     }

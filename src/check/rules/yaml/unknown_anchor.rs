@@ -17,7 +17,7 @@ rule!(
     Part
 );
 
-/// Maximum number of anchors searched for a near name: generated text may have thousands.
+/// Maximum number of anchors searched for a suggestion; generated files may have thousands.
 const CANDIDATES: usize = 100;
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
@@ -37,14 +37,14 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             "",
             format!(
                 "the alias `*{name}` has no anchor `&{name}` before it in this document: kubectl \
-                 refuses the document"
+                 rejects the document"
             ),
         );
         report = match (
             anchors.get(name.as_str()),
             near(name, anchors.keys().copied().take(CANDIDATES)),
         ) {
-            (Some(later), _) => report.also(*later, "defined only here").help(
+            (Some(later), _) => report.also(*later, "defined later, here").help(
                 "move the anchor \
                 before its first alias",
             ),
@@ -53,9 +53,9 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 let report = report
                     .also(place, "defined here")
                     .help(format!("did you mean `*{meant}`?"));
-                let stands = view.text.get(problem.span.range()) == Some(&*format!("*{name}"));
+                let is_literal = view.text.get(problem.span.range()) == Some(&*format!("*{name}"));
                 let others = anchors.keys().copied().take(CANDIDATES);
-                match only(name, others).filter(|_| stands) {
+                match only(name, others).filter(|_| is_literal) {
                     Some(meant) => report.unsafe_fix(
                         format!("write `*{meant}`"),
                         vec![Edit {

@@ -9,7 +9,7 @@ rule!(
     Input,
     Error,
     Document(check),
-    "YAML that other readers accept but kubectl refuses.",
+    "YAML that other readers accept but kubectl rejects.",
     Part
 );
 
@@ -24,12 +24,12 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let raw = view.text.get(problem.span.range()).unwrap_or_default();
-        // Where a tab stopped the parser, another rule reports all of them.
+        // If a tab stopped the parser, `yaml/syntax-error` reports all tabs.
         if stops_at_tab && raw == "\t" {
             continue;
         }
         let message =
-            format!("{what}: newer YAML readers accept this, but kubectl refuses the document");
+            format!("{what}: newer YAML readers accept this, but kubectl rejects the document");
         let mut report = Report::new(problem.span, "", message);
         if raw == "\\/" {
             report = report

@@ -64,13 +64,13 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         report
             .value(marker.lines().next().unwrap_or_default())
             .help(format!(
-                "{render}; for files that are always templates, .cpcap.yaml has `exclude:`, and \
-                 `overrides:` for those that a hook names"
+                "{render}; to skip templates, use `exclude:` in .cpcap.yaml, or `overrides:` for \
+                 files that a hook passes explicitly"
             )),
     );
 }
 
-/// Names the others, since one finding stands for all of a file.
+/// Counts the remaining markers, since each file gets only one finding.
 fn more(number: usize, what: &str) -> String {
     match number {
         0 => String::new(),
