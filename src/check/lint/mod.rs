@@ -517,14 +517,16 @@ fn object<'a>(
     }
     drop_repetitions(&mut found, item, &refused);
     gaps.keep_known(&mut found);
+    // Computed once, because it scans all decoding problems.
+    let decoding_stage = provided
+            .as_ref()
+            .and_then(|provided| provided.stage_of_decoding(item, false));
     for finding in found
         .iter_mut()
         .filter(|finding| reading::is_of_part(finding, item))
     {
         finding.origin = Origin::Provider;
-        finding.stage = provided
-            .as_ref()
-            .and_then(|provided| provided.stage_of_decoding(item, false));
+        finding.stage = decoding_stage;
     }
     found.append(&mut profile_findings);
 

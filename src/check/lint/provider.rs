@@ -212,11 +212,12 @@ fn run(view: &ProvidedView<'_>, among: Option<Among<'_>>) -> Vec<Finding> {
         }
     }
     // Errors without a type are decoding errors, whose stage depends on the extension's webhooks.
+    let decoding_stage = view.provided.stage_of_decoding(item, true);
     for finding in found
         .iter_mut()
         .filter(|finding| finding.stage.is_some() && finding.error_type.is_none())
     {
-        finding.stage = view.provided.stage_of_decoding(item, true);
+        finding.stage = decoding_stage;
     }
     found
 }
