@@ -15,7 +15,9 @@ use crate::gardener::provider::{self, Provider};
 pub fn reason(why: &NoArtifact) -> String {
     match why {
         NoArtifact::UnknownMachineType => "the profile has no such machine type".to_owned(),
-        NoArtifact::Absent(Absent::Image) => "the image is missing from `providerConfig`".to_owned(),
+        NoArtifact::Absent(Absent::Image) => {
+            "the image is missing from `providerConfig`".to_owned()
+        }
         NoArtifact::Absent(Absent::Version) => {
             "the version is missing from `providerConfig`".to_owned()
         }
@@ -118,8 +120,7 @@ pub(crate) fn flavors(indices: &[usize]) -> String {
 
 /// Explains why a compatible flavor is never selected. The preferred flavors may themselves be
 /// ambiguous.
-pub(crate) const NEVER_PREFERRED: &str =
-    "every compatible machine type prefers a different flavor";
+pub(crate) const NEVER_PREFERRED: &str = "every compatible machine type prefers a different flavor";
 
 /// Describes the consequence of ambiguous flavors.
 pub(crate) fn tie(tied: &[usize]) -> String {
@@ -201,7 +202,8 @@ pub fn undecodable(why: &Undecodable) -> String {
             "`providerConfig` has the wrong kind, so every image lookup fails".to_owned()
         }
         Undecodable::Value => {
-            "`providerConfig` contains a value of the wrong type, so every image lookup fails".to_owned()
+            "`providerConfig` contains a value of the wrong type, so every image lookup fails"
+                .to_owned()
         }
         Undecodable::UnknownFields(fields) => {
             let first = fields.first().map_or("", String::as_str);

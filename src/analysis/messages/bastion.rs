@@ -88,7 +88,9 @@ pub fn reason(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>, now: Time) -> Op
 pub fn unfit(why: Unfit<'_>) -> String {
     match why {
         Unfit::Classified(current) => format!("it is {}, not supported", quoted(current.as_str())),
-        Unfit::Verdict(Verdict::OtherArchitecture) => "it supports only other architectures".to_owned(),
+        Unfit::Verdict(Verdict::OtherArchitecture) => {
+            "it supports only other architectures".to_owned()
+        }
         Unfit::Verdict(_) => "its capabilities are incompatible with the machine type".to_owned(),
         Unfit::NotAVersion => "it is not a valid version".to_owned(),
     }

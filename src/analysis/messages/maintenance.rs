@@ -58,7 +58,10 @@ pub(crate) fn because(
             )
         }
         Cause::Missing(Absence::Filtered(filter)) => {
-            format!("{it}counts as missing, because it {}", context.filtered(filter))
+            format!(
+                "{it}counts as missing, because it {}",
+                context.filtered(filter)
+            )
         }
     }
 }
@@ -77,7 +80,8 @@ pub(crate) fn no_way(fault: Fault, names: Names) -> String {
             names.one("major")
         ),
         Fault::NoNextMinor => {
-            "the profile has no newer patch and no version of the next minor to update to".to_owned()
+            "the profile has no newer patch and no version of the next minor to update to"
+                .to_owned()
         }
         Fault::NotAVersion => "it is not a valid version".to_owned(),
     }

@@ -107,13 +107,18 @@ pub(crate) fn unclear(duplicates: &Copies, sources: &Sources) -> String {
 
 /// Explains why a profile reference is ambiguous.
 pub(crate) fn tied(ambiguity: &Tie<'_>, sources: &Sources) -> String {
-    let places: Vec<Place> = ambiguity.profiles.iter().map(|item| item.name_at()).collect();
+    let places: Vec<Place> = ambiguity
+        .profiles
+        .iter()
+        .map(|item| item.name_at())
+        .collect();
     let user = ambiguity.users.first().map(|item| object(item));
     let more = ambiguity.users.len().saturating_sub(1);
     format!(
         "{} has conflicting definitions at the same directory distance ({}). Cannot determine \
          which one {}{} {}. Keep only one{}",
-        ambiguity.profiles
+        ambiguity
+            .profiles
             .first()
             .map_or_else(String::new, |item| object(item)),
         lines(&places, sources),

@@ -519,8 +519,8 @@ fn object<'a>(
     gaps.keep_known(&mut found);
     // Computed once, because it scans all decoding problems.
     let decoding_stage = provided
-            .as_ref()
-            .and_then(|provided| provided.stage_of_decoding(item, false));
+        .as_ref()
+        .and_then(|provided| provided.stage_of_decoding(item, false));
     for finding in found
         .iter_mut()
         .filter(|finding| reading::is_of_part(finding, item))

@@ -88,9 +88,9 @@ impl Sight<'_> {
         if rule.scope == Scope::Part || is_tracked {
             return true;
         }
-        let beside = || rules::beside(rule, &path);
-        let hidden = |unread: &Unread| unread.hides_any(beside());
-        !self.own.hides_any(beside())
+        let dependencies = || rule.reads.paths(&path);
+        let hidden = |unread: &Unread| unread.hides_any(dependencies());
+        !self.own.hides_any(dependencies())
             && !self.parent.is_some_and(hidden)
             && self
                 .stored

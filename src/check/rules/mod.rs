@@ -10,11 +10,25 @@ macro_rules! rule {
     ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal) => {
         rule!($name, $origin, $severity, $check, $summary, Whole);
     };
+    ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, reads: $reads:expr) => {
+        rule!($name, $origin, $severity, $check, $summary, Whole, $reads);
+    };
     ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, $scope:ident) => {
+        rule!(
+            $name,
+            $origin,
+            $severity,
+            $check,
+            $summary,
+            $scope,
+            super::READS
+        );
+    };
+    ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, $scope:ident, $reads:expr) => {
         #[doc = $summary]
         pub static RULE: $crate::check::rules::Rule = {
             #[allow(unused_imports)]
-            use $crate::check::rules::Check::*;
+            use $crate::check::rules::{Check::*, FieldDependencies::*};
             $crate::check::rules::Rule {
                 name: $crate::check::rules::name::of($name, module_path!()),
                 origin: $crate::base::finding::Origin::$origin,
@@ -22,6 +36,7 @@ macro_rules! rule {
                 summary: $summary,
                 since: "0.1.0",
                 scope: $crate::check::rules::Scope::$scope,
+                reads: $reads,
                 docs: include_str!(concat!(
                     env!("CARGO_MANIFEST_DIR"),
                     "/docs/rules/",
@@ -53,10 +68,10 @@ pub mod size;
 pub mod suppression;
 pub mod yaml;
 
+mod dependencies;
 mod edit;
 mod in_use;
 mod name;
-mod needs;
 mod report;
 mod walk;
 
@@ -81,9 +96,9 @@ use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::part::Part as ProviderPart;
 
+pub use dependencies::FieldDependencies;
 pub use namespaced::admission::AdmissionView;
 pub use namespaced::view::NamespacedView;
-pub use needs::beside;
 pub use provider::view::ProvidedView;
 use report::About;
 pub use report::{Among, Report, Reporter, Rewriting};
@@ -103,6 +118,8 @@ pub struct Rule {
     pub since: &'static str,
     /// Whether the rule is reliable on a truncated object.
     pub scope: Scope,
+    /// The other fields that its findings depend on. Ignored for [`Scope::Part`].
+    pub reads: FieldDependencies,
     pub docs: &'static str,
     pub check: Check,
 }
@@ -448,6 +465,12 @@ pub fn role(name: &str) -> Option<Role> {
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Rule> {
     all().find(|rule| rule.name == name)
+}
+
+/// The released name of [`FieldDependencies::paths`].
+#[must_use]
+pub fn beside(rule: &Rule, path: &FieldPath) -> Vec<FieldPath> {
+    rule.reads.paths(path)
 }
 
 impl Rule {

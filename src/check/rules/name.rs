@@ -20,7 +20,11 @@ const fn ends(module: &[u8], name: &[u8]) -> bool {
             at -= 2;
             continue;
         }
-        let written = if name[remaining] == b'-' { b'_' } else { name[remaining] };
+        let written = if name[remaining] == b'-' {
+            b'_'
+        } else {
+            name[remaining]
+        };
         if at == 0 || module[at - 1] != written {
             return false;
         }

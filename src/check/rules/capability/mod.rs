@@ -1,32 +1,35 @@
 //! Rules for capability definitions and their use in flavors and machine types.
 
 pub(super) mod architecture;
-mod capabilities_without_vocabulary;
-mod conflicting_architectures;
-mod conflicting_machine_architecture;
+pub(super) mod capabilities_without_vocabulary;
+pub(super) mod conflicting_architectures;
+pub(super) mod conflicting_machine_architecture;
 mod disabled_gate;
 mod duplicate_definition;
 mod empty_value_list;
-mod flavors_without_vocabulary;
+pub(super) mod flavors_without_vocabulary;
 mod incomplete_architectures;
-mod malformed_definition;
-mod missing_architecture;
-mod missing_flavor_architecture;
-mod missing_flavors;
+pub(super) mod malformed_definition;
+pub(super) mod missing_architecture;
+pub(super) mod missing_flavor_architecture;
+pub(super) mod missing_flavors;
 mod overruled_machine_architecture;
 mod repeated_value;
 mod reserved_name;
 mod several_flavor_architectures;
 mod several_machine_architectures;
 mod undeclared_machine_architecture;
-mod unregistered_name;
-mod unregistered_value;
-mod unsupported_architecture;
-mod unsupported_legacy_architecture;
+pub(super) mod unregistered_name;
+pub(super) mod unregistered_value;
+pub(super) mod unsupported_architecture;
+pub(super) mod unsupported_legacy_architecture;
 
 use crate::base::model::path::FieldPath;
-use crate::check::rules::{ProfileView, Report, Rule};
+use crate::check::rules::{FieldDependencies, ProfileView, Report, Rule};
 use crate::gardener::capability::worker::{self, WorkerCapability};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&["spec.machineCapabilities"]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
@@ -61,7 +64,8 @@ fn worker_capability(view: &ProfileView<'_>, name: &str) -> Option<&'static Work
     // A NamespacedCloudProfile has no type of its own.
     let known = worker::WORKER_CAPABILITIES.iter().find(|known| {
         known.name == name
-            && (provider_type.is_empty() || worker::worker_capability(name, provider_type).is_some())
+            && (provider_type.is_empty()
+                || worker::worker_capability(name, provider_type).is_some())
     });
     known.filter(|_| view.settings.preview.worker_capabilities)
 }

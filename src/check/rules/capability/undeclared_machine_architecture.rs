@@ -77,22 +77,28 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 /// it changes which images match.
 fn declared(view: &ProfileView<'_>, machine_type: &MachineType<'_>, legacy: &str) -> Option<Edit> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    let node = machine_type.node.filter(|_| !machine_type.name.span.is_elsewhere())?;
+    let node = machine_type
+        .node
+        .filter(|_| !machine_type.name.span.is_elsewhere())?;
     let value = is_simple_name(legacy).then(|| serde_json::json!([legacy]))?;
     let Some(capabilities) = tree.get(node, "capabilities") else {
         let value = serde_json::json!({ARCHITECTURE: value});
         return insert_entry_after(tree, text, node, "name", "capabilities", value);
     };
 
-    machine_type.capabilities.iter().rev().find_map(|capability| {
-        let before = *capability.name;
-        insert_entry_after(
-            tree,
-            text,
-            capabilities.value,
-            before,
-            ARCHITECTURE,
-            value.clone(),
-        )
-    })
+    machine_type
+        .capabilities
+        .iter()
+        .rev()
+        .find_map(|capability| {
+            let before = *capability.name;
+            insert_entry_after(
+                tree,
+                text,
+                capabilities.value,
+                before,
+                ARCHITECTURE,
+                value.clone(),
+            )
+        })
 }

@@ -83,7 +83,10 @@ fn image_version(
             .value(value.value)
             .help(format!("{}{help}", messages::did_you_mean(near)));
         if !legacy {
-            report = report.also(view.profile.machine_capabilities.span, "capability definitions");
+            report = report.also(
+                view.profile.machine_capabilities.span,
+                "capability definitions",
+            );
         }
         reporter.report(edit::replace_by(report, view.item.text, *value, near));
     }

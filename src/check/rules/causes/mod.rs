@@ -39,10 +39,11 @@ pub fn trace<'f, 's: 'f>(
             objects.entry(object).or_default().push(at);
         }
     }
-    for (object, positions) in objects.iter().filter(|(_, other)| other.len() > 1) {
+    for (object, positions) in objects.iter().filter(|(_, errors)| errors.len() > 1) {
         let home = object_files.get(object).copied();
         let errors = positions.iter().filter_map(|at| findings.get(*at));
-        let mut object_errors = Among::new(errors.map(|error| Seen::new(error, home, &files)).collect());
+        let mut object_errors =
+            Among::new(errors.map(|error| Seen::new(error, home, &files)).collect());
         let causes: Vec<Option<Follows>> = (0..positions.len())
             .map(|at| {
                 let cause = object_errors.cause_of(at)?;
@@ -232,7 +233,10 @@ impl<'f> Among<'f> {
                 _ => {}
             }
         }
-        object_errors.by_rule.values_mut().for_each(|errors| errors.sort());
+        object_errors
+            .by_rule
+            .values_mut()
+            .for_each(|errors| errors.sort());
         object_errors.all = all;
         object_errors
     }
@@ -242,9 +246,9 @@ impl<'f> Among<'f> {
         if let Some(cause) = self.said_of_nothing(at) {
             return Some(cause);
         }
-        let (_, rows) = FOLLOWS.iter().find(|(rule, _)| *rule == finding.rule)?;
+        let (_, rows) = FOLLOWS.iter().find(|(rule, _)| rule.name == finding.rule)?;
         rows.iter()
-            .find_map(|(rule, place)| self.nearest(at, rule, *place))
+            .find_map(|(rule, place)| self.nearest(at, rule.name, *place))
     }
 
     /// Finds a more basic error on the same field: `Required` explains any other error, and
@@ -400,7 +404,10 @@ impl Where {
                 .collect(),
             Self::Beside => prefixes(field).map(Spot::At).collect(),
             Self::Definition => {
-                let names = field.iter().filter_map(PathStep::name).chain(located.value());
+                let names = field
+                    .iter()
+                    .filter_map(PathStep::name)
+                    .chain(located.value());
                 names.map(|name| Spot::Name(name.to_owned())).collect()
             }
             Self::Shown => located
@@ -417,7 +424,13 @@ impl Where {
             Self::Entry(list) | Self::Same(list) | Self::Like(list) | Self::Nameless(list) => {
                 located.elements(list, true)
             }
-            Self::Needs => located.finding.needs.iter().cloned().map(Spot::At).collect(),
+            Self::Needs => located
+                .finding
+                .needs
+                .iter()
+                .cloned()
+                .map(Spot::At)
+                .collect(),
             Self::Unnamed => any(located.finding.value.as_deref() == Some("")),
             Self::Ending(end) => any(field.ends_with(FieldPath::from(end).steps())),
             Self::At(_) | Self::Value | Self::Alike | Self::In(_) | Self::Lacks(_) => any(true),
@@ -443,20 +456,18 @@ impl Where {
 #[cfg(test)]
 mod tests {
     use super::table::FOLLOWS;
-    use crate::check::rules::find;
 
     #[test]
-    fn all_are_rules_and_none_follows_from_itself() {
-        for (rule, causes) in FOLLOWS {
-            assert!(find(rule).is_some(), "{rule}");
-            for (cause, _) in *causes {
-                assert!(find(cause).is_some() && cause != rule, "{cause}");
-                let back = FOLLOWS.iter().find(|(rule, _)| rule == cause);
-                assert!(
-                    back.is_none_or(|(_, causes)| causes.iter().all(|(other, _)| other != rule)),
-                    "{rule} and {cause} follow from each other"
-                );
-            }
+    fn no_rules_cause_each_other() {
+        let pairs: Vec<(&str, &str)> = FOLLOWS
+            .iter()
+            .flat_map(|(rule, causes)| causes.iter().map(move |(cause, _)| (rule.name, cause.name)))
+            .collect();
+        for &(rule, cause) in &pairs {
+            assert!(
+                !pairs.contains(&(cause, rule)),
+                "{rule} and {cause} cause each other"
+            );
         }
     }
 }

@@ -1,5 +1,9 @@
 //! The table of which errors can cause which others.
 
+use crate::check::rules::{
+    Rule, capability, change, cloudprofile, lifecycle, namespaced, provider, schema, shoot,
+};
+
 /// How a cause is related to its consequence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Where {
@@ -45,346 +49,388 @@ use Where::{
 };
 
 /// For each rule, the rules that can cause its errors, most certain first.
-pub(super) static FOLLOWS: &[(&str, &[(&str, Where)])] = &[
+pub(super) static FOLLOWS: &[(&Rule, &[(&Rule, Where)])] = &[
     (
-        "capability/capabilities-without-vocabulary",
+        &capability::capabilities_without_vocabulary::RULE,
         &[
-            ("capability/flavors-without-vocabulary", Needs),
-            ("schema/renamed-field", At("spec.capabilities")),
+            (&capability::flavors_without_vocabulary::RULE, Needs),
+            (&schema::renamed_field::RULE, At("spec.capabilities")),
         ],
     ),
     (
-        "capability/conflicting-architectures",
+        &capability::conflicting_architectures::RULE,
         &[
-            ("capability/missing-flavor-architecture", Entry("versions")),
-            ("capability/unsupported-legacy-architecture", Near),
+            (
+                &capability::missing_flavor_architecture::RULE,
+                Entry("versions"),
+            ),
+            (&capability::unsupported_legacy_architecture::RULE, Near),
         ],
     ),
     (
-        "capability/conflicting-machine-architecture",
-        &[("capability/unsupported-legacy-architecture", Near)],
+        &capability::conflicting_machine_architecture::RULE,
+        &[(&capability::unsupported_legacy_architecture::RULE, Near)],
     ),
     (
-        "capability/missing-architecture",
+        &capability::missing_architecture::RULE,
         &[(
-            "capability/malformed-definition",
+            &capability::malformed_definition::RULE,
             At("spec.machineCapabilities"),
         )],
     ),
     (
-        "capability/missing-flavors",
+        &capability::missing_flavors::RULE,
         &[
-            ("cloudprofile/missing-name", Entry("machineImages")),
-            ("cloudprofile/malformed-image-version", Entry("versions")),
-        ],
-    ),
-    (
-        "capability/unregistered-name",
-        &[
-            ("capability/missing-architecture", Definition),
+            (&cloudprofile::missing_name::RULE, Entry("machineImages")),
             (
-                "capability/malformed-definition",
-                At("spec.machineCapabilities"),
-            ),
-        ],
-    ),
-    (
-        "capability/unregistered-value",
-        &[
-            ("capability/unsupported-architecture", Definition),
-            ("capability/malformed-definition", Definition),
-            ("provider/unknown-architecture", Same("versions")),
-        ],
-    ),
-    (
-        "capability/unsupported-legacy-architecture",
-        &[
-            ("capability/unregistered-value", Same("versions")),
-            ("capability/unregistered-value", Same("machineTypes")),
-            (
-                "capability/unsupported-architecture",
-                At("spec.machineCapabilities.architecture"),
-            ),
-            (
-                "capability/malformed-definition",
-                At("spec.machineCapabilities.architecture"),
-            ),
-        ],
-    ),
-    (
-        "change/machine-type-in-use",
-        &[("cloudprofile/missing-name", Place("machineTypes"))],
-    ),
-    (
-        "change/removed-in-use",
-        &[
-            ("cloudprofile/malformed-kubernetes-version", Near),
-            ("cloudprofile/malformed-image-version", Near),
-            ("cloudprofile/missing-image-versions", Near),
-            ("cloudprofile/missing-name", Near),
-        ],
-    ),
-    (
-        "cloudprofile/missing-name",
-        &[("schema/renamed-field", Beside)],
-    ),
-    (
-        "cloudprofile/undetermined-latest-version",
-        &[
-            ("cloudprofile/malformed-kubernetes-version", Near),
-            ("cloudprofile/malformed-image-version", Near),
-        ],
-    ),
-    (
-        "cloudprofile/unknown-bastion-image",
-        &[
-            (
-                "cloudprofile/missing-machine-images",
-                At("spec.machineImages"),
-            ),
-            (
-                "cloudprofile/missing-image-versions",
-                Entry("machineImages"),
-            ),
-            (
-                "cloudprofile/malformed-image-version",
-                Like("machineImages"),
-            ),
-            (
-                "cloudprofile/malformed-image-version",
-                Nameless("machineImages"),
-            ),
-            ("cloudprofile/missing-name", In("machineImages")),
-        ],
-    ),
-    (
-        "cloudprofile/unknown-bastion-machine-type",
-        &[
-            (
-                "cloudprofile/missing-machine-types",
-                At("spec.machineTypes"),
-            ),
-            ("cloudprofile/missing-name", In("machineTypes")),
-        ],
-    ),
-    (
-        "cloudprofile/unusable-bastion-image",
-        &[
-            (
-                "cloudprofile/missing-image-versions",
-                Entry("machineImages"),
-            ),
-            ("lifecycle/unknown-classification", Entry("machineImages")),
-        ],
-    ),
-    (
-        "lifecycle/disordered-stages",
-        &[("lifecycle/unknown-classification", Near)],
-    ),
-    (
-        "namespaced/changed-parent",
-        &[
-            ("namespaced/missing-parent-name", Near),
-            ("namespaced/unsupported-parent-kind", Near),
-        ],
-    ),
-    (
-        "namespaced/missing-architectures",
-        &[("cloudprofile/missing-name", Entry("machineImages"))],
-    ),
-    (
-        "namespaced/missing-cri",
-        &[("cloudprofile/missing-name", Entry("machineImages"))],
-    ),
-    (
-        "namespaced/unknown-kubernetes-version",
-        &[("cloudprofile/malformed-kubernetes-version", Near)],
-    ),
-    (
-        "provider/ambiguous-artifacts",
-        &[
-            ("capability/missing-architecture", In("machineCapabilities")),
-            ("capability/malformed-definition", In("machineCapabilities")),
-        ],
-    ),
-    (
-        "provider/excess-flavor",
-        &[(
-            "capability/unsupported-legacy-architecture",
-            Entry("versions"),
-        )],
-    ),
-    (
-        "provider/flavors-without-vocabulary",
-        &[
-            ("capability/flavors-without-vocabulary", Needs),
-            ("capability/capabilities-without-vocabulary", Needs),
-        ],
-    ),
-    (
-        "provider/incomplete-entry",
-        &[
-            ("capability/flavors-without-vocabulary", Needs),
-            ("capability/capabilities-without-vocabulary", Needs),
-        ],
-    ),
-    (
-        "provider/missing-artifact",
-        &[
-            ("capability/flavors-without-vocabulary", Needs),
-            ("capability/capabilities-without-vocabulary", Needs),
-        ],
-    ),
-    (
-        "provider/missing-region",
-        &[
-            ("provider/incomplete-entry", Near),
-            (
-                "capability/unsupported-legacy-architecture",
+                &cloudprofile::malformed_image_version::RULE,
                 Entry("versions"),
             ),
         ],
     ),
     (
-        "provider/not-in-child",
+        &capability::unregistered_name::RULE,
         &[
-            ("provider/unmapped-image", Alike),
-            ("provider/unmapped-version", Alike),
-            ("provider/unmapped-version", Entry("machineImages")),
-            ("cloudprofile/malformed-image-version", Alike),
-            ("provider/incomplete-entry", Beside),
-            ("provider/unmapped-version", Unnamed),
-            ("cloudprofile/malformed-image-version", Lacks("version")),
-            ("cloudprofile/missing-name", In("machineImages")),
+            (&capability::missing_architecture::RULE, Definition),
+            (
+                &capability::malformed_definition::RULE,
+                At("spec.machineCapabilities"),
+            ),
         ],
     ),
     (
-        "provider/not-in-profile",
+        &capability::unregistered_value::RULE,
         &[
-            ("provider/unmapped-image", Alike),
-            ("provider/unmapped-version", Alike),
-            ("provider/unmapped-version", Entry("machineImages")),
-            ("cloudprofile/malformed-image-version", Alike),
+            (&capability::unsupported_architecture::RULE, Definition),
+            (&capability::malformed_definition::RULE, Definition),
+            (&provider::unknown_architecture::RULE, Same("versions")),
+        ],
+    ),
+    (
+        &capability::unsupported_legacy_architecture::RULE,
+        &[
+            (&capability::unregistered_value::RULE, Same("versions")),
+            (&capability::unregistered_value::RULE, Same("machineTypes")),
             (
-                "cloudprofile/missing-image-versions",
+                &capability::unsupported_architecture::RULE,
+                At("spec.machineCapabilities.architecture"),
+            ),
+            (
+                &capability::malformed_definition::RULE,
+                At("spec.machineCapabilities.architecture"),
+            ),
+        ],
+    ),
+    (
+        &change::machine_type_in_use::RULE,
+        &[(&cloudprofile::missing_name::RULE, Place("machineTypes"))],
+    ),
+    (
+        &change::removed_in_use::RULE,
+        &[
+            (&cloudprofile::malformed_kubernetes_version::RULE, Near),
+            (&cloudprofile::malformed_image_version::RULE, Near),
+            (&cloudprofile::missing_image_versions::RULE, Near),
+            (&cloudprofile::missing_name::RULE, Near),
+        ],
+    ),
+    (
+        &cloudprofile::missing_name::RULE,
+        &[(&schema::renamed_field::RULE, Beside)],
+    ),
+    (
+        &cloudprofile::undetermined_latest_version::RULE,
+        &[
+            (&cloudprofile::malformed_kubernetes_version::RULE, Near),
+            (&cloudprofile::malformed_image_version::RULE, Near),
+        ],
+    ),
+    (
+        &cloudprofile::unknown_bastion_image::RULE,
+        &[
+            (
+                &cloudprofile::missing_machine_images::RULE,
+                At("spec.machineImages"),
+            ),
+            (
+                &cloudprofile::missing_image_versions::RULE,
                 Entry("machineImages"),
             ),
             (
-                "cloudprofile/missing-machine-images",
+                &cloudprofile::malformed_image_version::RULE,
+                Like("machineImages"),
+            ),
+            (
+                &cloudprofile::malformed_image_version::RULE,
+                Nameless("machineImages"),
+            ),
+            (&cloudprofile::missing_name::RULE, In("machineImages")),
+        ],
+    ),
+    (
+        &cloudprofile::unknown_bastion_machine_type::RULE,
+        &[
+            (
+                &cloudprofile::missing_machine_types::RULE,
+                At("spec.machineTypes"),
+            ),
+            (&cloudprofile::missing_name::RULE, In("machineTypes")),
+        ],
+    ),
+    (
+        &cloudprofile::unusable_bastion_image::RULE,
+        &[
+            (
+                &cloudprofile::missing_image_versions::RULE,
+                Entry("machineImages"),
+            ),
+            (
+                &lifecycle::unknown_classification::RULE,
+                Entry("machineImages"),
+            ),
+        ],
+    ),
+    (
+        &lifecycle::disordered_stages::RULE,
+        &[(&lifecycle::unknown_classification::RULE, Near)],
+    ),
+    (
+        &namespaced::changed_parent::RULE,
+        &[
+            (&namespaced::missing_parent_name::RULE, Near),
+            (&namespaced::unsupported_parent_kind::RULE, Near),
+        ],
+    ),
+    (
+        &namespaced::missing_architectures::RULE,
+        &[(&cloudprofile::missing_name::RULE, Entry("machineImages"))],
+    ),
+    (
+        &namespaced::missing_cri::RULE,
+        &[(&cloudprofile::missing_name::RULE, Entry("machineImages"))],
+    ),
+    (
+        &namespaced::unknown_kubernetes_version::RULE,
+        &[(&cloudprofile::malformed_kubernetes_version::RULE, Near)],
+    ),
+    (
+        &provider::ambiguous_artifacts::RULE,
+        &[
+            (
+                &capability::missing_architecture::RULE,
+                In("machineCapabilities"),
+            ),
+            (
+                &capability::malformed_definition::RULE,
+                In("machineCapabilities"),
+            ),
+        ],
+    ),
+    (
+        &provider::excess_flavor::RULE,
+        &[(
+            &capability::unsupported_legacy_architecture::RULE,
+            Entry("versions"),
+        )],
+    ),
+    (
+        &provider::flavors_without_vocabulary::RULE,
+        &[
+            (&capability::flavors_without_vocabulary::RULE, Needs),
+            (&capability::capabilities_without_vocabulary::RULE, Needs),
+        ],
+    ),
+    (
+        &provider::incomplete_entry::RULE,
+        &[
+            (&capability::flavors_without_vocabulary::RULE, Needs),
+            (&capability::capabilities_without_vocabulary::RULE, Needs),
+        ],
+    ),
+    (
+        &provider::missing_artifact::RULE,
+        &[
+            (&capability::flavors_without_vocabulary::RULE, Needs),
+            (&capability::capabilities_without_vocabulary::RULE, Needs),
+        ],
+    ),
+    (
+        &provider::missing_region::RULE,
+        &[
+            (&provider::incomplete_entry::RULE, Near),
+            (
+                &capability::unsupported_legacy_architecture::RULE,
+                Entry("versions"),
+            ),
+        ],
+    ),
+    (
+        &provider::not_in_child::RULE,
+        &[
+            (&provider::unmapped_image::RULE, Alike),
+            (&provider::unmapped_version::RULE, Alike),
+            (&provider::unmapped_version::RULE, Entry("machineImages")),
+            (&cloudprofile::malformed_image_version::RULE, Alike),
+            (&provider::incomplete_entry::RULE, Beside),
+            (&provider::unmapped_version::RULE, Unnamed),
+            (
+                &cloudprofile::malformed_image_version::RULE,
+                Lacks("version"),
+            ),
+            (&cloudprofile::missing_name::RULE, In("machineImages")),
+        ],
+    ),
+    (
+        &provider::not_in_profile::RULE,
+        &[
+            (&provider::unmapped_image::RULE, Alike),
+            (&provider::unmapped_version::RULE, Alike),
+            (&provider::unmapped_version::RULE, Entry("machineImages")),
+            (&cloudprofile::malformed_image_version::RULE, Alike),
+            (
+                &cloudprofile::missing_image_versions::RULE,
+                Entry("machineImages"),
+            ),
+            (
+                &cloudprofile::missing_machine_images::RULE,
                 At("spec.machineImages"),
             ),
-            ("cloudprofile/malformed-image-version", Lacks("version")),
-            ("cloudprofile/missing-name", In("machineImages")),
+            (
+                &cloudprofile::malformed_image_version::RULE,
+                Lacks("version"),
+            ),
+            (&cloudprofile::missing_name::RULE, In("machineImages")),
         ],
     ),
     (
-        "provider/unmapped-flavor",
+        &provider::unmapped_flavor::RULE,
         &[
-            ("capability/flavors-without-vocabulary", Entry("versions")),
-            ("capability/capabilities-without-vocabulary", Needs),
             (
-                "capability/missing-flavor-architecture",
+                &capability::flavors_without_vocabulary::RULE,
+                Entry("versions"),
+            ),
+            (&capability::capabilities_without_vocabulary::RULE, Needs),
+            (
+                &capability::missing_flavor_architecture::RULE,
                 Entry("capabilityFlavors"),
             ),
-            ("capability/missing-flavors", Entry("versions")),
-            ("capability/unregistered-value", Entry("capabilityFlavors")),
-            ("capability/unregistered-name", Entry("capabilityFlavors")),
-            ("provider/incomplete-entry", Entry("versions")),
-            ("provider/unknown-architecture", Entry("versions")),
-        ],
-    ),
-    (
-        "provider/unmapped-image",
-        &[
-            ("cloudprofile/missing-name", Entry("machineImages")),
-            ("provider/incomplete-entry", Lacks("machineImages")),
-            ("provider/incomplete-entry", Lacks("name")),
-        ],
-    ),
-    (
-        "provider/unmapped-version",
-        &[
-            ("cloudprofile/malformed-image-version", Entry("versions")),
-            ("cloudprofile/missing-name", Entry("machineImages")),
-            ("provider/incomplete-entry", Nameless("machineImages")),
-            ("cloudprofile/malformed-image-version", Value),
-            ("cloudprofile/malformed-image-version", Lacks("version")),
-            ("provider/incomplete-entry", Lacks("machineImages")),
-            ("provider/incomplete-entry", Lacks("name")),
-        ],
-    ),
-    (
-        "provider/unregistered-capability",
-        &[
-            ("capability/malformed-definition", Definition),
+            (&capability::missing_flavors::RULE, Entry("versions")),
             (
-                "capability/malformed-definition",
+                &capability::unregistered_value::RULE,
+                Entry("capabilityFlavors"),
+            ),
+            (
+                &capability::unregistered_name::RULE,
+                Entry("capabilityFlavors"),
+            ),
+            (&provider::incomplete_entry::RULE, Entry("versions")),
+            (&provider::unknown_architecture::RULE, Entry("versions")),
+        ],
+    ),
+    (
+        &provider::unmapped_image::RULE,
+        &[
+            (&cloudprofile::missing_name::RULE, Entry("machineImages")),
+            (&provider::incomplete_entry::RULE, Lacks("machineImages")),
+            (&provider::incomplete_entry::RULE, Lacks("name")),
+        ],
+    ),
+    (
+        &provider::unmapped_version::RULE,
+        &[
+            (
+                &cloudprofile::malformed_image_version::RULE,
+                Entry("versions"),
+            ),
+            (&cloudprofile::missing_name::RULE, Entry("machineImages")),
+            (&provider::incomplete_entry::RULE, Nameless("machineImages")),
+            (&cloudprofile::malformed_image_version::RULE, Value),
+            (
+                &cloudprofile::malformed_image_version::RULE,
+                Lacks("version"),
+            ),
+            (&provider::incomplete_entry::RULE, Lacks("machineImages")),
+            (&provider::incomplete_entry::RULE, Lacks("name")),
+        ],
+    ),
+    (
+        &provider::unregistered_capability::RULE,
+        &[
+            (&capability::malformed_definition::RULE, Definition),
+            (
+                &capability::malformed_definition::RULE,
                 At("spec.machineCapabilities"),
             ),
-            ("capability/unregistered-name", Value),
-            ("capability/unregistered-value", Value),
+            (&capability::unregistered_name::RULE, Value),
+            (&capability::unregistered_value::RULE, Value),
         ],
     ),
     (
-        "provider/unusable-zone",
+        &provider::unusable_zone::RULE,
         &[
-            ("cloudprofile/missing-name", In("regions")),
-            ("cloudprofile/missing-regions", At("spec.regions")),
+            (&cloudprofile::missing_name::RULE, In("regions")),
+            (&cloudprofile::missing_regions::RULE, At("spec.regions")),
         ],
     ),
     (
-        "shoot/immutable-field",
+        &shoot::immutable_field::RULE,
         &[
-            ("shoot/unknown-region", Near),
-            ("shoot/unknown-machine-type", Near),
-            ("shoot/unsupported-value", Near),
+            (&shoot::unknown_region::RULE, Near),
+            (&shoot::unknown_machine_type::RULE, Near),
+            (&shoot::unsupported_value::RULE, Near),
         ],
     ),
     (
-        "shoot/kubernetes-skew",
+        &shoot::kubernetes_skew::RULE,
         &[
             (
-                "shoot/unknown-kubernetes-version",
+                &shoot::unknown_kubernetes_version::RULE,
                 At("spec.kubernetes.version"),
             ),
-            ("shoot/unknown-kubernetes-version", Near),
+            (&shoot::unknown_kubernetes_version::RULE, Near),
         ],
     ),
     (
-        "shoot/lowered-image-version",
-        &[("shoot/unknown-image-version", Near)],
+        &shoot::lowered_image_version::RULE,
+        &[(&shoot::unknown_image_version::RULE, Near)],
     ),
     (
-        "shoot/missing-profile",
-        &[("shoot/retired-profile-name", At("spec.cloudProfileName"))],
+        &shoot::missing_profile::RULE,
+        &[(
+            &shoot::retired_profile_name::RULE,
+            At("spec.cloudProfileName"),
+        )],
     ),
     (
-        "shoot/missing-value",
+        &shoot::missing_value::RULE,
         &[
-            ("shoot/missing-profile", Ending("machine.image")),
-            ("shoot/missing-profile", Ending("machine.image.version")),
+            (&shoot::missing_profile::RULE, Ending("machine.image")),
+            (
+                &shoot::missing_profile::RULE,
+                Ending("machine.image.version"),
+            ),
         ],
     ),
     (
-        "shoot/no-room-for-system-components",
-        &[("shoot/bad-node-count", Near)],
+        &shoot::no_room_for_system_components::RULE,
+        &[(&shoot::bad_node_count::RULE, Near)],
     ),
     (
-        "shoot/unknown-image-version",
-        &[("shoot/missing-value", Beside)],
+        &shoot::unknown_image_version::RULE,
+        &[(&shoot::missing_value::RULE, Beside)],
     ),
     (
-        "shoot/unknown-zone",
+        &shoot::unknown_zone::RULE,
         &[
-            ("shoot/unknown-region", At("spec.region")),
-            ("shoot/missing-value", At("spec.region")),
+            (&shoot::unknown_region::RULE, At("spec.region")),
+            (&shoot::missing_value::RULE, At("spec.region")),
         ],
     ),
     (
-        "shoot/unsupported-cri",
+        &shoot::unsupported_cri::RULE,
         &[
-            ("shoot/unsupported-value", Near),
-            ("shoot/missing-value", Shown),
+            (&shoot::unsupported_value::RULE, Near),
+            (&shoot::missing_value::RULE, Shown),
         ],
     ),
 ];

@@ -62,9 +62,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let name = field.name;
         let (from, to) = (messages::quoted(&field.old), messages::quoted(&field.new));
         let help = match name {
-            "name" | "namespace" => format!(
-                "keep `{name}`; changing it would create a second object"
-            ),
+            "name" | "namespace" => {
+                format!("keep `{name}`; changing it would create a second object")
+            }
             _ => format!("remove `{name}`: the API server sets it"),
         };
         reporter.report(

@@ -12,17 +12,20 @@ mod immutable_metadata;
 pub(crate) mod implicit_update;
 mod limit_below_nodes;
 mod lowered_node_limit;
-mod machine_type_in_use;
+pub(super) mod machine_type_in_use;
 mod made_unavailable;
 mod pool_version_in_use;
 pub(crate) mod rejected_on_reapply;
-mod removed_in_use;
+pub(super) mod removed_in_use;
 pub(crate) mod repeated_merge_key;
 pub(crate) mod unknown_stored_state;
 mod users;
 pub(crate) mod version_drift;
 
-use crate::check::rules::{Role, Rule};
+use crate::check::rules::{FieldDependencies, Role, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&["spec"]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[

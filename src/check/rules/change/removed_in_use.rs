@@ -10,7 +10,8 @@ rule!(
     Error,
     References(check),
     "An update that removes a version, an image or a capability value that a \
-        NamespacedCloudProfile or a Shoot uses."
+        NamespacedCloudProfile or a Shoot uses.",
+    reads: Section(&["spec.machineCapabilities"])
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {

@@ -79,8 +79,12 @@ pub(super) fn named(users: &[&InUse<'_>]) -> String {
 fn by_name(a: &Item<'_>, b: &Item<'_>) -> Ordering {
     let (meta_a, meta_b) = (&a.object.meta, &b.object.meta);
     let kinds = a.object.kind.as_str().cmp(b.object.kind.as_str());
-    let names = kinds
-        .then_with(|| natural_all([*meta_a.namespace, *meta_a.name], [*meta_b.namespace, *meta_b.name]));
+    let names = kinds.then_with(|| {
+        natural_all(
+            [*meta_a.namespace, *meta_a.name],
+            [*meta_b.namespace, *meta_b.name],
+        )
+    });
     names.then_with(|| (a.file, a.document.index).cmp(&(b.file, b.document.index)))
 }
 

@@ -25,9 +25,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                  unclear whether the disk has a fixed size"
             )
         } else {
-            format!(
-                "the storage of machine type `{name}` has neither `size` nor `minSize`"
-            )
+            format!("the storage of machine type `{name}` has neither `size` nor `minSize`")
         };
         let report = Report::new(storage.at, path.field("storage"), message)
             .error(ErrorType::Invalid)

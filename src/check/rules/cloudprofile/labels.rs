@@ -12,10 +12,7 @@ pub(super) fn judge_key(key: Spanned<&str>, path: &Path<'_>, reporter: &mut Repo
         let message = if key.is_empty() {
             format!("a label key {fault}")
         } else {
-            format!(
-                "the label key `{}` {fault}",
-                key.escape_debug()
-            )
+            format!("the label key `{}` {fault}", key.escape_debug())
         };
         reporter.report(
             Report::new(key.span, path, message)

@@ -22,9 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let spec = view.spec();
-    let message = format!(
-        "`caBundle` does not start with a valid certificate: {fault}"
-    );
+    let message = format!("`caBundle` does not start with a valid certificate: {fault}");
     let report = Report::new(view.profile.ca_bundle.span, spec.field("caBundle"), message)
         .error(ErrorType::Invalid);
     reporter.report(report.help(match fault {

@@ -40,9 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 /// The API server reports a missing version twice: as required and as invalid.
 fn missing(image: &str, version: Spanned<&str>, path: &Path<'_>, reporter: &mut Reporter<'_>) {
     let help = "set `version` to a version number such as `1.2.3`, or remove the entry";
-    let message = format!(
-        "an entry of machine image `{image}` has no version"
-    );
+    let message = format!("an entry of machine image `{image}` has no version");
     reporter.report(
         Report::new(version.span, path, message)
             .error(ErrorType::Required)

@@ -22,8 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         };
         let why = if is_about_range(text, &error) {
-            "unexpected text before or after a range such as `1.30 - 1.33`"
-                .to_owned()
+            "unexpected text before or after a range such as `1.30 - 1.33`".to_owned()
         } else {
             error.to_string()
         };

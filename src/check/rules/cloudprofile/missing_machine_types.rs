@@ -21,9 +21,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 "the CloudProfile must list at least one machine type",
             )
             .error(ErrorType::Required)
-            .help(
-                "add a machine type with `name`, `cpu`, `gpu` and `memory`",
-            ),
+            .help("add a machine type with `name`, `cpu`, `gpu` and `memory`"),
         );
     }
 }

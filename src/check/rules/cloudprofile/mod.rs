@@ -17,31 +17,34 @@ mod in_place_without_minimum;
 mod in_use;
 mod invalid_type_label;
 mod malformed_ca_bundle;
-mod malformed_image_version;
+pub(super) mod malformed_image_version;
 mod malformed_in_place_minimum;
 mod malformed_kubelet_constraint;
-mod malformed_kubernetes_version;
+pub(super) mod malformed_kubernetes_version;
 mod malformed_name;
 mod malformed_region_label;
 mod malformed_seed_selector;
 mod missing_architecture;
-mod missing_image_versions;
+pub(super) mod missing_image_versions;
 mod missing_kubernetes_versions;
-mod missing_machine_images;
-mod missing_machine_types;
-mod missing_name;
-mod missing_regions;
+pub(super) mod missing_machine_images;
+pub(super) mod missing_machine_types;
+pub(super) mod missing_name;
+pub(super) mod missing_regions;
 mod missing_type;
 mod negative_quantity;
 mod non_positive_node_limit;
-mod undetermined_latest_version;
-mod unknown_bastion_image;
-mod unknown_bastion_machine_type;
+pub(super) mod undetermined_latest_version;
+pub(super) mod unknown_bastion_image;
+pub(super) mod unknown_bastion_machine_type;
 mod unknown_update_strategy;
 mod unsupported_cri;
-mod unusable_bastion_image;
+pub(super) mod unusable_bastion_image;
 
-use crate::check::rules::Rule;
+use crate::check::rules::{FieldDependencies, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[

@@ -41,9 +41,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         let help = match near(*name, images.iter().map(|image| *image.name)) {
             Some(meant) => format!("did you mean `{meant}`?"),
-            None => {
-                "use a machine image listed in this CloudProfile, or add this one".to_owned()
-            }
+            None => "use a machine image listed in this CloudProfile, or add this one".to_owned(),
         };
         let report = Report::new(name.span, path.field("name"), message)
             .error(ErrorType::Invalid)

@@ -53,8 +53,9 @@ fn report(
     path: &Path<'_>,
 ) -> Report {
     let message = match *name {
-        "docker" => "`docker` is no longer supported; Gardener supports only `containerd`"
-            .to_owned(),
+        "docker" => {
+            "`docker` is no longer supported; Gardener supports only `containerd`".to_owned()
+        }
         "" => "an entry needs a name; Gardener supports only `containerd`".to_owned(),
         other => {
             format!(

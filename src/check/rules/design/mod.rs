@@ -10,7 +10,14 @@ mod type_available_nowhere;
 mod unknown_unavailable_type;
 mod version_of_many_parts;
 
-use crate::check::rules::{Role, Rule};
+use crate::check::rules::{FieldDependencies, Role, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[
+    "spec.machineCapabilities",
+    "spec.machineTypes",
+    "spec.volumeTypes",
+]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[

@@ -27,9 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let (machines, volumes) = (spec.field("machineTypes"), spec.field("volumeTypes"));
     let zone = match view.part {
-        Part::Merged => {
-            "ask the parent's owner to make it available in a zone"
-        }
+        Part::Merged => "ask the parent's owner to make it available in a zone",
         _ => "make it available in a zone",
     };
     let machine_types = profile

@@ -78,7 +78,10 @@ fn report(
              versions",
         );
     for version in from.iter().take(NAMED) {
-        report = report.also(version.version.span, format!("{who} are updated from this version"));
+        report = report.also(
+            version.version.span,
+            format!("{who} are updated from this version"),
+        );
     }
     report
 }

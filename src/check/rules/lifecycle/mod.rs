@@ -2,7 +2,7 @@
 
 mod deprecated_above_supported;
 mod disabled_gate;
-mod disordered_stages;
+pub(super) mod disordered_stages;
 mod disordered_start_times;
 mod dropped_on_create;
 mod expiring_latest_version;
@@ -14,10 +14,13 @@ mod repeated_stage;
 mod several_effectively_supported;
 mod several_supported;
 mod stages;
-mod unknown_classification;
+pub(super) mod unknown_classification;
 mod written_expired;
 
-use crate::check::rules::{Role, Rule};
+use crate::check::rules::{FieldDependencies, Role, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[

@@ -45,11 +45,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         } else {
             Severity::Warning
         };
-        let then = if end < now {
-            ""
-        } else {
-            " after that"
-        };
+        let then = if end < now { "" } else { " after that" };
         reporter.report(
             Report::new(
                 last.because(),
@@ -62,8 +58,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .severity(severity)
             .value(*last.version)
             .also(last.version.span, "the last version to expire")
-            .help("add a version without an expiration date, or remove the image once no worker \
-                 pool uses it"),
+            .help(
+                "add a version without an expiration date, or remove the image once no worker \
+                 pool uses it",
+            ),
         );
     }
 }

@@ -18,10 +18,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             let report = Report::new(
                 key.span,
                 "metadata.annotations",
-                format!(
-                    "the annotation key `{}` {fault}",
-                    key.value
-                ),
+                format!("the annotation key `{}` {fault}", key.value),
             )
             .error(ErrorType::Invalid)
             .value(key.value)

@@ -23,9 +23,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 Report::new(
                     finalizer.span,
                     "metadata.finalizers",
-                    format!(
-                        "{message}: the API server rejects the object"
-                    ),
+                    format!("{message}: the API server rejects the object"),
                 )
                 .error(ErrorType::Invalid)
                 .value(finalizer.value)

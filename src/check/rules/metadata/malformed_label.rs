@@ -18,10 +18,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             let report = Report::new(
                 key.span,
                 "metadata.labels",
-                format!(
-                    "the label key `{}` {fault}",
-                    key.value
-                ),
+                format!("the label key `{}` {fault}", key.value),
             )
             .error(ErrorType::Invalid)
             .value(key.value)
@@ -32,10 +29,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             let report = Report::new(
                 value.span,
                 "metadata.labels",
-                format!(
-                    "the label value `{}` {fault}",
-                    value.value
-                ),
+                format!("the label value `{}` {fault}", value.value),
             )
             .error(ErrorType::Invalid)
             .value(value.value)

@@ -35,10 +35,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             let report = Report::new(
                 name.span,
                 field,
-                format!(
-                    "the object name `{}` {fault}",
-                    *name
-                ),
+                format!("the object name `{}` {fault}", *name),
             )
             .error(ErrorType::Invalid)
             .value(*name)

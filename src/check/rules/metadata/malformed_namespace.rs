@@ -21,10 +21,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let report = Report::new(
             namespace.span,
             "metadata.namespace",
-            format!(
-                "the namespace `{}` {fault}",
-                *namespace
-            ),
+            format!("the namespace `{}` {fault}", *namespace),
         )
         .error(ErrorType::Invalid)
         .value(*namespace)

@@ -35,9 +35,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 let report = Report::new(
                     part.span,
                     owners.field(field),
-                    format!(
-                        "the owner reference's `{field}` {fault}"
-                    ),
+                    format!("the owner reference's `{field}` {fault}"),
                 )
                 .error(ErrorType::Invalid)
                 .value(*part)

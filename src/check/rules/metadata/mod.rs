@@ -15,8 +15,11 @@ mod unexpected_namespace;
 use crate::base::config::Operation;
 use crate::base::finding::Edit;
 use crate::base::model::object::ObjectKind;
-use crate::check::rules::{ObjectView, Report, Reporter, Rule};
+use crate::check::rules::{FieldDependencies, ObjectView, Report, Reporter, Rule};
 use crate::edit::remove_entry;
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[

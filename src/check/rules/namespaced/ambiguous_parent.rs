@@ -68,7 +68,11 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         "check each landscape in its own run, or pass only the right CloudProfile"
     });
     for other in others().take(SHOWN) {
-        let says = if is_open { "also a candidate" } else { "not used" };
+        let says = if is_open {
+            "also a candidate"
+        } else {
+            "not used"
+        };
         report = report.also_in(place(other.item), says);
     }
     reporter.report(report);

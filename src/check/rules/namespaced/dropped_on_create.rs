@@ -57,7 +57,10 @@ fn report(view: &NamespacedView<'_>, dropped: &DroppedVersion<'_, '_>) -> Report
     let state = dropped.version.classification_at(view.settings.now);
     let help = "set an `expirationDate` in the future, or remove the entry";
     let (how, help) = match (view.settings.operation, view.old.is_some()) {
-        (Operation::Create, _) => ("the API server silently drops it on create", help.to_owned()),
+        (Operation::Create, _) => (
+            "the API server silently drops it on create",
+            help.to_owned(),
+        ),
         (Operation::Update, true) => (
             "the API server silently drops it from this update because it is not in the stored \
              object",

@@ -73,7 +73,8 @@ fn without_architecture<'a, 't>(
     path: &Path<'_>,
 ) -> impl Iterator<Item = (Spanned<&'t str>, FieldPath)> + use<'a, 't> {
     let path = FieldPath::from(path);
-    entry.iter()
+    entry
+        .iter()
         .filter(|capability| *capability.name != ARCHITECTURE)
         .map(move |capability| (capability.name, path.clone()))
 }

@@ -8,7 +8,7 @@ pub mod view;
 
 mod ambiguous_parent;
 mod changed_override;
-mod changed_parent;
+pub(super) mod changed_parent;
 mod changed_update_strategy;
 mod classified_kubernetes_version;
 mod dropped_on_create;
@@ -16,10 +16,10 @@ mod expired_override;
 mod image_name_in_other_case;
 mod in_use;
 mod lost_capabilities;
-mod missing_architectures;
-mod missing_cri;
+pub(super) mod missing_architectures;
+pub(super) mod missing_cri;
 mod missing_expiration_date;
-mod missing_parent_name;
+pub(super) mod missing_parent_name;
 mod missing_update_strategy;
 mod overridden_field;
 mod override_without_effect;
@@ -27,11 +27,15 @@ mod required_verbs;
 mod respelt_version;
 mod shadowed_entry;
 mod torn_ca_bundle;
-mod unknown_kubernetes_version;
+pub(super) mod unknown_kubernetes_version;
 mod unknown_parent;
-mod unsupported_parent_kind;
+pub(super) mod unsupported_parent_kind;
 
-use crate::check::rules::{Role, Rule};
+use crate::check::rules::{FieldDependencies, Role, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies =
+    FieldDependencies::Section(&["spec.parent", "spec.machineCapabilities"]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[

@@ -19,7 +19,8 @@ pub(super) fn differences(
     capabilities: bool,
 ) -> Vec<&'static str> {
     let root = schema::root("NamespacedCloudProfile");
-    let Some(version_type) = root.and_then(|root| root.at(&["spec", "machineImages", "versions"])) else {
+    let Some(version_type) = root.and_then(|root| root.at(&["spec", "machineImages", "versions"]))
+    else {
         return Vec::new();
     };
     let written = |(item, version): (&Item<'_>, &MachineImageVersion<'_>)| {

@@ -54,7 +54,10 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         .machine_types
         .iter()
         .map(|element| before.machine_type(element));
-    let own_entries = own.machine_types.iter().map(|element| after.machine_type(element));
+    let own_entries = own
+        .machine_types
+        .iter()
+        .map(|element| after.machine_type(element));
     shadows.list(
         &["machineTypes"],
         parent_entries,
@@ -128,7 +131,11 @@ impl<'t> Filled<'t> {
             .collect();
         let versions = profile.machine_images.iter().flat_map(|image| {
             let architectures = |element: &MachineImageVersion<'t>| {
-                element.architectures.iter().map(|value| value.value).collect()
+                element
+                    .architectures
+                    .iter()
+                    .map(|value| value.value)
+                    .collect()
             };
             image
                 .versions

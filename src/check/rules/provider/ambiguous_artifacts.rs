@@ -97,7 +97,9 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 String::new()
             };
             let effect = match view.provided.provider.lookup.judges_shoots {
-                true => "its webhook accepts the profile but rejects every Shoot that uses the version",
+                true => {
+                    "its webhook accepts the profile but rejects every Shoot that uses the version"
+                }
                 false => "machine creation fails although admission succeeds",
             };
             let message = format!(

@@ -29,9 +29,8 @@ pub(super) fn count(
     old: usize,
     new: usize,
 ) -> Report {
-    let message = format!(
-        "`{list}` changes from {old} to {new} entries, but its length is immutable"
-    );
+    let message =
+        format!("`{list}` changes from {old} to {new} entries, but its length is immutable");
     names::report(view, fault, message)
         .value(new)
         .help("keep the stored number of entries")

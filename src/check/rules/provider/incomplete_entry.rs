@@ -17,8 +17,9 @@ pub(super) fn images(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
          a provider image",
         names::extension(view)
     );
-    names::report(view, fault, message)
-        .help("list every image of `spec.machineImages` here, each version with its provider images")
+    names::report(view, fault, message).help(
+        "list every image of `spec.machineImages` here, each version with its provider images",
+    )
 }
 
 /// `what` is the kind of entry that lacks a name.
@@ -61,8 +62,8 @@ pub(super) fn regions(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -
         "{holder}{} has no provider image in any region: `regions` is missing or empty",
         names::version(key)
     );
-    let report =
-        names::report(view, fault, message).help("list each region with its provider image in `regions`");
+    let report = names::report(view, fault, message)
+        .help("list each region with its provider image in `regions`");
     // With capability definitions, the regions of the flavors would be used.
     if names::has_flavors(view, fault) && view.parent.is_none() {
         report.needs("spec.machineCapabilities")
@@ -115,5 +116,6 @@ pub(super) fn empty(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> R
         names::at(view, &fault.field).of(),
         names::extension(view)
     );
-    names::report(view, fault, message).help(format!("set `{name}`, or remove the enclosing setting"))
+    names::report(view, fault, message)
+        .help(format!("set `{name}`, or remove the enclosing setting"))
 }

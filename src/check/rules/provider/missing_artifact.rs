@@ -43,7 +43,11 @@ pub(super) fn not_one(
     count: usize,
 ) -> Report {
     let (has, help, missing) = if count == 0 {
-        ("has no image reference".to_owned(), "set one of them", fields)
+        (
+            "has no image reference".to_owned(),
+            "set one of them",
+            fields,
+        )
     } else {
         let has = format!("has {count} image references");
         (has, "keep one of them", &[][..])

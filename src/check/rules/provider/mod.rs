@@ -1,29 +1,29 @@
 //! Rules for `providerConfig` and the provider extensions' webhooks.
 
 mod already_in_parent;
-mod ambiguous_artifacts;
+pub(super) mod ambiguous_artifacts;
 mod both_formats;
 mod changed_setting;
 mod compared;
 mod conflicting_settings;
 pub(super) mod disallowed_in_shoot;
-mod excess_flavor;
+pub(super) mod excess_flavor;
 mod flavor_without_architecture;
-mod flavors_without_vocabulary;
+pub(super) mod flavors_without_vocabulary;
 mod ignored_architecture;
-mod incomplete_entry;
+pub(super) mod incomplete_entry;
 mod lost_in_merge;
 mod malformed_pattern;
 mod malformed_setting;
-mod missing_artifact;
+pub(super) mod missing_artifact;
 mod missing_config;
-mod missing_region;
+pub(super) mod missing_region;
 mod names;
 mod networking_never_accelerated;
 pub mod no_artifact;
 mod no_bastion_artifact;
-mod not_in_child;
-mod not_in_profile;
+pub(super) mod not_in_child;
+pub(super) mod not_in_profile;
 mod not_one_architecture;
 mod offered;
 mod only_in_parent;
@@ -36,17 +36,17 @@ mod repeated_entry;
 mod repeated_setting;
 mod shared_artifact;
 mod unchecked_in_child;
-mod unknown_architecture;
+pub(super) mod unknown_architecture;
 mod unknown_region;
 mod unknown_type;
 mod unlisted;
-mod unmapped_flavor;
-mod unmapped_image;
-mod unmapped_version;
-mod unregistered_capability;
+pub(super) mod unmapped_flavor;
+pub(super) mod unmapped_image;
+pub(super) mod unmapped_version;
+pub(super) mod unregistered_capability;
 mod unserved;
 pub(super) mod unsupported_pool_setting;
-mod unusable_zone;
+pub(super) mod unusable_zone;
 mod unused_entry;
 mod unused_setting;
 pub(super) mod unwrapped_flavor;
@@ -54,13 +54,23 @@ pub mod view;
 mod wrong_kind;
 
 use crate::base::model::path::FieldPath;
-use crate::check::rules::{Role, Rule};
+use crate::check::rules::{FieldDependencies, Role, Rule};
 
 /// The group's rules by [`Role`].
 pub(super) static ROLES: &[(Role, &[&Rule])] = &[
     (Role::Update, &[&changed_setting::RULE]),
     (Role::Unused, &[&unused_entry::RULE, &unused_setting::RULE]),
 ];
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[
+    "spec.type",
+    "spec.machineCapabilities",
+    "spec.machineImages",
+    "spec.machineTypes",
+    "spec.regions",
+    "spec.providerConfig",
+]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[

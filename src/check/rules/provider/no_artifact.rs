@@ -180,15 +180,9 @@ fn report(
     };
     let effect = match (refused, place.is_empty()) {
         (true, true) => "the extension's webhook rejects every Shoot with this combination",
-        (true, false) => {
-            "the extension's webhook rejects every Shoot with this combination there"
-        }
-        (false, true) => {
-            "machine creation fails, and deleting an affected Shoot may hang"
-        }
-        (false, false) => {
-            "machine creation fails there, and deleting an affected Shoot may hang"
-        }
+        (true, false) => "the extension's webhook rejects every Shoot with this combination there",
+        (false, true) => "machine creation fails, and deleting an affected Shoot may hang",
+        (false, false) => "machine creation fails there, and deleting an affected Shoot may hang",
     };
     let message = format!(
         "version{} {names} of image {} {fits} machine type{} {}{place}, but {why}: {effect}",

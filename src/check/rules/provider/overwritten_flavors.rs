@@ -66,7 +66,10 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             } else {
                 (
                     "replaces",
-                    format!(" with those from `providerConfig`: {}{more}", shown.join(", ")),
+                    format!(
+                        " with those from `providerConfig`: {}{more}",
+                        shown.join(", ")
+                    ),
                 )
             };
             let message = format!(

@@ -134,7 +134,10 @@ where
             &unmapped_flavor::RULE,
             unmapped_flavor::flavor(view, compared(), fault, *key, flavor)?,
         ),
-        What::UnmappedArchitecture { of: key, architecture } => (
+        What::UnmappedArchitecture {
+            of: key,
+            architecture,
+        } => (
             &unmapped_flavor::RULE,
             unmapped_flavor::architecture(view, compared(), fault, *key, architecture)?,
         ),

@@ -148,12 +148,10 @@ fn repeated(
                     message,
                 )
                 .value(*region.name);
-                reporter.report(
-                    report.also(first, "first listed here").help(
-                        "keep one entry, or set `architecture` if they are for different \
+                reporter.report(report.also(first, "first listed here").help(
+                    "keep one entry, or set `architecture` if they are for different \
                          architectures",
-                    ),
-                );
+                ));
             }
         }
     }

@@ -63,17 +63,22 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 fn named<'t>(view: &ProvidedView<'t>, version: &Version<'t>) -> Vec<Named<'t>> {
     let fields = &view.provided.provider.fields;
     let mut all = Vec::new();
-    let mut add = |references: &[Reference<'t>],
-                   regions: &[RegionMapping<'t>],
-                   architecture_for: &dyn Fn(Option<&RegionMapping<'t>>) -> Option<&'t str>| {
-        let version_references = references
-            .iter()
-            .filter_map(|named| Some((named.field, named.value, architecture_for(None)?)));
-        let region_references = regions
-            .iter()
-            .filter_map(|region| Some((fields.in_region?, region.reference, architecture_for(Some(region))?)));
-        all.extend(version_references.chain(region_references));
-    };
+    let mut add =
+        |references: &[Reference<'t>],
+         regions: &[RegionMapping<'t>],
+         architecture_for: &dyn Fn(Option<&RegionMapping<'t>>) -> Option<&'t str>| {
+            let version_references = references
+                .iter()
+                .filter_map(|named| Some((named.field, named.value, architecture_for(None)?)));
+            let region_references = regions.iter().filter_map(|region| {
+                Some((
+                    fields.in_region?,
+                    region.reference,
+                    architecture_for(Some(region))?,
+                ))
+            });
+            all.extend(version_references.chain(region_references));
+        };
     add(
         &version.references,
         &version.regions,

@@ -50,7 +50,10 @@ impl<'a> Entry<'a> {
             }
             Self::Version(_) => None,
             Self::MachineType(name) => {
-                let known = core.machine_types.iter().map(|machine_type| *machine_type.name);
+                let known = core
+                    .machine_types
+                    .iter()
+                    .map(|machine_type| *machine_type.name);
                 messages::near_beside(name, known, |near| names::part_has_machine_type(view, near))
             }
         }

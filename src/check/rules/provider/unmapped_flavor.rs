@@ -51,10 +51,7 @@ pub(super) fn flavor<'a>(
     }
     Some(match compared.nearest(key, flavor) {
         Some((nearest, difference)) if difference.is_empty() => report
-            .also(
-                nearest.at,
-                "this flavor matches, but its entry is ignored",
-            )
+            .also(nearest.at, "this flavor matches, but its entry is ignored")
             .help(format!(
                 "{} uses only one of a version's duplicate entries: put all flavors in a single \
                  entry",

@@ -80,13 +80,10 @@ fn report(
         .filter(|other| other.at != image.at)
         .find_map(|other| entry(other, |version| version == key.version));
     if let Some(lost) = lost {
-        let also = report.also(
-            lost.version.span,
-            "mapped here, in an ignored entry",
-        );
-        return also.also(image.name.span, "this entry is used").help(
-            "only the last entry of an image is used: put all versions in one entry",
-        );
+        let also = report.also(lost.version.span, "mapped here, in an ignored entry");
+        return also
+            .also(image.name.span, "this entry is used")
+            .help("only the last entry of an image is used: put all versions in one entry");
     }
     if let Some(respelt) = compared.respelt(image, key.version) {
         let written = messages::quoted(*respelt.version);

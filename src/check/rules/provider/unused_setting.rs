@@ -66,7 +66,12 @@ impl Thing {
                 .flat_map(|region| region.zones.iter())
                 .map(|zone| *zone.name)
                 .collect(),
-            Self::MachineType => view.whole.machine_types.iter().map(|machine_type| *machine_type.name).collect(),
+            Self::MachineType => view
+                .whole
+                .machine_types
+                .iter()
+                .map(|machine_type| *machine_type.name)
+                .collect(),
         }
     }
 }

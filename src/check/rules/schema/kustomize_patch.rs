@@ -22,8 +22,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let key = tree
         .get(view.item.object.node, "kind")
         .map_or(view.item.object.node, |entry| entry.value);
-    let message =
-        format!("{why}: a patch is not a complete object, so cpcap checked only field names and types");
+    let message = format!(
+        "{why}: a patch is not a complete object, so cpcap checked only field names and types"
+    );
     reporter.report(
         Report::new(tree.span(key), "", message)
             .help("lint the result: `kustomize build DIR | cpcap lint -`"),

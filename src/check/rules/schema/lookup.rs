@@ -46,7 +46,8 @@ pub fn home(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<Home> {
         .iter()
         .filter(|field| {
             field.name != "status"
-                && object_of(&field.shape).is_some_and(|object_type| object_type.field(name).is_some())
+                && object_of(&field.shape)
+                    .is_some_and(|object_type| object_type.field(name).is_some())
         })
         .map(|field| {
             let sibling = owner.path.clone().field(field.name);

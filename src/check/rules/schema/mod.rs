@@ -14,7 +14,7 @@ mod missing_quantity;
 mod null_entry;
 mod number_out_of_range;
 pub(super) mod place;
-mod renamed_field;
+pub(super) mod renamed_field;
 mod renames;
 mod retired_group;
 
@@ -31,7 +31,10 @@ use crate::analysis::landscape::Item;
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{Expected, Found, ShapeKind, ShapeProblem};
-use crate::check::rules::{ObjectView, Role, Rule};
+use crate::check::rules::{FieldDependencies, ObjectView, Role, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
@@ -121,7 +124,8 @@ fn of<'a>(
 }
 
 /// The API server's handling of an unknown field depends on the client's field validation mode.
-const REFUSES: &str = "rejects the object when kubectl sends it, and silently drops the field for lenient clients";
+const REFUSES: &str =
+    "rejects the object when kubectl sends it, and silently drops the field for lenient clients";
 
 /// The consequence of a problem: the API server cannot decode the object, or the extension cannot
 /// decode its `providerConfig`.

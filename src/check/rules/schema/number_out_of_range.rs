@@ -14,10 +14,7 @@ rule!(
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     for problem in problems(view, &RULE) {
-        let ShapeKind::OutOfRange {
-            range: (min, max),
-        } = problem.kind
-        else {
+        let ShapeKind::OutOfRange { range: (min, max) } = problem.kind else {
             continue;
         };
         let raw = tree.raw(tree.target(problem.node), text);

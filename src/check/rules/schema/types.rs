@@ -184,8 +184,7 @@ pub fn map_for_list(mismatch: &About<'_>) -> Report {
             .and_then(|object_type| Some((object_type.field("name"), object_type.fields.first()?)))
         {
             Some((Some(_), _)) => {
-                "start each entry with `- `, and put its name in a `name` field"
-                    .to_owned()
+                "start each entry with `- `, and put its name in a `name` field".to_owned()
             }
             Some((None, first)) => {
                 format!("begin each entry with `- `, such as `- {}: …`", first.name)
@@ -206,7 +205,8 @@ pub fn one_for_list(mismatch: &About<'_>) -> Report {
         mismatch.what,
         mismatch.consequence()
     ));
-    let text = matches!(mismatch.shape(), Some(Shape::List(inner)) if matches!(inner, Shape::String));
+    let text =
+        matches!(mismatch.shape(), Some(Shape::List(inner)) if matches!(inner, Shape::String));
     let one_line = !mismatch
         .view
         .item
@@ -226,9 +226,10 @@ pub fn one_for_list(mismatch: &About<'_>) -> Report {
         format!("[{raw}]")
     } else if raw.contains(',') && !raw.contains(special) {
         // The commas may or may not separate values, so the fix is unsafe.
-        return report
-            .help(format!("write `[{raw}]`"))
-            .unsafe_fix("put brackets around it", mismatch.replace(format!("[{raw}]")));
+        return report.help(format!("write `[{raw}]`")).unsafe_fix(
+            "put brackets around it",
+            mismatch.replace(format!("[{raw}]")),
+        );
     } else if raw.contains(['"', '\\']) {
         return report.help("put brackets around it");
     } else {
@@ -350,7 +351,9 @@ pub fn other(mismatch: &About<'_>, expected: Expected, found: Found) -> Report {
     };
     let actual = match found {
         Found::Bool(value) => format!("this is the boolean {value}"),
-        Found::Number if expected == Expected::Integer => format!("{} has a fraction", mismatch.raw()),
+        Found::Number if expected == Expected::Integer => {
+            format!("{} has a fraction", mismatch.raw())
+        }
         Found::Number => format!("{} is a number", mismatch.raw()),
         Found::String => format!("{} is a string", mismatch.raw()),
         Found::List => "this is a list".to_owned(),

@@ -83,9 +83,7 @@ fn report(
         return report.help(help);
     }
     if let Some(entry) = name.strip_prefix('-').filter(|entry| !entry.is_empty()) {
-        return report.help(format!(
-            "a space is missing after `-`: write `- {entry}:`"
-        ));
+        return report.help(format!("a space is missing after `-`: write `- {entry}:`"));
     }
     let fields = || step.of.fields.iter().map(|field| field.name);
     if let Some(meant) = near(name, fields().filter(|field| !present.contains(field))) {

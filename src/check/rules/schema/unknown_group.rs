@@ -37,8 +37,9 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         _ => return,
     };
     let written = Spanned::new(version, foreign.api_version.span);
-    let message =
-        format!("{what}: cpcap skipped this {kind} without checking it, and the API server rejects it");
+    let message = format!(
+        "{what}: cpcap skipped this {kind} without checking it, and the API server rejects it"
+    );
     let report = Report::new(written.span, "apiVersion", message)
         .value(version)
         .help(format!("did you mean `{API_VERSION}`?"));

@@ -199,8 +199,10 @@ fn report<'a>(
              Shoots must specify a version"
                 .to_owned()
         }
-        _ if alternatives.is_empty() => "no other image is compatible either: add a compatible version that is not in preview"
-            .to_owned(),
+        _ if alternatives.is_empty() => {
+            "no other image is compatible either: add a compatible version that is not in preview"
+                .to_owned()
+        }
         _ => format!(
             "move a compatible image such as {alternatives} to the top of `spec.machineImages`, or \
              add a compatible version to {name}; Gardener tries only the first candidate"
@@ -216,7 +218,10 @@ fn report<'a>(
     if let Why::Inactive(version) = why
         && let Some(version) = image_versions().find(|other| other.version_index == version)
     {
-        report = report.also(version.version.expirable.because(), "inactive because of this");
+        report = report.also(
+            version.version.expirable.because(),
+            "inactive because of this",
+        );
     }
     Some(report)
 }

@@ -108,7 +108,10 @@ impl<'a> Group<'a> {
             let has = values.map_or_else(String::new, |values| {
                 format!(" and has {}", names::list(&values))
             });
-            report = report.also(machine.machine_type.name.span, format!("is compatible with both{has}"));
+            report = report.also(
+                machine.machine_type.name.span,
+                format!("is compatible with both{has}"),
+            );
         }
         let definition = self
             .deciding(kinds)

@@ -21,7 +21,14 @@ mod unreachable_flavor;
 mod unreached;
 mod version_without_machine_type;
 
-use crate::check::rules::{Role, Rule};
+use crate::check::rules::{FieldDependencies, Role, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[
+    "spec.machineCapabilities",
+    "spec.machineImages",
+    "spec.machineTypes",
+]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[

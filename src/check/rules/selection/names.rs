@@ -136,7 +136,9 @@ pub(in crate::check::rules) fn clashes(clashes: &[Clash<'_>]) -> String {
                 )
             }
             None => {
-                format!("for {capability}, the machine type has {machine} but the flavor has {flavor}")
+                format!(
+                    "for {capability}, the machine type has {machine} but the flavor has {flavor}"
+                )
             }
         }
     };

@@ -37,7 +37,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let (bastion_path, description) = (
         spec.field("bastion"),
-        format!("{}, {}", bastion_messages::machine_type(machine), bastion_messages::by(chosen.by)),
+        format!(
+            "{}, {}",
+            bastion_messages::machine_type(machine),
+            bastion_messages::by(chosen.by)
+        ),
     );
     let type_path = bastion_path.field("machineType");
     let path = type_path.field("name");
@@ -52,9 +56,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let message = format!(
             "{description}, is not available in any zone of region{s} {what}: no bastion can start there"
         );
-        let report =
-            Report::new(name.span, path, message).also(first.name.span, "unavailable in this region");
-        reporter.report(report.help("use a machine type that is available in at least one zone of every region"));
+        let report = Report::new(name.span, path, message)
+            .also(first.name.span, "unavailable in this region");
+        reporter.report(
+            report
+                .help("use a machine type that is available in at least one zone of every region"),
+        );
     }
     if machine.machine_type.usable.value == Some(false) {
         let message = format!(

@@ -117,9 +117,7 @@ fn unfit(
                     names::clashes(&nearest.clashes)
                 )
             });
-            format!(
-                "{subject} {verb} never selected: no {usable}machine type is compatible{why}"
-            )
+            format!("{subject} {verb} never selected: no {usable}machine type is compatible{why}")
         }
     };
     let mut help = "add the intended machine types, or remove the flavor and its entry in \

@@ -92,7 +92,11 @@ fn report(
     unusable: Option<&str>,
 ) -> Report {
     let version = versions.first().copied().unwrap_or(nearest.version);
-    let subject = format!("{} support{}", names::versions(versions), names::verb(versions));
+    let subject = format!(
+        "{} support{}",
+        names::versions(versions),
+        names::verb(versions)
+    );
     let name = messages::quoted(*nearest.machine.machine_type.name);
     let nearest_text = format!(
         "the closest is machine type {name}: {}",

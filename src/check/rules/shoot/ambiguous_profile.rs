@@ -79,7 +79,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     for other in view.namesakes.iter().filter(is_other).take(SHOWN) {
         report = report.also_in(
             place(other),
-            if is_checked { "not used" } else { "also a candidate" },
+            if is_checked {
+                "not used"
+            } else {
+                "also a candidate"
+            },
         );
     }
     reporter.report(report);

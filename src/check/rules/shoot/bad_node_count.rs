@@ -7,7 +7,8 @@ rule!(
     Static,
     Error,
     Fault,
-    "A worker pool's `minimum` or `maximum` is negative, or `minimum` exceeds `maximum`."
+    "A worker pool's `minimum` or `maximum` is negative, or `minimum` exceeds `maximum`.",
+    reads: Pool(&["minimum", "maximum"])
 );
 
 pub(in crate::check::rules) fn negative(

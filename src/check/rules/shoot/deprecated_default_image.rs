@@ -66,7 +66,9 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             path.field("machine").field("image"),
             message,
         )
-        .help("specify a different image or version; preview versions must be requested explicitly");
+        .help(
+            "specify a different image or version; preview versions must be requested explicitly",
+        );
         reporter.report(view.in_profile(report, version.version.version().span, "deprecated"));
     }
 }

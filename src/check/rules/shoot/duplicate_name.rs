@@ -7,7 +7,8 @@ rule!(
     Static,
     Error,
     Fault,
-    "Two worker pools, volumes, taints or container runtimes with the same name."
+    "Two worker pools, volumes, taints or container runtimes with the same name.",
+    reads: Pool(&[])
 );
 
 pub(in crate::check::rules) fn report(fault: &Fault<'_>, kind: Twice, first: Span) -> Report {

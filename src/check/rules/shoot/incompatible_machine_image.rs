@@ -9,7 +9,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "An image version's capabilities are incompatible with the worker pool's machine type."
+    "An image version's capabilities are incompatible with the worker pool's machine type.",
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
 );
 
 /// How many flavors a message explains.

@@ -24,7 +24,9 @@ pub(in crate::check::rules) fn skew(
     );
     let (message, help) = if above {
         (
-            format!("{pool} has Kubernetes {own}, which is newer than the control plane ({theirs})"),
+            format!(
+                "{pool} has Kubernetes {own}, which is newer than the control plane ({theirs})"
+            ),
             "upgrade the control plane first; a pool without its own version follows it",
         )
     } else {

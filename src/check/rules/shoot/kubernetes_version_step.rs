@@ -6,7 +6,8 @@ rule!(
     Static,
     Error,
     Fault,
-    "An update downgrades Kubernetes or skips a minor version."
+    "An update downgrades Kubernetes or skips a minor version.",
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] }
 );
 
 pub(in crate::check::rules) fn report(
@@ -34,8 +35,10 @@ pub(in crate::check::rules) fn report(
         )
     } else {
         (
-            format!("{who} cannot be upgraded from Kubernetes {old} to {new}: that skips a minor \
-                 version"),
+            format!(
+                "{who} cannot be upgraded from Kubernetes {old} to {new}: that skips a minor \
+                 version"
+            ),
             "upgrade one minor version at a time",
         )
     };

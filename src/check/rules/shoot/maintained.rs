@@ -238,9 +238,7 @@ pub(super) fn way_out(fault: Fault) -> &'static str {
     match fault {
         Fault::NoHigherMinor => "add a newer version with the same major version to the profile",
         Fault::NoHigherMajor => "add a higher version to the profile, or change the pool",
-        Fault::CannotForce => {
-            "add a newer compatible version to the profile, or change the pool"
-        }
+        Fault::CannotForce => "add a newer compatible version to the profile, or change the pool",
         Fault::NoNextMinor => "add a newer patch or a version of the next minor to the profile",
         Fault::NotAVersion => "use a version listed in the profile",
     }

@@ -7,7 +7,8 @@ rule!(
     Static,
     Error,
     Fault,
-    "A worker pool has an invalid label, annotation or taint."
+    "A worker pool has an invalid label, annotation or taint.",
+    reads: Pool(&[])
 );
 
 pub(in crate::check::rules) fn key(fault: &Fault<'_>, what: &str, why: &NameFault) -> Report {

@@ -8,7 +8,8 @@ rule!(
     Static,
     Error,
     Fault,
-    "A name in a Shoot that is not a DNS label, or is too long."
+    "A name in a Shoot that is not a DNS label, or is too long.",
+    reads: Pool(&[])
 );
 
 pub(in crate::check::rules) fn too_long(fault: &Fault<'_>, kind: NameKind, most: usize) -> Report {

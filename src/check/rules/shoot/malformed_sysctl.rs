@@ -6,7 +6,8 @@ rule!(
     Static,
     Error,
     Fault,
-    "A worker pool's sysctl key is not a valid kernel parameter name."
+    "A worker pool's sysctl key is not a valid kernel parameter name.",
+    reads: Pool(&[])
 );
 
 pub(in crate::check::rules) fn report(fault: &Fault<'_>, why: SysctlFault) -> Report {

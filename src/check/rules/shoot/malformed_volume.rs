@@ -6,7 +6,8 @@ rule!(
     Static,
     Error,
     Fault,
-    "A worker pool has an invalid volume size or references an unknown volume."
+    "A worker pool has an invalid volume size or references an unknown volume.",
+    reads: Pool(&[])
 );
 
 pub(in crate::check::rules) fn size(fault: &Fault<'_>) -> Report {

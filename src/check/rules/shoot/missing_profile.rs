@@ -19,6 +19,5 @@ pub(in crate::check::rules) fn report(fault: &Fault<'_>, retired: bool) -> Repor
     }
     let message = "the Shoot references no profile, which is required to validate its versions, \
          machine types and zones";
-    ShootView::report(fault, message)
-        .help("add `cloudProfile: {kind: CloudProfile, name: ...}`")
+    ShootView::report(fault, message).help("add `cloudProfile: {kind: CloudProfile, name: ...}`")
 }

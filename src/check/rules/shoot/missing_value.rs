@@ -20,11 +20,11 @@ pub(in crate::check::rules) fn report(
             "use a version listed in the profile, such as `version: 1.33.1`",
         ),
         Missing::Region => ("the region", "use a region listed in the profile"),
-        Missing::ProviderType => (
-            "the provider type",
-            "write the `type` of the profile",
+        Missing::ProviderType => ("the provider type", "write the `type` of the profile"),
+        Missing::MachineType => (
+            "the machine type",
+            "use a machine type listed in the profile",
         ),
-        Missing::MachineType => ("the machine type", "use a machine type listed in the profile"),
         Missing::Image => ("the machine image", "use an image listed in the profile"),
         Missing::ImageName => (
             "the machine image name",
@@ -50,10 +50,7 @@ pub(in crate::check::rules) fn report(
             "the container runtime type",
             "use a container runtime that the image version supports",
         ),
-        Missing::SysctlValue => (
-            "the sysctl value",
-            "write a value, or remove the entry",
-        ),
+        Missing::SysctlValue => ("the sysctl value", "write a value, or remove the entry"),
     };
     let owner = if fault.worker.is_some() {
         format!(" of {}", view.pool(fault))

@@ -80,7 +80,11 @@ pub(super) mod workerless_setting;
 pub(super) mod workers_come_or_go;
 mod zone_without_subnet;
 
-use crate::check::rules::{Role, Rule};
+use crate::check::rules::{FieldDependencies, Role, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies =
+    FieldDependencies::ShootSection(&["spec.kubernetes", "spec.region", "spec.maintenance"]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[

@@ -62,7 +62,8 @@ pub(in crate::check::rules) fn report(
                 "no image has a version that supports {architecture} or is compatible with \
                  machine type {machine}"
             ),
-            "choose a different machine type, or add an image for this architecture to the profile".to_owned(),
+            "choose a different machine type, or add an image for this architecture to the profile"
+                .to_owned(),
         ),
         DefaultFault::NotAVersion => (
             format!(
@@ -77,10 +78,7 @@ pub(in crate::check::rules) fn report(
             let begins = if written.is_empty() {
                 String::new()
             } else {
-                format!(
-                    " with prefix {}",
-                    messages::quoted(written)
-                )
+                format!(" with prefix {}", messages::quoted(written))
             };
             let place = if worker.is_in_place() {
                 ", and supports in-place updates"

@@ -15,7 +15,8 @@ pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>, a
         "{} does not allow Shoots to choose the zones of the control plane",
         view.profile_name()
     );
-    let help = "remove `controlPlane.zones`, or set `controlPlane.allowZonePinning: true` in the profile";
+    let help =
+        "remove `controlPlane.zones`, or set `controlPlane.allowZonePinning: true` in the profile";
     let report = ShootView::report(fault, message).help(help);
     let at = view
         .offer()

@@ -7,7 +7,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A worker pool lists a zone twice."
+    "A worker pool lists a zone twice.",
+    reads: Pool(&[])
 );
 
 pub(in crate::check::rules) fn report(

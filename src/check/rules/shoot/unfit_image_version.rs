@@ -8,7 +8,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "An image version that a pool cannot use."
+    "An image version that a pool cannot use.",
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
 );
 
 pub(in crate::check::rules) fn report(

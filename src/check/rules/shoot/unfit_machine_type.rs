@@ -6,7 +6,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A machine type that a pool cannot use."
+    "A machine type that a pool cannot use.",
+    reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume", "zones"] }
 );
 
 pub(in crate::check::rules) fn report(

@@ -7,7 +7,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A volume type that a pool cannot use."
+    "A volume type that a pool cannot use.",
+    reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume", "zones"] }
 );
 
 pub(in crate::check::rules) fn report(

@@ -6,7 +6,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A machine image or image version that the profile does not have."
+    "A machine image or image version that the profile does not have.",
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
 );
 
 pub(in crate::check::rules) fn report(

@@ -7,7 +7,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A Kubernetes version that the profile does not have."
+    "A Kubernetes version that the profile does not have.",
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] }
 );
 
 pub(in crate::check::rules) fn report(

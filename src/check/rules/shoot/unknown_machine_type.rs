@@ -6,7 +6,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A machine type that the profile does not have."
+    "A machine type that the profile does not have.",
+    reads: Lookup { spec: &[], pool: &["machine"] }
 );
 
 /// Maximum number of alternative machine types listed.

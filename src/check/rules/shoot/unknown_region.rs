@@ -7,7 +7,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A region that the profile does not have."
+    "A region that the profile does not have.",
+    reads: Lookup { spec: &["spec.region"], pool: &[] }
 );
 
 pub(in crate::check::rules) fn report(

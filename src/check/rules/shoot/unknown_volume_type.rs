@@ -6,7 +6,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A volume type that the profile does not have."
+    "A volume type that the profile does not have.",
+    reads: Lookup { spec: &[], pool: &["volume"] }
 );
 
 pub(in crate::check::rules) fn report(

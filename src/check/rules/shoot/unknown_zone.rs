@@ -7,7 +7,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A zone that the region does not have."
+    "A zone that the region does not have.",
+    reads: Lookup { spec: &["spec.region"], pool: &["zones"] }
 );
 
 pub(in crate::check::rules) fn report(

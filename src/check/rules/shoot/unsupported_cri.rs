@@ -7,7 +7,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A worker pool's image version does not support its container runtime."
+    "A worker pool's image version does not support its container runtime.",
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
 );
 
 pub(in crate::check::rules) fn cri(

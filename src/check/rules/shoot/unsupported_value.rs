@@ -6,7 +6,8 @@ rule!(
     Static,
     Error,
     Fault,
-    "A Shoot field has a value outside its allowed set."
+    "A Shoot field has a value outside its allowed set.",
+    reads: Pool(&[])
 );
 
 pub(in crate::check::rules) fn report(
@@ -33,7 +34,10 @@ pub(in crate::check::rules) fn report(
     let meant = meant.filter(|meant| supported.contains(meant));
     let near = messages::did_you_mean(meant);
     let help = match supported {
-        [only] => format!("{near}the only supported value is {}", messages::quoted(only)),
+        [only] => format!(
+            "{near}the only supported value is {}",
+            messages::quoted(only)
+        ),
         _ => format!(
             "{near}supported values: {}",
             messages::all(supported.iter().copied())

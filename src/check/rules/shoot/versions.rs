@@ -38,9 +38,13 @@ pub(in crate::check::rules) fn dropped(
         owner.version(name),
         state(current, Some(version), now)
     );
-    Report::new(version.version.span, entry.list().index(entry.index), message)
-        .value(name)
-        .also(version.because(), format!("makes it {current}"))
+    Report::new(
+        version.version.span,
+        entry.list().index(entry.index),
+        message,
+    )
+    .value(name)
+    .also(version.because(), format!("makes it {current}"))
 }
 
 /// Lists the available versions, marking previews.

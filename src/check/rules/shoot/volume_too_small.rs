@@ -7,7 +7,8 @@ rule!(
     Admission,
     Error,
     Fault,
-    "A root volume smaller than the machine type or volume type needs."
+    "A root volume smaller than the machine type or volume type needs.",
+    reads: Lookup { spec: &[], pool: &["machine", "volume"] }
 );
 
 pub(in crate::check::rules) fn report(

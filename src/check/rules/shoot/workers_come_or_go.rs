@@ -13,8 +13,7 @@ pub(in crate::check::rules) fn report(fault: &Fault<'_>, now: bool, mutator: boo
     let mut message = if now {
         "worker pools cannot be added to an existing workerless Shoot".to_owned()
     } else {
-        "an existing Shoot with worker pools cannot become workerless"
-            .to_owned()
+        "an existing Shoot with worker pools cannot become workerless".to_owned()
     };
     if mutator {
         message.push_str(" (the API server fails with an internal error)");

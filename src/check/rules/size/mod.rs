@@ -9,7 +9,10 @@ mod too_large;
 
 pub(crate) use budget::add_size_budgets;
 
-use crate::check::rules::Rule;
+use crate::check::rules::{FieldDependencies, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&["spec"]);
 
 /// The rules in documentation order.
 pub static RULES: &[&Rule] = &[

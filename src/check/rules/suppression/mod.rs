@@ -5,7 +5,10 @@ mod missing_reason;
 mod outdated_baseline;
 mod unused;
 
-use crate::check::rules::{Role, Rule};
+use crate::check::rules::{FieldDependencies, Role, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[

@@ -36,9 +36,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 ),
             )
             .value(raw)
-            .help(
-                "remove the tag, or use a matching value; Kubernetes manifests rarely need tags",
-            ),
+            .help("remove the tag, or use a matching value; Kubernetes manifests rarely need tags"),
         );
     }
 }

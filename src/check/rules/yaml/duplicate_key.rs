@@ -38,7 +38,9 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                  two values at random"
             )
         } else if view.document.json {
-            format!("this object has `{key}` twice: the API server rejects JSON with duplicate fields")
+            format!(
+                "this object has `{key}` twice: the API server rejects JSON with duplicate fields"
+            )
         } else {
             format!(
                 "this map has `{key}` twice: kubectl sends the last one and silently drops the \

@@ -26,7 +26,10 @@ pub(crate) use ignored_content::RULE as IGNORED_CONTENT;
 pub(crate) use syntax_error::stopped;
 
 use crate::base::yaml::{Problem, ProblemKind};
-use crate::check::rules::{DocumentView, Rule};
+use crate::check::rules::{DocumentView, FieldDependencies, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
 /// The group's rules, in listing order.
 pub static RULES: &[&Rule] = &[
