@@ -6,7 +6,7 @@ use crate::analysis::duplicate_objects::{CHILD, PROFILE, SHOOT, of_child, shorte
 use crate::common::{Dir, Ran};
 
 const NAMES: &str =
-    "d/a.yaml:3 and d/b.yaml:3 have this name, are equally near and may lead to different answers";
+    "has conflicting definitions at the same directory distance (d/a.yaml:3 and d/b.yaml:3)";
 
 fn output(ran: &Ran) -> String {
     format!("{}{}", ran.stdout, ran.stderr)
@@ -284,11 +284,17 @@ fn shoots_of_another_landscape_do_not_prove_an_entry_unused() {
             !reported.contains("it can go at once") && !reported.contains("no announcement"),
             "{reported}"
         );
-        assert!(reported.contains("nearer to another profile"), "{reported}");
+        assert!(
+            reported.contains("closer to a different profile"),
+            "{reported}"
+        );
         let ran = dir.run(&["uses", "--unused", "new/p.yaml", "--with", "land"]);
         let reported = output(&ran);
         assert_eq!(ran.exit, Exit::Failure, "{reported}");
-        assert!(reported.contains("nearer to another profile"), "{reported}");
+        assert!(
+            reported.contains("closer to a different profile"),
+            "{reported}"
+        );
     }
 }
 

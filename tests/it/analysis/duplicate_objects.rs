@@ -443,9 +443,9 @@ fn an_invalid_duplicate_makes_the_result_unknown() {
             let lint = dir.run(&["lint", "x.yaml", "s.yaml"]).stdout;
             // The Shoot is not validated against an unreadable profile.
             let is_reported = [
-                "keep one of those in its file",
+                "remove the duplicate profiles from the file",
                 "cannot decode the object",
-                "could not read everything",
+                "is partly unreadable",
             ]
             .iter()
             .any(|text| lint.contains(text));
@@ -523,7 +523,9 @@ fn errors_distinguish_profiles_with_the_same_name() {
     for verb in [retire, &["add", "kubernetes", "1.32.6", "--like", "1.32.5"]] {
         let files = output(verb, &["-p", "a/p.yaml", "-p", "b/p.yaml"]);
         assert!(
-            files.contains("(a/p.yaml) and CloudProfile `example` (b/p.yaml); name only the file of one of them"),
+            files.contains(
+                "(a/p.yaml) and CloudProfile `example` (b/p.yaml); pass only one of the files"
+            ),
             "{files}"
         );
         let lines = output(verb, &["-p", "x.yaml"]);

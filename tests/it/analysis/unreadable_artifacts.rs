@@ -69,7 +69,7 @@ fn an_unreadable_image_reference_is_not_missing() {
     assert!(
         run(&dir, "resolve s.yaml -p m.yaml")
             .stdout
-            .contains("does not have the image")
+            .contains("the image is missing from")
     );
     assert!(
         run(&dir, "diff p.yaml m.yaml --with s.yaml")

@@ -195,7 +195,10 @@ fn shoots_of_missing_profiles_do_not_prove_an_entry_unused() {
         assert_eq!(verdict(&dir), "notKnown", "{reference}");
         assert_eq!(retire(&dir, &["kubernetes", "1.32.5"])["state"], "announce");
         let output = retire_text(&dir, &["kubernetes", "1.32.5"]);
-        assert!(output.contains("so its users are not known"), "{output}");
+        assert!(
+            output.contains("Cannot determine which Shoots use"),
+            "{output}"
+        );
     }
 }
 

@@ -339,7 +339,9 @@ fn the_first_migration_is_reported_consistently() {
             .stdout;
         let diff = diff.split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(
-            diff.contains("create of the same file fails because it lacks flavors"),
+            diff.contains(
+                "creating the profile from this file would fail because flavors are missing"
+            ),
             refused,
             "{diff}"
         );
@@ -355,12 +357,16 @@ fn the_first_migration_is_reported_consistently() {
         ];
         let lint = change.plain.run(&[&only[..], rules].concat()).stdout;
         assert_eq!(
-            lint.contains("a create of the same file fails because it lacks flavors"),
+            lint.contains(
+                "creating the profile from this file would fail because flavors are missing"
+            ),
             refused,
             "{lint}"
         );
         assert_eq!(
-            diff.contains("a create of the same file fails because it lacks flavors"),
+            diff.contains(
+                "creating the profile from this file would fail because flavors are missing"
+            ),
             refused,
             "{diff}"
         );

@@ -448,6 +448,6 @@ fn a_flavor_that_does_not_fit_is_marked() {
     let dir = Dir::with(&[("p.yaml", &profile)]);
     let select = "--select=provider/no-bastion-artifact";
     let ran = dir.run(&["lint", "--now", NOW, select, "p.yaml"]);
-    let marked = "☞ does not fit the machine type\n    ╭─[p.yaml:64:11]\n";
+    let marked = "☞ incompatible with the machine type\n    ╭─[p.yaml:64:11]\n";
     assert!(ran.stdout.contains(marked), "{}", ran.stdout);
 }

@@ -198,7 +198,7 @@ fn a_move_to_a_version_without_artifact_in_the_region_is_shown() {
     assert_eq!(image["before"]["artifact"], "ami ami-1");
     assert_eq!(
         image["after"]["noArtifact"],
-        "`providerConfig` has the version in other regions only"
+        "`providerConfig` lists the version only for other regions"
     );
     let ran = maintain(&["testdata/artifacts"]);
     assert!(
@@ -432,9 +432,9 @@ fn where_there_is_no_target_at_all_each_candidate_has_the_filter_that_removed_it
     let ran = dir.run(&["maintain"]);
     for line in [
         "1592.2.0: does not support amd64, only arm64",
-        "1592.3.0: admits only kubelets < 1.30, not 1.33.1",
+        "1592.3.0: requires kubelet < 1.30, not 1.33.1",
         "1592.4.0: is in preview",
-        "1592.0.0: is lower",
+        "1592.0.0: is older",
     ] {
         assert!(ran.stdout.contains(line), "{line}: {}", ran.stdout);
     }
@@ -610,7 +610,8 @@ fn lint_says_where_the_next_window_fails() {
     );
     assert!(
         all[0].contains(
-            "it has been expired since 2026-01-01T00:00:00Z, and there is no higher version of its major"
+            "it has been expired since 2026-01-01T00:00:00Z, and the profile has no newer patch, \
+             minor or major version"
         ),
         "{all:?}"
     );

@@ -508,7 +508,7 @@ fn without_the_flag_there_is_no_preview() {
     let ran = run(&files, &["lint", "."]);
     assert!(
         ran.stdout
-            .contains("`secureBoot` belongs to the preview of worker capabilities"),
+            .contains("`secureBoot` is part of the worker capabilities preview"),
         "{}",
         ran.stdout
     );

@@ -540,7 +540,7 @@ fn exit_codes() {
     assert_eq!(
         says(
             &["child.yaml", "broken.yaml"],
-            "broken.yaml:2:7: a bracket opens here"
+            "broken.yaml:2:7: this bracket is never closed"
         ),
         fine.stdout,
         "the others are printed"

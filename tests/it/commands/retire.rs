@@ -715,7 +715,7 @@ fn what_has_no_answer_is_told() {
         "again.yaml",
     ]);
     assert!(
-        both.stderr.contains("name one of them with --profile-name"),
+        both.stderr.contains("select one with --profile-name"),
         "{}",
         both.stderr
     );

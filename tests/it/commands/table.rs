@@ -796,10 +796,10 @@ fn a_table_by_regions_needs_a_provider_part_that_can_be_read() {
         "nothing to show for CloudProfile `gcp` in typo.yaml: cpcap does not know the provider `gpc`",
     );
     refused(&["typo.yaml"], "did you mean `gcp`?");
-    refused(&["own.yaml"], "it knows alicloud, aws,");
+    refused(&["own.yaml"], "known providers: alicloud, aws,");
     refused(
         &["metal.yaml"],
-        "profiles of metal-stack do not name artifacts",
+        "metal-stack profiles do not list provider images",
     );
     refused(
         &["none.yaml"],
@@ -807,7 +807,7 @@ fn a_table_by_regions_needs_a_provider_part_that_can_be_read() {
     );
     refused(
         &["strange.yaml"],
-        "`providerConfig` has a field that is not known there (`machineImage`)",
+        "`providerConfig` contains the unknown field `machineImage`",
     );
     refused(&["aws.yaml"], "it has no regions");
     refused(

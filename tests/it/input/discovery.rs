@@ -264,13 +264,13 @@ fn keys_with_dots_are_named_whole() {
     let dir = Dir::with(&[("shoot.yaml", shoot), ("profile.yaml", profile)]);
     let ran = dir.run(&["lint", "-f", "compact", "--select", "schema/wrong-type"]);
     for named in [
-        ": `a.b/c` takes text",
+        ": `a.b/c` must be a string",
         ": `shoot.gardener.cloud/d` takes text",
         ": `net.ipv4.ip_forward` takes text",
-        ": `x.y` takes text",
+        ": `x.y` must be a string",
         ": `seed.gardener.cloud/eu-access` takes text",
-        ": an entry of `a.b` takes text",
-        ": `c.d[0]` takes a list",
+        ": an entry of `a.b` must be a string",
+        ": `c.d[0]` must be a list",
     ] {
         assert!(ran.stdout.contains(named), "{named}: {}", ran.stdout);
     }

@@ -181,7 +181,7 @@ fn pairs_of_many_supported_versions_are_one_finding_for_each_version() {
         let of_many = |of: &&serde_json::Value| {
             let message = of["message"].as_str().unwrap();
             message.contains(&format!(
-                "and {} other versions of the same minor",
+                "and {} other versions: only one version per minor",
                 count - 2
             ))
         };

@@ -131,10 +131,6 @@ fn conflict_markers_have_their_own_message() {
     ] {
         let dir = Dir::with(&[("x.yaml", &text)]);
         let ran = dir.run(&["lint", "x.yaml"]);
-        assert!(
-            ran.stdout.contains("conflict marker of git"),
-            "{}",
-            ran.stdout
-        );
+        assert!(ran.stdout.contains("Git conflict marker"), "{}", ran.stdout);
     }
 }

@@ -179,12 +179,14 @@ fn a_flavor_behind_a_tie_is_never_selected() {
     let dir = Dir::with(&[("p.yaml", text)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("p.yaml"), text);
-    let tie = "flavors 0 and 1 cannot be told apart";
+    let tie = "flavors 0 and 1 are ambiguous";
     let told = joined(&hovered(&mut client, &uri, text, "- {disk: [slo", false));
     assert!(
         told.contains(&format!(
             "compatible with any, but other flavors are preferred: {tie}"
-        )) && told.contains("is never selected: selection prefers another flavor"),
+        )) && told.contains(
+            "is never selected: every compatible machine type prefers a different flavor"
+        ),
         "{told}"
     );
     let told = joined(&hovered(&mut client, &uri, text, "- {disk: [fas", false));

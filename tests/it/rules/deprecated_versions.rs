@@ -187,12 +187,18 @@ fn versions_of_which_other_pools_move_are_told_apart() {
                     "the supported `1.0.0` up",
                     "fits those with machine type `arm`",
                 ),
-                ("the supported `1.1.0` up", "there is no better version"),
+                (
+                    "the supported `1.1.0` up",
+                    "there is no newer supported version",
+                ),
             ],
         ),
         (
             both,
-            vec![("the supported `1.1.0` up", "there is no better version")],
+            vec![(
+                "the supported `1.1.0` up",
+                "there is no newer supported version",
+            )],
         ),
     ] {
         let all = [

@@ -139,7 +139,7 @@ fn faults_of_the_parent_are_shown_there() {
         found[0]["message"]
             .as_str()
             .unwrap()
-            .contains("only in the parent")
+            .contains("inherited from the parent")
     );
     let related = found[0]["related"].as_array().unwrap();
     assert!(
@@ -262,11 +262,11 @@ fn entries_are_compared_as_the_server_stores_them() {
     };
     let (same, other) = (said("true"), said("false"));
     assert!(
-        same.starts_with("note: ") && same.ends_with(", and has another `cpu`"),
+        same.starts_with("note: ") && same.ends_with(", with a different `cpu`"),
         "{same}"
     );
     assert!(
-        other.starts_with("note: ") && other.ends_with(", and has another `cpu` and `usable`"),
+        other.starts_with("note: ") && other.ends_with(", with a different `cpu` and `usable`"),
         "{other}"
     );
 }
@@ -798,7 +798,7 @@ fn a_child_is_told_what_it_can_do_about_a_lifecycle_of_the_parent() {
         .unwrap();
     let help = mixed["help"].as_str().unwrap();
     assert!(
-        help.contains("only the parent can change that") && !help.contains("keep one"),
+        help.contains("which only the parent can change") && !help.contains("keep one"),
         "{help}"
     );
 }

@@ -134,7 +134,7 @@ fn arm64_machine_type_no_architecture_given_is_inferred_from_the_type() {
     assert_eq!(run.rules(), ["shoot/inferred-architecture"]);
     let text = run.text("shoot/inferred-architecture");
     assert!(
-        text.contains("`arm64`") && text.contains("older versions of Gardener filled in `amd64`"),
+        text.contains("`arm64`") && text.contains("older Gardener versions default to `amd64`"),
         "{text}"
     );
     assert!(
@@ -174,7 +174,7 @@ fn default_image_preview_only_by_explicit_choice_newest_non_deprecated() {
     ));
     assert!(
         run.text("shoot/no-default-image")
-            .contains("in preview; a pool gets these only by name"),
+            .contains("in preview and must be requested explicitly"),
         "{:?}",
         run.findings
     );
@@ -269,7 +269,7 @@ fn a_pool_on_an_image_whose_kubelet_constraint_excludes_the_kubernetes_version()
     assert!(
         text.contains("`< 1.33`")
             && text.contains("`1.33.1`")
-            && text.contains("these versions fit: `1600.1.0`, `1592.9.0`"),
+            && text.contains("compatible versions: `1600.1.0`, `1592.9.0`"),
         "{text}"
     );
 }
@@ -494,7 +494,7 @@ fn a_profile_that_is_nearly_there_is_named() {
     );
     assert_eq!(
         typo.finding("shoot/unknown-profile")["related"][0]["message"],
-        "the CloudProfile with that name"
+        "similarly named CloudProfile"
     );
     let child = "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
         {name: own, namespace: garden-q}\nspec: {parent: {kind: CloudProfile, name: example}}\n";
@@ -509,8 +509,7 @@ fn a_profile_that_is_nearly_there_is_named() {
     let said = elsewhere.text("shoot/unknown-profile");
     assert!(
         said.contains(
-            "the one in namespace `garden-q` serves only Shoots there, and this Shoot is in \
-             `garden-p`"
+            "the profile in namespace `garden-q` cannot be used by a Shoot in `garden-p`"
         ),
         "{said}"
     );
@@ -847,7 +846,7 @@ fn other_providers_admit_a_pool_without_an_artifact_which_is_a_warning() {
     );
     assert!(
         run.text("shoot/no-artifact")
-            .contains("admits the Shoot, but no machine"),
+            .contains("admits the Shoot, but machine creation fails"),
         "{found}"
     );
     // The status of a Worker may still name what the pool has had.

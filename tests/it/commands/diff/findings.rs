@@ -39,7 +39,7 @@ fn a_shoot_whose_profile_is_not_at_hand_is_not_said_to_be_accepted() {
         let said = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(
             said.contains(
-                "the CloudProfile `aws` is not among the files, so cpcap did not check the Shoot"
+                "the CloudProfile `aws` is not in the input, so cpcap did not check the Shoot"
             ),
             "{said}"
         );

@@ -819,7 +819,7 @@ fn lint_takes_the_only_object_for_the_stored_one_and_says_so() {
     assert_eq!(ran.exit.code(), 1);
     assert!(
         ran.stdout
-            .contains("compared with this, the only CloudProfile that is given as stored"),
+            .contains("compared with the only stored CloudProfile"),
         "{}",
         ran.stdout
     );

@@ -108,7 +108,7 @@ fn a_removed_version_is_one_impact_whatever_machine_types_its_pools_have() {
         "{told}"
     );
     assert!(
-        told.contains("still used here, and at 17 more places"),
+        told.contains("still used here, and in 17 more places"),
         "{told}"
     );
     let end = "1 object changed; 1 error; 11 Shoots affected (22 worker pools)";

@@ -467,7 +467,7 @@ fn an_artifact_that_is_lost_is_told_with_its_reason_and_a_true_place() {
         "{told}"
     );
     assert!(
-        told.contains("the webhook of provider-aws refuses such Shoots")
+        told.contains("the provider-aws webhook rejects such Shoots")
             && told.contains("affects: garden-shop/web (pool green)"),
         "{told}"
     );
@@ -509,7 +509,7 @@ fn maintenance_onto_a_version_without_artifact_says_so() {
         "-f",
         "markdown",
     ]);
-    let told = "without an artifact: the webhook of provider-aws refuses such Shoots";
+    let told = "without an artifact: the provider-aws webhook rejects such Shoots";
     assert!(
         ran.stdout.contains("| no artifact |") && ran.stdout.contains(told),
         "{}{}",

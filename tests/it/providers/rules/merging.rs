@@ -217,7 +217,9 @@ fn all_that_is_lost_is_named_once() {
             let named = ["1.0.0", "1.1.0"].map(|version| finding.message.matches(version).count());
             assert!(named == [0, 1] || named == [1, 0], "{}", finding.message);
             assert!(
-                finding.message.ends_with(&format!("artifacts for {names}")),
+                finding
+                    .message
+                    .ends_with(&format!("provider images for {names}")),
                 "{}",
                 finding.message
             );

@@ -234,7 +234,7 @@ fn findings_name_the_entry_that_counts() {
             .help
             .as_ref()
             .unwrap()
-            .contains("only the last of several")
+            .contains("only the last entry of an image")
             && unmapped.related.len() == 2,
         "{unmapped:#?}"
     );

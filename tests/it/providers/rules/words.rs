@@ -31,9 +31,9 @@ fn the_extension_refuses_an_undecodable_provider_config() {
         .collect();
     assert!(
         !kind.is_empty()
-            && kind
-                .iter()
-                .all(|finding| finding.message.contains("; the server still admits the ")),
+            && kind.iter().all(|finding| finding
+                .message
+                .contains("; the API server still admits the ")),
         "{found:#?}"
     );
 }
@@ -53,7 +53,7 @@ fn a_version_that_names_nothing_is_not_elsewhere() {
         !found.is_empty()
             && found
                 .iter()
-                .all(|message| message.contains("names no artifact for it")
+                .all(|message| message.contains("lists no provider image for it")
                     && !message.contains("other regions")),
         "{found:?}"
     );
@@ -93,9 +93,9 @@ fn artifacts_alike_are_one_finding_a_version() {
         ("spec.providerConfig.machineImages[0].versions[1]", 2)
     );
     assert!(
-        found[0]
-            .message
-            .ends_with("its webhook refuses every Shoot that gets it, but not the profile"),
+        found[0].message.ends_with(
+            "its webhook accepts the profile but rejects every Shoot that uses the version"
+        ),
         "{}",
         found[0].message
     );
@@ -106,7 +106,7 @@ fn repeated_entries_say_who_looks_at_which() {
     let twice = "{version: 1.0.0, image: i}, {version: 1.0.0, image: j}";
     let found = messages(&versions("gcp", BOTH, twice), "provider/repeated-entry");
     assert!(
-        found[0].contains("the webhook looks at all entries, and"),
+        found[0].contains("the webhook validates all entries, and"),
         "{found:?}"
     );
     let twice = "{version: 1.0.0, regions: [{name: eu, ami: a}]}";
@@ -115,7 +115,7 @@ fn repeated_entries_say_who_looks_at_which() {
         "provider/repeated-entry",
     );
     assert!(
-        found[0].contains("the webhook looks at the last, and"),
+        found[0].contains("the webhook validates the last entry, and"),
         "{found:?}"
     );
     let images = format!(
@@ -165,7 +165,7 @@ fn flavors_that_the_webhook_takes_away_are_said_to_be_gone() {
     );
     let found = messages(&text, "capability/missing-flavors");
     assert!(
-        found[0].contains("the OpenStack webhook has removed those of the profile"),
+        found[0].contains("the OpenStack webhook removed the profile's flavors"),
         "{found:?}"
     );
 }
@@ -201,7 +201,7 @@ fn flavors_of_a_child_are_explained_too() {
     assert!(
         value.iter().any(|finding| finding
             .message
-            .ends_with("writes the flavors of the profile from this `providerConfig`")),
+            .ends_with("derives the profile's flavors from this `providerConfig`")),
         "{value:#?}"
     );
 }
@@ -241,7 +241,7 @@ fn an_entry_of_ironcore_without_an_architecture_is_for_no_pool() {
     let (rules, findings) = said(&legacy("ironcore", "amd64", "{version: 1.0.0, image: i}"));
     assert_eq!(rules, ["provider/no-artifact"], "{findings:#?}");
     assert!(
-        findings[0].message.contains("names no architecture"),
+        findings[0].message.contains("has no architecture"),
         "{}",
         findings[0].message
     );
@@ -284,8 +284,8 @@ fn a_pool_without_machines_needs_an_extension_without_webhook_for_shoots() {
     );
     assert!(
         aws[0].contains(
-            "in other regions only: the webhook of the extension refuses every Shoot \
-            there that combines them |"
+            "in other regions only: the extension's webhook rejects every Shoot with this \
+             combination there |"
         ),
         "{aws:?}"
     );
@@ -294,7 +294,8 @@ fn a_pool_without_machines_needs_an_extension_without_webhook_for_shoots() {
         "{aws:?}"
     );
     assert!(
-        openstack[0].contains("no machine can start there, and a cluster that tries may hang"),
+        openstack[0]
+            .contains("machine creation fails there, and deleting an affected Shoot may hang"),
         "{openstack:?}"
     );
 }
