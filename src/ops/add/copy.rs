@@ -155,7 +155,7 @@ impl<'a> VersionCopier<'a> {
             } else {
                 let has_like = |image: &crate::base::model::cloudprofile::MachineImage<'_>| {
                     *image.name == self.request.entry.image
-                        && image.versions.iter().any(|of| *of.version() == like)
+                        && image.versions.iter().any(|version| *version.version() == like)
                 };
                 let at = self.spec.machine_images.iter().position(has_like)?;
                 let image = self.spec.machine_images.get(at)?;
@@ -165,12 +165,12 @@ impl<'a> VersionCopier<'a> {
                         .index(at)
                         .field("versions"),
                     *tree.items(images).get(at)?,
-                    image.versions.iter().map(|of| &of.expirable).collect(),
+                    image.versions.iter().map(|version| &version.expirable).collect(),
                 )
             };
         let list = tree.get(map, "versions")?.value;
-        let at = known.iter().position(|of| *of.version == like)?;
-        let names: Vec<&str> = known.iter().map(|of| *of.version).collect();
+        let at = known.iter().position(|entry| *entry.version == like)?;
+        let names: Vec<&str> = known.iter().map(|entry| *entry.version).collect();
         let item = *tree.items(list).get(at)?;
         let copy = self.copy_spec_entry(&path.clone().index(at), item)?;
         editor.insert(
@@ -233,7 +233,7 @@ impl<'a> VersionCopier<'a> {
         editor: &mut ObjectEditor<'_>,
         references: &HashMap<FieldPath, String>,
     ) -> Option<()> {
-        let Some(provided) = self.provided.filter(|of| of.part.is_some()) else {
+        let Some(provided) = self.provided.filter(|provided| provided.part.is_some()) else {
             return Some(());
         };
         let (item, entry) = (self.item, self.request.entry);
@@ -251,7 +251,7 @@ impl<'a> VersionCopier<'a> {
             if copies.is_empty() {
                 continue;
             }
-            let names: Vec<&str> = list.versions.iter().map(|of| of.version).collect();
+            let names: Vec<&str> = list.versions.iter().map(|listed| listed.version).collect();
             let at = insertion_index(&names, entry.name);
             editor.insert(&list.path, list.node, at, copies)?;
         }
@@ -286,7 +286,7 @@ fn insertion_index(names: &[&str], new: &str) -> usize {
         .collect();
     let order = |a: &Version<'_>, b: &Version<'_>| a.cmp_precedence(b);
     let nearest = |side: Ordering| {
-        let on_side = known.iter().filter(|(_, of)| order(of, &new) == side);
+        let on_side = known.iter().filter(|(_, version)| order(version, &new) == side);
         if side == Ordering::Greater {
             on_side.min_by(|(_, a), (_, b)| order(a, b))
         } else {
@@ -305,10 +305,10 @@ fn insertion_index(names: &[&str], new: &str) -> usize {
         _ => steps(Ordering::Less) >= steps(Ordering::Greater),
     };
     // Keep the entries of one version together.
-    let index_range = |of: &Version<'_>| {
+    let index_range = |version: &Version<'_>| {
         let all = known
             .iter()
-            .filter(|(_, known)| order(known, of).is_eq())
+            .filter(|(_, known)| order(known, version).is_eq())
             .map(|(at, _)| *at);
         (all.clone().min().unwrap_or(0), all.max().unwrap_or(0))
     };

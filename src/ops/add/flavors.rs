@@ -34,7 +34,7 @@ pub(super) fn winners(
     let Some(version) = matcher
         .versions()
         .iter()
-        .find(|of| *of.image.name == entry.image && *of.version.version() == entry.name)
+        .find(|candidate| *candidate.image.name == entry.image && *candidate.version.version() == entry.name)
     else {
         return Vec::new();
     };
@@ -47,7 +47,7 @@ pub(super) fn winners(
             _ => Vec::new(),
         };
         let name = (*machine.machine_type.name).to_owned();
-        let of: Vec<String> = if flavors.is_empty() && fits {
+        let labels: Vec<String> = if flavors.is_empty() && fits {
             machine
                 .architecture
                 .into_iter()
@@ -62,13 +62,11 @@ pub(super) fn winners(
         };
         match found
             .iter_mut()
-            .find(|known| (&known.flavors, &known.of, known.fits) == (&flavors, &of, fits))
+            .find(|known| (&known.flavors, &known.of, known.fits) == (&flavors, &labels, fits))
         {
             Some(known) => known.machine_types.push(name),
             None => found.push(Winner {
-                flavors,
-                of,
-                fits,
+                flavors, of: labels, fits,
                 machine_types: vec![name],
             }),
         }

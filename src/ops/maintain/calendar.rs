@@ -169,8 +169,8 @@ impl<'v> Calendar<'v> {
         let lives = self.lives.iter();
         let known: BTreeSet<_> = lives.map(|life| (life.image, life.version)).collect();
         let (transitions, stuck) = (&mut self.profile.transitions, &mut self.profile.stuck);
-        transitions.retain(|of| known.contains(&(of.image, of.version)));
-        stuck.retain(|of| known.contains(&(of.image, of.version)));
+        transitions.retain(|entry| known.contains(&(entry.image, entry.version)));
+        stuck.retain(|entry| known.contains(&(entry.image, entry.version)));
     }
 }
 

@@ -23,7 +23,7 @@ pub(super) fn profile<'v>(
     let of_images = profile
         .machine_images
         .iter()
-        .flat_map(|of| of.versions.iter());
+        .flat_map(|image| image.versions.iter());
     let expired = Classification::Expired;
     let expires = |version: &ExpirableVersion<'_>| {
         let ends = |(date, to): (Time, Current<'_>)| date <= range.1 && to == expired;
@@ -31,7 +31,7 @@ pub(super) fn profile<'v>(
     };
     ProfileAnswer {
         expires: profile.kubernetes_versions.iter().any(expires)
-            || of_images.map(|of| &of.expirable).any(expires),
+            || of_images.map(|version| &version.expirable).any(expires),
         name: usable.name(),
         place: Place::of(usable.item, sources),
         now,
@@ -39,7 +39,7 @@ pub(super) fn profile<'v>(
         stuck: maintenance
             .stuck(now, range.1)
             .into_iter()
-            .map(|of| answer(maintenance, of))
+            .map(|stuck| answer(maintenance, stuck))
             .collect(),
         range,
     }
@@ -51,10 +51,10 @@ pub(crate) fn stuck<'v>(
     now: Time,
 ) -> impl Iterator<Item = StuckAnswer<'v>> {
     let all = maintenance.stuck(now, Time::MAX).into_iter();
-    all.map(|of| answer(maintenance, of))
+    all.map(|stuck| answer(maintenance, stuck))
 }
 
-fn answer<'v>(maintenance: &Maintenance<'_, '_, 'v>, of: Stuck<'v>) -> StuckAnswer<'v> {
+fn answer<'v>(maintenance: &Maintenance<'_, '_, 'v>, stuck: Stuck<'v>) -> StuckAnswer<'v> {
     let matcher = maintenance.matcher();
     let name = |machine: usize| {
         matcher
@@ -62,7 +62,7 @@ fn answer<'v>(maintenance: &Maintenance<'_, '_, 'v>, of: Stuck<'v>) -> StuckAnsw
             .get(machine)
             .map(|machine| *machine.machine_type.name)
     };
-    let (image, version, machine_types, kubernetes, in_place) = match of.on {
+    let (image, version, machine_types, kubernetes, in_place) = match stuck.on {
         StuckOn::Kubernetes(index) => {
             let version = matcher
                 .profile()
@@ -95,14 +95,14 @@ fn answer<'v>(maintenance: &Maintenance<'_, '_, 'v>, of: Stuck<'v>) -> StuckAnsw
         .filter(|machine| machine.machine_type.usable.value != Some(false))
         .count();
     StuckAnswer {
-        date: of.date,
+        date: stuck.date,
         image,
         version,
         of_every_machine_type: machine_types.len() == usable,
         machine_types,
         kubernetes,
         in_place,
-        fault: of.fault,
-        reason: no_way(of.fault, Names::Plain),
+        fault: stuck.fault,
+        reason: no_way(stuck.fault, Names::Plain),
     }
 }

@@ -1,4 +1,4 @@
-//! ShootComponent maintenance does to a Shoot.
+//! Simulates the maintenance windows of one Shoot.
 
 use super::admission::{reject_window, rejection};
 use crate::analysis::landscape::Item;

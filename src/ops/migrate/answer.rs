@@ -1,4 +1,4 @@
-//! The question about the profiles of a run, and its answer.
+//! The options and results of a migration.
 
 use std::fmt;
 
@@ -11,36 +11,35 @@ use super::{Migrated, Proof, Refused, Step};
 /// The user's choices for a migration.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Request<'r> {
-    /// Further capabilities.
+    /// Additional capabilities to define.
     pub axes: &'r [Axis],
-    /// Which machine types have which of their values.
+    /// The capability values to assign to machine types.
     pub given: &'r [Given],
-    /// Which suggestions are taken.
+    /// The suggestions to apply.
     pub suggested: Suggested<'r>,
     pub drop_legacy: bool,
-    /// Only up to this step.
+    /// The last step to perform.
     pub stage: Option<Step>,
-    /// Profiles that have errors already are migrated too.
+    /// Whether to migrate profiles that already have errors.
     pub force: bool,
 }
 
-/// The result for all texts.
+/// The result for all input files.
 #[derive(Debug)]
 pub struct Plan {
-    /// The texts of the inputs, in their order. That of an input with a profile that cannot be
-    /// migrated stays as it was.
+    /// The new contents of each input. A file is unchanged if any of its profiles cannot be
+    /// migrated.
     pub texts: Vec<String>,
     /// The profiles that were migrated, CloudProfiles first.
     pub profiles: Vec<Planned>,
-    /// What the worker pools of Shoots get; none where the texts hold no Shoot of a profile, or
-    /// nothing changes.
+    /// The worker pool comparison, if there are Shoots and something changed.
     pub pools: Option<Pools>,
     /// The inputs with profiles that cannot be migrated, and why.
     pub refused: Vec<(usize, Refusal)>,
 }
 
 impl Plan {
-    /// Whether nothing is against any of it.
+    /// Whether all profiles and worker pools pass verification.
     #[must_use]
     pub fn holds(&self) -> bool {
         self.profiles.iter().all(Planned::holds) && self.pools.as_ref().is_none_or(Pools::holds)
@@ -52,7 +51,7 @@ impl Plan {
 pub struct Refusal {
     /// The reason, as a sentence.
     pub why: Refused,
-    /// What it is about, one by one: each belongs on a line of its own.
+    /// Details to print on separate lines.
     pub details: Vec<String>,
 }
 
@@ -84,23 +83,22 @@ pub struct Planned {
     pub parent_input: Option<usize>,
     /// The position of its document.
     pub document: usize,
-    /// Its kind and name, as sentences name it.
+    /// Its kind and name, formatted for messages.
     pub title: String,
     /// Its namespace; empty for a CloudProfile.
     pub namespace: String,
     pub name: String,
     pub migrated: Migrated,
-    /// Capabilities that the profile has under other names.
+    /// The capabilities that could replace naming conventions in the profile.
     pub suggestions: Vec<Suggestion>,
-    /// None where nothing was left to do.
+    /// The verification, unless there was nothing to migrate.
     pub proof: Option<Proof>,
-    /// Of a staged migration: what the stage holds.
+    /// The stage, if one was requested.
     pub stage: Option<Stage>,
 }
 
 impl Planned {
-    /// Whether nothing is against it. A stage updates the stored object, so the result need not be
-    /// valid as a new object.
+    /// Whether it passes verification. A stage only has to be valid as an update.
     #[must_use]
     pub fn holds(&self) -> bool {
         self.proof.as_ref().is_none_or(|proof| {

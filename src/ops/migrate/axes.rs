@@ -1,5 +1,4 @@
-//! Further axes of a vocabulary: the capabilities that a user names beside the architecture, and
-//! which machine types have which of their values.
+//! Parses and validates `--capability` and `--set`.
 
 use std::collections::BTreeSet;
 
@@ -19,12 +18,12 @@ pub struct Axis {
     pub values: Vec<String>,
 }
 
-/// Which machine types have which values of an axis.
+/// Assigns capability values to machine types.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Given {
-    /// The name of the axis.
+    /// The capability's name.
     pub axis: String,
-    /// The values that they have.
+    /// The assigned values.
     pub values: Vec<String>,
     /// The machine types.
     pub machine_types: NamePattern,
@@ -34,27 +33,27 @@ impl Axis {
     /// Reads `NAME=VALUE,VALUE`.
     ///
     /// # Errors
-    /// When it has another form, or the server refuses such a capability.
+    /// Fails on invalid syntax, or if the API server would reject the capability.
     pub fn parse(text: &str) -> Result<Self, String> {
         let (name, values) = text.split_once('=').ok_or_else(|| {
-            "a capability has a name and values: write NAME=VALUE,VALUE, the preferred value first"
+            "expected NAME=VALUE,VALUE, with the preferred value first"
                 .to_owned()
         })?;
         if name == ARCHITECTURE {
             return Err(format!(
-                "`{ARCHITECTURE}` is reserved: cpcap takes its values from the machine types and \
-                 image versions; leave it out"
+                "`{ARCHITECTURE}` is reserved: its values are derived from the machine types \
+                 and image versions"
             ));
         }
         if let Some(rest) = name.strip_prefix(RESERVED_PREFIX) {
             return Err(format!(
-                "names that begin with `{RESERVED_PREFIX}` are reserved for Gardener; call it \
-                 `{rest}` or otherwise"
+                "the prefix `{RESERVED_PREFIX}` is reserved for Gardener; use a name such as \
+                 `{rest}`"
             ));
         }
         if let Some(fault) = unprefixed_fault(name) {
             return Err(format!(
-                "{} cannot name a capability: {fault}",
+                "{} is not a valid capability name: {fault}",
                 messages::quoted(name)
             ));
         }
@@ -66,7 +65,7 @@ impl Axis {
 }
 
 impl Axis {
-    /// That of a vocabulary.
+    /// Converts an existing definition.
     pub(super) fn of(definition: &CapabilityDefinition<'_>) -> Self {
         let values = definition.values.iter();
         Self {
@@ -77,7 +76,7 @@ impl Axis {
 }
 
 impl Given {
-    /// A value of one machine type.
+    /// Assigns one value to one machine type.
     pub(super) fn of(axis: &str, value: &str, machine_type: &str) -> Option<Self> {
         Some(Self {
             axis: axis.to_owned(),
@@ -89,10 +88,9 @@ impl Given {
     /// Reads `NAME=VALUE,VALUE:GLOB`.
     ///
     /// # Errors
-    /// When it has another form.
+    /// Fails on invalid syntax.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let form = "write NAME=VALUE:GLOB, with the capability, the values that machine types have, \
-            and a glob over the names of these machine types";
+        let form = "expected NAME=VALUE:GLOB, where GLOB matches the machine types that have the value";
         let (axis, rest) = text.split_once('=').ok_or_else(|| form.to_owned())?;
         let (values, types) = rest.split_once(':').ok_or_else(|| form.to_owned())?;
         if axis.is_empty() || types.is_empty() {
@@ -100,7 +98,7 @@ impl Given {
         }
         if axis == ARCHITECTURE {
             return Err(format!(
-                "machine types have their `{ARCHITECTURE}` already; leave it out"
+                "`{ARCHITECTURE}` cannot be set: it is taken from each machine type"
             ));
         }
         Ok(Self {
@@ -111,7 +109,7 @@ impl Given {
     }
 }
 
-/// Values between commas.
+/// Parses comma-separated values.
 fn list(text: &str) -> Result<Vec<String>, String> {
     let values: Vec<String> = text
         .split(',')
@@ -120,22 +118,22 @@ fn list(text: &str) -> Result<Vec<String>, String> {
     let mut known = BTreeSet::new();
     for value in &values {
         if value.is_empty() {
-            return Err("a value is empty; write VALUE,VALUE".to_owned());
+            return Err("a value is empty; expected VALUE,VALUE".to_owned());
         }
         if let Some(fault) = unprefixed_fault(value) {
             return Err(format!(
-                "{} cannot be a value: {fault}",
+                "{} is not a valid capability value: {fault}",
                 messages::quoted(value)
             ));
         }
         if !known.insert(value) {
-            return Err(format!("{} is there twice", messages::quoted(value)));
+            return Err(format!("duplicate value {}", messages::quoted(value)));
         }
     }
     Ok(values)
 }
 
-/// The axes that a run adds or fills in.
+/// The capabilities to define or assign.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Axes<'r> {
     pub axes: &'r [Axis],
@@ -143,8 +141,8 @@ pub(super) struct Axes<'r> {
 }
 
 impl<'r> Axes<'r> {
-    /// Whether the axes can stand beside each other, and nothing is said of others. `known`: those of
-    /// the profiles; `machine_types`: the names of all of the profiles.
+    /// Checks that the names are unique, and that assignments refer to `known` capabilities and
+    /// existing `machine_types`.
     pub fn check(self, known: &[Axis], machine_types: &BTreeSet<&str>) -> Result<(), Refused> {
         for (at, axis) in self.axes.iter().enumerate() {
             let mut before = self.axes.iter().take(at);
@@ -154,12 +152,12 @@ impl<'r> Axes<'r> {
             };
             return Err(if other.name == axis.name {
                 format!(
-                    "--capability defines {} twice; give all of its values at once",
+                    "--capability defines {} twice; list all of its values in one option",
                     messages::quoted(&axis.name)
                 )
             } else {
                 format!(
-                    "the capabilities {} and {} differ only in case; choose other names",
+                    "the capabilities {} and {} differ only in case; rename one of them",
                     messages::quoted(&other.name),
                     messages::quoted(&axis.name)
                 )
@@ -170,7 +168,7 @@ impl<'r> Axes<'r> {
             for value in known
                 .iter()
                 .filter(|axis| axis.name == given.axis)
-                .flat_map(|of| &of.values)
+                .flat_map(|axis| &axis.values)
             {
                 if !values.contains(&value.as_str()) {
                     values.push(value);
@@ -179,7 +177,7 @@ impl<'r> Axes<'r> {
             let names: BTreeSet<&str> = known.iter().map(|axis| axis.name.as_str()).collect();
             if !names.contains(given.axis.as_str()) {
                 return Err(format!(
-                    "--set names the capability {}, which nothing defines; {}define it with \
+                    "--set refers to the undefined capability {}; {}define it with \
                      --capability",
                     messages::quoted(&given.axis),
                     messages::did_you_mean(messages::near(&given.axis, names))
@@ -191,7 +189,7 @@ impl<'r> Axes<'r> {
                 .find(|value| !values.contains(&value.as_str()))
             {
                 return Err(format!(
-                    "{} is no value of the capability {}, which has {}",
+                    "{} is not a value of capability {} (available: {})",
                     messages::quoted(value),
                     messages::quoted(&given.axis),
                     messages::all(values.iter().copied())
@@ -200,8 +198,7 @@ impl<'r> Axes<'r> {
             let pattern = &given.machine_types;
             if !machine_types.iter().any(|name| pattern.matches(name)) {
                 return Err(format!(
-                    "--set speaks of machine types {}, and no profile has one; {}correct the glob, \
-                     or leave it out",
+                    "no machine type matches the --set pattern {}; {}correct or remove it",
                     messages::quoted(pattern.text()),
                     messages::did_you_mean(messages::near(
                         pattern.text(),
@@ -213,8 +210,7 @@ impl<'r> Axes<'r> {
         Ok(())
     }
 
-    /// The axes with all of their values, of a profile with this vocabulary: the new ones, and the
-    /// known ones that the run fills in.
+    /// Returns the new capabilities, and the existing ones that have assignments.
     pub fn of(self, definitions: &[CapabilityDefinition<'_>]) -> Result<Vec<Axis>, Refused> {
         let mut all: Vec<Axis> = Vec::new();
         for axis in self.axes {
@@ -225,7 +221,7 @@ impl<'r> Axes<'r> {
                 }
                 if *known.name != axis.name {
                     return Err(format!(
-                        "the vocabulary defines {other} already, and {name} differs only in case"
+                        "{name} differs only in case from the existing capability {other}"
                     ));
                 }
                 if !known
@@ -235,8 +231,8 @@ impl<'r> Axes<'r> {
                     .eq(&axis.values)
                 {
                     return Err(format!(
-                        "the vocabulary defines {name} already, with the values {}; leave \
-                         --capability {name} out, or give these values",
+                        "capability {name} is already defined with the values {}; use the \
+                         same values, or omit it from --capability",
                         messages::all(known.values.iter().map(|value| value.value))
                     ));
                 }
@@ -253,16 +249,16 @@ impl<'r> Axes<'r> {
         Ok(all)
     }
 
-    /// The values of an axis that a machine type has, in the order of the vocabulary; all where
-    /// nothing is said.
+    /// Returns a machine type's values in definition order. Without an assignment, it has all
+    /// values.
     pub fn values(self, axis: &Axis, machine_type: &str) -> Vec<String> {
-        let said: Vec<&Given> = self
+        let assignments: Vec<&Given> = self
             .given
             .iter()
             .filter(|given| given.axis == axis.name && given.machine_types.matches(machine_type))
             .collect();
         let has =
-            |value: &&String| said.is_empty() || said.iter().any(|of| of.values.contains(value));
+            |value: &&String| assignments.is_empty() || assignments.iter().any(|assignment| assignment.values.contains(value));
         axis.values.iter().filter(has).cloned().collect()
     }
 }

@@ -1,4 +1,4 @@
-//! What is suggested for the CloudProfiles of a run, and what the user takes of it.
+//! Combines the requested capabilities with the selected suggestions for each CloudProfile.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,10 +17,10 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::Sources;
 use crate::gardener::provider::azure::NETWORKING;
 
-/// A CloudProfile of a run: its unit and its name.
+/// Identifies a CloudProfile by unit index and name.
 pub(super) type Key = (usize, String);
 
-/// The capabilities that a profile gets beside those that it needs.
+/// The optional capabilities to add to a profile.
 #[derive(Debug, Default)]
 pub(super) struct Chosen {
     axes: Vec<Axis>,
@@ -36,7 +36,7 @@ impl Chosen {
         }
     }
 
-    /// Those of the user alone.
+    /// Only the capabilities from the command line.
     pub fn of_user(request: Request<'_>) -> Self {
         Self {
             axes: request.axes.to_vec(),
@@ -45,45 +45,45 @@ impl Chosen {
         }
     }
 
-    /// The suggestions that are taken.
+    /// The suggestions to apply.
     pub fn taken(&self) -> impl Iterator<Item = &Suggestion> {
-        self.suggestions.iter().filter(|of| of.is_taken)
+        self.suggestions.iter().filter(|suggestion| suggestion.is_taken)
     }
 
-    /// The versions that become one.
+    /// The versions to merge.
     pub fn united(&self) -> Vec<United> {
         self.taken()
-            .flat_map(|of| of.united.iter().cloned())
+            .flat_map(|suggestion| suggestion.united.iter().cloned())
             .collect()
     }
 
     fn add(&mut self, suggestions: Vec<Suggestion>) {
-        for of in suggestions
+        for suggestion in suggestions
             .iter()
-            .filter(|of| of.is_taken && !is_own(&of.axis.name))
+            .filter(|suggestion| suggestion.is_taken && !is_own(&suggestion.axis.name))
         {
-            if !self.given.iter().any(|given| given.axis == of.axis.name) {
-                self.given.extend(of.given());
+            if !self.given.iter().any(|given| given.axis == suggestion.axis.name) {
+                self.given.extend(suggestion.given());
             }
-            if !self.axes.iter().any(|axis| axis.name == of.axis.name) {
-                self.axes.push(of.axis.clone());
+            if !self.axes.iter().any(|axis| axis.name == suggestion.axis.name) {
+                self.axes.push(suggestion.axis.clone());
             }
         }
         self.suggestions = suggestions;
     }
 }
 
-/// The choice for each CloudProfile. `needs`: what their children need, and what they take.
+/// Selects the capabilities of each CloudProfile. Adds selected networking suggestions to `needs`.
 pub(super) fn choose(
     request: Request<'_>,
-    [judged, around]: [&Landscape<'_>; 2],
+    [primary, context]: [&Landscape<'_>; 2],
     units: &Units,
     needs: &mut BTreeMap<Key, Needs>,
     settings: &Settings,
 ) -> Result<BTreeMap<Key, Chosen>, Refused> {
     let mut all = BTreeMap::new();
     let (mut offered, mut defined) = (BTreeSet::new(), BTreeSet::new());
-    for item in judged.all() {
+    for item in primary.all() {
         let Body::CloudProfile(written) = &item.body else {
             continue;
         };
@@ -96,9 +96,9 @@ pub(super) fn choose(
         let provided = Provided::new(item, *written.provider_type, rules);
         let by_flavor = provided
             .as_ref()
-            .is_some_and(|of| of.provider.lookup.is_by_flavor());
+            .is_some_and(|provided| provided.provider.lookup.is_by_flavor());
         if by_flavor && item.document.readable() && item.shape.is_empty() {
-            let needed = needs.get(&key).is_some_and(|of| of.accelerates);
+            let needed = needs.get(&key).is_some_and(|needs| needs.accelerates);
             let mut found = suggestions(&About {
                 item,
                 written,
@@ -107,10 +107,10 @@ pub(super) fn choose(
                 given: request.given,
                 accelerates: accelerates(provided.as_ref()) || needed,
             });
-            for of in &mut found {
-                of.is_taken = request.suggested.takes(&of.axis.name);
-                offered.insert(of.axis.name.clone());
-                if of.is_taken && of.axis.name == NETWORKING {
+            for suggestion in &mut found {
+                suggestion.is_taken = request.suggested.takes(&suggestion.axis.name);
+                offered.insert(suggestion.axis.name.clone());
+                if suggestion.is_taken && suggestion.axis.name == NETWORKING {
                     needs.entry(key.clone()).or_default().accelerates = true;
                 }
             }
@@ -120,7 +120,7 @@ pub(super) fn choose(
             written
                 .machine_capabilities
                 .iter()
-                .map(|of| (*of.name).to_owned()),
+                .map(|definition| (*definition.name).to_owned()),
         );
         all.insert(key, chosen);
     }
@@ -131,26 +131,26 @@ pub(super) fn choose(
         if let Some(name) = unknown {
             return Err(match offered.len() {
                 0 => format!(
-                    "cpcap has no suggestion {}, and no other",
+                    "unknown suggestion {} (there are none)",
                     messages::quoted(name)
                 ),
                 _ => format!(
-                    "cpcap has no suggestion {}; it has {}",
+                    "unknown suggestion {} (available: {})",
                     messages::quoted(name),
                     messages::all(offered.iter().map(String::as_str))
                 ),
             });
         }
     }
-    check(request, &all, [judged, around])?;
+    check(request, &all, [primary, context])?;
     Ok(all)
 }
 
-/// Whether what the user says fits the profiles.
+/// Validates `--capability` and `--set` against the profiles.
 fn check(
     request: Request<'_>,
     all: &BTreeMap<Key, Chosen>,
-    [judged, around]: [&Landscape<'_>; 2],
+    [primary, context]: [&Landscape<'_>; 2],
 ) -> Result<(), Refused> {
     let mut axes = request.axes.to_vec();
     for axis in all.values().flat_map(|chosen| &chosen.axes) {
@@ -159,18 +159,18 @@ fn check(
         }
     }
     let vocabulary = |profile: &CloudProfile<'_>| -> Vec<Axis> {
-        let of = profile.machine_capabilities.iter();
-        of.map(Axis::of).collect()
+        let definitions = profile.machine_capabilities.iter();
+        definitions.map(Axis::of).collect()
     };
-    for item in judged.items.iter().chain(&around.items) {
+    for item in primary.items.iter().chain(&context.items) {
         if let Body::CloudProfile(profile) = &item.body {
             axes.extend(vocabulary(profile));
         }
     }
     let mut machine_types = BTreeSet::new();
-    for item in judged.all() {
+    for item in primary.all() {
         if let Some(profile) = item.body.profile() {
-            machine_types.extend(profile.machine_types.iter().map(|of| *of.name));
+            machine_types.extend(profile.machine_types.iter().map(|machine| *machine.name));
         }
     }
     Axes {
@@ -180,19 +180,19 @@ fn check(
     .check(&axes, &machine_types)
 }
 
-/// Names who uses the versions that go.
+/// Records the objects that use versions that would be merged away.
 pub(super) fn name_users<'a>(
     all: &mut BTreeMap<Key, Chosen>,
-    [judged, around]: [&'a Landscape<'a>; 2],
+    [primary, context]: [&'a Landscape<'a>; 2],
     units: &Units,
     sources: &'a Sources,
     settings: &Settings,
 ) {
-    let unites = |chosen: &Chosen| chosen.suggestions.iter().any(|of| !of.united.is_empty());
+    let unites = |chosen: &Chosen| chosen.suggestions.iter().any(|suggestion| !suggestion.united.is_empty());
     if !all.values().any(unites) {
         return;
     }
-    let uses = uses::collect_in_full(judged, around, sources, settings.now);
+    let uses = uses::collect_in_full(primary, context, sources, settings.now);
     for profile in &uses.profiles {
         let (file, document) = (profile.item.file, profile.item.document.index);
         let Some(unit) = units.find(file, document) else {
@@ -201,11 +201,11 @@ pub(super) fn name_users<'a>(
         let Some(chosen) = all.get_mut(&(unit, (*profile.item.object.meta.name).to_owned())) else {
             continue;
         };
-        for united in chosen.suggestions.iter_mut().flat_map(|of| &mut of.united) {
-            let goes = |image: &str, name: &str| name != united.version && united.has(image, name);
+        for united in chosen.suggestions.iter_mut().flat_map(|suggestion| &mut suggestion.united) {
+            let is_merged = |image: &str, name: &str| name != united.version && united.has(image, name);
             let entries = profile.entries.iter().filter(|entry| {
                 let key = entry.key;
-                key.what == What::ImageVersion && goes(key.image, key.name)
+                key.what == What::ImageVersion && is_merged(key.image, key.name)
             });
             let mut users: Vec<String> = Vec::new();
             for user in entries.flat_map(|entry| &entry.users) {

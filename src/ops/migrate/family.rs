@@ -1,4 +1,4 @@
-//! What a CloudProfile and its NamespacedCloudProfiles mean for each other's migration.
+//! The dependencies between the migrations of a CloudProfile and its NamespacedCloudProfiles.
 
 use std::collections::BTreeSet;
 
@@ -10,16 +10,16 @@ use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::effective;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
-/// What the NamespacedCloudProfiles of a CloudProfile need of its vocabulary.
+/// The capability values that a CloudProfile's children require.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Needs {
     pub architectures: BTreeSet<String>,
-    /// Whether an image version of theirs asks for accelerated networking.
+    /// Whether one of their image versions enables accelerated networking.
     pub accelerates: bool,
 }
 
 impl Needs {
-    /// Adds what a NamespacedCloudProfile needs.
+    /// Adds a child's requirements.
     pub fn add(&mut self, child: &CloudProfile<'_>, provided: Option<&Provided<'_>>) {
         let architectures = in_use(&effective::stored(child));
         self.architectures.extend(architectures);
@@ -27,7 +27,7 @@ impl Needs {
     }
 }
 
-/// Whether the legacy format of some image version asks for accelerated networking.
+/// Whether a legacy image version enables accelerated networking.
 pub(super) fn accelerates(provided: Option<&Provided<'_>>) -> bool {
     let part = provided.and_then(|provided| provided.part.as_ref());
     part.is_some_and(|part| {
@@ -36,21 +36,21 @@ pub(super) fn accelerates(provided: Option<&Provided<'_>>) -> bool {
     })
 }
 
-/// What of a family decides about one of its profiles.
+/// A profile's role in a migration.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Family<'a> {
-    /// Of a CloudProfile: what its children need.
+    /// A CloudProfile, with the requirements of its children.
     Parent(&'a Needs),
-    /// Of a NamespacedCloudProfile: its parent.
+    /// A NamespacedCloudProfile, with its parent.
     Child(Under<'a>),
 }
 
 /// The parent of a NamespacedCloudProfile that is migrated.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Under<'a> {
-    /// The parent, which has a vocabulary.
+    /// The migrated parent.
     pub parent: &'a Parent<'a>,
-    /// Whether it got that in the same run.
+    /// Whether the parent was migrated in this run.
     pub was_legacy: bool,
 }
 
@@ -64,7 +64,7 @@ pub(super) fn in_use(profile: &CloudProfile<'_>) -> Vec<String> {
     let of_types = profile
         .machine_types
         .iter()
-        .filter_map(|of| of.architecture.value);
+        .filter_map(|machine| machine.architecture.value);
     let used: Vec<&str> = of_images.map(|value| value.value).chain(of_types).collect();
     let found: Vec<String> = ARCHITECTURES
         .iter()

@@ -1,5 +1,4 @@
-//! The entries of a `providerConfig` in the format of its flavors. The fields that
-//! name an artifact move as they were written.
+//! Converts the image entries of `providerConfig` to flavors, moving image references verbatim.
 
 use std::collections::BTreeMap;
 
@@ -15,27 +14,27 @@ use crate::gardener::provider::lookup::Entries;
 
 pub(super) type Says = Vec<(String, Vec<String>)>;
 
-/// The treatment of an entry.
+/// What to do with a legacy entry.
 pub(super) enum Entry {
-    Stays,
-    Goes,
-    Becomes(Fragment),
+    Keep,
+    Remove,
+    Replace(Fragment),
 }
 
-/// The facts that decide the flavors of a version.
+/// The inputs that determine a version's flavors.
 pub(super) struct Wanted<'a> {
     pub provider: &'static Provider,
-    /// The architectures that the core part offers, in the order of the vocabulary.
+    /// The version's architectures in `spec.machineImages`, in order of preference.
     pub architectures: Vec<&'a str>,
-    /// Whether the vocabulary has kinds of networking.
+    /// Whether the Azure networking capability is defined.
     pub networking: bool,
 }
 
-/// The entries of one image: the treatment of each, the capabilities of their flavors by version,
-/// and the artifacts that no pool could use.
+/// The result for one image: an action per entry, the flavors per version, and the unreachable
+/// references that are dropped.
 pub(super) struct Done<'t> {
     pub entries: Vec<Entry>,
-    pub says: BTreeMap<&'t str, Vec<Says>>,
+    pub declared: BTreeMap<&'t str, Vec<Says>>,
     pub left_out: Vec<(&'t str, String)>,
 }
 
@@ -50,8 +49,8 @@ pub(super) fn image<'t, 'w>(
         groups.entry(*version.version).or_default().push(at);
     }
     let mut done = Done {
-        entries: items.iter().map(|_| Entry::Stays).collect(),
-        says: BTreeMap::new(),
+        entries: items.iter().map(|_| Entry::Keep).collect(),
+        declared: BTreeMap::new(),
         left_out: Vec::new(),
     };
     for (name, mut group) in groups {
@@ -59,27 +58,27 @@ pub(super) fn image<'t, 'w>(
         if wanted.provider.lookup.entries != Entries::Merged {
             group.truncate(1);
         }
-        let mut maker = Maker {
+        let mut builder = FlavorBuilder {
             layout,
             wanted: &wanted,
             flavors: Vec::new(),
-            says: Vec::new(),
+            declared: Vec::new(),
             left_out: Vec::new(),
         };
         for at in &group {
             if let (Some(version), Some(node)) = (versions.get(*at), items.get(*at)) {
-                maker.entry(version, *node);
+                builder.entry(version, *node);
             }
         }
-        let Maker {
+        let FlavorBuilder {
             mut flavors,
-            says,
+            declared,
             left_out,
             ..
-        } = maker;
+        } = builder;
         let legacy_format = group.iter().any(|at| versions[*at].flavors.is_empty());
         if !flavors.is_empty() {
-            done.says.insert(name, says);
+            done.declared.insert(name, declared);
         }
         if flavors.is_empty() || !legacy_format {
             continue;
@@ -89,32 +88,32 @@ pub(super) fn image<'t, 'w>(
                 .into_iter()
                 .map(|architecture| (name, architecture)),
         );
-        // The one that has flavors already, or else the first, takes all of them.
+        // Merge into the entry that already has flavors, or else into the first.
         let first = group
             .iter()
             .position(|at| !versions[*at].flavors.is_empty())
             .unwrap_or(0);
         for (position, at) in group.iter().enumerate() {
-            let gone = |name: &str| FIELDS.contains(&name) || name == "capabilityFlavors";
+            let is_replaced = |name: &str| LEGACY_FIELDS.contains(&name) || name == "capabilityFlavors";
             done.entries[*at] = if position == first {
-                Entry::Stays
+                Entry::Keep
             } else {
-                Entry::Goes
+                Entry::Remove
             };
             if position == first {
                 let mut pairs: Vec<FragmentEntry> = pairs(layout, items[*at])
                     .into_iter()
-                    .filter(|(key, _)| !gone(layout.tree.key(*key)))
+                    .filter(|(key, _)| !is_replaced(layout.tree.key(*key)))
                     .map(|(key, value)| FragmentEntry::Kept(key, value))
                     .collect();
-                // A value on one line stays on one, unless it grows.
+                // Keep flow style unless the entry gains further flavors.
                 let in_line =
                     layout.is_flow(list) || (layout.is_flow(items[*at]) && flavors.len() == 1);
                 pairs.push(FragmentEntry::New(
                     "capabilityFlavors",
                     Fragment::List(std::mem::take(&mut flavors)),
                 ));
-                done.entries[*at] = Entry::Becomes(if in_line {
+                done.entries[*at] = Entry::Replace(if in_line {
                     Fragment::FlowMap(pairs)
                 } else {
                     Fragment::Map(pairs)
@@ -125,8 +124,8 @@ pub(super) fn image<'t, 'w>(
     done
 }
 
-/// The fields of the legacy format, which name artifacts or say what they are for.
-const FIELDS: [&str; 9] = [
+/// The legacy fields that flavors replace.
+const LEGACY_FIELDS: [&str; 9] = [
     "regions",
     "image",
     "urn",
@@ -137,10 +136,10 @@ const FIELDS: [&str; 9] = [
     ARCHITECTURE,
     "acceleratedNetworking",
 ];
-/// The fields that flavors state as capabilities.
-const SAID: [&str; 2] = [ARCHITECTURE, "acceleratedNetworking"];
+/// The legacy fields that become capabilities.
+const CAPABILITY_FIELDS: [&str; 2] = [ARCHITECTURE, "acceleratedNetworking"];
 
-/// The pairs of a map as written; with what it merges where it does.
+/// Returns a map's entries, with merge keys expanded.
 pub(super) fn pairs(layout: SourceLayout<'_>, node: NodeId) -> Vec<(NodeId, NodeId)> {
     layout
         .tree
@@ -149,32 +148,32 @@ pub(super) fn pairs(layout: SourceLayout<'_>, node: NodeId) -> Vec<(NodeId, Node
         .collect()
 }
 
-pub(super) fn capabilities(says: &Says) -> Json {
+pub(super) fn capabilities(declared: &Says) -> Json {
     Json::Object(
-        says.iter()
+        declared.iter()
             .map(|(name, values)| (name.clone(), json!(values)))
             .collect::<Map<String, Json>>(),
     )
 }
 
-/// The same as a fragment: one line a capability.
-pub(super) fn lines(says: &Says) -> Fragment {
+/// Builds a block map with one line per capability.
+pub(super) fn lines(declared: &Says) -> Fragment {
     Fragment::Map(
-        says.iter()
+        declared.iter()
             .map(|(name, values)| FragmentEntry::Named(name.clone(), Fragment::Flow(json!(values))))
             .collect(),
     )
 }
 
-struct Maker<'a, 'w, 't> {
+struct FlavorBuilder<'a, 'w, 't> {
     layout: SourceLayout<'a>,
     wanted: &'w Wanted<'t>,
     flavors: Vec<FragmentItem>,
-    says: Vec<Says>,
+    declared: Vec<Says>,
     left_out: Vec<String>,
 }
 
-impl Maker<'_, '_, '_> {
+impl FlavorBuilder<'_, '_, '_> {
     fn entry(&mut self, version: &Version<'_>, node: NodeId) {
         let fields = &self.wanted.provider.fields;
         if !version.flavors.is_empty() {
@@ -185,14 +184,14 @@ impl Maker<'_, '_, '_> {
                 .map(|entry| entry.value);
             let items = list.map_or(&[][..], |list| self.layout.tree.items(list));
             for (flavor, item) in version.flavors.iter().zip(items) {
-                let values = |of: &[crate::base::model::cursor::Spanned<&str>]| {
-                    of.iter().map(|value| value.value.to_owned()).collect()
+                let values = |list: &[crate::base::model::cursor::Spanned<&str>]| {
+                    list.iter().map(|value| value.value.to_owned()).collect()
                 };
-                self.says.push(
+                self.declared.push(
                     flavor
                         .capabilities
                         .iter()
-                        .map(|of| ((*of.name).to_owned(), values(&of.values)))
+                        .map(|capability| ((*capability.name).to_owned(), values(&capability.values)))
                         .collect(),
                 );
                 self.flavors.push(FragmentItem {
@@ -205,8 +204,8 @@ impl Maker<'_, '_, '_> {
         let moved: Vec<(NodeId, NodeId)> = pairs(self.layout, node)
             .into_iter()
             .filter(|(key, _)| {
-                FIELDS.contains(&self.layout.tree.key(*key))
-                    && !SAID.contains(&self.layout.tree.key(*key))
+                LEGACY_FIELDS.contains(&self.layout.tree.key(*key))
+                    && !CAPABILITY_FIELDS.contains(&self.layout.tree.key(*key))
             })
             .collect();
         let keep = |moved: &[(NodeId, NodeId)]| {
@@ -237,17 +236,17 @@ impl Maker<'_, '_, '_> {
                 if !self.wanted.architectures.contains(&architecture) {
                     return self.leave_out(architecture);
                 }
-                let mut says = vec![(ARCHITECTURE.to_owned(), vec![architecture.to_owned()])];
+                let mut declared = vec![(ARCHITECTURE.to_owned(), vec![architecture.to_owned()])];
                 if self.wanted.networking && version.accelerated_networking.value != Some(true) {
-                    says.push((NETWORKING.to_owned(), vec![BASIC.to_owned()]));
+                    declared.push((NETWORKING.to_owned(), vec![BASIC.to_owned()]));
                 }
-                self.flavor(Some(node), says, keep(&moved));
+                self.flavor(Some(node), declared, keep(&moved));
             }
             ArchitectureAt::Region => self.regional(version, node, &moved),
         }
     }
 
-    /// The artifacts of regions, each with its architecture.
+    /// Groups regional references into one flavor per architecture.
     fn regional(&mut self, version: &Version<'_>, node: NodeId, moved: &[(NodeId, NodeId)]) {
         let (tree, layout) = (self.layout.tree, self.layout);
         let regions = moved
@@ -261,14 +260,14 @@ impl Maker<'_, '_, '_> {
             .collect();
         let items = regions.map_or(&[][..], |(_, list)| tree.items(list));
         let mut known: Vec<&str> = Vec::new();
-        let of: Vec<(&RegionMapping<'_>, NodeId)> =
+        let mappings: Vec<(&RegionMapping<'_>, NodeId)> =
             version.regions.iter().zip(items.iter().copied()).collect();
-        for (mapping, _) in &of {
+        for (mapping, _) in &mappings {
             if !known.contains(&mapping.architecture()) {
                 known.push(mapping.architecture());
             }
         }
-        if of.is_empty() && version.has_reference() {
+        if mappings.is_empty() && version.has_reference() {
             known.push(crate::gardener::merge::DEFAULT_ARCHITECTURE);
         }
         for architecture in known
@@ -289,15 +288,15 @@ impl Maker<'_, '_, '_> {
                 .iter()
                 .map(|(key, value)| FragmentEntry::Kept(*key, *value))
                 .collect();
-            let own: Vec<NodeId> = of
+            let own: Vec<NodeId> = mappings
                 .iter()
                 .filter(|(mapping, _)| mapping.architecture() == architecture)
                 .map(|(_, node)| *node)
                 .collect();
-            let says_it = |node: NodeId| tree.get(node, ARCHITECTURE).is_some();
+            let has_architecture = |node: NodeId| tree.get(node, ARCHITECTURE).is_some();
             match regions {
                 Some((key, list))
-                    if own.len() == of.len() && !own.iter().any(|node| says_it(*node)) =>
+                    if own.len() == mappings.len() && !own.iter().any(|node| has_architecture(*node)) =>
                 {
                     out.push(FragmentEntry::Kept(key, list));
                 }
@@ -309,7 +308,7 @@ impl Maker<'_, '_, '_> {
                         let rest: Vec<FragmentEntry> = rest
                             .map(|(key, value)| FragmentEntry::Kept(key, value))
                             .collect();
-                        let value = match (says_it(node), layout.is_flow(node)) {
+                        let value = match (has_architecture(node), layout.is_flow(node)) {
                             (false, _) => Fragment::Node(node),
                             (true, true) => Fragment::FlowMap(rest),
                             (true, false) => Fragment::Map(rest),
@@ -343,12 +342,12 @@ impl Maker<'_, '_, '_> {
         }
     }
 
-    /// `lead`: the entry whose comments belong to it; those of the first stay where they are.
-    fn flavor(&mut self, lead: Option<NodeId>, says: Says, mut moved: Vec<FragmentEntry>) {
-        let mut pairs = vec![FragmentEntry::New("capabilities", lines(&says))];
+    /// Adds a flavor with the comments of `lead`. The first entry's comments stay in place.
+    fn flavor(&mut self, lead: Option<NodeId>, declared: Says, mut moved: Vec<FragmentEntry>) {
+        let mut pairs = vec![FragmentEntry::New("capabilities", lines(&declared))];
         pairs.append(&mut moved);
         let lead = lead.filter(|_| !self.flavors.is_empty());
-        self.says.push(says);
+        self.declared.push(declared);
         self.flavors.push(FragmentItem {
             lead,
             value: Fragment::Map(pairs),
@@ -356,14 +355,14 @@ impl Maker<'_, '_, '_> {
     }
 }
 
-/// Whether the legacy format of some entry asks for accelerated networking.
+/// Whether a legacy entry enables accelerated networking.
 pub(super) fn accelerates(versions: &[Version<'_>]) -> bool {
     versions.iter().any(|version| {
         version.flavors.is_empty() && version.accelerated_networking.value == Some(true)
     })
 }
 
-/// The capability of a machine type of azure.
+/// Returns the networking capability of an Azure machine type.
 pub(super) fn networking(marked: bool) -> (String, Vec<String>) {
     let values: &[&str] = if marked {
         &[ACCELERATED, BASIC]

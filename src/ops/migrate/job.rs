@@ -1,4 +1,4 @@
-//! The steps of a migration as edits of one object.
+//! Performs the migration steps on one profile.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -24,25 +24,25 @@ use crate::gardener::provider::Provider;
 use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
 use crate::gardener::provider::config::ArchitectureAt;
 
-/// A profile that is migrated.
+/// The state of one profile's migration.
 pub(super) struct Job<'a> {
     item: &'a Item<'a>,
     written: &'a CloudProfile<'a>,
-    /// With what the server fills in.
+    /// The profile after defaulting.
     filled: CloudProfile<'a>,
     provider: &'static Provider,
     provided: Option<&'a Provided<'a>>,
-    /// Of a NamespacedCloudProfile: whose vocabulary it uses.
+    /// The parent, which defines the capabilities of a NamespacedCloudProfile.
     parent: Option<Under<'a>>,
     steps: &'a Steps,
     given: Axes<'a>,
-    /// The axes that are added or filled in.
+    /// The additional capabilities to define or assign.
     axes: Vec<Axis>,
-    /// The names in the vocabulary that there is already.
+    /// The capabilities that are already defined.
     defined: Vec<String>,
-    /// Whether the profile gets its vocabulary now.
+    /// Whether no capabilities are defined yet.
     is_legacy: bool,
-    /// The architectures of the vocabulary, in its order.
+    /// The architectures, in order of preference.
     architectures: Vec<String>,
     networking: bool,
     /// The indices of each image version, in both `written` and `filled`.
@@ -60,13 +60,13 @@ impl<'a> Job<'a> {
         (provider, provided, family): (&'static Provider, Option<&'a Provided<'a>>, Family<'a>),
         (steps, given): (&'a Steps, Axes<'a>),
     ) -> Result<Self, Refused> {
-        // A NamespacedCloudProfile has no vocabulary of its own, so its versions and machine types
-        // get the architecture that they have under a legacy parent.
+        // A NamespacedCloudProfile defines no capabilities, so it gets the legacy architecture
+        // defaults.
         let filled = effective::stored(written);
         let is_legacy = definitions.is_empty();
-        let defined = |name: &str| definitions.iter().find(|of| *of.name == name);
+        let defined = |name: &str| definitions.iter().find(|definition| *definition.name == name);
         let architectures = match defined(ARCHITECTURE) {
-            Some(of) => of
+            Some(definition) => definition
                 .values
                 .iter()
                 .map(|value| value.value.to_owned())
@@ -94,12 +94,11 @@ impl<'a> Job<'a> {
             defined(NETWORKING).is_some() && provider.accelerates.is_some()
         };
         let axes = given.of(definitions)?;
-        if let Some(of) = parent
+        if let Some(under) = parent
             && let Some(axis) = axes.iter().find(|axis| defined(&axis.name).is_none())
         {
             return Err(format!(
-                "the vocabulary of {}, its parent, does not define `{}`; add it there in the same \
-                 run",
+                "its parent {} does not define the capability `{}`; migrate both together",
                 messages::object(of.parent.item),
                 axis.name
             ));
@@ -114,7 +113,7 @@ impl<'a> Job<'a> {
             steps,
             given,
             axes,
-            defined: definitions.iter().map(|of| (*of.name).to_owned()).collect(),
+            defined: definitions.iter().map(|definition| (*definition.name).to_owned()).collect(),
             is_legacy,
             architectures,
             networking,
@@ -139,8 +138,8 @@ impl<'a> Job<'a> {
         self.steps.contains(&step)
     }
 
-    /// Whether a NamespacedCloudProfile overrides a version of its parent. The server lets only the
-    /// expiration date of such a version differ.
+    /// Whether a version overrides one in the parent. Such an entry may only set the expiration
+    /// date.
     fn overrides(&self, image: &str, version: &str) -> bool {
         self.parent_versions.contains_key(&(image, version))
     }
@@ -149,7 +148,7 @@ impl<'a> Job<'a> {
         let tree = &self.item.document.tree;
         let spec = tree.get(self.item.object.node, "spec")?.value;
         let mut editor = ObjectEditor::new(self.item)?;
-        let mut done = Migrated {
+        let mut migrated = Migrated {
             text: None,
             vocabulary: Vec::new(),
             machine_types: 0,
@@ -158,40 +157,39 @@ impl<'a> Job<'a> {
             lost: Vec::new(),
             optional: Vec::new(),
         };
-        self.vocabulary(&mut editor, spec, &mut done)?;
-        let says = self.provider(&mut editor, spec, &mut done)?;
-        self.images(&mut editor, spec, &says, &mut done)?;
-        self.machine_types(&mut editor, spec, &mut done)?;
+        self.vocabulary(&mut editor, spec, &mut migrated)?;
+        let declared = self.provider(&mut editor, spec, &mut migrated)?;
+        self.images(&mut editor, spec, &declared, &mut migrated)?;
+        self.machine_types(&mut editor, spec, &mut migrated)?;
         if editor.edits.is_empty() {
-            return Some(done);
+            return Some(migrated);
         }
         let text = editor.finish().or_else(|| {
-            // What `providerConfig` says is printed anew where it cannot be moved as it was
-            // written.
+            // Fall back to reserializing if the entries cannot be moved verbatim.
             let part = tree.get(spec, "providerConfig")?.value;
             let at = "spec.providerConfig.machineImages".into();
             let images = editor.expected_at(&at)?.clone();
             editor.reserialize(part, "machineImages", &images)?;
-            done.lost.push(
-                "`spec.providerConfig.machineImages` is printed anew: anchors and \
-                merges in it could not be kept"
+            migrated.lost.push(
+                "the formatting of `spec.providerConfig.machineImages`, because its anchors \
+                 and merge keys had to be expanded"
                     .to_owned(),
             );
             editor.finish()
         })?;
-        done.lost.extend(lost(self.item.text, &text));
-        done.text = Some(text);
-        done.optional = self.optional(&done);
-        Some(done)
+        migrated.lost.extend(lost(self.item.text, &text));
+        migrated.text = Some(text);
+        migrated.optional = self.optional(&migrated);
+        Some(migrated)
     }
 
-    /// What the text need not say, because the server or the webhook of the extension fills it in.
-    fn optional(&self, done: &Migrated) -> Vec<String> {
+    /// Describes the fields that the API server or the provider's webhook would default.
+    fn optional(&self, migrated: &Migrated) -> Vec<String> {
         let mut optional = Vec::new();
-        if done.image_versions > 0 && self.provider.derive.is_some() {
+        if migrated.image_versions > 0 && self.provider.derive.is_some() {
             optional.push(format!(
-                "`capabilityFlavors` of `spec.machineImages`, which the webhook of the extension for {} \
-                 takes from `providerConfig`",
+                "`capabilityFlavors` in `spec.machineImages`, which the {} webhook derives \
+                 from `providerConfig`",
                 self.provider.title
             ));
         }
@@ -199,14 +197,14 @@ impl<'a> Job<'a> {
             let types = self.written.machine_types.iter();
             let versions = self.written.machine_images.iter();
             let mut versions = versions.flat_map(|image| image.versions.iter());
-            types.clone().any(|of| of.architecture.value.is_some())
-                || versions.any(|of| !of.architectures.is_empty())
+            types.clone().any(|machine| machine.architecture.value.is_some())
+                || versions.any(|version| !version.architectures.is_empty())
         };
-        let has_both = done.image_versions > 0 && done.machine_types > 0;
+        let has_both = migrated.image_versions > 0 && migrated.machine_types > 0;
         if has_both && !self.takes(Step::Finish) && has_legacy() {
             optional.push(
-                "`architecture` and `architectures`, which the server takes from the capabilities; \
-                 --drop-legacy removes them"
+                "`architecture` and `architectures`, which the API server derives from the \
+                 capabilities; --drop-legacy removes them"
                     .to_owned(),
             );
         }
@@ -217,16 +215,16 @@ impl<'a> Job<'a> {
         &self,
         editor: &mut ObjectEditor<'_>,
         spec: NodeId,
-        done: &mut Migrated,
+        migrated: &mut Migrated,
     ) -> Option<()> {
         if self.parent.is_some() || !self.takes(Step::Vocabulary) {
             return Some(());
         }
         if self.is_legacy {
-            done.vocabulary
+            migrated.vocabulary
                 .push((ARCHITECTURE.to_owned(), self.architectures.clone()));
             if self.networking {
-                done.vocabulary.push((
+                migrated.vocabulary.push((
                     NETWORKING.to_owned(),
                     [ACCELERATED, BASIC].map(str::to_owned).to_vec(),
                 ));
@@ -237,8 +235,8 @@ impl<'a> Job<'a> {
             .iter()
             .filter(|axis| !self.defined.contains(&axis.name))
             .map(|axis| (axis.name.clone(), axis.values.clone()));
-        done.vocabulary.extend(new);
-        if done.vocabulary.is_empty() {
+        migrated.vocabulary.extend(new);
+        if migrated.vocabulary.is_empty() {
             return Some(());
         }
         let tree = editor.layout.tree;
@@ -255,7 +253,7 @@ impl<'a> Job<'a> {
                 FragmentEntry::New("values", Fragment::Flow(json!(values))),
             ]),
         };
-        let value = Fragment::List(kept.chain(done.vocabulary.iter().map(definition)).collect());
+        let value = Fragment::List(kept.chain(migrated.vocabulary.iter().map(definition)).collect());
         editor.set_before(
             &"spec".into(),
             spec,
@@ -265,12 +263,12 @@ impl<'a> Job<'a> {
         )
     }
 
-    /// The capabilities of flavors, by image and version.
+    /// Migrates `providerConfig`, and returns the flavors of each image version.
     fn provider(
         &self,
         editor: &mut ObjectEditor<'_>,
         spec: NodeId,
-        done: &mut Migrated,
+        migrated: &mut Migrated,
     ) -> Option<BTreeMap<(String, String), Vec<Says>>> {
         let mut all = BTreeMap::new();
         let (Some(part), Some(config)) = (
@@ -294,30 +292,31 @@ impl<'a> Job<'a> {
             let wanted = |version: &str| self.wanted(*image.name, version);
             let Done {
                 entries,
-                says,
+                declared,
                 left_out,
             } = images::image(editor.layout, &image.versions, (versions, items), wanted);
             all.extend(
-                says.into_iter()
-                    .map(|(version, says)| (((*image.name).to_owned(), version.to_owned()), says)),
+                declared.into_iter()
+                    .map(|(version, declared)| (((*image.name).to_owned(), version.to_owned()), declared)),
             );
             if !self.takes(Step::Provider) {
                 continue;
             }
             for (version, architecture) in left_out {
-                done.lost.push(format!(
-                    "the {architecture} artifact of `{}` {version} in `providerConfig` is left \
-                     out, as the core part does not offer it",
+                migrated.lost.push(format!(
+                    "the {architecture} image reference of `{}` {version} in \
+                     `providerConfig`, because `spec.machineImages` does not list that \
+                     architecture",
                     *image.name
                 ));
             }
             let mut values = Vec::new();
             for (entry, item) in entries.iter().zip(items) {
                 match entry {
-                    Entry::Stays => values.push(tree.to_json(*item)),
-                    Entry::Goes => editor.remove_element(versions, *item)?,
-                    Entry::Becomes(fragment) => {
-                        done.provider_entries += 1;
+                    Entry::Keep => values.push(tree.to_json(*item)),
+                    Entry::Remove => editor.remove_element(versions, *item)?,
+                    Entry::Replace(fragment) => {
+                        migrated.provider_entries += 1;
                         values.push(editor.layout.value(fragment));
                         editor.replace_element(*item, fragment);
                     }
@@ -331,15 +330,15 @@ impl<'a> Job<'a> {
         Some(all)
     }
 
-    /// The architectures and networking that the core part offers for a version.
+    /// Returns the architectures and networking modes that a version needs flavors for.
     fn wanted(&self, image: &str, version: &str) -> Wanted<'_> {
-        let said_nowhere = self.provider.fields.architecture == ArchitectureAt::Nowhere;
+        let has_no_architecture_field = self.provider.fields.architecture == ArchitectureAt::Nowhere;
         let offered = |name: &&str| match self.version_in(&self.filled, image, version) {
             Some(found) if self.is_legacy || self.is_bare(image, version) => {
                 found.architectures.iter().any(|value| value.value == *name)
             }
-            // With a vocabulary, an entry that says no architecture is for amd64.
-            Some(_) if said_nowhere => {
+            // In the capability format, an entry without an architecture means amd64.
+            Some(_) if has_no_architecture_field => {
                 match self
                     .version_in(self.written, image, version)
                     .map(|found| &found.capability_flavors)
@@ -369,7 +368,7 @@ impl<'a> Job<'a> {
         }
     }
 
-    /// Whether a version of a NamespacedCloudProfile says nothing but architectures.
+    /// Whether a version in a NamespacedCloudProfile has no flavors.
     fn is_bare(&self, image: &str, version: &str) -> bool {
         self.parent.is_some()
             && self
@@ -381,8 +380,8 @@ impl<'a> Job<'a> {
         &self,
         editor: &mut ObjectEditor<'_>,
         spec: NodeId,
-        says: &BTreeMap<(String, String), Vec<Says>>,
-        done: &mut Migrated,
+        declared: &BTreeMap<(String, String), Vec<Says>>,
+        migrated: &mut Migrated,
     ) -> Option<()> {
         let tree = editor.layout.tree;
         if !self.takes(Step::Images) {
@@ -414,7 +413,7 @@ impl<'a> Job<'a> {
                 if written.versions.get(j)?.capability_flavors.is_empty() {
                     let mut flavors: Vec<Says> = Vec::new();
                     let found =
-                        says.get(&((*image.name).to_owned(), (*version.version()).to_owned()));
+                        declared.get(&((*image.name).to_owned(), (*version.version()).to_owned()));
                     let legacy = version
                         .architectures
                         .iter()
@@ -425,7 +424,7 @@ impl<'a> Job<'a> {
                         }
                     }
                     let layout = editor.layout;
-                    let value = list(flavors.iter().map(|says| capabilities(layout, *node, says)));
+                    let value = list(flavors.iter().map(|declared| capabilities(layout, *node, declared)));
                     editor.set(
                         &at,
                         *node,
@@ -433,7 +432,7 @@ impl<'a> Job<'a> {
                         value,
                         ("architectures", self.takes(Step::Finish)),
                     )?;
-                    done.image_versions += 1;
+                    migrated.image_versions += 1;
                 } else if self.takes(Step::Finish) {
                     editor.remove(&at, *node, "architectures")?;
                 }
@@ -446,7 +445,7 @@ impl<'a> Job<'a> {
         &self,
         editor: &mut ObjectEditor<'_>,
         spec: NodeId,
-        done: &mut Migrated,
+        migrated: &mut Migrated,
     ) -> Option<()> {
         let tree = editor.layout.tree;
         if !self.takes(Step::MachineTypes) {
@@ -457,73 +456,74 @@ impl<'a> Job<'a> {
         };
         let marked = |name: &str| {
             let of_parent = self.parent.and_then(|under| under.parent.provided.as_ref());
-            let mut of = [self.provided, of_parent]
+            let mut configured = [self.provided, of_parent]
                 .into_iter()
                 .flatten()
                 .filter_map(|provided| provided.part.as_ref())
                 .flat_map(|part| &part.config.machine_types);
-            of.any(|of| *of.name == name && of.accelerated_networking.value == Some(true))
+            configured.any(|machine| *machine.name == name && machine.accelerated_networking.value == Some(true))
         };
         let all = self.written.machine_types.iter();
-        let shared = all.clone().all(|of| marked(*of.name));
+        let shared = all.clone().all(|machine| marked(*machine.name));
         let is_narrow = |axis: &&Axis| {
             all.clone()
-                .any(|of| self.given.values(axis, *of.name).len() < axis.values.len())
+                .any(|machine| self.given.values(axis, *machine.name).len() < axis.values.len())
         };
         let explicit: Vec<&Axis> = self.axes.iter().filter(is_narrow).collect();
         for (i, (machine, node)) in all.zip(tree.items(types)).enumerate() {
             let at = FieldPath::from("spec.machineTypes").index(i);
-            let mut says: Says = Vec::new();
+            let mut declared: Says = Vec::new();
             if self.architectures.len() > 1 {
                 let legacy = machine.architecture.value;
-                says.push((
+                declared.push((
                     ARCHITECTURE.to_owned(),
                     vec![legacy.unwrap_or(DEFAULT_ARCHITECTURE).to_owned()],
                 ));
             }
-            // Under a parent that has had its vocabulary for long, machine types have got all kinds.
+            // If the parent was migrated earlier, these machine types already support every
+            // networking mode.
             let is_first = self
                 .parent
                 .map_or(self.is_legacy && !shared, |under| under.was_legacy);
             if self.networking && is_first {
-                says.push(images::networking(marked(*machine.name)));
+                declared.push(images::networking(marked(*machine.name)));
             }
             for axis in &explicit {
-                if !machine.capabilities.iter().any(|of| *of.name == axis.name) {
+                if !machine.capabilities.iter().any(|capability| *capability.name == axis.name) {
                     let values = self.given.values(axis, *machine.name);
-                    says.push((axis.name.clone(), values));
+                    declared.push((axis.name.clone(), values));
                 }
             }
             let finishes = self.takes(Step::Finish);
-            if machine.capabilities.is_empty() && !says.is_empty() {
-                let value = capabilities(editor.layout, *node, &says);
+            if machine.capabilities.is_empty() && !declared.is_empty() {
+                let value = capabilities(editor.layout, *node, &declared);
                 let beside = (ARCHITECTURE, finishes);
                 editor.set(&at, *node, "capabilities", value, beside)?;
-                done.machine_types += 1;
+                migrated.machine_types += 1;
                 continue;
             }
-            says.retain(|(name, _)| explicit.iter().any(|axis| axis.name == *name));
-            if !says.is_empty() {
+            declared.retain(|(name, _)| explicit.iter().any(|axis| axis.name == *name));
+            if !declared.is_empty() {
                 let old = tree.get(*node, "capabilities")?.value;
                 let kept = images::pairs(editor.layout, old).into_iter();
                 let mut all: Vec<FragmentEntry> = kept
                     .map(|(key, value)| FragmentEntry::Kept(key, value))
                     .collect();
-                let new = says.into_iter();
+                let new = declared.into_iter();
                 all.extend(
-                    new.map(|(name, of)| FragmentEntry::Named(name, Fragment::Flow(json!(of)))),
+                    new.map(|(name, values)| FragmentEntry::Named(name, Fragment::Flow(json!(values)))),
                 );
                 let value = Fragment::Map(all).flow_if(editor.layout.is_flow(old));
                 editor.set(&at, *node, "capabilities", value, (ARCHITECTURE, false))?;
-                done.machine_types += 1;
+                migrated.machine_types += 1;
             }
-            let states_it = || {
+            let declares_architecture = || {
                 machine
                     .capabilities
                     .iter()
-                    .any(|of| *of.name == ARCHITECTURE)
+                    .any(|capability| *capability.name == ARCHITECTURE)
             };
-            if finishes && (self.architectures.len() == 1 || states_it()) {
+            if finishes && (self.architectures.len() == 1 || declares_architecture()) {
                 editor.remove(&at, *node, ARCHITECTURE)?;
             }
         }
@@ -531,18 +531,18 @@ impl<'a> Job<'a> {
     }
 }
 
-/// The comments that a new text lacks, as sentences name them.
+/// Describes the comments that an edit dropped.
 pub(super) fn lost(old: &str, new: &str) -> Vec<String> {
-    let sentence = |comment| format!("the comment `{comment}`, as what it speaks of is gone");
+    let sentence = |comment| format!("the comment `{comment}`, because its entry was removed");
     lost_comments(old, new).into_iter().map(sentence).collect()
 }
 
-/// Capabilities in the style of the map that gets them.
-fn capabilities(layout: SourceLayout<'_>, node: NodeId, says: &Says) -> Fragment {
+/// Builds a capability map in the style of `node`.
+fn capabilities(layout: SourceLayout<'_>, node: NodeId, declared: &Says) -> Fragment {
     if layout.is_flow(node) {
-        Fragment::Flow(images::capabilities(says))
+        Fragment::Flow(images::capabilities(declared))
     } else {
-        images::lines(says)
+        images::lines(declared)
     }
 }
 

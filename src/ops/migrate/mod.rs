@@ -1,6 +1,5 @@
-//! From the legacy format to that of capabilities: the core part and `providerConfig` of a
-//! profile, as edits of its text, and the proof that workers get what they got. Reads no files and
-//! prints nothing.
+//! Migrates profiles from the legacy format to machine capabilities, and verifies that every worker
+//! pool keeps its image.
 
 mod answer;
 mod axes;
@@ -38,14 +37,14 @@ use axes::Axes;
 use family::Family;
 use job::Job;
 
-/// A step of a migration, in the order in which a landscape takes them.
+/// The steps of a migration, in rollout order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
-    /// The profile gets a vocabulary.
+    /// Adds `spec.machineCapabilities`.
     Vocabulary,
     MachineTypes,
     Images,
-    /// The entries of `providerConfig` get flavors.
+    /// Adds flavors to `providerConfig`.
     Provider,
     Finish,
 }
@@ -73,36 +72,36 @@ impl Step {
     }
 }
 
-/// The steps that a migration takes.
+/// The steps to perform.
 pub type Steps = BTreeSet<Step>;
 
 /// The result of a migration.
 #[derive(Debug)]
 pub struct Migrated {
-    /// The whole text, with everything else in it as it was; none where nothing is left to do.
+    /// The edited file, or `None` if there is nothing to migrate.
     pub text: Option<String>,
-    /// The capabilities that its vocabulary gets.
+    /// The capability definitions that were added.
     pub vocabulary: Vec<(String, Vec<String>)>,
     /// How many machine types get capabilities.
     pub machine_types: usize,
-    /// How many image versions get flavors in the core part.
+    /// How many versions in `spec.machineImages` get flavors.
     pub image_versions: usize,
     /// How many entries of `providerConfig` change their format.
     pub provider_entries: usize,
-    /// The things that the result does not keep, as sentences.
+    /// Describes the content that was dropped.
     pub lost: Vec<String>,
-    /// What the text need not say, because it is filled in, as sentences.
+    /// Describes the fields that are now redundant because they are defaulted.
     pub optional: Vec<String>,
 }
 
-/// Why a profile cannot be migrated, as a sentence.
+/// An error message.
 pub type Refused = String;
 
-/// Migrates a CloudProfile, or a NamespacedCloudProfile whose parent has a vocabulary. The object and
-/// its family are of one kind.
+/// Migrates a CloudProfile, or a NamespacedCloudProfile owner parent defines capabilities. `family`
+/// must match the object's kind.
 ///
 /// # Errors
-/// When it cannot be done: why, and what to do about it.
+/// Fails if the profile is unreadable, its provider has no flavors, or it cannot be edited safely.
 fn migrate(
     item: &Item<'_>,
     family: Family<'_>,
@@ -110,7 +109,7 @@ fn migrate(
     (steps, axes): (&Steps, Axes<'_>),
 ) -> Result<Migrated, Refused> {
     let what = messages::object(item);
-    let (written, kind, of_parent) = match (&item.body, family) {
+    let (written, kind, parent) = match (&item.body, family) {
         (Body::CloudProfile(written), Family::Parent(_)) => {
             (&**written, *written.provider_type, None)
         }
@@ -118,7 +117,7 @@ fn migrate(
             let kind = *under.parent.profile.provider_type;
             (&child.spec, kind, Some(under))
         }
-        _ => return Err(format!("cpcap does not migrate {what}")),
+        _ => return Err(format!("cannot migrate {what}")),
     };
     if item.document.incomplete || !item.is_decoded() {
         return Err(messages::undecodable(&what));
@@ -126,34 +125,35 @@ fn migrate(
     let provided = Provided::new(item, kind, rules);
     let known = provided
         .as_ref()
-        .or_else(|| of_parent.and_then(|under| under.parent.provided.as_ref()));
+        .or_else(|| parent.and_then(|under| under.parent.provided.as_ref()));
     let Some(provider) = known.map(|known| known.provider) else {
         return Err(format!(
-            "cpcap does not know the provider `{kind}`; name a known one with --provider-rules if \
-             its extension is the same"
+            "unknown provider `{kind}`; if it uses the extension of a supported provider, \
+             select that with --provider-rules"
         ));
     };
     if !provider.lookup.is_by_flavor() {
         return Err(format!(
-            "the extension for {} has no capability format: its `providerConfig` cannot be migrated",
+            "cannot migrate `providerConfig`: the {} extension does not support capability \
+             flavors",
             provider.title
         ));
     }
     if provided
         .as_ref()
-        .is_some_and(|of| of.undecodable(Webhook::Validator).is_some())
+        .is_some_and(|provided| provided.undecodable(Webhook::Validator).is_some())
     {
         return Err(messages::undecodable(&format!(
             "`providerConfig` of {what}"
         )));
     }
-    let definitions = of_parent.map_or(&written.machine_capabilities, |under| {
+    let definitions = parent.map_or(&written.machine_capabilities, |under| {
         &under.parent.profile.machine_capabilities
     });
-    if !definitions.is_empty() && !definitions.iter().any(|of| *of.name == ARCHITECTURE) {
-        let whose = of_parent.map_or(what, |under| messages::object(under.parent.item));
+    if !definitions.is_empty() && !definitions.iter().any(|definition| *definition.name == ARCHITECTURE) {
+        let owner = parent.map_or(what, |under| messages::object(under.parent.item));
         return Err(format!(
-            "the vocabulary of {whose} does not define `{ARCHITECTURE}`; add it first"
+            "`machineCapabilities` of {owner} does not define `{ARCHITECTURE}`; add it first"
         ));
     }
     if let Some(axis) = axes.axes.iter().find(|axis| {
@@ -161,8 +161,8 @@ fn migrate(
         own.iter().any(|(name, _)| *name == axis.name)
     }) {
         return Err(format!(
-            "the extension for {} gives the capability `{}` its meaning; leave it out of \
-             --capability: cpcap adds it where an image version asks for it",
+            "the {} extension reserves the capability `{}`; omit it from --capability, as it \
+             is added automatically when an image version needs it",
             provider.title, axis.name
         ));
     }
@@ -176,8 +176,8 @@ fn migrate(
     .map_err(|why| format!("{what}: {why}"))?;
     job.run().ok_or_else(|| {
         format!(
-            "the text of {what} cannot be edited without changing something else, most likely \
-             through an anchor; write it out first"
+            "cannot edit {what} without changing other values, probably because of a YAML \
+             anchor; expand the anchor first"
         )
     })
 }

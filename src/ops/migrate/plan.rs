@@ -1,5 +1,4 @@
-//! The migration of all profiles of a run, each with its proof: first CloudProfiles, then the
-//! NamespacedCloudProfiles that use their vocabularies.
+//! Migrates and verifies all profiles in the input, parents before their NamespacedCloudProfiles.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +6,7 @@ use super::answer::{Plan, Planned, Refusal, Request};
 use super::chosen::{Chosen, Key, choose, name_users};
 use super::family::{Family, Needs, Under};
 use super::pools::pools;
-use super::proof::{Difference, Question, Text, prove};
+use super::proof::{Difference, Proof, Question, Text, verify_migration};
 use super::stages::stages;
 use super::suggest::United;
 use super::unite::unite;
@@ -22,8 +21,8 @@ use crate::base::finding::Finding;
 use crate::base::source::{FileId, Source, Sources};
 use crate::check::lint::lint_among;
 
-/// Maximum number of errors named of a profile that is refused already.
-const NAMED_ERRORS: usize = 3;
+/// The maximum number of existing errors listed per profile.
+const MAX_LISTED_ERRORS: usize = 3;
 
 /// Migrates all CloudProfiles of the inputs, and then all NamespacedCloudProfiles.
 ///
@@ -58,10 +57,10 @@ const NAMED_ERRORS: usize = 3;
 /// ```
 ///
 /// # Errors
-/// When the request does not fit the profiles: why, and what to do about it.
+/// Fails if the options do not match the profiles.
 pub fn plan(texts: Texts<'_>, request: Request<'_>, settings: &Settings) -> Result<Plan, Refused> {
     let units = Units::new(texts.sources, texts.inputs);
-    let mut run = Run {
+    let mut run = MigrationRun {
         texts: Texts {
             sources: &units.sources,
             inputs: &units.inputs,
@@ -87,21 +86,21 @@ pub fn plan(texts: Texts<'_>, request: Request<'_>, settings: &Settings) -> Resu
     };
     let known = run.parents_of_children(texts)?;
     for input in 0..units.inputs.len() {
-        run.of_text(input, None);
+        run.migrate_document(input, None);
     }
-    run.take_back();
+    run.revert_failed_files();
     let with_children: BTreeSet<usize> = known.keys().map(|(input, _)| *input).collect();
     for input in with_children {
-        run.of_text(input, Some(&known));
+        run.migrate_document(input, Some(&known));
     }
-    run.look_beside();
-    run.take_back();
+    run.verify_context_children();
+    run.revert_failed_files();
     let mut plan = run.plan;
     plan.texts = units.joined(&plan.texts, texts.inputs.len());
-    for of in &mut plan.profiles {
-        of.document += units.document(of.input);
-        of.input = units.input(of.input);
-        of.parent_input = of.parent_input.map(|unit| units.input(unit));
+    for profile in &mut plan.profiles {
+        profile.document += units.document(profile.input);
+        profile.input = units.input(profile.input);
+        profile.parent_input = profile.parent_input.map(|unit| units.input(unit));
     }
     for (input, _) in &mut plan.refused {
         *input = units.input(*input);
@@ -110,65 +109,81 @@ pub fn plan(texts: Texts<'_>, request: Request<'_>, settings: &Settings) -> Resu
     Ok(plan)
 }
 
+/// Fails if a selected suggestion is ambiguous.
+fn require_applicable(chosen: &Chosen, item: &Item<'_>) -> Result<(), Refusal> {
+let hurdles = chosen.taken().flat_map(|suggestion| &suggestion.hurdles);
+        let hurdles: Vec<String> = hurdles.cloned().collect();
+        if !hurdles.is_empty() {
+            return Err(Refusal {
+                why: format!(
+                    "cannot migrate {}, because a selected suggestion is ambiguous:",
+                    messages::object(item)
+                ),
+                details: hurdles,
+            });
+        }
+Ok(())
+}
+
 impl Texts<'_> {
     fn source(&self, input: usize) -> &Source {
         self.sources.get(self.inputs[input].file)
     }
 }
 
-/// Where the parent of a NamespacedCloudProfile stands.
+/// The location of a NamespacedCloudProfile's parent.
 #[derive(Clone, Copy)]
-enum Place {
-    /// In a unit of the inputs, by its position.
+enum ParentLocation {
+    /// An index into the input documents.
     Input(usize),
-    /// In a text of the context.
+    /// A context file.
     Context(FileId),
 }
 
 /// The parent of a NamespacedCloudProfile before anything is migrated.
 #[derive(Clone, Copy)]
-struct Whose {
-    place: Place,
+struct OriginalParent {
+    place: ParentLocation,
     is_legacy: bool,
 }
 
-/// The parents of the NamespacedCloudProfiles, by unit and position of the child among
-/// the objects of its text.
-type Known = BTreeMap<(usize, usize), Option<Whose>>;
+/// The parent of each NamespacedCloudProfile, by document and object index.
+type ParentIndex = BTreeMap<(usize, usize), Option<OriginalParent>>;
 
-/// A NamespacedCloudProfile of the context, which stays as it is.
-struct Beside {
+/// A NamespacedCloudProfile in the context, which is not migrated.
+struct ContextChild {
     file: FileId,
-    /// Its position among the objects of its text.
+    /// Its object index in the file.
     position: usize,
     title: String,
-    whose: Whose,
+    origin: OriginalParent,
 }
 
-/// A run over the units of the inputs: where it says input, it means a unit.
-struct Run<'s> {
+/// The state of a migration. Here, each input is one document from [`Units`].
+struct MigrationRun<'s> {
     texts: Texts<'s>,
     units: &'s Units,
     request: Request<'s>,
     settings: &'s Settings,
-    /// What children need, by the unit and name of their parent.
+    /// The requirements of each CloudProfile's children.
     needs: BTreeMap<Key, Needs>,
-    /// What CloudProfiles get beside what they need.
+    /// The additional capabilities of each CloudProfile.
     chosen: BTreeMap<Key, Chosen>,
-    /// The same of other profiles.
+    /// The additional capabilities of all other profiles.
     of_user: Chosen,
     /// The NamespacedCloudProfiles of the context.
-    context: Vec<Beside>,
+    context: Vec<ContextChild>,
     plan: Plan,
 }
 
-impl Run<'_> {
-    /// Refuses to migrate a CloudProfile if that changes what the workers of a NamespacedCloudProfile
-    /// get that stays as it is.
-    fn look_beside(&mut self) {
+impl MigrationRun<'_> {
+fn verify(&self, question: &Question<'_>) -> Option<Proof> { verify_migration(question, self.texts.sources.deployment().apply_mode, self.settings) }
+
+    /// Fails a CloudProfile's migration if it changes the images of a child that is not migrated.
+    fn verify_context_children(&mut self) {
         let mut refused = Vec::new();
         for child in self.context.iter().filter(|_| !self.request.force) {
-            let Place::Input(parent) = child.whose.place else {
+            let ParentLocation::Input(parent) = child.origin.place else {
                 continue;
             };
             let (like, new) = (self.texts.source(parent), self.plan.texts[parent].as_str());
@@ -190,16 +205,16 @@ impl Run<'_> {
                 united: &united,
                 users: &[],
             };
-            // That a version goes which the child adjusts, the server refuses.
-            let goes = |of: &Difference| united.iter().any(|one| one.has(&of.image, &of.version));
-            let changes = prove(&question, self.settings).is_some_and(|proof| {
+            // Removing a version that the child overrides is already reported as a rejection.
+            let is_merged = |difference: &Difference| united.iter().any(|one| one.has(&difference.image, &difference.version));
+            let changes = self.verify(&question).is_some_and(|proof| {
                 let mut all = proof.differences.iter();
-                all.any(|of| !of.cause.is_wanted() && !goes(of))
+                all.any(|difference| !difference.cause.is_wanted() && !is_merged(difference))
             });
             if changes {
                 let why = format!(
-                    "workers of {} ({}) would get something else, because it stays in the legacy \
-                     format; migrate it in the same run",
+                    "worker pools that use {} ({}) would get different images, because it \
+                     remains in the legacy format; migrate both together",
                     child.title,
                     like_child.name()
                 );
@@ -209,9 +224,8 @@ impl Run<'_> {
         self.plan.refused.append(&mut refused);
     }
 
-    /// Takes back what was done in texts with a profile that cannot be migrated, and in texts whose
-    /// profiles have a parent there.
-    fn take_back(&mut self) {
+    /// Reverts the files in which a migration failed, and those with their children.
+    fn revert_failed_files(&mut self) {
         let mut known = BTreeSet::new();
         loop {
             let refused = self.plan.refused.iter();
@@ -226,38 +240,37 @@ impl Run<'_> {
                 }
             }
             let stays = |unit: usize| refused.contains(&self.units.input(unit));
-            self.plan.profiles.retain(|of| !stays(of.input));
-            let orphans = self.plan.profiles.iter().filter_map(|of| {
+            self.plan.profiles.retain(|profile| !stays(profile.input));
+            let orphans = self.plan.profiles.iter().filter_map(|profile| {
                 let parent = self
                     .texts
-                    .source(of.parent_input.filter(|unit| stays(*unit))?);
+                    .source(profile.parent_input.filter(|unit| stays(*unit))?);
                 let parent = parent.name();
-                let why = format!("{} stays, because its parent in {parent} stays", of.title);
-                Some((of.input, why.into()))
+                let why = format!("skipped {}, because its parent in {parent} was not migrated", profile.title);
+                Some((profile.input, why.into()))
             });
             let mut orphans: Vec<(usize, Refusal)> = orphans.collect();
-            // One reason for each text is enough.
+            // Report one reason per file.
             orphans.dedup_by_key(|(unit, _)| self.units.input(*unit));
             self.plan.refused.append(&mut orphans);
             known = refused;
         }
     }
 
-    /// Which text holds the parent of each NamespacedCloudProfile, by the rule of all commands, and
-    /// what it needs of that.
-    fn parents_of_children(&mut self, whole: Texts<'_>) -> Result<Known, Refused> {
+    /// Resolves the parent of each NamespacedCloudProfile and records the child's requirements.
+    fn parents_of_children(&mut self, whole: Texts<'_>) -> Result<ParentIndex, Refused> {
         let Texts {
             sources,
             inputs,
             context,
         } = whole;
-        let (judged, around) = (read(sources, inputs), read(sources, context));
-        let manifests = Manifests::new(&judged, &around);
+        let (primary, around) = (read(sources, inputs), read(sources, context));
+        let manifests = Manifests::new(&primary, &around);
         let snapshot = manifests.snapshot(sources, &self.settings.provider_rules);
-        let (judged, around, parents) = (snapshot.input, snapshot.context, snapshot.parents());
+        let (primary, around, parents) = (snapshot.input, snapshot.context, snapshot.parents());
         let mut positions: BTreeMap<(FileId, Option<usize>), usize> = BTreeMap::new();
-        let mut known = Known::new();
-        for item in judged.all().into_iter().chain(&around.items) {
+        let mut known = ParentIndex::new();
+        for item in primary.all().into_iter().chain(&around.items) {
             let own = self.units.find(item.file, item.document.index);
             let position = positions.entry((item.file, own)).or_default();
             let at = *position;
@@ -275,7 +288,7 @@ impl Run<'_> {
             {
                 return Err(messages::tied(tie, sources));
             }
-            let whose = parents.find(item, child, sources).map(|found| {
+            let origin = parents.find(item, child, sources).map(|found| {
                 let parent = found.parent.item;
                 let provided = parents.provided(item, sources);
                 let unit = self.units.find(parent.file, parent.document.index);
@@ -285,55 +298,54 @@ impl Run<'_> {
                         .or_default()
                         .add(&child.spec, provided.as_ref());
                 }
-                Whose {
-                    place: unit.map_or(Place::Context(parent.file), Place::Input),
+                OriginalParent {
+                    place: unit.map_or(ParentLocation::Context(parent.file), ParentLocation::Input),
                     is_legacy: found.parent.vocabulary.is_empty(),
                 }
             });
-            match (own, whose) {
-                (Some(unit), whose) => {
-                    known.insert((unit, at), whose);
+            match (own, origin) {
+                (Some(unit), origin) => {
+                    known.insert((unit, at), origin);
                 }
-                (None, Some(whose)) => self.context.push(Beside {
+                (None, Some(origin)) => self.context.push(ContextChild {
                     file: item.file,
                     position: at,
                     title: messages::object(item),
-                    whose,
+                    origin,
                 }),
                 (None, None) => {}
             }
         }
-        let landscapes = [judged, around];
+        let landscapes = [primary, around];
         let (request, settings) = (self.request, self.settings);
         self.chosen = choose(request, landscapes, self.units, &mut self.needs, settings)?;
         name_users(&mut self.chosen, landscapes, self.units, sources, settings);
         Ok(known)
     }
 
-    /// What the profile of a unit gets beside what it needs: a NamespacedCloudProfile what its
-    /// parent gets.
-    fn chosen(&self, unit: usize, name: &str, under: Option<(&Parent<'_>, Whose)>) -> &Chosen {
+    /// Returns a profile's additional capabilities. A child uses its parent's.
+    fn chosen(&self, unit: usize, name: &str, under: Option<(&Parent<'_>, OriginalParent)>) -> &Chosen {
         let key = match under {
             None => Some((unit, name.to_owned())),
-            Some((parent, whose)) => match whose.place {
-                Place::Input(unit) => Some((unit, (*parent.item.object.meta.name).to_owned())),
-                Place::Context(_) => None,
+            Some((parent, origin)) => match origin.place {
+                ParentLocation::Input(unit) => Some((unit, (*parent.item.object.meta.name).to_owned())),
+                ParentLocation::Context(_) => None,
             },
         };
         let chosen = key.and_then(|key| self.chosen.get(&key));
         chosen.unwrap_or(&self.of_user)
     }
 
-    /// The versions of the profiles of a unit that become one.
+    /// Returns the version merges in a document.
     fn united(&self, unit: usize) -> Vec<United> {
         let of_unit = self.chosen.range((unit, String::new())..);
         of_unit
-            .take_while(|((of, _), _)| *of == unit)
+            .take_while(|((index, _), _)| *index == unit)
             .flat_map(|(_, chosen)| chosen.united())
             .collect()
     }
 
-    /// All texts but one, as they were: they may use what the profile in it loses.
+    /// Returns all other original documents, which may use a merged version.
     fn beside(&self, own: usize) -> Vec<Text<'_>> {
         let others = (0..self.texts.inputs.len()).filter(|unit| *unit != own);
         let others = others.map(|unit| self.texts.source(unit));
@@ -346,9 +358,9 @@ impl Run<'_> {
         others.chain(context).map(text).collect()
     }
 
-    /// Migrates the CloudProfiles of a text, or the NamespacedCloudProfiles whose parents are
-    /// known, one after the other.
-    fn of_text(&mut self, input: usize, known: Option<&Known>) {
+    /// Migrates a document's CloudProfiles or, given the `known` parents, its
+    /// NamespacedCloudProfiles.
+    fn migrate_document(&mut self, input: usize, known: Option<&ParentIndex>) {
         let mut position = 0;
         loop {
             let mut sources = Sources::default();
@@ -359,7 +371,7 @@ impl Run<'_> {
             let around: Vec<Input> = known
                 .into_iter()
                 .flat_map(|known| known.range((input, 0)..(input + 1, 0)))
-                .filter_map(|(_, whose)| self.around(input, (*whose)?))
+                .filter_map(|(_, origin)| self.around(input, (*origin)?))
                 .map(|[_, after]| Input {
                     file: sources.add(after.like.with_text(after.text)),
                     fault: None,
@@ -368,16 +380,16 @@ impl Run<'_> {
             let files = [&own[..], &around].map(|inputs| read(&sources, inputs));
             let manifests = Manifests::new(&files[0], &files[1]);
             let snapshot = manifests.snapshot(&sources, &self.settings.provider_rules);
-            let (judged, parents) = (snapshot.input, snapshot.parents());
+            let (primary, parents) = (snapshot.input, snapshot.parents());
             let mut is_new = false;
-            let all = judged.all();
+            let all = primary.all();
             while let Some(item) = all.get(position).copied().filter(|_| !is_new) {
                 let done = match (&item.body, known) {
                     (Body::CloudProfile(_), None) => self.one((input, position), item, None),
                     (Body::NamespacedCloudProfile(child), Some(known)) => {
                         let found = parents.find(item, child, &sources);
-                        let whose = known.get(&(input, position)).copied().flatten();
-                        self.child((input, position), item, found.map(|of| of.parent), whose)
+                        let origin = known.get(&(input, position)).copied().flatten();
+                        self.child((input, position), item, found.map(|found| found.parent), origin)
                     }
                     _ => {
                         position += 1;
@@ -408,18 +420,18 @@ impl Run<'_> {
         at: (usize, usize),
         item: &Item<'_>,
         parent: Option<&Parent<'_>>,
-        whose: Option<Whose>,
+        origin: Option<OriginalParent>,
     ) -> Result<Planned, Refusal> {
-        let (Some(parent), Some(whose)) = (parent, whose) else {
+        let (Some(parent), Some(origin)) = (parent, origin) else {
             return Err(format!(
-                "the parent of {} is not among the files; give its file with --with",
+                "the parent of {} is not in the input; pass it with --with",
                 messages::object(item)
             )
             .into());
         };
-        if parent.vocabulary.is_empty() && matches!(whose.place, Place::Input(_)) {
+        if parent.vocabulary.is_empty() && matches!(origin.place, ParentLocation::Input(_)) {
             return Err(format!(
-                "{} keeps the legacy format, because {} does",
+                "skipped {}, because {} was not migrated",
                 messages::object(item),
                 messages::object(parent.item)
             )
@@ -427,26 +439,26 @@ impl Run<'_> {
         }
         if parent.vocabulary.is_empty() {
             return Err(format!(
-                "{} keeps the legacy format, because {} has no vocabulary; migrate the parent \
-                 first, or in the same run",
+                "cannot migrate {}, because {} defines no `machineCapabilities`; migrate the \
+                 parent first, or both together",
                 messages::object(item),
                 messages::object(parent.item)
             )
             .into());
         }
-        self.one(at, item, Some((parent, whose)))
+        self.one(at, item, Some((parent, origin)))
     }
 
-    /// The text of a parent, before and afterwards; none where that is the child's own.
-    fn around<'r>(&'r self, own: usize, whose: Whose) -> Option<[Text<'r>; 2]> {
-        match whose.place {
-            Place::Input(input) if input == own => None,
-            Place::Input(input) => {
+    /// Returns the parent's document before and after migration, unless it also contains the child.
+    fn around<'r>(&'r self, own: usize, origin: OriginalParent) -> Option<[Text<'r>; 2]> {
+        match origin.place {
+            ParentLocation::Input(input) if input == own => None,
+            ParentLocation::Input(input) => {
                 let like = self.texts.source(input);
                 let after = self.plan.texts[input].as_str();
                 Some([like.text(), after].map(|text| Text { like, text }))
             }
-            Place::Context(file) => {
+            ParentLocation::Context(file) => {
                 let like = self.texts.sources.get(file);
                 let text = like.text();
                 Some([Text { like, text }; 2])
@@ -454,30 +466,20 @@ impl Run<'_> {
         }
     }
 
-    /// Migrates an object with proof.
+    /// Migrates and verifies one profile.
     fn one(
         &self,
         (input, position): (usize, usize),
         item: &Item<'_>,
-        under: Option<(&Parent<'_>, Whose)>,
+        under: Option<(&Parent<'_>, OriginalParent)>,
     ) -> Result<Planned, Refusal> {
-        let whose = under.map(|(_, whose)| whose);
-        let around = whose.and_then(|whose| self.around(input, whose));
+        let origin = under.map(|(_, origin)| origin);
+        let around = origin.and_then(|origin| self.around(input, origin));
         let like = self.texts.source(input);
         let (before, current) = (like.text(), self.plan.texts[input].as_str());
         let own = Text { like, text: before };
         let chosen = self.chosen(input, *item.object.meta.name, under);
-        let hurdles = chosen.taken().flat_map(|of| &of.hurdles);
-        let hurdles: Vec<String> = hurdles.cloned().collect();
-        if under.is_none() && !hurdles.is_empty() {
-            return Err(Refusal {
-                why: format!(
-                    "{} keeps its format, because a suggestion that you take is not clear:",
-                    messages::object(item)
-                ),
-                details: hurdles,
-            });
-        }
+        if under.is_none() { require_applicable(chosen, item)?; }
         let united = chosen.united();
         let users = match under {
             None if !united.is_empty() => self.beside(input),
@@ -494,9 +496,9 @@ impl Run<'_> {
         };
         let nothing = Needs::default();
         let family = match under {
-            Some((parent, whose)) => Family::Child(Under {
+            Some((parent, origin)) => Family::Child(Under {
                 parent,
-                was_legacy: whose.is_legacy,
+                was_legacy: origin.is_legacy,
             }),
             None => {
                 let key = (input, (*item.object.meta.name).to_owned());
@@ -520,22 +522,22 @@ impl Run<'_> {
             steps.remove(&Step::Finish);
         }
         let mut migrated = with(&steps)?;
-        self.wrong_already(input, item, whose)?;
+        self.require_valid_profile(input, item, origin)?;
         let (mut stage, mut stored) = (None, before.to_owned());
         if let Some(last) = self.request.stage {
-            let takes = |stored: &str, after: &str| {
-                prove(&question.of(stored, after), self.settings)
+            let is_accepted = |stored: &str, after: &str| {
+                self.verify(&question.of(stored, after))
                     .is_some_and(|proof| proof.holds_as_update())
             };
-            let (what, of) = stages(last, current, with, takes)?;
+            let (what, staged) = stages(last, current, with, is_accepted)?;
             (migrated, stage, stored) = (of.migrated, Some(what), of.stored);
         }
         let (_, namespace, name) = item.key();
         let mut planned = Planned {
             input,
-            parent_input: whose.and_then(|whose| match whose.place {
-                Place::Input(input) => Some(input),
-                Place::Context(_) => None,
+            parent_input: origin.and_then(|origin| match origin.place {
+                ParentLocation::Input(input) => Some(input),
+                ParentLocation::Context(_) => None,
             }),
             document: item.document.index,
             title: messages::object(item),
@@ -549,15 +551,15 @@ impl Run<'_> {
             proof: None,
             stage,
         };
-        // A child that stays is proved under its changed parent.
+        // An unchanged child must still be verified against its migrated parent.
         let stays = around.is_some_and(|[before, after]| before.text != after.text)
-            || whose.is_some_and(|whose| whose.is_legacy);
+            || origin.is_some_and(|origin| origin.is_legacy);
         let after = planned.migrated.text.as_deref();
         if let Some(after) = after.or(stays.then_some(current)) {
-            let proof = prove(&question.of(&stored, after), self.settings).ok_or_else(|| {
+            let proof = self.verify(&question.of(&stored, after)).ok_or_else(|| {
                 format!(
-                    "cpcap cannot prove that workers get the same from the migrated {}, because \
-                     it cannot compare it with the old one",
+                    "cannot verify the migration of {}, because the result cannot be \
+                     compared with the original",
                     planned.title
                 )
             })?;
@@ -566,16 +568,16 @@ impl Run<'_> {
         Ok(planned)
     }
 
-    /// What is wrong with a legacy profile before anything is done to it; one that is migrated in
-    /// part may have errors that go with the rest.
-    fn wrong_already(
+    /// Fails if a legacy profile already has errors. A partly migrated profile is exempt, because
+    /// completing the migration may fix them.
+    fn require_valid_profile(
         &self,
         input: usize,
         item: &Item<'_>,
-        parent: Option<Whose>,
+        parent: Option<OriginalParent>,
     ) -> Result<(), Refusal> {
         let is_legacy = match (&item.body, parent) {
-            (Body::CloudProfile(of), _) => of.machine_capabilities.is_empty(),
+            (Body::CloudProfile(profile), _) => of.machine_capabilities.is_empty(),
             (_, parent) => parent.is_some_and(|parent| parent.is_legacy),
         };
         if self.request.force || !is_legacy {
@@ -583,8 +585,8 @@ impl Run<'_> {
         }
         let own = std::slice::from_ref(&self.texts.inputs[input]);
         let around = match parent.map(|parent| parent.place) {
-            Some(Place::Input(of)) if of != input => vec![self.texts.inputs[of]],
-            Some(Place::Context(file)) => vec![Input { file, fault: None }],
+            Some(ParentLocation::Input(unit)) if of != input => vec![self.texts.inputs[of]],
+            Some(ParentLocation::Context(file)) => vec![Input { file, fault: None }],
             _ => Vec::new(),
         };
         let outcome = lint_among(self.texts.sources, own, &around, &[], self.settings);
@@ -593,14 +595,14 @@ impl Run<'_> {
         if errors.is_empty() {
             return Ok(());
         }
-        let more = errors.len().saturating_sub(NAMED_ERRORS);
-        errors.truncate(NAMED_ERRORS);
+        let more = errors.len().saturating_sub(MAX_LISTED_ERRORS);
+        errors.truncate(MAX_LISTED_ERRORS);
         if more > 0 {
             errors.push(format!("and {more} more"));
         }
         Err(Refusal {
             why: format!(
-                "{} has errors already; fix them first (`cpcap lint` shows more)",
+                "{} already has errors; fix them first (run `cpcap lint` for details)",
                 messages::object(item)
             ),
             details: errors,

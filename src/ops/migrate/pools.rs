@@ -1,4 +1,4 @@
-//! What the worker pools of Shoots get before and after a migration.
+//! Compares the images of existing worker pools before and after a migration.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,20 +13,20 @@ use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::source::{FileId, Sources};
 use crate::gardener::capability::Demand;
 
-/// The worker pools of all Shoots of the profiles in a run.
+/// The result of comparing all worker pools.
 #[derive(Debug)]
 pub struct Pools {
     /// How many Shoots were compared.
     pub shoots: usize,
     /// How many worker pools they have.
     pub pools: usize,
-    /// Those that get something else.
+    /// The pools whose image changes.
     pub changes: Vec<PoolChange>,
-    /// The Shoots that cannot be judged, as sentences name them.
+    /// The names of the Shoots that could not be compared.
     pub unjudged: Vec<String>,
 }
 
-/// A worker pool that gets something else.
+/// A worker pool whose image changes.
 #[derive(Debug)]
 pub struct PoolChange {
     /// The file of the Shoot.
@@ -40,20 +40,20 @@ pub struct PoolChange {
     pub after: Got,
 }
 
-/// What a worker pool gets.
+/// The image that a worker pool resolves to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Got {
-    /// Its image, and the version of that.
+    /// The image name.
     pub image: String,
     pub version: String,
-    /// The artifact, or why there is none; nothing where cpcap does not know the provider.
+    /// The image reference or the reason why there is none. `None` for an unsupported provider.
     pub artifact: Option<Result<String, String>>,
-    /// Whether the server refuses the pool in a new Shoot.
+    /// Whether the API server rejects the pool in a new Shoot.
     pub is_refused: bool,
 }
 
 impl Pools {
-    /// Whether no pool gets anything else but what it lacked.
+    /// Whether every change repairs a broken pool.
     #[must_use]
     pub fn holds(&self) -> bool {
         self.changes.iter().all(PoolChange::fixes)
@@ -61,10 +61,10 @@ impl Pools {
 }
 
 impl Got {
-    /// Whether it is the same. Why there is nothing says each format in words of its own.
+    /// Compares results, ignoring the format-specific reason for a missing reference.
     fn is_same(&self, other: &Self) -> bool {
-        fn artifact(of: &Got) -> Option<Option<&String>> {
-            Some(of.artifact.as_ref()?.as_ref().ok())
+        fn artifact(resolved: &Got) -> Option<Option<&String>> {
+            Some(resolved.artifact.as_ref()?.as_ref().ok())
         }
         (&self.image, &self.version, self.is_refused, artifact(self))
             == (
@@ -77,26 +77,26 @@ impl Got {
 }
 
 impl PoolChange {
-    /// Whether the pool got nothing, and gets something now. Another artifact is never a fix.
+    /// Whether the change repairs a broken pool. Switching to a different image never counts.
     #[must_use]
     pub fn fixes(&self) -> bool {
         let (before, after) = (&self.before, &self.after);
         if matches!(before.artifact, Some(Err(_))) {
             return !after.is_refused && matches!(after.artifact, Some(Ok(_)));
         }
-        // The same as before, which new Shoots may use now, too.
-        let of_a_new_shoot = Got {
+        // The image is unchanged, and is now also valid for new Shoots.
+        let if_accepted = Got {
             is_refused: false,
             ..before.clone()
         };
-        before.is_refused && of_a_new_shoot.is_same(after)
+        before.is_refused && if_accepted.is_same(after)
     }
 }
 
-/// The Shoots of a text that is read, and what they get.
-type Found = BTreeMap<(FileId, usize), Option<Vec<(String, Got)>>>;
+/// The resolved pools of each Shoot, by file and object index.
+type ResolvedShoots = BTreeMap<(FileId, usize), Option<Vec<(String, Got)>>>;
 
-/// Compares the pools of all Shoots among the texts. `after`: the texts of the inputs afterwards.
+/// Compares the pools of all Shoots. `after` holds the migrated input files.
 pub(super) fn pools(texts: Texts<'_>, after: &[String], settings: &Settings) -> Option<Pools> {
     let own = |input: &Input| texts.sources.get(input.file).text();
     if texts
@@ -128,7 +128,7 @@ pub(super) fn pools(texts: Texts<'_>, after: &[String], settings: &Settings) -> 
         .collect();
     let new = read(&sources, &inputs);
     let was = found(all(), texts.sources, settings);
-    let is: Found = found(new.iter().chain(&context), &sources, settings)
+    let is: ResolvedShoots = found(new.iter().chain(&context), &sources, settings)
         .into_iter()
         .map(|((file, at), got)| ((files.get(&file).copied().unwrap_or(file), at), got))
         .collect();
@@ -170,18 +170,18 @@ pub(super) fn pools(texts: Texts<'_>, after: &[String], settings: &Settings) -> 
     (pools.shoots + pools.unjudged.len() > 0).then_some(pools)
 }
 
-/// What all Shoots get whose profile is among the files; none of a Shoot that cannot be judged.
+/// Resolves the pools of all Shoots whose profile is in `files`. Unreadable Shoots map to `None`.
 fn found<'f>(
     files: impl Iterator<Item = &'f ReadFile<'f>>,
     sources: &Sources,
     settings: &Settings,
-) -> Found {
+) -> ResolvedShoots {
     let manifests = Manifests::with_preview(files, [], Preview::default());
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let (landscape, referred) = (snapshot.input, snapshot.referred());
     let matchers = referred.matchers(Preview::default());
     let prepared = Prepared::all(&matchers, settings.now);
-    let mut found = Found::new();
+    let mut found = ResolvedShoots::new();
     let mut positions: BTreeMap<FileId, usize> = BTreeMap::new();
     for item in &landscape.items {
         let position = positions.entry(item.file).or_default();
@@ -195,15 +195,15 @@ fn found<'f>(
         };
         let is_read = snapshot
             .profile_for(item)
-            .is_ok_and(|of| of.unread(DECISIVE).is_none())
+            .is_ok_and(|usable| usable.unread(DECISIVE).is_none())
             && item.unread.is_empty();
         let profile = prepared.get(&at).filter(|_| is_read);
-        found.insert(key, profile.map(|profile| of_shoot(item, &shoot, profile)));
+        found.insert(key, profile.map(|profile| resolve_shoot(item, &shoot, profile)));
     }
     found
 }
 
-fn of_shoot<'v>(item: &Item<'v>, shoot: &Shoot<'v>, profile: &Prepared<'v>) -> Vec<(String, Got)> {
+fn resolve_shoot<'v>(item: &Item<'v>, shoot: &Shoot<'v>, profile: &Prepared<'v>) -> Vec<(String, Got)> {
     let in_deletion = item.object.meta.is_deleted();
     let judged = profile.judged(shoot, false, in_deletion);
     let refused: BTreeSet<usize> = judged
@@ -215,13 +215,13 @@ fn of_shoot<'v>(item: &Item<'v>, shoot: &Shoot<'v>, profile: &Prepared<'v>) -> V
     let pools = stored.workers.iter().enumerate();
     pools
         .map(|(at, worker)| {
-            let got = of_pool(stored, worker, profile, refused.contains(&at));
+            let got = resolve_pool(stored, worker, profile, refused.contains(&at));
             ((*worker.name).to_owned(), got)
         })
         .collect()
 }
 
-fn of_pool<'v>(
+fn resolve_pool<'v>(
     shoot: &Shoot<'v>,
     worker: &Worker<'v>,
     profile: &Prepared<'v>,
@@ -245,9 +245,9 @@ fn of_pool<'v>(
     let usable = profile.usable;
     let accelerates = |artifact: &_| {
         let types = usable.profile.machine_types.iter();
-        let mut types = types.filter(|of| *of.name == *worker.machine_type);
+        let mut types = types.filter(|machine| *machine.name == *worker.machine_type);
         let given = usable.artifacts.as_ref().zip(types.next());
-        given.is_some_and(|(given, of)| given.accelerates(&usable.profile, of, artifact))
+        given.is_some_and(|(given, machine)| given.accelerates(&usable.profile, machine, artifact))
     };
     Got {
         image: image.to_owned(),

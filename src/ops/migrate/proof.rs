@@ -1,5 +1,4 @@
-//! The proof that a migrated profile gives workers what the old one gave them, and that the server
-//! takes it.
+//! Verifies that a migrated profile selects the same images, and that the API server accepts it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,64 +9,65 @@ use crate::analysis::resolution::usable::Usable;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{Finding, Origin};
 use crate::base::source::{Source, Sources};
-use crate::check::lint::{Outcome, lint_among};
+use crate::check::lint::Outcome;
+use crate::check::apply::lint_applied;
+use crate::base::deployment::ApplyMode;
 use crate::gardener::matching::{Machine, Matcher};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::Catalog;
 
-/// The evidence for and against a migration.
+/// The result of verifying a migration.
 #[derive(Debug)]
 pub struct Proof {
-    /// How many machine types, image versions and regions were compared with each other.
+    /// The number of compared combinations of machine type, image version and region.
     pub compared: usize,
-    /// How many of these combinations get an artifact.
+    /// How many of them had an image reference.
     pub with_artifact: usize,
-    /// The machine types that get something else.
+    /// The combinations whose image changes.
     pub differences: Vec<Difference>,
-    /// The refusals of the server for the update of the old profile, and the errors of `lint`.
+    /// The errors when the result updates the original.
     pub update: Vec<String>,
-    /// The errors of the result where it is created.
+    /// The errors when the result is created as a new object.
     pub create: Vec<String>,
-    /// What cpcap has to say about the vocabulary, beside errors.
+    /// Design advice about the capability definitions.
     pub advice: Vec<String>,
     /// The bytes of the stored object, before and after.
     pub size: (u64, u64),
 }
 
 impl Proof {
-    /// Whether workers get what they got, and the server takes the result where it updates what is
-    /// stored.
+    /// Whether the update is accepted and changes no image unintentionally.
     #[must_use]
     pub fn holds_as_update(&self) -> bool {
-        self.update.is_empty() && self.differences.iter().all(|of| of.cause.is_wanted())
+        self.update.is_empty() && self.differences.iter().all(|difference| difference.cause.is_wanted())
     }
 }
 
-/// A combination that gets something else.
+/// A combination whose image changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
     pub machine_type: String,
     pub image: String,
     pub version: String,
-    /// The region; empty where artifacts are the same everywhere.
+    /// The region. Empty for global images.
     pub region: String,
-    /// The artifact before; none: nothing, or the image does not fit.
+    /// The previous image reference, if there was a compatible one.
     pub before: Option<String>,
     pub after: Option<String>,
     pub cause: Cause,
 }
 
-/// Why a combination gets something else.
+/// Why a combination's image changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
-    /// The image version fits another set of machine types.
+    /// Its compatibility has changed.
     Fit,
-    /// `providerConfig` offers something else.
+    /// `providerConfig` maps it to a different image.
     Offer,
-    /// The legacy lists of a NamespacedCloudProfile and its parent have one entry a version: the
-    /// extension loses the others when it merges them. Flavors stay.
+    /// When merging a NamespacedCloudProfile, the extension keeps only one legacy entry per
+    /// version, but all flavors.
     LostInMerge,
-    /// The version becomes one with others, and selection takes another flavor of it.
+    /// The version was merged, and a different flavor is selected.
     United,
 }
 
@@ -75,35 +75,35 @@ impl Cause {
     #[must_use]
     pub fn words(self) -> &'static str {
         match self {
-            Self::Fit => "the image version no longer fits as it did",
-            Self::Offer => "`providerConfig` offers something else",
+            Self::Fit => "the image version's compatibility has changed",
+            Self::Offer => "`providerConfig` maps it to a different image",
             Self::LostInMerge => {
-                "the extension loses the legacy entry when it merges the NamespacedCloudProfile \
-                 into its parent, and keeps the flavor"
+                "the extension dropped the legacy entry when merging the \
+                 NamespacedCloudProfile into its parent, but keeps the flavor"
             }
             Self::United => {
-                "the version becomes one with others, and the machine type gets another flavor of it"
+                "the version was merged with others, and the machine type selects a \
+                 different flavor"
             }
         }
     }
 
-    /// Whether the difference is an improvement, or the user asked for it, so that it is not against
-    /// a migration.
+    /// Whether the change is an improvement or was requested, and so passes verification.
     #[must_use]
     pub fn is_wanted(self) -> bool {
         matches!(self, Self::LostInMerge | Self::United)
     }
 }
 
-/// A text that replaces another one.
+/// A revision of a file.
 #[derive(Clone, Copy, Debug)]
 pub struct Text<'a> {
-    /// The one that it stands for, of which it has the name and the place.
+    /// The original, which provides the name and path.
     pub like: &'a Source,
     pub text: &'a str,
 }
 
-/// What a proof is about.
+/// The revisions to verify.
 #[derive(Clone, Copy, Debug)]
 pub struct Question<'a> {
     /// The text of the profile before the migration.
@@ -111,18 +111,18 @@ pub struct Question<'a> {
     /// The text that the result updates.
     pub stored: Text<'a>,
     pub after: Text<'a>,
-    /// The text of a parent, before and afterwards, where it stands in another one.
+    /// The parent before and after migration, if it is in a different document.
     pub around: Option<[Text<'a>; 2]>,
     /// The position of the profile among the objects of its text.
     pub position: usize,
-    /// The versions that become one.
+    /// The merged versions.
     pub united: &'a [United],
-    /// Texts with objects that may use what the profile loses.
+    /// The documents that may use a merged version.
     pub users: &'a [Text<'a>],
 }
 
 impl<'a> Question<'a> {
-    /// The same of another result, and of another text that it updates.
+    /// Replaces the stored and the migrated revision.
     pub(super) fn of<'b>(self, stored: &'b str, after: &'b str) -> Question<'b>
     where
         'a: 'b,
@@ -137,8 +137,8 @@ impl<'a> Question<'a> {
     }
 }
 
-/// The texts of a question, ready to be read.
-struct Ready {
+/// The revisions, registered as sources.
+struct VerificationSources {
     sources: Sources,
     before: Input,
     stored: Input,
@@ -147,11 +147,11 @@ struct Ready {
     users: Vec<Input>,
 }
 
-impl Ready {
+impl VerificationSources {
     fn new(question: &Question<'_>) -> Self {
         let mut sources = Sources::default();
-        let mut add = |of: Text<'_>| Input {
-            file: sources.add(of.like.with_text(of.text)),
+        let mut add = |revision: Text<'_>| Input {
+            file: sources.add(revision.like.with_text(revision.text)),
             fault: None,
         };
         let [before, stored, after] =
@@ -170,8 +170,8 @@ impl Ready {
         }
     }
 
-    /// The judgement of the result, as an update of what is stored or as a new object.
-    fn judged(&self, operation: Operation, settings: &Settings) -> Outcome {
+    /// Validates the result as an update or as a new object.
+    fn validate(&self, operation: Operation, settings: &Settings) -> Outcome {
         let settings = Settings {
             operation,
             silences: false,
@@ -185,13 +185,13 @@ impl Ready {
         };
         let [_, around] = &self.around;
         let context = [&around[..], &self.users].concat();
-        lint_among(&self.sources, slice(&self.after), &context, old, &settings)
+        lint_applied(&self.sources, slice(&self.after), &context, old, &settings, &mut |_, _| {})
     }
 }
 
-/// What is said about the vocabulary of a profile and is no error: by nobody but cpcap.
-fn advice(of: &Outcome, document: usize) -> Vec<String> {
-    let own = of.findings.iter().filter(|finding| {
+/// Collects the design and selection findings about `machineCapabilities`.
+fn advice(outcome: &Outcome, document: usize) -> Vec<String> {
+    let own = outcome.findings.iter().filter(|finding| {
         finding.subject.document == document
             && matches!(finding.origin, Origin::Design | Origin::Selection)
             && finding
@@ -206,13 +206,18 @@ fn advice(of: &Outcome, document: usize) -> Vec<String> {
     .collect()
 }
 
-/// Compares a profile before and after; none where one of the two cannot be read, so that nothing
-/// is proved.
+/// Compares a profile before and after migration. Returns `None` if either is unreadable.
 #[must_use]
 pub fn prove(question: &Question<'_>, settings: &Settings) -> Option<Proof> {
-    let ready = Ready::new(question);
+    verify_migration(question, ApplyMode::default(), settings)
+}
+
+/// Like [`prove`], for a given apply mode.
+pub(super) fn verify_migration(question: &Question<'_>, apply_mode: ApplyMode, settings: &Settings) -> Option<Proof> {
+let mut ready = VerificationSources::new(question);
+ready.sources.deployment_mut().apply_mode = apply_mode;
     let sources = &ready.sources;
-    let files = [&ready.before, &ready.after].map(|of| read(sources, std::slice::from_ref(of)));
+    let files = [&ready.before, &ready.after].map(|input| read(sources, std::slice::from_ref(input)));
     let around = ready.around.each_ref().map(|inputs| read(sources, inputs));
     let manifests = [0, 1].map(|side| Manifests::new(&files[side], &around[side]));
     let snapshots = manifests
@@ -229,9 +234,9 @@ pub fn prove(question: &Question<'_>, settings: &Settings) -> Option<Proof> {
     let ((a, was), (b, is)) = (old_side?, new_side?);
     let document = b.document.index;
     let [update, create] =
-        [Operation::Update, Operation::Create].map(|of| ready.judged(of, settings));
-    let told = |of: &Outcome| {
-        let errors = of.errors_of(ready.after.file, document);
+        [Operation::Update, Operation::Create].map(|operation| ready.validate(operation, settings));
+    let told = |outcome: &Outcome| {
+        let errors = outcome.errors_of(ready.after.file, document);
         errors.iter().map(Finding::told).collect()
     };
     let mut proof = Proof {
@@ -248,16 +253,16 @@ pub fn prove(question: &Question<'_>, settings: &Settings) -> Option<Proof> {
 }
 
 /// The artifacts of a machine type, by region.
-type Got = BTreeMap<String, String>;
+type ArtifactsByRegion = BTreeMap<String, String>;
 
-fn got<'t>(
+fn resolve_artifacts<'t>(
     usable: &Usable<'t>,
     catalog: &Catalog<'_, 't>,
     machine: &Machine<'_, 't>,
     (image, version): (&str, &str),
     regions: &[&str],
-) -> Got {
-    let mut found = Got::new();
+) -> ArtifactsByRegion {
+    let mut found = ArtifactsByRegion::new();
     for region in regions {
         let Ok(artifact) = catalog.of_machine_type(
             image,
@@ -291,9 +296,8 @@ fn architecture<'t>(machine: &Machine<'_, 't>) -> &'t str {
     machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE)
 }
 
-/// The place of a version afterwards, and whether it is made of several. One version after the other
-/// may be taken in.
-fn becomes<'u>(
+/// Follows merges to a version's new index, and returns whether it was merged.
+fn follow_merges<'u>(
     (image, version): (&'u str, &'u str),
     united: &'u [United],
     places: &BTreeMap<(&str, &str), usize>,
@@ -301,17 +305,33 @@ fn becomes<'u>(
     let mut name = version;
     let mut is_united = false;
     for _ in 0..=united.len() {
-        let mut takers = united.iter().filter(|of| of.has(image, name));
-        is_united |= takers.clone().next().is_some();
+        let mut merges = united.iter().filter(|group| group.has(image, name));
+        is_united |= merges.clone().next().is_some();
         if let Some(at) = places.get(&(image, name)) {
             return Some((*at, is_united));
         }
-        name = &takers.find(|of| of.version != name)?.version;
+        name = &merges.find(|group| group.version != name)?.version;
     }
     None
 }
 
-/// None where a side has no artifacts to compare, or lacks a version or a machine type.
+fn region_names<'t>(usable: &Usable<'t>) -> Vec<&'t str> {
+let names: BTreeSet<&str> = usable.profile.regions.iter().map(|region| *region.name).collect();
+names.into_iter().collect()
+}
+
+fn accelerated_machine_types<'a>(usable: &'a Usable<'_>) -> BTreeSet<&'a str> {
+usable
+        .artifacts
+        .iter()
+        .flat_map(|artifacts| artifacts.config.machine_types.iter())
+        .filter(|machine| machine.accelerated_networking.value == Some(true))
+        .map(|machine| *machine.name)
+        .collect()
+}
+
+/// Compares all combinations. Returns `None` if a side lacks image references, a version or a
+/// machine type.
 fn compare(
     (before, after): (&Usable<'_>, &Usable<'_>),
     united: &[United],
@@ -327,15 +347,7 @@ fn compare(
     let [Some(was), Some(is)] = &catalogs else {
         return None;
     };
-    let known: Vec<&str> = before
-        .profile
-        .regions
-        .iter()
-        .map(|region| *region.name)
-        .collect::<BTreeSet<_>>()
-        .into_iter()
-        .collect();
-    let regions = if was.is_regional() { known } else { vec![""] };
+    let regions = if was.is_regional() { region_names(before) } else { vec![""] };
     if old.machines().len() != new.machines().len() {
         return None;
     }
@@ -343,29 +355,23 @@ fn compare(
         .versions()
         .iter()
         .enumerate()
-        .map(|(at, of)| ((*of.image.name, *of.version.version()), at))
+        .map(|(at, entry)| ((*entry.image.name, *entry.version.version()), at))
         .collect();
-    // The versions afterwards, each with those before that become it.
+    // The old versions that each new version contains.
     let mut members: BTreeMap<usize, Vec<(&str, &str)>> = BTreeMap::new();
-    let mut becoming = Vec::new();
+    let mut successors = Vec::new();
     for version in old.versions() {
         let name = (*version.image.name, *version.version.version());
-        let (at, is_united) = becomes(name, united, &places)?;
+        let (at, is_united) = follow_merges(name, united, &places)?;
         members.entry(at).or_default().push(name);
-        becoming.push((version, name, at, is_united));
+        successors.push((version, name, at, is_united));
     }
-    let accelerated: BTreeSet<&str> = before
-        .artifacts
-        .iter()
-        .flat_map(|artifacts| artifacts.config.machine_types.iter())
-        .filter(|of| of.accelerated_networking.value == Some(true))
-        .map(|of| *of.name)
-        .collect();
-    for (version, name, at, is_united) in becoming {
+    let accelerated = accelerated_machine_types(before);
+    for (version, name, at, is_united) in successors {
         let version_after = &new.versions()[at];
         let name_after = (name.0, *version_after.version.version());
-        // Equal machine types have the same answer.
-        let mut answers: BTreeMap<_, ([Got; 2], bool)> = BTreeMap::new();
+        // Equivalent machine types share their result.
+        let mut answers: BTreeMap<_, ([ArtifactsByRegion; 2], bool)> = BTreeMap::new();
         for (a, b) in old.machines().iter().zip(new.machines()) {
             let architectures = [a, b].map(architecture);
             let rows = (
@@ -374,20 +380,20 @@ fn compare(
             );
             let accelerated = accelerated.contains(*a.machine_type.name);
             let key = (a.class, b.class, architectures, rows, accelerated);
-            let ([x, y], fits_alike) = answers.entry(key).or_insert_with(|| {
+            let ([x, y], same_compatibility) = answers.entry(key).or_insert_with(|| {
                 let fits = (
                     old.answer(a, version).compatible,
                     new.answer(b, version_after).compatible,
                 );
                 let x = if fits.0 {
-                    got(before, was, a, name, &regions)
+                    resolve_artifacts(before, was, a, name, &regions)
                 } else {
-                    Got::new()
+                    ArtifactsByRegion::new()
                 };
                 let y = if fits.1 {
-                    got(after, is, b, name_after, &regions)
+                    resolve_artifacts(after, is, b, name_after, &regions)
                 } else {
-                    Got::new()
+                    ArtifactsByRegion::new()
                 };
                 ([x, y], fits.0 == fits.1)
             });
@@ -397,10 +403,10 @@ fn compare(
                 .iter()
                 .filter(|region| x.get(**region) != y.get(**region))
             {
-                // Another flavor of the version is the artifact of another one before.
+                // After a merge, the new image must come from one of the merged versions.
                 let is_of_member = || {
                     members[&at].iter().any(|member| {
-                        got(before, was, a, *member, &[region]).get(*region) == y.get(*region)
+                        resolve_artifacts(before, was, a, *member, &[region]).get(*region) == y.get(*region)
                     })
                 };
                 proof.differences.push(Difference {
@@ -410,7 +416,7 @@ fn compare(
                     region: (*region).to_owned(),
                     before: x.get(*region).cloned(),
                     after: y.get(*region).cloned(),
-                    cause: match (*fits_alike, x.get(*region)) {
+                    cause: match (*same_compatibility, x.get(*region)) {
                         _ if is_united && y.contains_key(*region) && is_of_member() => {
                             Cause::United
                         }
@@ -422,6 +428,6 @@ fn compare(
             }
         }
     }
-    // A version that nothing becomes is new, and nothing is known of it.
+    // A version without a predecessor cannot be verified.
     (members.len() == new.versions().len()).then_some(())
 }

@@ -1,31 +1,30 @@
-//! A migration one step at a time.
+//! Splits a migration into stages that can be rolled out separately.
 
 use super::{Migrated, Refused, Step, Steps};
 
-/// A stage of a migration: an update of the one before it.
+/// A migration stage, which is a valid update of the previous one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stage {
     pub step: Step,
-    /// The later steps that it takes along: without them the server refuses it, or workers get
-    /// something else.
+    /// The later steps that must be included for it to pass verification.
     pub brought_forward: Vec<Step>,
 }
 
-/// What a stage makes of a profile, and the text that it updates.
+/// The result of a stage, and the revision that it updates.
 pub(super) struct Staged {
     pub migrated: Migrated,
     pub stored: String,
 }
 
-/// The stages up to one, each of them an update that the server takes and that changes nothing for
-/// workers: otherwise a stage takes along what comes next.
+/// Computes the stages up to `last`, including later steps wherever a stage fails verification
+/// without them.
 pub(super) fn stages(
     last: Step,
     current: &str,
     migrate: impl Fn(&Steps) -> Result<Migrated, Refused>,
-    takes: impl Fn(&str, &str) -> bool,
+    is_accepted: impl Fn(&str, &str) -> bool,
 ) -> Result<(Stage, Staged), Refused> {
-    let text = |of: &Migrated| of.text.as_deref().unwrap_or(current).to_owned();
+    let text = |migrated: &Migrated| migrated.text.as_deref().unwrap_or(current).to_owned();
     let mut steps = Steps::new();
     let mut done = Staged {
         migrated: migrate(&steps)?,
@@ -40,14 +39,14 @@ pub(super) fn stages(
         let taken = loop {
             let candidate = migrate(&tried)?;
             let after = text(&candidate);
-            if takes(&done.stored, &after) {
+            if is_accepted(&done.stored, &after) {
                 break Some(candidate);
             }
             if !next.by_ref().any(|step| tried.insert(step)) {
                 break None;
             }
         };
-        // Where nothing helps, the proof says what is refused.
+        // If no combination passes, the final verification reports why.
         if let Some(candidate) = taken {
             (steps, done.migrated) = (tried, candidate);
         }

@@ -1,5 +1,5 @@
-//! Capabilities that a profile has under other names: suffixes of versions, names of machine types, a
-//! field of the provider. cpcap proposes them, and takes those that the user wants.
+//! Suggests capabilities to replace version suffixes, machine type naming conventions and
+//! provider-specific fields.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,13 +15,13 @@ use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::capability::traits::{self, FAMILIAR};
 use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
 
-/// The suggestions that a user takes.
+/// Selects the suggestions to apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Suggested<'r> {
     #[default]
     Nothing,
     All,
-    /// Those of these names.
+    /// Only the suggestions with these names.
     Named(&'r [String]),
 }
 
@@ -40,13 +40,13 @@ impl Suggested<'_> {
 pub struct Suggestion {
     /// Its name and values.
     pub axis: Axis,
-    /// The machine types that have a value by their names.
+    /// For each value, the machine types whose names imply it.
     pub machine_types: Vec<(String, Vec<String>)>,
     /// The versions that become flavors of one version.
     pub united: Vec<United>,
-    /// Why it cannot be taken, and what to do about it.
+    /// The ambiguities that prevent applying it.
     pub hurdles: Vec<String>,
-    /// Whether the user takes it.
+    /// Whether it is applied.
     pub is_taken: bool,
 }
 
@@ -54,16 +54,16 @@ pub struct Suggestion {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct United {
     pub image: String,
-    /// The version that has the flavors.
+    /// The resulting version.
     pub version: String,
-    /// The versions now, each with the value of its flavors.
+    /// The original versions, each with its capability value.
     pub members: Vec<(String, String)>,
-    /// Who uses the versions that go.
+    /// The objects that use a version that is merged away.
     pub users: Vec<String>,
 }
 
 impl United {
-    /// Whether it takes in a version of an image.
+    /// Whether a version is part of this merge.
     pub(super) fn has(&self, image: &str, version: &str) -> bool {
         self.image == image && self.members.iter().any(|(member, _)| member == version)
     }
@@ -80,19 +80,19 @@ impl Suggestion {
         }
     }
 
-    /// Which machine types have what.
+    /// Returns the values to assign to machine types.
     pub(super) fn given(&self) -> impl Iterator<Item = Given> {
         self.machine_types.iter().flat_map(|(value, names)| {
-            let of = |name: &String| Given::of(&self.axis.name, value, name);
-            names.iter().filter_map(of)
+            let assign = |name: &String| Given::of(&self.axis.name, value, name);
+            names.iter().filter_map(assign)
         })
     }
 }
 
-/// An axis with the words that stand for its values.
-struct Words {
+/// A capability, and the keywords that imply its values.
+struct CapabilityKeywords {
     axis: Axis,
-    /// The value of what has no such word; none where that is not clear.
+    /// The value for names without a keyword, if known.
     plain: Option<String>,
     words: Vec<(String, String)>,
     of_machine_types: Vec<String>,
@@ -100,15 +100,15 @@ struct Words {
     is_set: bool,
 }
 
-/// What decides the suggestions for a profile.
+/// The inputs for one profile's suggestions.
 pub(super) struct About<'a> {
     pub item: &'a Item<'a>,
     pub written: &'a CloudProfile<'a>,
     pub provided: Option<&'a Provided<'a>>,
-    /// The axes of the user, and which machine types have what.
+    /// The capabilities from the command line.
     pub axes: &'a [Axis],
     pub given: &'a [Given],
-    /// Whether the kinds of networking are part of the migration anyway.
+    /// Whether the migration adds the networking capability anyway.
     pub accelerates: bool,
 }
 
@@ -122,21 +122,21 @@ pub(super) fn suggestions(about: &About<'_>) -> Vec<Suggestion> {
         if named.is_empty() && hurdles.is_empty() {
             continue;
         }
-        let suggestion = of_axis(&mut found, &words.axis);
+        let suggestion = suggestion_for(&mut found, &words.axis);
         suggestion.machine_types = named;
         suggestion.hurdles.extend(hurdles);
     }
-    found.retain(|of| {
-        !(of.machine_types.is_empty() && of.united.is_empty() && of.hurdles.is_empty())
+    found.retain(|suggestion| {
+        !(suggestion.machine_types.is_empty() && suggestion.united.is_empty() && suggestion.hurdles.is_empty())
     });
     found.extend(networking(about));
     found
 }
 
-fn of_axis<'f>(found: &'f mut Vec<Suggestion>, axis: &Axis) -> &'f mut Suggestion {
+fn suggestion_for<'f>(found: &'f mut Vec<Suggestion>, axis: &Axis) -> &'f mut Suggestion {
     let at = found
         .iter()
-        .position(|of| of.axis.name == axis.name)
+        .position(|suggestion| suggestion.axis.name == axis.name)
         .unwrap_or(found.len());
     if at == found.len() {
         found.push(Suggestion::new(axis.clone()));
@@ -144,79 +144,79 @@ fn of_axis<'f>(found: &'f mut Vec<Suggestion>, axis: &Axis) -> &'f mut Suggestio
     &mut found[at]
 }
 
-/// The axes of the user and of the vocabulary, then those that everybody knows.
-fn known(about: &About<'_>) -> Vec<Words> {
-    let given = |name: &str| about.given.iter().any(|of| of.axis == name);
-    let mut all: Vec<Words> = Vec::new();
-    let of_vocabulary = about.written.machine_capabilities.iter().map(|of| Axis {
-        name: (*of.name).to_owned(),
-        values: of
+/// Returns the requested and defined capabilities, followed by the well-known ones.
+fn known(about: &About<'_>) -> Vec<CapabilityKeywords> {
+    let given = |name: &str| about.given.iter().any(|assignment| assignment.axis == name);
+    let mut all: Vec<CapabilityKeywords> = Vec::new();
+    let defined = about.written.machine_capabilities.iter().map(|definition| Axis {
+        name: (*definition.name).to_owned(),
+        values: definition
             .values
             .iter()
             .map(|value| value.value.to_owned())
             .collect(),
     });
-    let of_vocabulary: Vec<Axis> = of_vocabulary.collect();
-    for axis in about.axes.iter().chain(&of_vocabulary) {
-        let is_known = all.iter().any(|of| of.axis.name == axis.name);
+    let defined: Vec<Axis> = defined.collect();
+    for axis in about.axes.iter().chain(&defined) {
+        let is_known = all.iter().any(|keywords| keywords.axis.name == axis.name);
         if is_known || axis.name == NETWORKING || axis.name == ARCHITECTURE {
             continue;
         }
-        let familiar = FAMILIAR.iter().find(|of| of.name == axis.name);
+        let familiar = FAMILIAR.iter().find(|familiar| familiar.name == axis.name);
         let lower = |value: &String| (value.to_ascii_lowercase(), value.clone());
         let mut words: Vec<(String, String)> = axis.values.iter().map(lower).collect();
         let plain = familiar
-            .map(|of| of.plain.to_owned())
+            .map(|familiar| familiar.plain.to_owned())
             .filter(|plain| axis.values.contains(plain));
-        let more = familiar.map_or(&[][..], |of| of.words).iter();
+        let more = familiar.map_or(&[][..], |familiar| familiar.words).iter();
         let more = more.filter(|(_, value)| axis.values.iter().any(|known| known == value));
         let more = more.map(|(word, value)| ((*word).to_owned(), (*value).to_owned()));
         words.extend(more);
         words.sort();
         words.dedup();
-        all.push(Words {
+        all.push(CapabilityKeywords {
             axis: axis.clone(),
             plain,
             of_machine_types: words.iter().map(|(word, _)| word.clone()).collect(),
             words,
-            is_set: given(&axis.name) || of_vocabulary.contains(axis),
+            is_set: given(&axis.name) || defined.contains(axis),
         });
     }
-    for of in &FAMILIAR {
-        if all.iter().any(|words| words.axis.name == of.name) {
+    for familiar in &FAMILIAR {
+        if all.iter().any(|words| words.axis.name == familiar.name) {
             continue;
         }
         let owned = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
         let taken = |word: &str| {
             all.iter()
-                .any(|of| of.words.iter().any(|(known, _)| known == word))
+                .any(|keywords| keywords.words.iter().any(|(known, _)| known == word))
         };
-        let words = of.words.iter().filter(|(word, _)| !taken(word));
+        let words = familiar.words.iter().filter(|(word, _)| !taken(word));
         let words: Vec<(String, String)> = words
             .map(|(word, value)| ((*word).to_owned(), (*value).to_owned()))
             .collect();
-        all.push(Words {
+        all.push(CapabilityKeywords {
             axis: Axis {
-                name: of.name.to_owned(),
-                values: owned(of.values),
+                name: familiar.name.to_owned(),
+                values: owned(familiar.values),
             },
-            plain: Some(of.plain.to_owned()),
+            plain: Some(familiar.plain.to_owned()),
             words,
-            of_machine_types: owned(of.of_machine_types),
-            is_set: given(of.name),
+            of_machine_types: owned(familiar.of_machine_types),
+            is_set: given(familiar.name),
         });
     }
     all
 }
 
-/// The words in the suffix of a version that name traits, each once.
+/// Returns the capability keywords in a version's suffix.
 fn trait_words(version: &str, values: &BTreeSet<String>) -> BTreeSet<String> {
     let pre = Version::parse(version).map_or("", |parsed| parsed.pre);
     let all = traits::words(pre);
     all.filter(|word| traits::is_trait(word, values)).collect()
 }
 
-/// A version without a word of its suffix: `1.0.0-rc1` of `1.0.0-gen2-rc1`.
+/// Removes a keyword from a suffix, turning `1.0.0-gen2-rc1` into `1.0.0-rc1`.
 fn without(version: &str, word: &str) -> Option<String> {
     let pre = Version::parse(version)?.pre;
     let start = version.find('-')? + 1;
@@ -229,7 +229,7 @@ fn without(version: &str, word: &str) -> Option<String> {
         if !bare.eq_ignore_ascii_case(word) {
             continue;
         }
-        // The last word takes the sign before it along, and the others that behind them.
+        // Remove the following separator or, for the last word, the preceding one.
         let from = if to == end { from - 1 } else { from };
         let text = format!("{}{}", version.get(..from)?, version.get(to..)?);
         return Version::parse(&text).is_some().then_some(text);
@@ -237,7 +237,7 @@ fn without(version: &str, word: &str) -> Option<String> {
     None
 }
 
-/// The axis of a word whose opposite nobody knows.
+/// A placeholder capability for a keyword whose alternative value is unknown.
 fn unknown(word: &str) -> Axis {
     Axis {
         name: word.to_owned(),
@@ -245,31 +245,31 @@ fn unknown(word: &str) -> Axis {
     }
 }
 
-/// The versions of an image that are one but for a trait.
-struct Group {
+/// Versions of an image that differ only in one capability.
+struct VariantGroup {
     image: usize,
     base: String,
     axis: usize,
-    /// The positions of the versions, each with the value that its suffix says.
+    /// The index of each version, with the value that its suffix implies.
     members: Vec<(usize, String)>,
 }
 
-/// Groups of versions that differ by a trait.
-fn suffixes(about: &About<'_>, all: &[Words], found: &mut Vec<Suggestion>) {
+/// Finds the versions that differ only by a capability keyword.
+fn suffixes(about: &About<'_>, all: &[CapabilityKeywords], found: &mut Vec<Suggestion>) {
     let values: BTreeSet<String> = all
         .iter()
-        .flat_map(|of| of.words.iter().map(|(word, _)| word.clone()))
+        .flat_map(|keywords| keywords.words.iter().map(|(word, _)| word.clone()))
         .collect();
-    let mut groups: BTreeMap<(usize, String, usize), Group> = BTreeMap::new();
+    let mut groups: BTreeMap<(usize, String, usize), VariantGroup> = BTreeMap::new();
     for (i, image) in about.written.machine_images.iter().enumerate() {
-        let texts: BTreeSet<&str> = image.versions.iter().map(|of| *of.version()).collect();
+        let texts: BTreeSet<&str> = image.versions.iter().map(|version| *version.version()).collect();
         for (j, version) in image.versions.iter().enumerate() {
             let text: &str = *version.version();
-            let says = || {
+            let subject = || {
                 let image = messages::quoted(*image.name);
                 format!("version {} of image {image}", messages::quoted(text))
             };
-            let (mut of_traits, mut shorter) = (BTreeSet::new(), text.to_owned());
+            let (mut found_traits, mut shorter) = (BTreeSet::new(), text.to_owned());
             for word in trait_words(text, &values) {
                 let Some(base) = without(text, &word) else {
                     continue;
@@ -280,15 +280,16 @@ fn suffixes(about: &About<'_>, all: &[Words], found: &mut Vec<Suggestion>) {
                     .filter(|at| all[*at].words.iter().any(|(known, _)| *known == word))
                     .collect();
                 match claims[..] {
-                    [] if has_base => of_axis(found, &unknown(&word)).hurdles.push(format!(
-                        "{} has `{word}` in its suffix, and cpcap does not know what versions without \
-                         it have instead: define the capability with --capability NAME={word},OTHER",
-                        says()
+                    [] if has_base => suggestion_for(found, &unknown(&word)).hurdles.push(format!(
+                        "{} has the suffix `{word}`, but the value for versions without it \
+                         is unknown: define the capability with --capability \
+                         NAME={word},OTHER",
+                        subject()
                     )),
                     [at] => {
                         let value = all[at].words.iter().find(|(known, _)| *known == word);
                         let value = value.map(|(_, value)| value.clone()).unwrap_or_default();
-                        let new = || Group {
+                        let new = || VariantGroup {
                             image: i,
                             base: base.clone(),
                             axis: at,
@@ -296,69 +297,69 @@ fn suffixes(about: &About<'_>, all: &[Words], found: &mut Vec<Suggestion>) {
                         };
                         let group = groups.entry((i, base.clone(), at)).or_insert_with(new);
                         group.members.push((j, value));
-                        of_traits.insert((at, word));
+                        found_traits.insert((at, word));
                     }
-                    [at, ..] if has_base => of_axis(found, &all[at].axis).hurdles.push(format!(
-                        "`{word}` in the suffix of {} is a value of the capabilities {}; give it to one \
-                         of them",
-                        says(),
+                    [at, ..] if has_base => suggestion_for(found, &all[at].axis).hurdles.push(format!(
+                        "`{word}` in the suffix of {} is a value of the capabilities {}; use \
+                         it in only one of them",
+                        subject(),
                         messages::all(claims.iter().map(|at| all[*at].axis.name.as_str()))
                     )),
                     _ => {}
                 }
             }
-            // Nothing stands between the two.
+            // There is no intermediate version with just one keyword fewer.
             let alone = || {
-                let bases = of_traits.iter().filter_map(|(_, word)| without(text, word));
+                let bases = found_traits.iter().filter_map(|(_, word)| without(text, word));
                 bases.into_iter().all(|base| !texts.contains(base.as_str()))
             };
-            if let Some((at, _)) = of_traits.first().filter(|_| of_traits.len() > 1)
+            if let Some((at, _)) = found_traits.first().filter(|_| found_traits.len() > 1)
                 && texts.contains(shorter.as_str())
                 && alone()
             {
-                of_axis(found, &all[*at].axis).hurdles.push(format!(
-                    "{} differs from `{shorter}` by more than one trait: {}; add a version between \
-                     them, or take one of these out of the suffix",
-                    says(),
-                    messages::all(of_traits.iter().map(|(_, word)| word.as_str()))
+                suggestion_for(found, &all[*at].axis).hurdles.push(format!(
+                    "{} differs from `{shorter}` in several capabilities: {}; add an \
+                     intermediate version, or remove one of them from the suffix",
+                    subject(),
+                    messages::all(found_traits.iter().map(|(_, word)| word.as_str()))
                 ));
             }
         }
     }
     for group in groups.into_values() {
-        group_found(about, all, group, found);
+        suggest_merge(about, all, group, found);
     }
 }
 
-fn group_found(about: &About<'_>, all: &[Words], group: Group, found: &mut Vec<Suggestion>) {
-    let (words_of, image) = (&all[group.axis], &about.written.machine_images[group.image]);
+fn suggest_merge(about: &About<'_>, all: &[CapabilityKeywords], group: VariantGroup, found: &mut Vec<Suggestion>) {
+    let (keywords, image) = (&all[group.axis], &about.written.machine_images[group.image]);
     let text = |at: usize| *image.versions[at].version();
     let base = (0..image.versions.len()).find(|at| text(*at) == group.base);
     let mut members = group.members;
     if base.is_none() && members.len() < 2 {
         return;
     }
-    let suggestion = of_axis(found, &words_of.axis);
+    let suggestion = suggestion_for(found, &keywords.axis);
     let of_image = format!("of image {}", messages::quoted(*image.name));
     if let Some(base) = base {
-        let said: Vec<&String> = members.iter().map(|(_, value)| value).collect();
-        let mut others = words_of
+        let implied: Vec<&String> = members.iter().map(|(_, value)| value).collect();
+        let mut others = keywords
             .axis
             .values
             .iter()
-            .filter(|value| !said.contains(value));
-        let plain = words_of.plain.clone().or_else(|| {
+            .filter(|value| !implied.contains(value));
+        let plain = keywords.plain.clone().or_else(|| {
             others
                 .next()
-                .filter(|_| words_of.axis.values.len() == 2)
+                .filter(|_| keywords.axis.values.len() == 2)
                 .cloned()
         });
         let Some(plain) = plain else {
             return suggestion.hurdles.push(format!(
-                "version {} {of_image} has no suffix, and `{}` has more than two values: give the \
-                 version a suffix, or the capability two values",
+                "version {} {of_image} has no suffix, and `{}` has more than two values: add \
+                 a suffix, or limit the capability to two values",
                 messages::quoted(&group.base),
-                words_of.axis.name
+                keywords.axis.name
             ));
         };
         members.push((base, plain));
@@ -372,13 +373,14 @@ fn group_found(about: &About<'_>, all: &[Words], group: Group, found: &mut Vec<S
                  or rename one of them",
                 messages::quoted(text(*other)),
                 messages::quoted(text(*position)),
-                words_of.axis.name
+                keywords.axis.name
             ));
         }
     }
-    if let Some((field, one, other)) = differing(about, group.image, &members) {
+    if let Some((field, one, other)) = conflicting_field(about, group.image, &members) {
         return suggestion.hurdles.push(format!(
-            "versions {} and {} {of_image} differ in `{field}`; make that equal first",
+            "versions {} and {} {of_image} differ in `{field}`; set the same value in both \
+             first",
             messages::quoted(text(one)),
             messages::quoted(text(other)),
         ));
@@ -394,11 +396,11 @@ fn group_found(about: &About<'_>, all: &[Words], group: Group, found: &mut Vec<S
     });
 }
 
-/// The fields in which a flavor differs from another one.
-const OF_FLAVORS: [&str; 3] = ["version", "architectures", "capabilityFlavors"];
+/// The fields that may differ between merged versions.
+const FLAVOR_FIELDS: [&str; 3] = ["version", "architectures", "capabilityFlavors"];
 
-/// A field in which versions differ that are to become one.
-fn differing(
+/// Finds a field whose values prevent a merge.
+fn conflicting_field(
     about: &About<'_>,
     image: usize,
     members: &[(usize, String)],
@@ -407,16 +409,16 @@ fn differing(
     let spec = tree.get(about.item.object.node, "spec")?.value;
     let images = tree.get(spec, "machineImages")?.value;
     let versions = tree.get(*tree.items(images).get(image)?, "versions")?.value;
-    let of = |at: usize| Some(tree.to_json(*tree.items(versions).get(at)?));
+    let version_at = |at: usize| Some(tree.to_json(*tree.items(versions).get(at)?));
     let ((first, _), rest) = members.split_first()?;
-    let one = of(*first)?;
+    let one = version_at(*first)?;
     for (at, _) in rest {
-        let other = of(*at)?;
-        let fields = |of: &Json| -> Vec<String> {
-            of.as_object()
+        let other = version_at(*at)?;
+        let fields = |version: &Json| -> Vec<String> {
+            version.as_object()
                 .into_iter()
                 .flatten()
-                .filter(|(name, value)| !OF_FLAVORS.contains(&name.as_str()) && !value.is_null())
+                .filter(|(name, value)| !FLAVOR_FIELDS.contains(&name.as_str()) && !value.is_null())
                 .map(|(name, _)| name.clone())
                 .collect()
         };
@@ -428,27 +430,26 @@ fn differing(
     None
 }
 
-/// The machine types that have a value by their names, where some have another one, and what stands
-/// in the way.
-fn by_name(about: &About<'_>, of: &Words) -> (Vec<(String, Vec<String>)>, Vec<String>) {
+/// Groups machine types by the value that their names imply, and lists ambiguous names.
+fn by_name(about: &About<'_>, keywords: &CapabilityKeywords) -> (Vec<(String, Vec<String>)>, Vec<String>) {
     let mut hurdles = Vec::new();
     let mut named: BTreeMap<String, Vec<String>> = BTreeMap::new();
     let mut others = Vec::new();
     for machine in about.written.machine_types.iter() {
         let mut values: BTreeSet<&String> = BTreeSet::new();
         for word in traits::words(*machine.name) {
-            if of.of_machine_types.contains(&word) {
-                let value = of.words.iter().find(|(known, _)| *known == word);
+            if keywords.of_machine_types.contains(&word) {
+                let value = keywords.words.iter().find(|(known, _)| *known == word);
                 values.extend(value.map(|(_, value)| value));
             }
         }
         let name = (*machine.name).to_owned();
         if values.len() > 1 {
             hurdles.push(format!(
-                "the name of machine type {} has several values of `{}`: {}; say with --capability \
-                 and --set which machine types have which",
+                "the name of machine type {} implies several values of `{}`: {}; assign the \
+                 values with --capability and --set",
                 messages::quoted(&name),
-                of.axis.name,
+                keywords.axis.name,
                 messages::all(values.iter().map(|value| value.as_str()))
             ));
         }
@@ -460,8 +461,8 @@ fn by_name(about: &About<'_>, of: &Words) -> (Vec<(String, Vec<String>)>, Vec<St
     if named.is_empty() || (named.len() < 2 && others.is_empty()) {
         return (Vec::new(), hurdles);
     }
-    let plain = of.plain.clone().or_else(|| {
-        let mut rest = of
+    let plain = keywords.plain.clone().or_else(|| {
+        let mut rest = keywords
             .axis
             .values
             .iter()
@@ -475,7 +476,7 @@ fn by_name(about: &About<'_>, of: &Words) -> (Vec<(String, Vec<String>)>, Vec<St
     (named.into_iter().collect(), hurdles)
 }
 
-/// The kinds of networking, where only machine types ask for them.
+/// Suggests the networking capability if only machine types enable acceleration.
 fn networking(about: &About<'_>) -> Option<Suggestion> {
     let provided = about.provided?;
     provided.provider.accelerates?;
@@ -484,8 +485,8 @@ fn networking(about: &About<'_>) -> Option<Suggestion> {
     }
     let marked = provided.part.as_ref()?.config.machine_types.iter();
     let names: Vec<String> = marked
-        .filter(|of| of.accelerated_networking.value == Some(true))
-        .map(|of| (*of.name).to_owned())
+        .filter(|machine| machine.accelerated_networking.value == Some(true))
+        .map(|machine| (*machine.name).to_owned())
         .collect();
     if names.is_empty() {
         return None;
@@ -500,7 +501,7 @@ fn networking(about: &About<'_>) -> Option<Suggestion> {
     Some(suggestion)
 }
 
-/// Whether a suggestion is about a capability that the migration adds by itself.
+/// Whether the migration adds this capability automatically.
 pub(super) fn is_own(name: &str) -> bool {
     name == ARCHITECTURE || name == NETWORKING
 }

@@ -1,5 +1,5 @@
-//! Versions that differ by a trait become flavors of one version, in the core part and in
-//! `providerConfig`. The text has flavors already.
+//! Merges variant versions, such as `1.0.0-gen2`, into flavors of one version. Runs after flavors
+//! have been added.
 
 use serde_json::{Value as Json, json};
 
@@ -14,15 +14,15 @@ use crate::base::source::Sources;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor};
 
-/// Makes versions one by the suggestions that are taken. `own`: the text as it was; `current`: as it is
-/// where the migration changes nothing.
+/// Applies the version merges of the selected suggestions. `own` is the original file, and
+/// `current` is used if the earlier steps changed nothing.
 pub(super) fn unite(
     mut done: Migrated,
     chosen: &Chosen,
     own: Text<'_>,
     (position, current): (usize, &str),
 ) -> Result<Migrated, Refused> {
-    for suggestion in chosen.taken().filter(|of| !of.united.is_empty()) {
+    for suggestion in chosen.taken().filter(|suggestion| !suggestion.united.is_empty()) {
         let mut sources = Sources::default();
         let text = done.text.as_deref().unwrap_or(current);
         let input = Input {
@@ -35,8 +35,8 @@ pub(super) fn unite(
         let item = all.get(position).copied();
         let Some((text, mut lost)) = item.and_then(|item| united(item, suggestion)) else {
             return Err(format!(
-                "the versions that `{}` tells apart cannot be made one in the text, most likely \
-                 because of an anchor; write it out first",
+                "cannot merge the versions that differ by `{}`, probably because of a YAML \
+                 anchor; expand the anchor first",
                 suggestion.axis.name
             ));
         };
@@ -46,15 +46,14 @@ pub(super) fn unite(
     Ok(done)
 }
 
-/// The text with the versions of a suggestion united, and the comments that are lost; none where it
-/// cannot be edited.
+/// Returns the file with one suggestion's versions merged, and the dropped comments.
 fn united(item: &Item<'_>, suggestion: &Suggestion) -> Option<(String, Vec<String>)> {
     let tree = &item.document.tree;
     let spec = tree.get(item.object.node, "spec")?.value;
     let mut editor = ObjectEditor::new(item)?;
     for united in &suggestion.united {
         let axis = suggestion.axis.name.as_str();
-        // An architecture stands in the flavors already.
+        // The flavors already declare the built-in capabilities.
         let axis = (!is_own(axis)).then_some(axis);
         let images = tree.get(spec, "machineImages")?.value;
         list(
@@ -63,12 +62,12 @@ fn united(item: &Item<'_>, suggestion: &Suggestion) -> Option<(String, Vec<Strin
             &"spec.machineImages".into(),
             united,
             axis,
-            Part::Core,
+            ImageSection::Core,
         )?;
         let config = tree.get(spec, "providerConfig")?.value;
         let images = tree.get(config, "machineImages")?.value;
         let at = "spec.providerConfig.machineImages".into();
-        list(&mut editor, images, &at, united, axis, Part::Provider)?;
+        list(&mut editor, images, &at, united, axis, ImageSection::Provider)?;
     }
     for at in ["spec.machineImages", "spec.providerConfig.machineImages"] {
         remove(editor.expected_at(&at.into())?, &suggestion.united);
@@ -79,19 +78,19 @@ fn united(item: &Item<'_>, suggestion: &Suggestion) -> Option<(String, Vec<Strin
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Part {
+enum ImageSection {
     Core,
     Provider,
 }
 
-/// The versions of an image in one of the two lists.
+/// Merges versions in either `spec` or `providerConfig`.
 fn list(
     editor: &mut ObjectEditor<'_>,
     images: NodeId,
     at: &FieldPath,
     united: &United,
     axis: Option<&str>,
-    part: Part,
+    part: ImageSection,
 ) -> Option<()> {
     let tree = editor.layout.tree;
     let scalar = |map: NodeId, name: &str| match tree.to_json(tree.get(map, name)?.value) {
@@ -125,7 +124,7 @@ fn list(
         let at = at.clone().index(i).field("versions").index(base);
         let mut flavors = Vec::new();
         let mut architectures: Vec<Json> = Vec::new();
-        let mut all_say = true;
+        let mut all_list_architectures = true;
         for (j, value) in &found {
             let list = tree.get(items[*j], "capabilityFlavors")?.value;
             for flavor in tree.items(list) {
@@ -143,7 +142,7 @@ fn list(
                         }
                     }
                 }
-                None => all_say = false,
+                None => all_list_architectures = false,
             }
         }
         editor.set(
@@ -153,8 +152,8 @@ fn list(
             Fragment::List(flavors),
             ("", false),
         )?;
-        if part == Part::Core && tree.get(node, "architectures").is_some() {
-            if all_say {
+        if part == ImageSection::Core && tree.get(node, "architectures").is_some() {
+            if all_list_architectures {
                 let value = Fragment::Flow(Json::Array(architectures));
                 editor.set(&at, node, "architectures", value, ("", false))?;
             } else {
@@ -172,13 +171,13 @@ fn list(
     Some(())
 }
 
-/// A flavor with a value of an axis.
+/// Adds a capability value to a flavor.
 fn with_value(
     editor: &ObjectEditor<'_>,
     flavor: NodeId,
     axis: Option<&str>,
     value: &str,
-    part: Part,
+    part: ImageSection,
 ) -> Option<Fragment> {
     let (layout, tree) = (editor.layout, editor.layout.tree);
     let Some(axis) = axis else {
@@ -194,7 +193,7 @@ fn with_value(
         let new = FragmentEntry::Named(axis.to_owned(), Fragment::Flow(json!([value])));
         Fragment::Map(kept.chain([new]).collect()).flow_if(layout.is_flow(map))
     };
-    if part == Part::Core {
+    if part == ImageSection::Core {
         return Some(extended(flavor));
     }
     let capabilities = tree.get(flavor, "capabilities")?.value;
@@ -208,7 +207,7 @@ fn with_value(
     Some(Fragment::Map(pairs.collect()).flow_if(layout.is_flow(flavor)))
 }
 
-/// Takes the versions that went out of the expected value.
+/// Removes the merged versions from the expected value.
 fn remove(images: &mut Json, all: &[United]) {
     for image in images.as_array_mut().into_iter().flatten() {
         let name = image.get("name").cloned().unwrap_or_default();

@@ -1,5 +1,4 @@
-//! The texts of a run, cut between their documents: what is done to one profile does not read those
-//! beside it, so that the work grows with the number of profiles and no faster.
+//! Splits files into documents, so that migrating one profile does not reparse the others.
 
 use std::collections::BTreeMap;
 
@@ -7,27 +6,28 @@ use crate::analysis::landscape::Input;
 use crate::base::source::{FileId, Source, Sources};
 use crate::base::yaml::{self, Document};
 
-/// The texts of a run.
+/// The input files.
 #[derive(Clone, Copy, Debug)]
 pub struct Texts<'s> {
     pub sources: &'s Sources,
     pub inputs: &'s [Input],
-    /// Those that only say what parents are, and what uses the profiles.
+    /// The files that only provide parents and Shoots.
     pub context: &'s [Input],
 }
 
-/// The texts, cut. Where a text cannot be cut without reading otherwise, it stays whole.
+/// The input, split into one unit per document. A file stays whole if splitting would change its
+/// meaning.
 pub(super) struct Units {
     pub sources: Sources,
     pub inputs: Vec<Input>,
-    of: Vec<Unit>,
-    /// The positions of units, by file and document of the texts as they were.
+    of: Vec<DocumentOrigin>,
+    /// The unit index for each original file and document.
     places: BTreeMap<(FileId, usize), usize>,
 }
 
 /// A part of an input.
 #[derive(Clone, Copy)]
-struct Unit {
+struct DocumentOrigin {
     input: usize,
     /// The position in the input of its first document.
     document: usize,
@@ -63,7 +63,7 @@ impl Units {
                     }
                 }
                 units.places.insert((input.file, document), unit);
-                units.of.push(Unit {
+                units.of.push(DocumentOrigin {
                     input: at,
                     document,
                 });
@@ -72,7 +72,7 @@ impl Units {
         units
     }
 
-    /// The unit with a document of a text as it was.
+    /// Returns the unit that contains an original document.
     pub fn find(&self, file: FileId, document: usize) -> Option<usize> {
         self.places.get(&(file, document)).copied()
     }
@@ -82,12 +82,12 @@ impl Units {
         self.of[unit].input
     }
 
-    /// How many documents of the input stand before a unit.
+    /// Returns the index of a unit's first document in its file.
     pub fn document(&self, unit: usize) -> usize {
         self.of[unit].document
     }
 
-    /// The texts of the inputs, put together from those of their units.
+    /// Reassembles the files from their units.
     pub fn joined(&self, texts: &[String], inputs: usize) -> Vec<String> {
         let mut joined = vec![String::new(); inputs];
         for (unit, text) in self.of.iter().zip(texts) {
@@ -97,22 +97,22 @@ impl Units {
     }
 }
 
-/// A part of a text. Its path tells it from the other parts.
+/// Creates a source with a unique path for one document.
 fn part(source: &Source, text: &str, document: usize) -> Source {
     let path = format!("{}#{document}", source.path());
     source.with_text(text).at(path)
 }
 
-/// The parts of a text, one for each document; none where they would not read as the whole does.
+/// Splits a text into documents, provided that each parses the same on its own.
 fn parts<'s>(text: &'s str, documents: &[Document<'_>]) -> Option<Vec<&'s str>> {
-    let whole = |of: &Document<'_>| {
-        let is_sound = !of.incomplete && !of.json && of.problems.is_empty();
-        Some(of.tree.to_json(of.tree.root().filter(|_| is_sound)?))
+    let whole = |document: &Document<'_>| {
+        let is_sound = !document.incomplete && !document.json && document.problems.is_empty();
+        Some(document.tree.to_json(document.tree.root().filter(|_| is_sound)?))
     };
     if documents.len() < 2 {
         return None;
     }
-    let starts = documents.iter().skip(1).map(|of| of.span.start as usize);
+    let starts = documents.iter().skip(1).map(|document| document.span.start as usize);
     let ends = starts.clone().chain([text.len()]);
     let parts: Option<Vec<&str>> = [0]
         .into_iter()

@@ -17,7 +17,7 @@ use crate::edit::{Fragment, FragmentEntry, ObjectEditor, list};
 pub(super) fn is_unusable(spec: &CloudProfile<'_>, name: &str) -> bool {
     spec.machine_types
         .iter()
-        .any(|of| *of.name == name && of.usable.value == Some(false))
+        .any(|machine| *machine.name == name && machine.usable.value == Some(false))
 }
 
 /// Returns the index of an entry, or for an image version the indices of image and version.
@@ -25,11 +25,11 @@ fn position(spec: &CloudProfile<'_>, entry: Key<'_>) -> Option<(usize, Option<us
     match entry.what {
         What::KubernetesVersion => {
             let mut all = spec.kubernetes_versions.iter();
-            Some((all.position(|of| *of.version == entry.name)?, None))
+            Some((all.position(|version| *version.version == entry.name)?, None))
         }
         What::MachineType => {
             let mut all = spec.machine_types.iter();
-            Some((all.position(|of| *of.name == entry.name)?, None))
+            Some((all.position(|machine| *machine.name == entry.name)?, None))
         }
         What::ImageVersion => spec
             .machine_images
@@ -37,7 +37,7 @@ fn position(spec: &CloudProfile<'_>, entry: Key<'_>) -> Option<(usize, Option<us
             .enumerate()
             .find_map(|(at, image)| {
                 let mut all = image.versions.iter();
-                let version = all.position(|of| *of.version() == entry.name)?;
+                let version = all.position(|version| *version.version() == entry.name)?;
                 (*image.name == entry.image).then_some((at, Some(version)))
             }),
         What::MachineImage | What::VolumeType => None,
@@ -50,8 +50,8 @@ pub(super) fn place(spec: &CloudProfile<'_>, entry: Key<'_>) -> Span {
     match version_of(spec, entry) {
         Some(version) => version.version.span,
         None => types
-            .find(|of| *of.name == entry.name)
-            .map_or_else(Span::default, |of| of.name.span),
+            .find(|machine| *machine.name == entry.name)
+            .map_or_else(Span::default, |machine| machine.name.span),
     }
 }
 
@@ -121,7 +121,7 @@ fn uses_lifecycle(spec: &CloudProfile<'_>, entry: Key<'_>, version: &ExpirableVe
     let is_unclassified =
         version.classification.value.is_none() && !version.expiration_date.is_set();
     let mut others = versions(spec, entry);
-    !version.stages().is_empty() || is_unclassified && others.any(|of| !of.stages().is_empty())
+    !version.stages().is_empty() || is_unclassified && others.any(|other| !other.stages().is_empty())
 }
 
 /// The node and path of an entry.

@@ -128,8 +128,8 @@ pub struct Flavor<'a> {
 impl<'a> AddReport<'a> {
     /// Builds the report.
     #[must_use]
-    pub fn new(of: &'a Addition<'a>, changes: &'a Changes<'a>) -> Self {
-        let sources = of.sources;
+    pub fn new(addition: &'a Addition<'a>, changes: &'a Changes<'a>) -> Self {
+        let sources = addition.sources;
         let artifact = |artifact: &'a crate::ops::add::ToFill| {
             let at = sources
                 .get(artifact.place.file)
@@ -144,39 +144,39 @@ impl<'a> AddReport<'a> {
                 like: &artifact.before,
             }
         };
-        let flavor = |of: &'a Winner| Flavor {
-            flavors: &of.flavors,
-            of: &of.of,
-            fits: of.fits,
-            machine_types: &of.machine_types,
+        let flavor = |winner: &'a Winner| Flavor {
+            flavors: &winner.flavors,
+            of: &winner.of,
+            fits: winner.fits,
+            machine_types: &winner.machine_types,
         };
-        let left_out = of.left_out.iter().map(|of| LeftOut {
-            field: of.field,
-            before: &of.before,
-            after: of.after.as_deref(),
+        let left_out = addition.left_out.iter().map(|change| LeftOut {
+            field: change.field,
+            before: &change.before,
+            after: change.after.as_deref(),
         });
         Self {
             schema_version: SCHEMA_VERSION,
-            what: match of.entry.what {
+            what: match addition.entry.what {
                 What::KubernetesVersion => "kubernetes",
                 _ => "image",
             },
-            image: of.entry.image,
-            name: of.entry.name,
-            like: of.like,
-            profile: Object::new(of.profile, sources),
+            image: addition.entry.image,
+            name: addition.entry.name,
+            like: addition.like,
+            profile: Object::new(addition.profile, sources),
             line: sources
-                .get(of.place.file)
-                .position(of.place.span.start)
+                .get(addition.place.file)
+                .position(addition.place.span.start)
                 .line,
-            classification: of.classification,
+            classification: addition.classification,
             left_out: left_out.collect(),
-            artifacts: of.artifacts.iter().map(artifact).collect(),
-            provider_unknown: of.is_part_unknown,
-            flavors: of.winners.iter().map(flavor).collect(),
-            refused: !of.errors.is_empty() || of.diff.verdict() == Verdict::Refused,
-            errors: of.errors,
-            preview_helps: of.preview_helps,
+            artifacts: addition.artifacts.iter().map(artifact).collect(),
+            provider_unknown: addition.is_part_unknown,
+            flavors: addition.winners.iter().map(flavor).collect(),
+            refused: !addition.errors.is_empty() || addition.diff.verdict() == Verdict::Refused,
+            errors: addition.errors,
+            preview_helps: addition.preview_helps,
             deprecation_helps: false,
             deprecated: Vec::new(),
             deprecated_until: None,
@@ -242,24 +242,24 @@ impl<'a> AddReport<'a> {
     #[must_use]
     pub fn to_fill(&self) -> Vec<String> {
         let file = self.profile.place.file;
-        let line = |of: &Artifact<'_>| {
-            let what = match what(of) {
+        let line = |artifact: &Artifact<'_>| {
+            let what = match what(artifact) {
                 what if what.is_empty() => what,
                 what => format!(" for {what}"),
             };
             format!(
                 "{file}:{}:{}: fill in `{}`{what}",
-                of.line, of.column, of.field
+                artifact.line, artifact.column, artifact.field
             )
         };
         self.artifacts.iter().map(line).collect()
     }
 
     /// Renders the report as a document.
-    pub(crate) fn document(&self, of: &'a Addition<'a>, changes: &'a Changes<'a>) -> Document {
+    pub(crate) fn document(&self, addition: &'a Addition<'a>, changes: &'a Changes<'a>) -> Document {
         let mut out = Document::default();
-        let title = plain(&uses::title(of.entry));
-        let profile = plain(&messages::object(of.profile));
+        let title = plain(&uses::title(addition.entry));
+        let profile = plain(&messages::object(addition.profile));
         out.heading(format!(
             "{} in {profile}, copied from {} ({}:{})",
             capital(&title),
@@ -268,7 +268,7 @@ impl<'a> AddReport<'a> {
             self.line
         ));
         out.wrapped(0, self.summary());
-        let refused: Vec<String> = of.diff.refused.iter().map(Finding::told).collect();
+        let refused: Vec<String> = addition.diff.refused.iter().map(Finding::told).collect();
         if self.errors.iter().any(|error| refused.contains(error)) {
             out.wrapped(0, "The API server would reject this edit (see below).");
         }
@@ -287,7 +287,7 @@ impl<'a> AddReport<'a> {
         if !self.artifacts.is_empty() {
             out.blank();
             let all = count(self.artifacts.len(), "image reference");
-            let reported = if of.are_reported {
+            let reported = if addition.are_reported {
                 " (`cpcap lint` reports blanks as errors)"
             } else {
                 ""
@@ -317,13 +317,13 @@ impl<'a> AddReport<'a> {
             self.classification
         );
         let mut parts = Vec::new();
-        for of in &self.left_out {
-            parts.push(match (of.before, of.after) {
-                ("", Some(after)) => format!("has {} {after}", of.field),
+        for change in &self.left_out {
+            parts.push(match (change.before, change.after) {
+                ("", Some(after)) => format!("has {} {after}", change.field),
                 (before, Some(after)) => {
-                    format!("has {} {after} instead of {before}", of.field)
+                    format!("has {} {after} instead of {before}", change.field)
                 }
-                (before, None) => format!("has no {} ({before})", of.field),
+                (before, None) => format!("has no {} ({before})", change.field),
             });
         }
         if !parts.is_empty() {
@@ -354,30 +354,30 @@ impl<'a> AddReport<'a> {
     fn artifact_table(&self) -> Table {
         let like = format!("Value in {}", self.like);
         let mut table = Table::new(["Field", "Region and flavor", &like], Widths::Within);
-        for of in &self.artifacts {
-            let artifact = format!("{}:{} {}", of.line, of.column, of.field);
-            table.row([artifact, what(of), of.like.to_owned()]);
+        for blank in &self.artifacts {
+            let artifact = format!("{}:{} {}", blank.line, blank.column, blank.field);
+            table.row([artifact, what(blank), blank.like.to_owned()]);
         }
         table
     }
 
     fn flavor_table(&self) -> Table {
         let mut table = Table::new(["Selected flavor", "Machine types"], Widths::Within);
-        for of in &self.flavors {
-            let flavor = match (of.fits, of.of) {
+        for group in &self.flavors {
+            let flavor = match (group.fits, group.of) {
                 (false, _) => "— (incompatible)".to_owned(),
                 (true, []) => "—".to_owned(),
                 (true, [one]) => one.clone(),
                 (true, several) => format!("ambiguous: {}", several.join(" | ")),
             };
-            let shown = of.machine_types.len().min(NAMED);
-            let more = match of.machine_types.len() - shown {
+            let shown = group.machine_types.len().min(NAMED);
+            let more = match group.machine_types.len() - shown {
                 0 => String::new(),
                 more => format!(" and {more} more"),
             };
             table.row([
                 flavor,
-                format!("{}{more}", of.machine_types[..shown].join(", ")),
+                format!("{}{more}", group.machine_types[..shown].join(", ")),
             ]);
         }
         table
@@ -385,8 +385,8 @@ impl<'a> AddReport<'a> {
 }
 
 /// Describes the region and flavor of an image reference.
-fn what(of: &Artifact<'_>) -> String {
-    let parts: Vec<&str> = of.region.into_iter().chain(of.of).collect();
+fn what(artifact: &Artifact<'_>) -> String {
+    let parts: Vec<&str> = artifact.region.into_iter().chain(artifact.of).collect();
     parts.join(", ")
 }
 

@@ -211,10 +211,10 @@ impl MaintainCommand<'_> {
         let mut uses = collect_in_full(asked, around, self.sources, self.now);
         uses.mark_strays(self.sources);
         let profiles = &answer.profiles;
-        for of in &mut uses.profiles {
-            of.asked = profiles
+        for profile in &mut uses.profiles {
+            profile.asked = profiles
                 .iter()
-                .any(|usable| std::ptr::eq(usable.item, of.item));
+                .any(|usable| std::ptr::eq(usable.item, profile.item));
         }
         let calendars = profiles
             .iter()

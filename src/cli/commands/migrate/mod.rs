@@ -71,13 +71,13 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
         return Ok(Exit::Failure);
     }
     let holds = plan.holds();
-    for of in plan
+    for profile in plan
         .profiles
         .iter()
-        .filter(|of| !args.display.quiet || !of.holds())
+        .filter(|profile| !args.display.quiet || !profile.holds())
     {
-        io.complain(&format!("{}: {}", name(of.input), of.title));
-        view::lines(of)
+        io.complain(&format!("{}: {}", name(profile.input), profile.title));
+        view::lines(profile)
             .iter()
             .for_each(|line| io.complain(&format!("  {line}")));
     }
@@ -112,7 +112,7 @@ fn emit_migration(
     io: &mut Io<'_>,
 ) -> CliResult<()> {
     let (inputs, sources, stdin) = (&loaded.primary, &loaded.sources, loaded.stdin);
-    let inputs_with: BTreeSet<usize> = plan.profiles.iter().map(|of| of.input).collect();
+    let inputs_with: BTreeSet<usize> = plan.profiles.iter().map(|profile| profile.input).collect();
     let texts: Vec<(usize, &str)> = inputs_with
         .into_iter()
         .filter_map(|input| Some((input, plan.texts.get(input)?.as_str())))

@@ -15,12 +15,12 @@ const PROFILES: &str =
 pub fn shoots(shoots: &[ShootAnswer<'_>]) -> String {
     let mut out = format!("{SHOOTS}\n");
     for shoot in shoots {
-        for (window, of) in shoot
+        for (window, entry) in shoot
             .windows
             .iter()
-            .flat_map(|window| window.versions.iter().map(move |of| (window, of)))
+            .flat_map(|window| window.versions.iter().map(move |entry| (window, entry)))
         {
-            let sides = [Some(&of.before), of.after.as_ref()].map(|side| {
+            let sides = [Some(&entry.before), entry.after.as_ref()].map(|side| {
                 let (version, state) = side.map_or(("", ""), |side| {
                     (side.version, side.classification.unwrap_or_default())
                 });
@@ -44,21 +44,21 @@ pub fn shoots(shoots: &[ShootAnswer<'_>]) -> String {
                     &shoot.profile.qualified(),
                     &date(window.date),
                     &window.at.to_string(),
-                    of.pool.unwrap_or_default(),
-                    of.what.code(),
-                    of.image.unwrap_or_default(),
-                    of.strategy.unwrap_or_default(),
+                    entry.pool.unwrap_or_default(),
+                    entry.what.code(),
+                    entry.image.unwrap_or_default(),
+                    entry.strategy.unwrap_or_default(),
                     before,
                     state,
                     flavor,
                     artifact,
-                    of.outcome.code(),
+                    entry.outcome.code(),
                     after,
                     to_state,
                     to_flavor,
                     to_artifact,
-                    of.cause.as_ref().map_or("", Cause::code),
-                    &of.reason,
+                    entry.cause.as_ref().map_or("", Cause::code),
+                    &entry.reason,
                 ],
             );
         }
@@ -72,18 +72,18 @@ pub fn profiles(profiles: &[ProfileAnswer<'_>]) -> String {
     let mut out = format!("{PROFILES}\n");
     for profile in profiles {
         let (file, name) = (profile.place.file, profile.name.qualified());
-        for of in &profile.transitions {
-            let image = of.image.unwrap_or_default();
-            let (from, to) = (of.from.as_str(), of.to.as_str());
+        for transition in &profile.transitions {
+            let image = transition.image.unwrap_or_default();
+            let (from, to) = (transition.from.as_str(), transition.to.as_str());
             line(
                 &mut out,
                 &[
                     file,
                     &name,
                     "transition",
-                    &of.date.to_string(),
+                    &transition.date.to_string(),
                     image,
-                    of.version,
+                    transition.version,
                     from,
                     to,
                     "",
@@ -93,30 +93,30 @@ pub fn profiles(profiles: &[ProfileAnswer<'_>]) -> String {
                 ],
             );
         }
-        for of in &profile.stuck {
-            let in_place = match (of.image, of.in_place) {
+        for stuck in &profile.stuck {
+            let in_place = match (stuck.image, stuck.in_place) {
                 (None, _) => "",
                 (_, true) => "true",
                 (_, false) => "false",
             };
             let (image, machines, kubernetes) = (
-                of.image.unwrap_or_default(),
-                of.machine_types.join(" "),
-                of.kubernetes.join(" "),
+                stuck.image.unwrap_or_default(),
+                stuck.machine_types.join(" "),
+                stuck.kubernetes.join(" "),
             );
             let start = [
                 file,
                 &name,
                 "stuck",
-                &date(of.date),
+                &date(stuck.date),
                 image,
-                of.version,
+                stuck.version,
                 "",
                 "",
             ];
             line(
                 &mut out,
-                &[&start[..], &[&machines, &kubernetes, in_place, &of.reason]].concat(),
+                &[&start[..], &[&machines, &kubernetes, in_place, &stuck.reason]].concat(),
             );
         }
     }

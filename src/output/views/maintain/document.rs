@@ -323,7 +323,7 @@ impl VersionAnswer<'_> {
         for (reason, versions) in messages::alike(
             self.candidates
                 .iter()
-                .map(|of| (of.message.as_str(), of.version)),
+                .map(|candidate| (candidate.message.as_str(), candidate.version)),
         ) {
             let most = if explain { versions.len() } else { NAMED + 1 };
             let each = if versions.len() > 1 { "each " } else { "" };
@@ -458,14 +458,14 @@ impl ProfileAnswer<'_> {
             (a.date, a.image, a.version, a.from, a.to) == (b.date, b.image, b.version, b.from, b.to)
         };
         let all: Vec<&Transition<'_>> = self.transitions.iter().collect();
-        for of in all.chunk_by(same).map(|same| same[0]) {
-            let [what, version] = named(of.image, of.version);
+        for transition in all.chunk_by(same).map(|same| same[0]) {
+            let [what, version] = named(transition.image, transition.version);
             table.row([
-                of.date.to_string(),
+                transition.date.to_string(),
                 what,
                 version,
-                of.from.as_str().to_owned(),
-                of.to.as_str().to_owned(),
+                transition.from.as_str().to_owned(),
+                transition.to.as_str().to_owned(),
             ]);
         }
         table
@@ -473,9 +473,9 @@ impl ProfileAnswer<'_> {
 
     fn stuck(&self, widths: Widths, expand: bool) -> Table {
         let mut table = Table::new(STUCK, widths);
-        for of in &self.stuck {
-            let [what, version] = named(of.image, of.version);
-            let date = of
+        for stuck in &self.stuck {
+            let [what, version] = named(stuck.image, stuck.version);
+            let date = stuck
                 .date
                 .map_or_else(|| self.start().to_owned(), |date| date.to_string());
             let version = Cell::new(version, Style::new(Color::Red));
@@ -483,8 +483,8 @@ impl ProfileAnswer<'_> {
                 date.into(),
                 what.into(),
                 version,
-                of.who(expand).into(),
-                of.reason.as_str().into(),
+                stuck.who(expand).into(),
+                stuck.reason.as_str().into(),
             ]);
         }
         table

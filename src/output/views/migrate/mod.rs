@@ -1,4 +1,4 @@
-//! A migration to capabilities as JSON, and its proof as lines for people.
+//! Renders the result of `cpcap migrate`.
 
 mod pools;
 mod suggestions;
@@ -12,19 +12,19 @@ use crate::ops::migrate::{Difference, Plan, Planned, Proof, Refusal, Step};
 pub use pools::{GotReport, PoolReport, PoolsReport, pool_lines, unjudged_line};
 pub use suggestions::{MachineTypesReport, MemberReport, SuggestionReport, UnitedReport};
 
-/// The version of the contract of `cpcap migrate --format json`.
+/// The version of the JSON format.
 pub const SCHEMA_VERSION: u32 = 1;
 
-/// Maximum number of reasons against a migration shown to people.
+/// The maximum length of lists in text output.
 const SHOWN: usize = 10;
 
-/// The line below a list for people that does not show all.
+/// Counts the omitted entries of a list.
 fn more(all: usize) -> Option<String> {
     let more = all.saturating_sub(SHOWN);
-    (more > 0).then(|| format!("  and {more} more; --format json has all"))
+    (more > 0).then(|| format!("  and {more} more (see --format json)"))
 }
 
-/// What `cpcap migrate --format json` prints.
+/// The output of `cpcap migrate --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MigrateReport<'a> {
@@ -32,8 +32,7 @@ pub struct MigrateReport<'a> {
     pub schema_version: u32,
     /// The profiles: CloudProfiles in the order of the files, then NamespacedCloudProfiles.
     pub profiles: Vec<Profile<'a>>,
-    /// What the worker pools of Shoots get; left out where no Shoot uses the profiles, or nothing
-    /// changes.
+    /// The worker pool comparison. Omitted if there are no Shoots or nothing changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pools: Option<PoolsReport<'a>>,
     /// The profiles that cannot be migrated.
@@ -45,11 +44,11 @@ pub struct MigrateReport<'a> {
 pub struct RefusedReport<'a> {
     /// Its file.
     pub file: &'a str,
-    /// Why.
+    /// The reason.
     pub reason: String,
 }
 
-/// What becomes of a profile.
+/// The migration of one profile.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Profile<'a> {
@@ -63,38 +62,38 @@ pub struct Profile<'a> {
     pub namespace: &'a str,
     /// Its name.
     pub name: &'a str,
-    /// The stage, where one was asked for.
+    /// The stage, if one was requested.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stage: Option<StageReport>,
-    /// Whether anything is left to do.
+    /// Whether the profile changes.
     pub changed: bool,
-    /// The capabilities that its vocabulary gets; empty where it has all of them.
+    /// The capability definitions that are added.
     pub vocabulary: Vec<Capability<'a>>,
     /// How many machine types get capabilities.
     pub machine_types: usize,
-    /// How many image versions of the core part get flavors.
+    /// How many versions in `spec.machineImages` get flavors.
     pub image_versions: usize,
     /// How many entries of `providerConfig` change their format.
     pub provider_entries: usize,
-    /// What is not kept.
+    /// The content that is dropped.
     pub lost: &'a [String],
-    /// What may be left out, because the server or the webhook of the extension fills it in.
+    /// The fields that are redundant because the API server or the provider's webhook defaults
+    /// them.
     pub optional: &'a [String],
-    /// Capabilities that the profile has under other names.
+    /// The capabilities that could replace naming conventions in the profile.
     pub suggestions: Vec<SuggestionReport<'a>>,
-    /// The proof; left out where nothing changes.
+    /// The verification. Omitted if nothing changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proof: Option<ProofReport<'a>>,
 }
 
-/// A stage of a migration: an update of the stage before it that the server accepts.
+/// A migration stage, which is a valid update of the previous one.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct StageReport {
     /// Its step: `vocabulary`, `machine-types`, `images`, `provider` or `finish`.
     pub step: &'static str,
-    /// Later steps that it takes along: without them the server refuses it, or workers get
-    /// something else.
+    /// The later steps that must be included for it to pass verification.
     pub brought_forward: Vec<&'static str>,
 }
 
@@ -107,23 +106,23 @@ pub struct Capability<'a> {
     pub values: &'a [String],
 }
 
-/// What speaks for and against a migration.
+/// The result of verifying a migration.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ProofReport<'a> {
-    /// Whether nothing speaks against it.
+    /// Whether verification passed.
     pub holds: bool,
     /// How many combinations of machine type, image version and region were compared.
     pub compared: usize,
-    /// How many of them got an artifact before.
+    /// How many of them had an image reference.
     pub with_artifact: usize,
-    /// Those that get something else.
+    /// The combinations whose image changes.
     pub differences: Vec<DifferenceReport<'a>>,
     /// The errors of the result as an update of the original.
     pub update_errors: &'a [String],
-    /// The errors of the result where it is created.
+    /// The errors of the result as a new object.
     pub create_errors: &'a [String],
-    /// Advice about the vocabulary.
+    /// Design advice about the capability definitions.
     pub advice: &'a [String],
     /// The bytes of the object before.
     pub size_before: u64,
@@ -131,7 +130,7 @@ pub struct ProofReport<'a> {
     pub size_after: u64,
 }
 
-/// A combination that gets something else.
+/// A combination whose image changes.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DifferenceReport<'a> {
@@ -141,29 +140,29 @@ pub struct DifferenceReport<'a> {
     pub image: &'a str,
     /// The version of the image.
     pub version: &'a str,
-    /// The region; left out where artifacts are the same everywhere.
+    /// The region. Omitted for global images.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub region: Option<&'a str>,
-    /// The artifact before; null: none.
+    /// The previous image reference, or null.
     pub before: Option<&'a str>,
-    /// The artifact afterwards; null: none.
+    /// The new image reference, or null.
     pub after: Option<&'a str>,
-    /// Why.
+    /// An explanation of the change.
     pub cause: &'static str,
 }
 
 impl<'a> Profile<'a> {
-    /// Puts together what is known of a profile.
+    /// Builds the report for one profile.
     #[must_use]
-    pub fn new(file: &'a str, of: &'a Planned) -> Self {
+    pub fn new(file: &'a str, planned: &'a Planned) -> Self {
         let capability = |(name, values): &'a (String, Vec<String>)| Capability { name, values };
-        let done = &of.migrated;
+        let done = &planned.migrated;
         Self {
             file,
-            document: of.document,
-            namespace: &of.namespace,
-            name: &of.name,
-            stage: of.stage.as_ref().map(|stage| StageReport {
+            document: planned.document,
+            namespace: &planned.namespace,
+            name: &planned.name,
+            stage: planned.stage.as_ref().map(|stage| StageReport {
                 step: stage.step.name(),
                 brought_forward: stage
                     .brought_forward
@@ -179,25 +178,25 @@ impl<'a> Profile<'a> {
             provider_entries: done.provider_entries,
             lost: &done.lost,
             optional: &done.optional,
-            suggestions: of.suggestions.iter().map(SuggestionReport::new).collect(),
-            proof: of.proof.as_ref().map(|proof| ProofReport::new(of, proof)),
+            suggestions: planned.suggestions.iter().map(SuggestionReport::new).collect(),
+            proof: planned.proof.as_ref().map(|proof| ProofReport::new(planned, proof)),
         }
     }
 }
 
 impl<'a> ProofReport<'a> {
-    fn new(of: &Planned, proof: &'a Proof) -> Self {
-        let difference = |of: &'a Difference| DifferenceReport {
-            machine_type: &of.machine_type,
-            image: &of.image,
-            version: &of.version,
-            region: Some(of.region.as_str()).filter(|region| !region.is_empty()),
-            before: of.before.as_deref(),
-            after: of.after.as_deref(),
-            cause: of.cause.words(),
+    fn new(planned: &Planned, proof: &'a Proof) -> Self {
+        let difference = |difference: &'a Difference| DifferenceReport {
+            machine_type: &difference.machine_type,
+            image: &difference.image,
+            version: &difference.version,
+            region: Some(difference.region.as_str()).filter(|region| !region.is_empty()),
+            before: difference.before.as_deref(),
+            after: difference.after.as_deref(),
+            cause: difference.cause.words(),
         };
         Self {
-            holds: of.holds(),
+            holds: planned.holds(),
             compared: proof.compared,
             with_artifact: proof.with_artifact,
             differences: proof.differences.iter().map(difference).collect(),
@@ -210,9 +209,9 @@ impl<'a> ProofReport<'a> {
     }
 }
 
-/// The plan and the proof of all profiles.
+/// Builds the JSON report.
 pub fn json<'a>(plan: &'a Plan, name: impl Fn(usize) -> &'a str) -> MigrateReport<'a> {
-    let profile = |of: &'a Planned| Profile::new(name(of.input), of);
+    let profile = |planned: &'a Planned| Profile::new(name(planned.input), planned);
     let refused = |(input, refusal): &(usize, Refusal)| RefusedReport {
         file: name(*input),
         reason: refusal.to_string(),
@@ -225,36 +224,36 @@ pub fn json<'a>(plan: &'a Plan, name: impl Fn(usize) -> &'a str) -> MigrateRepor
     }
 }
 
-/// The lines about a profile for people.
+/// Describes one profile's migration as text.
 #[must_use]
-pub fn lines(of: &Planned) -> Vec<String> {
-    let done = &of.migrated;
+pub fn lines(planned: &Planned) -> Vec<String> {
+    let done = &planned.migrated;
     let mut lines = Vec::new();
-    if let Some(stage) = &of.stage {
+    if let Some(stage) = &planned.stage {
         let step = |step: &Step| format!("`{}`", step.name());
         let along: Vec<String> = stage.brought_forward.iter().map(step).collect();
         lines.push(format!("stage: {}", step(&stage.step)));
         if !along.is_empty() {
             lines.push(format!(
-                "taken along: {}; without it the server refuses the stage, or workers get \
-                 something else",
+                "also includes: {}; otherwise the stage would be rejected or would change \
+                 worker images",
                 along.join(", ")
             ));
         }
     }
-    let Some(proof) = &of.proof else {
-        lines.push(match &of.stage {
+    let Some(proof) = &planned.proof else {
+        lines.push(match &planned.stage {
             Some(_) => "nothing changes in this stage".to_owned(),
             None => "nothing is left to migrate".to_owned(),
         });
-        suggestions::lines(&of.suggestions, &mut lines);
+        suggestions::lines(&planned.suggestions, &mut lines);
         return lines;
     };
     let definition =
         |(name, values): &(String, Vec<String>)| format!("{name} [{}]", values.join(", "));
     if !done.vocabulary.is_empty() {
         lines.push(format!(
-            "vocabulary: {}",
+            "capabilities: {}",
             done.vocabulary
                 .iter()
                 .map(definition)
@@ -263,7 +262,7 @@ pub fn lines(of: &Planned) -> Vec<String> {
         ));
     }
     lines.push(format!(
-        "changed: {}, {}, {} of `providerConfig`",
+        "changed: {}, {}, {} in `providerConfig`",
         count(done.machine_types, "machine type"),
         count(done.image_versions, "image version"),
         match done.provider_entries {
@@ -271,62 +270,63 @@ pub fn lines(of: &Planned) -> Vec<String> {
             entries => format!("{entries} entries"),
         }
     ));
-    suggestions::lines(&of.suggestions, &mut lines);
-    lines.extend(done.lost.iter().map(|lost| format!("not kept: {lost}")));
+    suggestions::lines(&planned.suggestions, &mut lines);
+    lines.extend(done.lost.iter().map(|lost| format!("dropped: {lost}")));
     lines.extend(
         done.optional
             .iter()
-            .map(|of| format!("may be left out: {of}")),
+            .map(|fields| format!("optional: {fields}")),
     );
-    lines.push(format!(
-        "artifacts: {} of machine type, image version and region compared, {} of \
-         them with an artifact; {}",
+    add_verification(planned, proof, &mut lines);
+lines
+}
+
+fn add_verification(planned: &Planned, proof: &Proof, lines: &mut Vec<String>) {
+lines.push(format!("images: compared {} of machine type, image version and region ({} with an image); {}",
         count(proof.compared, "combination"),
         proof.with_artifact,
         match proof.differences.len() {
-            0 => "all get the same as before".to_owned(),
-            count => format!("{count} get something else"),
+            0 => "all unchanged".to_owned(),
+            count => format!("{count} changed"),
         }
     ));
-    for of in proof.differences.iter().take(SHOWN) {
-        let region = if of.region.is_empty() {
+    for difference in proof.differences.iter().take(SHOWN) {
+        let region = if difference.region.is_empty() {
             String::new()
         } else {
-            format!(" in {}", of.region)
+            format!(" in {}", difference.region)
         };
-        let text = |of: &Option<String>| of.clone().unwrap_or_else(|| "nothing".to_owned());
+        let text = |artifact: &Option<String>| artifact.clone().unwrap_or_else(|| "none".to_owned());
         lines.push(format!(
             "  {} with {} {}{region}: {} before, {} now; {}",
-            of.machine_type,
-            of.image,
-            of.version,
-            text(&of.before),
-            text(&of.after),
-            of.cause.words()
+            difference.machine_type,
+            difference.image,
+            difference.version,
+            text(&difference.before),
+            text(&difference.after),
+            difference.cause.words()
         ));
     }
     lines.extend(more(proof.differences.len()));
-    let (update, create) = match &of.stage {
+    let (update, create) = match &planned.stage {
         Some(_) => (
-            "as an update of the stage before",
-            "as a new object (a stage need not be one)",
+            "as an update of the previous stage",
+            "as a new object (not required for a stage)",
         ),
         None => ("as an update of the original", "as a new object"),
     };
     for (what, errors) in [(update, &proof.update), (create, &proof.create)] {
         if errors.is_empty() {
-            lines.push(format!("{what}: no error"));
+            lines.push(format!("{what}: no errors"));
         } else {
             lines.push(format!("{what}: {}", count(errors.len(), "error")));
             lines.extend(errors.iter().take(SHOWN).map(|error| format!("  {error}")));
             lines.extend(more(errors.len()));
         }
     }
-    lines.extend(proof.advice.iter().map(|of| format!("advice: {of}")));
+    lines.extend(proof.advice.iter().map(|advice| format!("advice: {advice}")));
     let (before, after) = proof.size;
     lines.push(format!(
-        "size: {before} bytes before, {after} now; etcd stores 1572864, the API server takes \
-         3145728, client-side apply keeps 262144"
-    ));
-    lines
+        "size: {before} → {after} bytes (limits: etcd 1.5 MiB, API request 3 MiB, \
+         client-side apply 256 KiB)"));
 }

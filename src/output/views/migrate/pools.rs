@@ -1,4 +1,4 @@
-//! What the worker pools of Shoots get before and after a migration, as JSON and for people.
+//! Renders the worker pool comparison of a migration.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -15,13 +15,13 @@ pub struct PoolsReport<'a> {
     pub shoots: usize,
     /// How many worker pools they have.
     pub pools: usize,
-    /// The worker pools that get something else.
+    /// The worker pools whose image changes.
     pub changes: Vec<PoolReport<'a>>,
-    /// The Shoots that cannot be judged.
+    /// The Shoots that could not be compared.
     pub unjudged: &'a [String],
 }
 
-/// A worker pool that gets something else.
+/// A worker pool whose image changes.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PoolReport<'a> {
@@ -37,13 +37,13 @@ pub struct PoolReport<'a> {
     pub shoot: &'a str,
     /// The name of the worker pool.
     pub pool: &'a str,
-    /// What it gets before.
+    /// Its image before the migration.
     pub before: GotReport<'a>,
-    /// What it gets afterwards.
+    /// Its image after the migration.
     pub after: GotReport<'a>,
 }
 
-/// What a worker pool gets.
+/// The image that a worker pool resolves to.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct GotReport<'a> {
@@ -51,12 +51,12 @@ pub struct GotReport<'a> {
     pub image: &'a str,
     /// The version of the image.
     pub version: &'a str,
-    /// The artifact; null: none, or cpcap does not know the provider.
+    /// The image reference. Null if there is none or the provider is unsupported.
     pub artifact: Option<&'a str>,
-    /// Why there is no artifact, for people.
+    /// Why there is no image reference.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub no_artifact: Option<&'a str>,
-    /// Whether the server refuses the pool in a new Shoot.
+    /// Whether the API server rejects the pool in a new Shoot.
     pub refused: bool,
 }
 
@@ -72,15 +72,15 @@ impl<'a> PoolsReport<'a> {
 }
 
 impl<'a> PoolReport<'a> {
-    fn new(of: &'a PoolChange) -> Self {
+    fn new(change: &'a PoolChange) -> Self {
         Self {
-            file: &of.file,
-            document: of.document,
-            namespace: &of.namespace,
-            shoot: &of.shoot,
-            pool: &of.pool,
-            before: GotReport::new(&of.before),
-            after: GotReport::new(&of.after),
+            file: &change.file,
+            document: change.document,
+            namespace: &change.namespace,
+            shoot: &change.shoot,
+            pool: &change.pool,
+            before: GotReport::new(&change.before),
+            after: GotReport::new(&change.after),
         }
     }
 }
@@ -98,29 +98,29 @@ impl<'a> GotReport<'a> {
     }
 }
 
-/// The lines about worker pools for people.
+/// Describes the comparison as text.
 #[must_use]
 pub fn pool_lines(pools: &Pools) -> Vec<String> {
     let mut lines = Vec::new();
     if pools.shoots > 0 {
         lines.push(format!(
-            "{} of {} compared; {}",
+            "compared {} in {}; {}",
             count(pools.pools, "worker pool"),
             count(pools.shoots, "Shoot"),
             match pools.changes.len() {
-                0 => "all get the same as before".to_owned(),
-                1 => "1 gets something else".to_owned(),
-                count => format!("{count} get something else"),
+                0 => "all unchanged".to_owned(),
+                1 => "1 changed".to_owned(),
+                count => format!("{count} changed"),
             }
         ));
     }
-    lines.extend(pools.changes.iter().take(SHOWN).map(|of| {
+    lines.extend(pools.changes.iter().take(SHOWN).map(|change| {
         format!(
             "  worker pool {} of {}: {} before, {} now",
-            messages::quoted(&of.pool),
-            messages::shoot(&of.namespace, &of.shoot, &of.file, of.document),
-            text(&of.before),
-            text(&of.after)
+            messages::quoted(&change.pool),
+            messages::shoot(&change.namespace, &change.shoot, &change.file, change.document),
+            text(&change.before),
+            text(&change.after)
         )
     }));
     lines.extend(super::more(pools.changes.len()));
@@ -128,21 +128,21 @@ pub fn pool_lines(pools: &Pools) -> Vec<String> {
     lines
 }
 
-/// The Shoots that the proof does not cover, for people.
+/// Lists the Shoots that were not verified.
 #[must_use]
 pub fn unjudged_line(pools: &Pools) -> Option<String> {
     let (all, more) = (
         pools.unjudged.len(),
         pools.unjudged.len().saturating_sub(SHOWN),
     );
-    let of = pools.unjudged.iter().map(String::as_str).take(SHOWN);
+    let names = pools.unjudged.iter().map(String::as_str).take(SHOWN);
     let mut line = format!(
-        "{} cannot be judged: {}",
+        "{} could not be verified: {}",
         count(all, "Shoot"),
-        messages::commas(&of.collect::<Vec<_>>())
+        messages::commas(&names.collect::<Vec<_>>())
     );
     if more > 0 {
-        line.push_str(&format!(", and {more} more; --format json has all"));
+        line.push_str(&format!(", and {more} more (see --format json)"));
     }
     (all > 0).then_some(line)
 }
@@ -151,11 +151,11 @@ pub fn unjudged_line(pools: &Pools) -> Option<String> {
 fn text(got: &Got) -> String {
     let artifact = match &got.artifact {
         Some(Ok(artifact)) => format!(" with {artifact}"),
-        Some(Err(why)) => format!(" without artifact ({why})"),
+        Some(Err(why)) => format!(" without an image reference ({why})"),
         None => String::new(),
     };
     let refused = if got.is_refused {
-        ", refused in new Shoots"
+        ", rejected in new Shoots"
     } else {
         ""
     };

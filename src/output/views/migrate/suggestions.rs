@@ -1,4 +1,4 @@
-//! Capabilities that cpcap suggests, as JSON and for people.
+//! Renders suggested capabilities.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -7,7 +7,7 @@ use super::SHOWN;
 use crate::analysis::messages;
 use crate::ops::migrate::{Suggestion, United};
 
-/// A capability that the profile has under other names.
+/// A capability that could replace a naming convention.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SuggestionReport<'a> {
@@ -15,13 +15,13 @@ pub struct SuggestionReport<'a> {
     pub name: &'a str,
     /// Its values, the preferred one first.
     pub values: &'a [String],
-    /// Whether the user takes it.
+    /// Whether it is applied.
     pub taken: bool,
-    /// The machine types that have a value by their names.
+    /// For each value, the machine types whose names imply it.
     pub machine_types: Vec<MachineTypesReport<'a>>,
     /// The versions that become flavors of one version.
     pub united: Vec<UnitedReport<'a>>,
-    /// Why it cannot be taken, and what to do about it.
+    /// The ambiguities that prevent applying it.
     pub hurdles: &'a [String],
 }
 
@@ -41,11 +41,11 @@ pub struct MachineTypesReport<'a> {
 pub struct UnitedReport<'a> {
     /// The image.
     pub image: &'a str,
-    /// The version that has the flavors.
+    /// The resulting version.
     pub version: &'a str,
-    /// The versions now.
+    /// The original versions.
     pub members: Vec<MemberReport<'a>>,
-    /// Who uses the versions that go.
+    /// The objects that use a version that is merged away.
     pub users: &'a [String],
 }
 
@@ -60,52 +60,52 @@ pub struct MemberReport<'a> {
 }
 
 impl<'a> SuggestionReport<'a> {
-    pub(super) fn new(of: &'a Suggestion) -> Self {
-        let types = of.machine_types.iter();
+    pub(super) fn new(suggestion: &'a Suggestion) -> Self {
+        let types = suggestion.machine_types.iter();
         Self {
-            name: &of.axis.name,
-            values: &of.axis.values,
-            taken: of.is_taken,
+            name: &suggestion.axis.name,
+            values: &suggestion.axis.values,
+            taken: suggestion.is_taken,
             machine_types: types
                 .map(|(value, names)| MachineTypesReport { value, names })
                 .collect(),
-            united: of.united.iter().map(UnitedReport::new).collect(),
-            hurdles: &of.hurdles,
+            united: suggestion.united.iter().map(UnitedReport::new).collect(),
+            hurdles: &suggestion.hurdles,
         }
     }
 }
 
 impl<'a> UnitedReport<'a> {
-    fn new(of: &'a United) -> Self {
-        let members = of.members.iter();
+    fn new(group: &'a United) -> Self {
+        let members = group.members.iter();
         Self {
-            image: &of.image,
-            version: &of.version,
+            image: &group.image,
+            version: &group.version,
             members: members
                 .map(|(version, value)| MemberReport { version, value })
                 .collect(),
-            users: &of.users,
+            users: &group.users,
         }
     }
 }
 
-/// The lines about suggestions for people.
+/// Describes the suggestions as text.
 pub(super) fn lines(all: &[Suggestion], lines: &mut Vec<String>) {
-    for of in all {
-        let name = &of.axis.name;
-        let what = format!("{name} [{}]", of.axis.values.join(", "));
-        lines.push(if of.is_taken {
-            format!("suggestion taken: {what}")
+    for suggestion in all {
+        let name = &suggestion.axis.name;
+        let what = format!("{name} [{}]", suggestion.axis.values.join(", "));
+        lines.push(if suggestion.is_taken {
+            format!("suggestion applied: {what}")
         } else {
-            format!("suggestion: {what}; --suggested={name} takes it")
+            format!("suggestion: {what}; apply it with --suggested={name}")
         });
-        for (value, names) in &of.machine_types {
+        for (value, names) in &suggestion.machine_types {
             lines.push(format!(
                 "  {value} for machine types {}",
                 messages::some(names.iter().map(String::as_str), SHOWN)
             ));
         }
-        for united in of.united.iter().take(SHOWN) {
+        for united in suggestion.united.iter().take(SHOWN) {
             let members = united.members.iter();
             let members: Vec<String> = members
                 .map(|(version, value)| format!("`{version}` ({value})"))
@@ -118,12 +118,13 @@ pub(super) fn lines(all: &[Suggestion], lines: &mut Vec<String>) {
             ));
             if !united.users.is_empty() {
                 lines.push(format!(
-                    "    in use: {}; the server removes no version in use, so change them first",
+                    "    in use: {}; update them first, because a version in use cannot be \
+                     removed",
                     messages::first(&united.users, SHOWN, united.users.len())
                 ));
             }
         }
-        lines.extend(super::more(of.united.len()));
-        lines.extend(of.hurdles.iter().map(|why| format!("  not clear: {why}")));
+        lines.extend(super::more(suggestion.united.len()));
+        lines.extend(suggestion.hurdles.iter().map(|why| format!("  ambiguous: {why}")));
     }
 }

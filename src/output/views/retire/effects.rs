@@ -79,8 +79,8 @@ impl RetireReport<'_> {
     }
 
     /// Describes an unused entry.
-    pub(super) fn free(&self, of: &Retirement<'_>) -> String {
-        let highest = if of.is_highest {
+    pub(super) fn free(&self, plan: &Retirement<'_>) -> String {
+        let highest = if plan.is_highest {
             " It is the highest supported version."
         } else {
             ""
@@ -107,12 +107,12 @@ impl RetireReport<'_> {
     }
 
     /// Whether the next edit affects more than the entry itself.
-    pub(super) fn changes_others(&self, of: &Retirement<'_>) -> bool {
-        let objects = of.diff.into_iter().flat_map(|diff| &diff.objects);
+    pub(super) fn changes_others(&self, plan: &Retirement<'_>) -> bool {
+        let objects = plan.diff.into_iter().flat_map(|diff| &diff.objects);
         let is_own = |impact: &Impact<'_>| {
             let entry = impact.entry.as_ref();
             matches!(impact.kind(), Kind::Removed | Kind::Classification)
-                && entry.is_some_and(|of| (of.of, &*of.name) == (self.image, self.name))
+                && entry.is_some_and(|entry| (entry.of, &*entry.name) == (self.image, self.name))
         };
         objects
             .flat_map(|object| &object.impacts)
@@ -120,12 +120,12 @@ impl RetireReport<'_> {
     }
 
     /// Whether maintenance fails at any point of the plan.
-    pub(super) fn fails(&self, of: &Retirement<'_>) -> bool {
+    pub(super) fn fails(&self, plan: &Retirement<'_>) -> bool {
         self.shoots
             .iter()
             .any(|user| matches!(self.fate(user), Fate::Fails(..)))
             || self.strands_all()
-            || of.fails().next().is_some()
+            || plan.fails().next().is_some()
     }
 
     /// Whether the version has no upgrade path and no known Shoots.
@@ -137,8 +137,8 @@ impl RetireReport<'_> {
 }
 
 /// Returns the Shoots on other versions whose maintenance fails after the next edit.
-pub(super) fn lost(of: &Retirement<'_>) -> Vec<String> {
-    let pools = of.fails().flat_map(|impact| &impact.pools);
+pub(super) fn lost(plan: &Retirement<'_>) -> Vec<String> {
+    let pools = plan.fails().flat_map(|impact| &impact.pools);
     let names: BTreeSet<String> = pools
         .map(|pool| qualified(pool.namespace, pool.shoot))
         .collect();

@@ -251,12 +251,12 @@ pub struct User<'a> {
 impl<'a> RetireReport<'a> {
     /// Builds the report as of `now`.
     #[must_use]
-    pub fn new(of: &'a Retirement<'a>, changes: Option<&'a Changes<'a>>, now: Time) -> Self {
-        let sources = of.sources;
+    pub fn new(plan: &'a Retirement<'a>, changes: Option<&'a Changes<'a>>, now: Time) -> Self {
+        let sources = plan.sources;
         let object = |item: &'a Item<'a>| Object::new(item, sources);
         let asked = Asked {
             start: now,
-            until: of.until.map(just_after),
+            until: plan.until.map(just_after),
             settle: true,
             explain: true,
         };
@@ -265,49 +265,49 @@ impl<'a> RetireReport<'a> {
             pools: &mover.pools,
             maintenance: maintain::shoot(mover.item, &mover.stored, mover.profile, asked, sources),
         };
-        let place = of.place;
+        let place = plan.place;
         let mut report = Self {
             schema_version: SCHEMA_VERSION,
-            what: match of.entry.what {
+            what: match plan.entry.what {
                 What::KubernetesVersion => "kubernetes",
                 What::MachineType => "machine-type",
                 _ => "image",
             },
-            list: of.entry.what,
-            image: of.entry.image,
-            name: of.entry.name,
-            profile: object(of.profile),
+            list: plan.entry.what,
+            image: plan.entry.image,
+            name: plan.entry.name,
+            profile: object(plan.profile),
             line: sources.get(place.file).position(place.span.start).line,
-            classification: of.classification.map(Current::as_str),
-            expires: of.expires,
-            state: of.state,
-            date: of.date,
-            until: of.until,
-            edit: (of.state == State::Announce).then_some(Edit {
-                possible: of.is_editable,
-                accepted: of.is_editable && of.refused.is_empty() && of.remaining == 0,
-                errors: &of.refused,
-                remaining: of.remaining,
+            classification: plan.classification.map(Current::as_str),
+            expires: plan.expires,
+            state: plan.state,
+            date: plan.date,
+            until: plan.until,
+            edit: (plan.state == State::Announce).then_some(Edit {
+                possible: plan.is_editable,
+                accepted: plan.is_editable && plan.refused.is_empty() && plan.remaining == 0,
+                errors: &plan.refused,
+                remaining: plan.remaining,
             }),
-            namespaced_cloud_profiles: of.children.iter().copied().map(object).collect(),
-            shoots: of.shoots.iter().map(user).collect(),
-            unjudged: of.unjudged.iter().copied().map(object).collect(),
-            dangling: of.dangling.iter().copied().map(object).collect(),
-            hides_users: of.hides_users,
-            knows_shoots: of.knows_shoots,
-            may_be_used: of.may_be_used,
-            others: &of.others,
-            children_removal: removal(of, State::InUse),
-            removal: removal(of, State::Removable),
+            namespaced_cloud_profiles: plan.children.iter().copied().map(object).collect(),
+            shoots: plan.shoots.iter().map(user).collect(),
+            unjudged: plan.unjudged.iter().copied().map(object).collect(),
+            dangling: plan.dangling.iter().copied().map(object).collect(),
+            hides_users: plan.hides_users,
+            knows_shoots: plan.knows_shoots,
+            may_be_used: plan.may_be_used,
+            others: &plan.others,
+            children_removal: removal(plan, State::InUse),
+            removal: removal(plan, State::Removable),
             steps: Vec::new(),
-            stuck: &of.stuck,
+            stuck: &plan.stuck,
             fails: false,
             lost_upgrade_paths: Vec::new(),
-            lost: effects::lost(of),
+            lost: effects::lost(plan),
             diff: changes.map(|changes| diff::json(changes.view())),
         };
-        report.steps = report.steps(of);
-        report.fails = report.fails(of);
+        report.steps = report.steps(plan);
+        report.fails = report.fails(plan);
         report
     }
 
@@ -323,11 +323,11 @@ impl<'a> RetireReport<'a> {
     }
 
     /// Renders the report as a document.
-    pub(crate) fn document(&self, of: &Retirement<'_>, changes: Option<&Changes<'_>>) -> Document {
+    pub(crate) fn document(&self, plan: &Retirement<'_>, changes: Option<&Changes<'_>>) -> Document {
         let mut out = Document::default();
         let (title, profile) = (
-            plain(&uses::title(of.entry)),
-            plain(&messages::object(of.profile)),
+            plain(&uses::title(plan.entry)),
+            plain(&messages::object(plan.profile)),
         );
         out.heading(format!(
             "{} of {profile} ({}:{})",
@@ -335,7 +335,7 @@ impl<'a> RetireReport<'a> {
             self.profile.place.file,
             self.line
         ));
-        out.wrapped(0, self.summary(of));
+        out.wrapped(0, self.summary(plan));
         if let Some(warning) = self.upgrade_path_warning() {
             out.wrapped(0, format!("{}.", capital(&warning)));
         }
@@ -359,7 +359,7 @@ impl<'a> RetireReport<'a> {
         if !self.shoots.is_empty() {
             out.push(Block::Table(self.table()));
         }
-        if let Some(changes) = changes.filter(|_| self.changes_others(of)) {
+        if let Some(changes) = changes.filter(|_| self.changes_others(plan)) {
             out.wrapped(0, "Impact of this edit:");
             out.append(changes.view().text(Extent {
                 expand: false,
@@ -367,20 +367,20 @@ impl<'a> RetireReport<'a> {
                 only_impacts: true,
             }));
         }
-        self.add_caveats(of, &mut out);
+        self.add_caveats(plan, &mut out);
         out
     }
 
     /// Lists what could not be determined from the input.
-    fn add_caveats(&self, of: &Retirement<'_>, out: &mut Document) {
-        for shoot in &of.unjudged {
+    fn add_caveats(&self, plan: &Retirement<'_>, out: &mut Document) {
+        for shoot in &plan.unjudged {
             let shoot = plain(&messages::object(shoot));
             out.wrapped(
                 0,
                 format!("{shoot} also uses it, but its maintenance cannot be simulated."),
             );
         }
-        for object in &of.dangling {
+        for object in &plan.dangling {
             let object = plain(&messages::object(object));
             out.wrapped(
                 0,
@@ -390,8 +390,8 @@ impl<'a> RetireReport<'a> {
                 ),
             );
         }
-        if !of.untold.is_empty() {
-            let values: Vec<String> = of.untold.iter().map(|value| untold(value, of)).collect();
+        if !plan.untold.is_empty() {
+            let values: Vec<String> = plan.untold.iter().map(|value| untold(value, plan)).collect();
             let values = messages::first(&values, MAX_UNREADABLE_FIELDS, MAX_UNREADABLE_FIELDS);
             out.wrapped(
                 0,
@@ -401,21 +401,21 @@ impl<'a> RetireReport<'a> {
                 ),
             );
         }
-        if of.hides_objects || self.hides_users && of.untold.is_empty() {
+        if plan.hides_objects || self.hides_users && plan.untold.is_empty() {
             out.wrapped(
                 0,
                 "Unreadable documents may also use it. Fix or exclude those files.",
             );
         }
-        if of.errors > 0 && of.remaining == 0 {
-            let errors = count(of.errors, "error");
+        if plan.errors > 0 && plan.remaining == 0 {
+            let errors = count(plan.errors, "error");
             out.wrapped(
                 0,
                 format!("The profile already has {errors}; run `cpcap lint` for details."),
             );
         }
-        if of.are_elsewhere {
-            out.wrapped(0, plain(&messages::elsewhere(of.profile)));
+        if plan.are_elsewhere {
+            out.wrapped(0, plain(&messages::elsewhere(plan.profile)));
         } else if !self.knows_shoots {
             out.wrapped(
                 0,
@@ -441,7 +441,7 @@ impl<'a> RetireReport<'a> {
         }
     }
 
-    fn summary(&self, of: &Retirement<'_>) -> String {
+    fn summary(&self, plan: &Retirement<'_>) -> String {
         let now = match (self.classification, self.expires) {
             (Some(now), Some(date)) if now != "expired" => {
                 format!("Currently {now}; expires on {}. ", messages::day(date))
@@ -454,8 +454,8 @@ impl<'a> RetireReport<'a> {
             (None, _) => String::new(),
         };
         let users = match (self.users(), self.namespaced_cloud_profiles.len()) {
-            (shoots, 0) if shoots.is_empty() && self.state == State::Removable => self.free(of),
-            (shoots, 0) if shoots.is_empty() && of.is_open => "It may be in use.".to_owned(),
+            (shoots, 0) if shoots.is_empty() && self.state == State::Removable => self.free(plan),
+            (shoots, 0) if shoots.is_empty() && plan.is_open => "It may be in use.".to_owned(),
             (shoots, 0) if shoots.is_empty() => "No Shoot in the input uses it.".to_owned(),
             (shoots, 0) => format!("Used by {shoots}."),
             (shoots, children) => {
@@ -486,8 +486,8 @@ impl<'a> RetireReport<'a> {
             Widths::Within,
         );
         for user in &self.shoots {
-            let of = &user.maintenance;
-            let name = qualified(of.namespace.unwrap_or_default(), of.name);
+            let shoot = &user.maintenance;
+            let name = qualified(shoot.namespace.unwrap_or_default(), shoot.name);
             let whole = (user.control_plane && self.list == What::KubernetesVersion)
                 .then_some(uses::CONTROL_PLANE);
             let users: Vec<&str> = whole
@@ -521,8 +521,8 @@ impl<'a> RetireReport<'a> {
                     .pool
                     .is_none_or(|pool| user.pools.is_empty() || user.pools.contains(&pool))
         };
-        let of = &user.maintenance;
-        for window in of.windows.iter().filter(|_| self.is_version()) {
+        let shoot = &user.maintenance;
+        for window in shoot.windows.iter().filter(|_| self.is_version()) {
             for version in window.versions.iter().filter(|version| is_meant(version)) {
                 if let Some(after) = &version.after {
                     return Fate::Moves(window, after.version, version.outcome.code());
@@ -537,8 +537,8 @@ impl<'a> RetireReport<'a> {
 }
 
 /// Returns the removal if the retirement is in `state`.
-fn removal<'a>(of: &'a Retirement<'a>, state: State) -> Option<Edit<'a>> {
-    let removal = of.removal.as_ref().filter(|_| of.state == state)?;
+fn removal<'a>(plan: &'a Retirement<'a>, state: State) -> Option<Edit<'a>> {
+    let removal = plan.removal.as_ref().filter(|_| plan.state == state)?;
     let possible = removal.texts.is_some();
     Some(Edit {
         possible,
@@ -586,9 +586,9 @@ fn plain(quoted: &str) -> String {
 }
 
 /// Describes an unreadable field that may refer to the entry.
-fn untold((item, path): &(&Item<'_>, FieldPath), of: &Retirement<'_>) -> String {
+fn untold((item, path): &(&Item<'_>, FieldPath), plan: &Retirement<'_>) -> String {
     let place = hidden::place(item, path);
-    let source = of.sources.get(place.file);
+    let source = plan.sources.get(place.file);
     let line = source.position(place.span.start).line;
     let object = plain(&messages::object(item));
     let value = hidden::untold(item, path);

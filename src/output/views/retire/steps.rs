@@ -12,9 +12,9 @@ const WRITES: &str = " `--write` makes this edit.";
 
 impl RetireReport<'_> {
     /// Returns the remaining steps.
-    pub(super) fn steps(&self, of: &Retirement<'_>) -> Vec<Step> {
-        let title = uses::title(of.entry);
-        let profile = messages::object(of.profile);
+    pub(super) fn steps(&self, plan: &Retirement<'_>) -> Vec<Step> {
+        let title = uses::title(plan.entry);
+        let profile = messages::object(plan.profile);
         let day = self.date.map(messages::day).unwrap_or_default();
         let mut steps = Vec::new();
         match (self.state, self.is_version()) {
@@ -23,7 +23,7 @@ impl RetireReport<'_> {
                     Some(date) => format!(" instead of {}", messages::day(date)),
                     None => String::new(),
                 };
-                let what = match of.classification {
+                let what = match plan.classification {
                     Some(Current::Known(Classification::Deprecated)) => {
                         format!("set {title} in {profile} to")
                     }
@@ -79,11 +79,11 @@ impl RetireReport<'_> {
             ),
             _ => {}
         }
-        self.with_removal_steps(of, steps)
+        self.with_removal_steps(plan, steps)
     }
 
-    fn with_removal_steps(&self, of: &Retirement<'_>, mut steps: Vec<Step>) -> Vec<Step> {
-        let (title, profile) = (uses::title(of.entry), messages::object(of.profile));
+    fn with_removal_steps(&self, plan: &Retirement<'_>, mut steps: Vec<Step>) -> Vec<Step> {
+        let (title, profile) = (uses::title(plan.entry), messages::object(plan.profile));
         let now = match self.held() {
             Some(_) => format!("First {ADD_VERSION}. Then"),
             None => "Now".to_owned(),
@@ -91,7 +91,7 @@ impl RetireReport<'_> {
         let end = self.end();
         let after = end.map_or_else(String::new, |end| format!("after {}, ", messages::day(end)));
         if !self.namespaced_cloud_profiles.is_empty() && self.is_version() {
-            let names: Vec<String> = of
+            let names: Vec<String> = plan
                 .children
                 .iter()
                 .map(|item| messages::object(item))
@@ -119,11 +119,11 @@ impl RetireReport<'_> {
             _ => format!("Finally, {after}once it is unused"),
         };
         let write = self.write(Action::Remove);
-        let part = match of.entry.what {
+        let part = match plan.entry.what {
             What::ImageVersion => ", with its entry in `providerConfig`",
             _ => "",
         };
-        let refusal = match of.entry.what {
+        let refusal = match plan.entry.what {
             What::MachineType => {
                 "The API server does not check whether a worker pool still uses it (`cpcap \
                  explain change/machine-type-in-use`)."
@@ -153,9 +153,9 @@ impl RetireReport<'_> {
         let by_hand = "Shoots are upgraded manually";
         let (mut stuck, mut others) = (Vec::new(), !self.unjudged.is_empty());
         for user in &self.shoots {
-            let of = &user.maintenance;
+            let shoot = &user.maintenance;
             match self.fate(user) {
-                Fate::Fails(..) => stuck.push(qualified(of.namespace.unwrap_or_default(), of.name)),
+                Fate::Fails(..) => stuck.push(qualified(shoot.namespace.unwrap_or_default(), shoot.name)),
                 Fate::Moves(..) | Fate::Stays => others = true,
             }
         }
@@ -163,11 +163,11 @@ impl RetireReport<'_> {
             let all: Vec<String> = self
                 .stuck
                 .iter()
-                .map(|of| {
+                .map(|stuck| {
                     format!(
                         "maintenance fails for {} because {}",
-                        of.who(false),
-                        of.reason
+                        stuck.who(false),
+                        stuck.reason
                     )
                 })
                 .collect();
@@ -204,8 +204,8 @@ impl RetireReport<'_> {
     fn moves(&self) -> (Option<Time>, String) {
         let (mut next, mut later, mut by_hand) = (Vec::new(), false, Vec::new());
         for user in &self.shoots {
-            let of = &user.maintenance;
-            let name = qualified(of.namespace.unwrap_or_default(), of.name);
+            let shoot = &user.maintenance;
+            let name = qualified(shoot.namespace.unwrap_or_default(), shoot.name);
             match self.fate(user) {
                 Fate::Moves(window, ..) if window.date.is_none() => next.push(name),
                 Fate::Moves(..) => later = true,
