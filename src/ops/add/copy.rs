@@ -155,7 +155,10 @@ impl<'a> VersionCopier<'a> {
             } else {
                 let has_like = |image: &crate::base::model::cloudprofile::MachineImage<'_>| {
                     *image.name == self.request.entry.image
-                        && image.versions.iter().any(|version| *version.version() == like)
+                        && image
+                            .versions
+                            .iter()
+                            .any(|version| *version.version() == like)
                 };
                 let at = self.spec.machine_images.iter().position(has_like)?;
                 let image = self.spec.machine_images.get(at)?;
@@ -165,7 +168,11 @@ impl<'a> VersionCopier<'a> {
                         .index(at)
                         .field("versions"),
                     *tree.items(images).get(at)?,
-                    image.versions.iter().map(|version| &version.expirable).collect(),
+                    image
+                        .versions
+                        .iter()
+                        .map(|version| &version.expirable)
+                        .collect(),
                 )
             };
         let list = tree.get(map, "versions")?.value;
@@ -286,7 +293,9 @@ fn insertion_index(names: &[&str], new: &str) -> usize {
         .collect();
     let order = |a: &Version<'_>, b: &Version<'_>| a.cmp_precedence(b);
     let nearest = |side: Ordering| {
-        let on_side = known.iter().filter(|(_, version)| order(version, &new) == side);
+        let on_side = known
+            .iter()
+            .filter(|(_, version)| order(version, &new) == side);
         if side == Ordering::Greater {
             on_side.min_by(|(_, a), (_, b)| order(a, b))
         } else {

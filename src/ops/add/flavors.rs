@@ -31,11 +31,9 @@ pub(super) fn winners(
         return Vec::new();
     };
     let matcher = Matcher::new(&usable.profile);
-    let Some(version) = matcher
-        .versions()
-        .iter()
-        .find(|candidate| *candidate.image.name == entry.image && *candidate.version.version() == entry.name)
-    else {
+    let Some(version) = matcher.versions().iter().find(|candidate| {
+        *candidate.image.name == entry.image && *candidate.version.version() == entry.name
+    }) else {
         return Vec::new();
     };
     let mut found: Vec<Winner> = Vec::new();
@@ -66,7 +64,9 @@ pub(super) fn winners(
         {
             Some(known) => known.machine_types.push(name),
             None => found.push(Winner {
-                flavors, of: labels, fits,
+                flavors,
+                of: labels,
+                fits,
                 machine_types: vec![name],
             }),
         }

@@ -391,7 +391,10 @@ impl ShootAnswer<'_> {
         let versions = self.windows.iter().flat_map(|window| &window.versions);
         match self.fails() {
             true => Step::Fails,
-            false => versions.map(|version| version.outcome).max().unwrap_or(Step::Stays),
+            false => versions
+                .map(|version| version.outcome)
+                .max()
+                .unwrap_or(Step::Stays),
         }
     }
 }

@@ -36,8 +36,7 @@ impl Axis {
     /// Fails on invalid syntax, or if the API server would reject the capability.
     pub fn parse(text: &str) -> Result<Self, String> {
         let (name, values) = text.split_once('=').ok_or_else(|| {
-            "expected NAME=VALUE,VALUE, with the preferred value first"
-                .to_owned()
+            "expected NAME=VALUE,VALUE, with the preferred value first".to_owned()
         })?;
         if name == ARCHITECTURE {
             return Err(format!(
@@ -90,7 +89,8 @@ impl Given {
     /// # Errors
     /// Fails on invalid syntax.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let form = "expected NAME=VALUE:GLOB, where GLOB matches the machine types that have the value";
+        let form =
+            "expected NAME=VALUE:GLOB, where GLOB matches the machine types that have the value";
         let (axis, rest) = text.split_once('=').ok_or_else(|| form.to_owned())?;
         let (values, types) = rest.split_once(':').ok_or_else(|| form.to_owned())?;
         if axis.is_empty() || types.is_empty() {
@@ -257,8 +257,12 @@ impl<'r> Axes<'r> {
             .iter()
             .filter(|given| given.axis == axis.name && given.machine_types.matches(machine_type))
             .collect();
-        let has =
-            |value: &&String| assignments.is_empty() || assignments.iter().any(|assignment| assignment.values.contains(value));
+        let has = |value: &&String| {
+            assignments.is_empty()
+                || assignments
+                    .iter()
+                    .any(|assignment| assignment.values.contains(value))
+        };
         axis.values.iter().filter(has).cloned().collect()
     }
 }

@@ -47,7 +47,9 @@ impl Chosen {
 
     /// The suggestions to apply.
     pub fn taken(&self) -> impl Iterator<Item = &Suggestion> {
-        self.suggestions.iter().filter(|suggestion| suggestion.is_taken)
+        self.suggestions
+            .iter()
+            .filter(|suggestion| suggestion.is_taken)
     }
 
     /// The versions to merge.
@@ -62,10 +64,18 @@ impl Chosen {
             .iter()
             .filter(|suggestion| suggestion.is_taken && !is_own(&suggestion.axis.name))
         {
-            if !self.given.iter().any(|given| given.axis == suggestion.axis.name) {
+            if !self
+                .given
+                .iter()
+                .any(|given| given.axis == suggestion.axis.name)
+            {
                 self.given.extend(suggestion.given());
             }
-            if !self.axes.iter().any(|axis| axis.name == suggestion.axis.name) {
+            if !self
+                .axes
+                .iter()
+                .any(|axis| axis.name == suggestion.axis.name)
+            {
                 self.axes.push(suggestion.axis.clone());
             }
         }
@@ -188,7 +198,12 @@ pub(super) fn name_users<'a>(
     sources: &'a Sources,
     settings: &Settings,
 ) {
-    let unites = |chosen: &Chosen| chosen.suggestions.iter().any(|suggestion| !suggestion.united.is_empty());
+    let unites = |chosen: &Chosen| {
+        chosen
+            .suggestions
+            .iter()
+            .any(|suggestion| !suggestion.united.is_empty())
+    };
     if !all.values().any(unites) {
         return;
     }
@@ -201,8 +216,13 @@ pub(super) fn name_users<'a>(
         let Some(chosen) = all.get_mut(&(unit, (*profile.item.object.meta.name).to_owned())) else {
             continue;
         };
-        for united in chosen.suggestions.iter_mut().flat_map(|suggestion| &mut suggestion.united) {
-            let is_merged = |image: &str, name: &str| name != united.version && united.has(image, name);
+        for united in chosen
+            .suggestions
+            .iter_mut()
+            .flat_map(|suggestion| &mut suggestion.united)
+        {
+            let is_merged =
+                |image: &str, name: &str| name != united.version && united.has(image, name);
             let entries = profile.entries.iter().filter(|entry| {
                 let key = entry.key;
                 key.what == What::ImageVersion && is_merged(key.image, key.name)

@@ -94,7 +94,8 @@ pub(super) fn image<'t, 'w>(
             .position(|at| !versions[*at].flavors.is_empty())
             .unwrap_or(0);
         for (position, at) in group.iter().enumerate() {
-            let is_replaced = |name: &str| LEGACY_FIELDS.contains(&name) || name == "capabilityFlavors";
+            let is_replaced =
+                |name: &str| LEGACY_FIELDS.contains(&name) || name == "capabilityFlavors";
             done.entries[*at] = if position == first {
                 Entry::Keep
             } else {
@@ -150,7 +151,8 @@ pub(super) fn pairs(layout: SourceLayout<'_>, node: NodeId) -> Vec<(NodeId, Node
 
 pub(super) fn capabilities(declared: &Says) -> Json {
     Json::Object(
-        declared.iter()
+        declared
+            .iter()
             .map(|(name, values)| (name.clone(), json!(values)))
             .collect::<Map<String, Json>>(),
     )
@@ -159,7 +161,8 @@ pub(super) fn capabilities(declared: &Says) -> Json {
 /// Builds a block map with one line per capability.
 pub(super) fn lines(declared: &Says) -> Fragment {
     Fragment::Map(
-        declared.iter()
+        declared
+            .iter()
             .map(|(name, values)| FragmentEntry::Named(name.clone(), Fragment::Flow(json!(values))))
             .collect(),
     )
@@ -191,7 +194,9 @@ impl FlavorBuilder<'_, '_, '_> {
                     flavor
                         .capabilities
                         .iter()
-                        .map(|capability| ((*capability.name).to_owned(), values(&capability.values)))
+                        .map(|capability| {
+                            ((*capability.name).to_owned(), values(&capability.values))
+                        })
                         .collect(),
                 );
                 self.flavors.push(FragmentItem {
@@ -296,7 +301,8 @@ impl FlavorBuilder<'_, '_, '_> {
             let has_architecture = |node: NodeId| tree.get(node, ARCHITECTURE).is_some();
             match regions {
                 Some((key, list))
-                    if own.len() == mappings.len() && !own.iter().any(|node| has_architecture(*node)) =>
+                    if own.len() == mappings.len()
+                        && !own.iter().any(|node| has_architecture(*node)) =>
                 {
                     out.push(FragmentEntry::Kept(key, list));
                 }

@@ -64,7 +64,11 @@ impl<'a> Job<'a> {
         // defaults.
         let filled = effective::stored(written);
         let is_legacy = definitions.is_empty();
-        let defined = |name: &str| definitions.iter().find(|definition| *definition.name == name);
+        let defined = |name: &str| {
+            definitions
+                .iter()
+                .find(|definition| *definition.name == name)
+        };
         let architectures = match defined(ARCHITECTURE) {
             Some(definition) => definition
                 .values
@@ -99,7 +103,7 @@ impl<'a> Job<'a> {
         {
             return Err(format!(
                 "its parent {} does not define the capability `{}`; migrate both together",
-                messages::object(of.parent.item),
+                messages::object(under.parent.item),
                 axis.name
             ));
         }
@@ -113,7 +117,10 @@ impl<'a> Job<'a> {
             steps,
             given,
             axes,
-            defined: definitions.iter().map(|definition| (*definition.name).to_owned()).collect(),
+            defined: definitions
+                .iter()
+                .map(|definition| (*definition.name).to_owned())
+                .collect(),
             is_legacy,
             architectures,
             networking,
@@ -197,7 +204,9 @@ impl<'a> Job<'a> {
             let types = self.written.machine_types.iter();
             let versions = self.written.machine_images.iter();
             let mut versions = versions.flat_map(|image| image.versions.iter());
-            types.clone().any(|machine| machine.architecture.value.is_some())
+            types
+                .clone()
+                .any(|machine| machine.architecture.value.is_some())
                 || versions.any(|version| !version.architectures.is_empty())
         };
         let has_both = migrated.image_versions > 0 && migrated.machine_types > 0;
@@ -221,7 +230,8 @@ impl<'a> Job<'a> {
             return Some(());
         }
         if self.is_legacy {
-            migrated.vocabulary
+            migrated
+                .vocabulary
                 .push((ARCHITECTURE.to_owned(), self.architectures.clone()));
             if self.networking {
                 migrated.vocabulary.push((
@@ -253,7 +263,10 @@ impl<'a> Job<'a> {
                 FragmentEntry::New("values", Fragment::Flow(json!(values))),
             ]),
         };
-        let value = Fragment::List(kept.chain(migrated.vocabulary.iter().map(definition)).collect());
+        let value = Fragment::List(
+            kept.chain(migrated.vocabulary.iter().map(definition))
+                .collect(),
+        );
         editor.set_before(
             &"spec".into(),
             spec,
@@ -295,10 +308,9 @@ impl<'a> Job<'a> {
                 declared,
                 left_out,
             } = images::image(editor.layout, &image.versions, (versions, items), wanted);
-            all.extend(
-                declared.into_iter()
-                    .map(|(version, declared)| (((*image.name).to_owned(), version.to_owned()), declared)),
-            );
+            all.extend(declared.into_iter().map(|(version, declared)| {
+                (((*image.name).to_owned(), version.to_owned()), declared)
+            }));
             if !self.takes(Step::Provider) {
                 continue;
             }
@@ -332,7 +344,8 @@ impl<'a> Job<'a> {
 
     /// Returns the architectures and networking modes that a version needs flavors for.
     fn wanted(&self, image: &str, version: &str) -> Wanted<'_> {
-        let has_no_architecture_field = self.provider.fields.architecture == ArchitectureAt::Nowhere;
+        let has_no_architecture_field =
+            self.provider.fields.architecture == ArchitectureAt::Nowhere;
         let offered = |name: &&str| match self.version_in(&self.filled, image, version) {
             Some(found) if self.is_legacy || self.is_bare(image, version) => {
                 found.architectures.iter().any(|value| value.value == *name)
@@ -424,7 +437,11 @@ impl<'a> Job<'a> {
                         }
                     }
                     let layout = editor.layout;
-                    let value = list(flavors.iter().map(|declared| capabilities(layout, *node, declared)));
+                    let value = list(
+                        flavors
+                            .iter()
+                            .map(|declared| capabilities(layout, *node, declared)),
+                    );
                     editor.set(
                         &at,
                         *node,
@@ -461,7 +478,9 @@ impl<'a> Job<'a> {
                 .flatten()
                 .filter_map(|provided| provided.part.as_ref())
                 .flat_map(|part| &part.config.machine_types);
-            configured.any(|machine| *machine.name == name && machine.accelerated_networking.value == Some(true))
+            configured.any(|machine| {
+                *machine.name == name && machine.accelerated_networking.value == Some(true)
+            })
         };
         let all = self.written.machine_types.iter();
         let shared = all.clone().all(|machine| marked(*machine.name));
@@ -489,7 +508,11 @@ impl<'a> Job<'a> {
                 declared.push(images::networking(marked(*machine.name)));
             }
             for axis in &explicit {
-                if !machine.capabilities.iter().any(|capability| *capability.name == axis.name) {
+                if !machine
+                    .capabilities
+                    .iter()
+                    .any(|capability| *capability.name == axis.name)
+                {
                     let values = self.given.values(axis, *machine.name);
                     declared.push((axis.name.clone(), values));
                 }
@@ -510,9 +533,9 @@ impl<'a> Job<'a> {
                     .map(|(key, value)| FragmentEntry::Kept(key, value))
                     .collect();
                 let new = declared.into_iter();
-                all.extend(
-                    new.map(|(name, values)| FragmentEntry::Named(name, Fragment::Flow(json!(values)))),
-                );
+                all.extend(new.map(|(name, values)| {
+                    FragmentEntry::Named(name, Fragment::Flow(json!(values)))
+                }));
                 let value = Fragment::Map(all).flow_if(editor.layout.is_flow(old));
                 editor.set(&at, *node, "capabilities", value, (ARCHITECTURE, false))?;
                 migrated.machine_types += 1;

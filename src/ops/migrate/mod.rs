@@ -97,7 +97,7 @@ pub struct Migrated {
 /// An error message.
 pub type Refused = String;
 
-/// Migrates a CloudProfile, or a NamespacedCloudProfile owner parent defines capabilities. `family`
+/// Migrates a CloudProfile, or a NamespacedCloudProfile whose parent defines capabilities. `family`
 /// must match the object's kind.
 ///
 /// # Errors
@@ -150,7 +150,11 @@ fn migrate(
     let definitions = parent.map_or(&written.machine_capabilities, |under| {
         &under.parent.profile.machine_capabilities
     });
-    if !definitions.is_empty() && !definitions.iter().any(|definition| *definition.name == ARCHITECTURE) {
+    if !definitions.is_empty()
+        && !definitions
+            .iter()
+            .any(|definition| *definition.name == ARCHITECTURE)
+    {
         let owner = parent.map_or(what, |under| messages::object(under.parent.item));
         return Err(format!(
             "`machineCapabilities` of {owner} does not define `{ARCHITECTURE}`; add it first"

@@ -111,18 +111,18 @@ pub fn plan(texts: Texts<'_>, request: Request<'_>, settings: &Settings) -> Resu
 
 /// Fails if a selected suggestion is ambiguous.
 fn require_applicable(chosen: &Chosen, item: &Item<'_>) -> Result<(), Refusal> {
-let hurdles = chosen.taken().flat_map(|suggestion| &suggestion.hurdles);
-        let hurdles: Vec<String> = hurdles.cloned().collect();
-        if !hurdles.is_empty() {
-            return Err(Refusal {
-                why: format!(
-                    "cannot migrate {}, because a selected suggestion is ambiguous:",
-                    messages::object(item)
-                ),
-                details: hurdles,
-            });
-        }
-Ok(())
+    let hurdles = chosen.taken().flat_map(|suggestion| &suggestion.hurdles);
+    let hurdles: Vec<String> = hurdles.cloned().collect();
+    if !hurdles.is_empty() {
+        return Err(Refusal {
+            why: format!(
+                "cannot migrate {}, because a selected suggestion is ambiguous:",
+                messages::object(item)
+            ),
+            details: hurdles,
+        });
+    }
+    Ok(())
 }
 
 impl Texts<'_> {
@@ -177,7 +177,13 @@ struct MigrationRun<'s> {
 }
 
 impl MigrationRun<'_> {
-fn verify(&self, question: &Question<'_>) -> Option<Proof> { verify_migration(question, self.texts.sources.deployment().apply_mode, self.settings) }
+    fn verify(&self, question: &Question<'_>) -> Option<Proof> {
+        verify_migration(
+            question,
+            self.texts.sources.deployment().apply_mode,
+            self.settings,
+        )
+    }
 
     /// Fails a CloudProfile's migration if it changes the images of a child that is not migrated.
     fn verify_context_children(&mut self) {
@@ -206,7 +212,11 @@ fn verify(&self, question: &Question<'_>) -> Option<Proof> { verify_migration(qu
                 users: &[],
             };
             // Removing a version that the child overrides is already reported as a rejection.
-            let is_merged = |difference: &Difference| united.iter().any(|one| one.has(&difference.image, &difference.version));
+            let is_merged = |difference: &Difference| {
+                united
+                    .iter()
+                    .any(|one| one.has(&difference.image, &difference.version))
+            };
             let changes = self.verify(&question).is_some_and(|proof| {
                 let mut all = proof.differences.iter();
                 all.any(|difference| !difference.cause.is_wanted() && !is_merged(difference))
@@ -246,7 +256,10 @@ fn verify(&self, question: &Question<'_>) -> Option<Proof> { verify_migration(qu
                     .texts
                     .source(profile.parent_input.filter(|unit| stays(*unit))?);
                 let parent = parent.name();
-                let why = format!("skipped {}, because its parent in {parent} was not migrated", profile.title);
+                let why = format!(
+                    "skipped {}, because its parent in {parent} was not migrated",
+                    profile.title
+                );
                 Some((profile.input, why.into()))
             });
             let mut orphans: Vec<(usize, Refusal)> = orphans.collect();
@@ -324,11 +337,18 @@ fn verify(&self, question: &Question<'_>) -> Option<Proof> { verify_migration(qu
     }
 
     /// Returns a profile's additional capabilities. A child uses its parent's.
-    fn chosen(&self, unit: usize, name: &str, under: Option<(&Parent<'_>, OriginalParent)>) -> &Chosen {
+    fn chosen(
+        &self,
+        unit: usize,
+        name: &str,
+        under: Option<(&Parent<'_>, OriginalParent)>,
+    ) -> &Chosen {
         let key = match under {
             None => Some((unit, name.to_owned())),
             Some((parent, origin)) => match origin.place {
-                ParentLocation::Input(unit) => Some((unit, (*parent.item.object.meta.name).to_owned())),
+                ParentLocation::Input(unit) => {
+                    Some((unit, (*parent.item.object.meta.name).to_owned()))
+                }
                 ParentLocation::Context(_) => None,
             },
         };
@@ -389,7 +409,12 @@ fn verify(&self, question: &Question<'_>) -> Option<Proof> { verify_migration(qu
                     (Body::NamespacedCloudProfile(child), Some(known)) => {
                         let found = parents.find(item, child, &sources);
                         let origin = known.get(&(input, position)).copied().flatten();
-                        self.child((input, position), item, found.map(|found| found.parent), origin)
+                        self.child(
+                            (input, position),
+                            item,
+                            found.map(|found| found.parent),
+                            origin,
+                        )
                     }
                     _ => {
                         position += 1;
@@ -479,7 +504,9 @@ fn verify(&self, question: &Question<'_>) -> Option<Proof> { verify_migration(qu
         let (before, current) = (like.text(), self.plan.texts[input].as_str());
         let own = Text { like, text: before };
         let chosen = self.chosen(input, *item.object.meta.name, under);
-        if under.is_none() { require_applicable(chosen, item)?; }
+        if under.is_none() {
+            require_applicable(chosen, item)?;
+        }
         let united = chosen.united();
         let users = match under {
             None if !united.is_empty() => self.beside(input),
@@ -530,7 +557,7 @@ fn verify(&self, question: &Question<'_>) -> Option<Proof> { verify_migration(qu
                     .is_some_and(|proof| proof.holds_as_update())
             };
             let (what, staged) = stages(last, current, with, is_accepted)?;
-            (migrated, stage, stored) = (of.migrated, Some(what), of.stored);
+            (migrated, stage, stored) = (staged.migrated, Some(what), staged.stored);
         }
         let (_, namespace, name) = item.key();
         let mut planned = Planned {
@@ -577,7 +604,7 @@ fn verify(&self, question: &Question<'_>) -> Option<Proof> { verify_migration(qu
         parent: Option<OriginalParent>,
     ) -> Result<(), Refusal> {
         let is_legacy = match (&item.body, parent) {
-            (Body::CloudProfile(profile), _) => of.machine_capabilities.is_empty(),
+            (Body::CloudProfile(profile), _) => profile.machine_capabilities.is_empty(),
             (_, parent) => parent.is_some_and(|parent| parent.is_legacy),
         };
         if self.request.force || !is_legacy {
@@ -585,7 +612,7 @@ fn verify(&self, question: &Question<'_>) -> Option<Proof> { verify_migration(qu
         }
         let own = std::slice::from_ref(&self.texts.inputs[input]);
         let around = match parent.map(|parent| parent.place) {
-            Some(ParentLocation::Input(unit)) if of != input => vec![self.texts.inputs[of]],
+            Some(ParentLocation::Input(unit)) if unit != input => vec![self.texts.inputs[unit]],
             Some(ParentLocation::Context(file)) => vec![Input { file, fault: None }],
             _ => Vec::new(),
         };

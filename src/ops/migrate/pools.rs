@@ -198,12 +198,19 @@ fn found<'f>(
             .is_ok_and(|usable| usable.unread(DECISIVE).is_none())
             && item.unread.is_empty();
         let profile = prepared.get(&at).filter(|_| is_read);
-        found.insert(key, profile.map(|profile| resolve_shoot(item, &shoot, profile)));
+        found.insert(
+            key,
+            profile.map(|profile| resolve_shoot(item, &shoot, profile)),
+        );
     }
     found
 }
 
-fn resolve_shoot<'v>(item: &Item<'v>, shoot: &Shoot<'v>, profile: &Prepared<'v>) -> Vec<(String, Got)> {
+fn resolve_shoot<'v>(
+    item: &Item<'v>,
+    shoot: &Shoot<'v>,
+    profile: &Prepared<'v>,
+) -> Vec<(String, Got)> {
     let in_deletion = item.object.meta.is_deleted();
     let judged = profile.judged(shoot, false, in_deletion);
     let refused: BTreeSet<usize> = judged

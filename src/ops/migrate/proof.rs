@@ -7,11 +7,11 @@ use crate::analysis::Manifests;
 use crate::analysis::landscape::{Input, read};
 use crate::analysis::resolution::usable::Usable;
 use crate::base::config::{Operation, Settings};
+use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin};
 use crate::base::source::{Source, Sources};
-use crate::check::lint::Outcome;
 use crate::check::apply::lint_applied;
-use crate::base::deployment::ApplyMode;
+use crate::check::lint::Outcome;
 use crate::gardener::matching::{Machine, Matcher};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::Catalog;
@@ -39,7 +39,11 @@ impl Proof {
     /// Whether the update is accepted and changes no image unintentionally.
     #[must_use]
     pub fn holds_as_update(&self) -> bool {
-        self.update.is_empty() && self.differences.iter().all(|difference| difference.cause.is_wanted())
+        self.update.is_empty()
+            && self
+                .differences
+                .iter()
+                .all(|difference| difference.cause.is_wanted())
     }
 }
 
@@ -185,7 +189,14 @@ impl VerificationSources {
         };
         let [_, around] = &self.around;
         let context = [&around[..], &self.users].concat();
-        lint_applied(&self.sources, slice(&self.after), &context, old, &settings, &mut |_, _| {})
+        lint_applied(
+            &self.sources,
+            slice(&self.after),
+            &context,
+            old,
+            &settings,
+            &mut |_, _| {},
+        )
     }
 }
 
@@ -213,11 +224,16 @@ pub fn prove(question: &Question<'_>, settings: &Settings) -> Option<Proof> {
 }
 
 /// Like [`prove`], for a given apply mode.
-pub(super) fn verify_migration(question: &Question<'_>, apply_mode: ApplyMode, settings: &Settings) -> Option<Proof> {
-let mut ready = VerificationSources::new(question);
-ready.sources.deployment_mut().apply_mode = apply_mode;
+pub(super) fn verify_migration(
+    question: &Question<'_>,
+    apply_mode: ApplyMode,
+    settings: &Settings,
+) -> Option<Proof> {
+    let mut ready = VerificationSources::new(question);
+    ready.sources.deployment_mut().apply_mode = apply_mode;
     let sources = &ready.sources;
-    let files = [&ready.before, &ready.after].map(|input| read(sources, std::slice::from_ref(input)));
+    let files =
+        [&ready.before, &ready.after].map(|input| read(sources, std::slice::from_ref(input)));
     let around = ready.around.each_ref().map(|inputs| read(sources, inputs));
     let manifests = [0, 1].map(|side| Manifests::new(&files[side], &around[side]));
     let snapshots = manifests
@@ -316,12 +332,17 @@ fn follow_merges<'u>(
 }
 
 fn region_names<'t>(usable: &Usable<'t>) -> Vec<&'t str> {
-let names: BTreeSet<&str> = usable.profile.regions.iter().map(|region| *region.name).collect();
-names.into_iter().collect()
+    let names: BTreeSet<&str> = usable
+        .profile
+        .regions
+        .iter()
+        .map(|region| *region.name)
+        .collect();
+    names.into_iter().collect()
 }
 
 fn accelerated_machine_types<'a>(usable: &'a Usable<'_>) -> BTreeSet<&'a str> {
-usable
+    usable
         .artifacts
         .iter()
         .flat_map(|artifacts| artifacts.config.machine_types.iter())
@@ -347,7 +368,11 @@ fn compare(
     let [Some(was), Some(is)] = &catalogs else {
         return None;
     };
-    let regions = if was.is_regional() { region_names(before) } else { vec![""] };
+    let regions = if was.is_regional() {
+        region_names(before)
+    } else {
+        vec![""]
+    };
     if old.machines().len() != new.machines().len() {
         return None;
     }
@@ -406,7 +431,8 @@ fn compare(
                 // After a merge, the new image must come from one of the merged versions.
                 let is_of_member = || {
                     members[&at].iter().any(|member| {
-                        resolve_artifacts(before, was, a, *member, &[region]).get(*region) == y.get(*region)
+                        resolve_artifacts(before, was, a, *member, &[region]).get(*region)
+                            == y.get(*region)
                     })
                 };
                 proof.differences.push(Difference {

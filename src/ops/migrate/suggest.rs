@@ -127,7 +127,9 @@ pub(super) fn suggestions(about: &About<'_>) -> Vec<Suggestion> {
         suggestion.hurdles.extend(hurdles);
     }
     found.retain(|suggestion| {
-        !(suggestion.machine_types.is_empty() && suggestion.united.is_empty() && suggestion.hurdles.is_empty())
+        !(suggestion.machine_types.is_empty()
+            && suggestion.united.is_empty()
+            && suggestion.hurdles.is_empty())
     });
     found.extend(networking(about));
     found
@@ -148,14 +150,18 @@ fn suggestion_for<'f>(found: &'f mut Vec<Suggestion>, axis: &Axis) -> &'f mut Su
 fn known(about: &About<'_>) -> Vec<CapabilityKeywords> {
     let given = |name: &str| about.given.iter().any(|assignment| assignment.axis == name);
     let mut all: Vec<CapabilityKeywords> = Vec::new();
-    let defined = about.written.machine_capabilities.iter().map(|definition| Axis {
-        name: (*definition.name).to_owned(),
-        values: definition
-            .values
-            .iter()
-            .map(|value| value.value.to_owned())
-            .collect(),
-    });
+    let defined = about
+        .written
+        .machine_capabilities
+        .iter()
+        .map(|definition| Axis {
+            name: (*definition.name).to_owned(),
+            values: definition
+                .values
+                .iter()
+                .map(|value| value.value.to_owned())
+                .collect(),
+        });
     let defined: Vec<Axis> = defined.collect();
     for axis in about.axes.iter().chain(&defined) {
         let is_known = all.iter().any(|keywords| keywords.axis.name == axis.name);
@@ -262,7 +268,11 @@ fn suffixes(about: &About<'_>, all: &[CapabilityKeywords], found: &mut Vec<Sugge
         .collect();
     let mut groups: BTreeMap<(usize, String, usize), VariantGroup> = BTreeMap::new();
     for (i, image) in about.written.machine_images.iter().enumerate() {
-        let texts: BTreeSet<&str> = image.versions.iter().map(|version| *version.version()).collect();
+        let texts: BTreeSet<&str> = image
+            .versions
+            .iter()
+            .map(|version| *version.version())
+            .collect();
         for (j, version) in image.versions.iter().enumerate() {
             let text: &str = *version.version();
             let subject = || {
@@ -299,18 +309,22 @@ fn suffixes(about: &About<'_>, all: &[CapabilityKeywords], found: &mut Vec<Sugge
                         group.members.push((j, value));
                         found_traits.insert((at, word));
                     }
-                    [at, ..] if has_base => suggestion_for(found, &all[at].axis).hurdles.push(format!(
-                        "`{word}` in the suffix of {} is a value of the capabilities {}; use \
+                    [at, ..] if has_base => {
+                        suggestion_for(found, &all[at].axis).hurdles.push(format!(
+                            "`{word}` in the suffix of {} is a value of the capabilities {}; use \
                          it in only one of them",
-                        subject(),
-                        messages::all(claims.iter().map(|at| all[*at].axis.name.as_str()))
-                    )),
+                            subject(),
+                            messages::all(claims.iter().map(|at| all[*at].axis.name.as_str()))
+                        ))
+                    }
                     _ => {}
                 }
             }
             // There is no intermediate version with just one keyword fewer.
             let alone = || {
-                let bases = found_traits.iter().filter_map(|(_, word)| without(text, word));
+                let bases = found_traits
+                    .iter()
+                    .filter_map(|(_, word)| without(text, word));
                 bases.into_iter().all(|base| !texts.contains(base.as_str()))
             };
             if let Some((at, _)) = found_traits.first().filter(|_| found_traits.len() > 1)
@@ -331,7 +345,12 @@ fn suffixes(about: &About<'_>, all: &[CapabilityKeywords], found: &mut Vec<Sugge
     }
 }
 
-fn suggest_merge(about: &About<'_>, all: &[CapabilityKeywords], group: VariantGroup, found: &mut Vec<Suggestion>) {
+fn suggest_merge(
+    about: &About<'_>,
+    all: &[CapabilityKeywords],
+    group: VariantGroup,
+    found: &mut Vec<Suggestion>,
+) {
     let (keywords, image) = (&all[group.axis], &about.written.machine_images[group.image]);
     let text = |at: usize| *image.versions[at].version();
     let base = (0..image.versions.len()).find(|at| text(*at) == group.base);
@@ -415,7 +434,8 @@ fn conflicting_field(
     for (at, _) in rest {
         let other = version_at(*at)?;
         let fields = |version: &Json| -> Vec<String> {
-            version.as_object()
+            version
+                .as_object()
                 .into_iter()
                 .flatten()
                 .filter(|(name, value)| !FLAVOR_FIELDS.contains(&name.as_str()) && !value.is_null())
@@ -431,7 +451,10 @@ fn conflicting_field(
 }
 
 /// Groups machine types by the value that their names imply, and lists ambiguous names.
-fn by_name(about: &About<'_>, keywords: &CapabilityKeywords) -> (Vec<(String, Vec<String>)>, Vec<String>) {
+fn by_name(
+    about: &About<'_>,
+    keywords: &CapabilityKeywords,
+) -> (Vec<(String, Vec<String>)>, Vec<String>) {
     let mut hurdles = Vec::new();
     let mut named: BTreeMap<String, Vec<String>> = BTreeMap::new();
     let mut others = Vec::new();

@@ -22,7 +22,10 @@ pub(super) fn unite(
     own: Text<'_>,
     (position, current): (usize, &str),
 ) -> Result<Migrated, Refused> {
-    for suggestion in chosen.taken().filter(|suggestion| !suggestion.united.is_empty()) {
+    for suggestion in chosen
+        .taken()
+        .filter(|suggestion| !suggestion.united.is_empty())
+    {
         let mut sources = Sources::default();
         let text = done.text.as_deref().unwrap_or(current);
         let input = Input {
@@ -67,7 +70,14 @@ fn united(item: &Item<'_>, suggestion: &Suggestion) -> Option<(String, Vec<Strin
         let config = tree.get(spec, "providerConfig")?.value;
         let images = tree.get(config, "machineImages")?.value;
         let at = "spec.providerConfig.machineImages".into();
-        list(&mut editor, images, &at, united, axis, ImageSection::Provider)?;
+        list(
+            &mut editor,
+            images,
+            &at,
+            united,
+            axis,
+            ImageSection::Provider,
+        )?;
     }
     for at in ["spec.machineImages", "spec.providerConfig.machineImages"] {
         remove(editor.expected_at(&at.into())?, &suggestion.united);

@@ -107,12 +107,19 @@ fn part(source: &Source, text: &str, document: usize) -> Source {
 fn parts<'s>(text: &'s str, documents: &[Document<'_>]) -> Option<Vec<&'s str>> {
     let whole = |document: &Document<'_>| {
         let is_sound = !document.incomplete && !document.json && document.problems.is_empty();
-        Some(document.tree.to_json(document.tree.root().filter(|_| is_sound)?))
+        Some(
+            document
+                .tree
+                .to_json(document.tree.root().filter(|_| is_sound)?),
+        )
     };
     if documents.len() < 2 {
         return None;
     }
-    let starts = documents.iter().skip(1).map(|document| document.span.start as usize);
+    let starts = documents
+        .iter()
+        .skip(1)
+        .map(|document| document.span.start as usize);
     let ends = starts.clone().chain([text.len()]);
     let parts: Option<Vec<&str>> = [0]
         .into_iter()

@@ -25,7 +25,10 @@ fn position(spec: &CloudProfile<'_>, entry: Key<'_>) -> Option<(usize, Option<us
     match entry.what {
         What::KubernetesVersion => {
             let mut all = spec.kubernetes_versions.iter();
-            Some((all.position(|version| *version.version == entry.name)?, None))
+            Some((
+                all.position(|version| *version.version == entry.name)?,
+                None,
+            ))
         }
         What::MachineType => {
             let mut all = spec.machine_types.iter();
@@ -121,7 +124,8 @@ fn uses_lifecycle(spec: &CloudProfile<'_>, entry: Key<'_>, version: &ExpirableVe
     let is_unclassified =
         version.classification.value.is_none() && !version.expiration_date.is_set();
     let mut others = versions(spec, entry);
-    !version.stages().is_empty() || is_unclassified && others.any(|other| !other.stages().is_empty())
+    !version.stages().is_empty()
+        || is_unclassified && others.any(|other| !other.stages().is_empty())
 }
 
 /// The node and path of an entry.

@@ -256,7 +256,11 @@ impl<'a> AddReport<'a> {
     }
 
     /// Renders the report as a document.
-    pub(crate) fn document(&self, addition: &'a Addition<'a>, changes: &'a Changes<'a>) -> Document {
+    pub(crate) fn document(
+        &self,
+        addition: &'a Addition<'a>,
+        changes: &'a Changes<'a>,
+    ) -> Document {
         let mut out = Document::default();
         let title = plain(&uses::title(addition.entry));
         let profile = plain(&messages::object(addition.profile));

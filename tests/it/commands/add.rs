@@ -12,7 +12,7 @@ const NOW: &str = "2027-01-31T00:00:00Z";
 
 /// The profiles of the pages of migrate: each provider, in the legacy format and with capabilities.
 fn profiles() -> Vec<String> {
-    let page = fs::read_to_string("docs/migrate.md").unwrap();
+    let page = fs::read_to_string("docs/reference/migration-examples.md").unwrap();
     let profiles: Vec<String> = page
         .split("```yaml\n")
         .skip(1)

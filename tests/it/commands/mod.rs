@@ -7,6 +7,7 @@ pub(crate) mod cli;
 pub(crate) mod completions;
 pub(crate) mod config;
 pub(crate) mod diff;
+mod editing;
 pub(crate) mod fix;
 pub(crate) mod help;
 pub(crate) mod lint_formats;

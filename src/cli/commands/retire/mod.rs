@@ -94,7 +94,7 @@ fn execute(
                 inputs: &inputs,
                 asked,
             };
-            plan_retirement(
+            let is_valid = plan_retirement(
                 texts,
                 request,
                 allow_removal,
@@ -115,10 +115,14 @@ fn execute(
                     edits.is_blocked |= args.all_profiles && plan.remaining > 0;
                     is_complete &= plan.unjudged.is_empty() && plan.is_editable;
                     fails |= report.fails || plan.remaining > 0;
-                    CliResult::Ok(())
+                    CliResult::Ok(new_errors(plan).is_empty())
                 },
             )
             .map_err(CliError::operation)??;
+            // The remaining patch versions would only repeat the error.
+            if !is_valid {
+                break;
+            }
         }
     }
     if is_batch && args.format == RetireFormat::Json {
@@ -180,6 +184,12 @@ fn entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(Key<'a>, Vec<PathBu
     values::entry(what, &args.names, "cpcap retire image NAME VERSION", cwd)
 }
 
+fn new_errors<'a>(plan: &'a Retirement<'_>) -> &'a [String] {
+    plan.removal
+        .as_ref()
+        .map_or(&plan.refused, |removal| &removal.refused)
+}
+
 fn record_edit(
     args: &RetireArgs,
     plan: &Retirement<'_>,
@@ -218,10 +228,7 @@ fn record_edit(
     {
         edits.record(*file, text, vec![report.describe_edit(plan, *file)]);
     }
-    let errors = plan
-        .removal
-        .as_ref()
-        .map_or(&plan.refused, |removal| &removal.refused);
+    let errors = new_errors(plan);
     edits.reject(&profile, errors);
     let warnings = &mut edits.warnings;
     warnings.extend(refused_already(

@@ -116,7 +116,11 @@ pub fn profiles(profiles: &[ProfileAnswer<'_>]) -> String {
             ];
             line(
                 &mut out,
-                &[&start[..], &[&machines, &kubernetes, in_place, &stuck.reason]].concat(),
+                &[
+                    &start[..],
+                    &[&machines, &kubernetes, in_place, &stuck.reason],
+                ]
+                .concat(),
             );
         }
     }

@@ -178,8 +178,15 @@ impl<'a> Profile<'a> {
             provider_entries: done.provider_entries,
             lost: &done.lost,
             optional: &done.optional,
-            suggestions: planned.suggestions.iter().map(SuggestionReport::new).collect(),
-            proof: planned.proof.as_ref().map(|proof| ProofReport::new(planned, proof)),
+            suggestions: planned
+                .suggestions
+                .iter()
+                .map(SuggestionReport::new)
+                .collect(),
+            proof: planned
+                .proof
+                .as_ref()
+                .map(|proof| ProofReport::new(planned, proof)),
         }
     }
 }
@@ -278,11 +285,12 @@ pub fn lines(planned: &Planned) -> Vec<String> {
             .map(|fields| format!("optional: {fields}")),
     );
     add_verification(planned, proof, &mut lines);
-lines
+    lines
 }
 
 fn add_verification(planned: &Planned, proof: &Proof, lines: &mut Vec<String>) {
-lines.push(format!("images: compared {} of machine type, image version and region ({} with an image); {}",
+    lines.push(format!(
+        "images: compared {} of machine type, image version and region ({} with an image); {}",
         count(proof.compared, "combination"),
         proof.with_artifact,
         match proof.differences.len() {
@@ -296,7 +304,8 @@ lines.push(format!("images: compared {} of machine type, image version and regio
         } else {
             format!(" in {}", difference.region)
         };
-        let text = |artifact: &Option<String>| artifact.clone().unwrap_or_else(|| "none".to_owned());
+        let text =
+            |artifact: &Option<String>| artifact.clone().unwrap_or_else(|| "none".to_owned());
         lines.push(format!(
             "  {} with {} {}{region}: {} before, {} now; {}",
             difference.machine_type,
@@ -324,9 +333,15 @@ lines.push(format!("images: compared {} of machine type, image version and regio
             lines.extend(more(errors.len()));
         }
     }
-    lines.extend(proof.advice.iter().map(|advice| format!("advice: {advice}")));
+    lines.extend(
+        proof
+            .advice
+            .iter()
+            .map(|advice| format!("advice: {advice}")),
+    );
     let (before, after) = proof.size;
     lines.push(format!(
         "size: {before} → {after} bytes (limits: etcd 1.5 MiB, API request 3 MiB, \
-         client-side apply 256 KiB)"));
+         client-side apply 256 KiB)"
+    ));
 }

@@ -118,7 +118,12 @@ pub fn pool_lines(pools: &Pools) -> Vec<String> {
         format!(
             "  worker pool {} of {}: {} before, {} now",
             messages::quoted(&change.pool),
-            messages::shoot(&change.namespace, &change.shoot, &change.file, change.document),
+            messages::shoot(
+                &change.namespace,
+                &change.shoot,
+                &change.file,
+                change.document
+            ),
             text(&change.before),
             text(&change.after)
         )

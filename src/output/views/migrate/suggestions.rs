@@ -125,6 +125,11 @@ pub(super) fn lines(all: &[Suggestion], lines: &mut Vec<String>) {
             }
         }
         lines.extend(super::more(suggestion.united.len()));
-        lines.extend(suggestion.hurdles.iter().map(|why| format!("  ambiguous: {why}")));
+        lines.extend(
+            suggestion
+                .hurdles
+                .iter()
+                .map(|why| format!("  ambiguous: {why}")),
+        );
     }
 }

@@ -323,7 +323,11 @@ impl<'a> RetireReport<'a> {
     }
 
     /// Renders the report as a document.
-    pub(crate) fn document(&self, plan: &Retirement<'_>, changes: Option<&Changes<'_>>) -> Document {
+    pub(crate) fn document(
+        &self,
+        plan: &Retirement<'_>,
+        changes: Option<&Changes<'_>>,
+    ) -> Document {
         let mut out = Document::default();
         let (title, profile) = (
             plain(&uses::title(plan.entry)),
@@ -391,7 +395,11 @@ impl<'a> RetireReport<'a> {
             );
         }
         if !plan.untold.is_empty() {
-            let values: Vec<String> = plan.untold.iter().map(|value| untold(value, plan)).collect();
+            let values: Vec<String> = plan
+                .untold
+                .iter()
+                .map(|value| untold(value, plan))
+                .collect();
             let values = messages::first(&values, MAX_UNREADABLE_FIELDS, MAX_UNREADABLE_FIELDS);
             out.wrapped(
                 0,

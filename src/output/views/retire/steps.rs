@@ -155,7 +155,9 @@ impl RetireReport<'_> {
         for user in &self.shoots {
             let shoot = &user.maintenance;
             match self.fate(user) {
-                Fate::Fails(..) => stuck.push(qualified(shoot.namespace.unwrap_or_default(), shoot.name)),
+                Fate::Fails(..) => {
+                    stuck.push(qualified(shoot.namespace.unwrap_or_default(), shoot.name))
+                }
                 Fate::Moves(..) | Fate::Stays => others = true,
             }
         }

@@ -823,7 +823,7 @@ fn public_files_are_migrated() {
 /// The page holds a profile of each provider, before and after.
 #[test]
 fn the_page_shows_the_printed_output() {
-    let page = fs::read_to_string(root().join("docs/migrate.md")).unwrap();
+    let page = fs::read_to_string(root().join("docs/reference/migration-examples.md")).unwrap();
     let mut out = String::new();
     let mut rest = page.as_str();
     let mut shown = 0;
@@ -846,7 +846,7 @@ fn the_page_shows_the_printed_output() {
     for provider in PROVIDERS {
         assert!(page.contains(&format!("type: {provider}\n")), "{provider}");
     }
-    golden("docs/migrate.md", &out);
+    golden("docs/reference/migration-examples.md", &out);
 }
 
 fn small(provider: &str, images: &str) -> String {

@@ -11,7 +11,7 @@ const GEN2: [&str; 3] = ["--suggested=generation", "--set", "generation=gen1:sma
 
 /// The legacy profiles of the page, by provider.
 fn of_page(provider: &str) -> Value {
-    let page = fs::read_to_string(root().join("docs/migrate.md")).unwrap();
+    let page = fs::read_to_string(root().join("docs/reference/migration-examples.md")).unwrap();
     let yaml = page
         .split("```yaml\n")
         .map(|rest| rest.split("```").next().unwrap())

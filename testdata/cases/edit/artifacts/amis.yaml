@@ -1,0 +1,4 @@
+- {region: eu-west-1, capabilities: {architecture: [amd64]}, ami: ami-0b000001}
+- {region: us-east-1, capabilities: {architecture: [amd64]}, ami: ami-0b000002}
+- {region: eu-west-1, capabilities: {architecture: [arm64]}, ami: ami-0b000003}
+- {region: us-east-1, capabilities: {architecture: [arm64]}, ami: ami-0b000004}
