@@ -10,6 +10,8 @@ spec:
   region: europe
   kubernetes:
     version: 1.33.6 # whatever is best
+  credentialsBindingName: cloud
+  networking: {type: calico}
   provider:
     type: example
     workers:
@@ -74,6 +76,9 @@ spec:
     autoUpdate:
       kubernetesVersion: true
       machineImageVersion: true
+  credentialsBindingName: cloud
+  networking:
+    type: calico
   provider:
     type: example
     workers:
