@@ -139,7 +139,7 @@ fn cases() -> Vec<Case> {
         (
             "a Shoot changes where nobody looks",
             all(),
-            with("  region: eu\n", NETWORKING, all()),
+            with("    type: calico\n", NETWORKING, all()),
         ),
         (
             "a pool asks for what is not there",
@@ -154,7 +154,7 @@ fn cases() -> Vec<Case> {
 }
 
 /// A Shoot with a field that cpcap only decodes.
-const NETWORKING: &str = "  region: eu\n  networking: {type: calico}\n";
+const NETWORKING: &str = "    type: calico\n    pods: 100.96.0.0/11\n";
 
 /// The profile in another region.
 fn elsewhere() -> String {
@@ -467,7 +467,7 @@ fn unchecked_shoot_fields_are_listed() {
     };
     let old = landscape("dev", PROFILE);
     for (from, to, fields) in [
-        ("  region: eu\n", NETWORKING, &["spec.networking"][..]),
+        ("    type: calico\n", NETWORKING, &["spec.networking"][..]),
         (
             "{version: 1.32.5}",
             "{version: 1.32.5, kubeAPIServer: {}, kubelet: {maxPods: 9}}",
@@ -478,7 +478,7 @@ fn unchecked_shoot_fields_are_listed() {
         ),
         (
             "    type: aws\n",
-            "    type: aws\n    controlPlaneConfig: {zone: eu-a}\n",
+            "    type: aws\n    controlPlaneConfig: {storage: {managedDefaultClass: true}}\n",
             &["spec.provider.controlPlaneConfig"],
         ),
         ("minimum: 2", "minimum: 1", &[]),

@@ -134,6 +134,12 @@ spec:
     nodes: 10.250.0.0/16
   provider:
     type: aws
+    infrastructureConfig:
+      apiVersion: aws.provider.extensions.gardener.cloud/v1alpha1
+      kind: InfrastructureConfig
+      networks:
+        vpc: {cidr: 10.250.0.0/16}
+        zones: [{name: eu-west-1a, workers: 10.250.0.0/19}]
     workers:
     - name: w1
       minimum: 1

@@ -367,10 +367,9 @@ fn cloud_profile_name_and_cloud_profile_together() {
             .contains(&"shoot/retired-profile-name")
     );
     // Raising Kubernetes drops a name that says the same.
-    assert!(
-        Run::update(&both("1.33.1"), &both("1.34.0"))
-            .rules()
-            .is_empty()
+    assert_eq!(
+        Run::update(&both("1.33.1"), &both("1.34.0")).rules(),
+        ["change/rejected-on-reapply"]
     );
 }
 
@@ -576,13 +575,13 @@ fn an_update_keeps_an_image_version_that_a_create_refuses() {
         Run::of(&shoot("1.33.1", machine, "")).rules(),
         ["shoot/unfit-image-version"]
     );
-    assert!(
+    assert_eq!(
         Run::update(
             &shoot("1.33.1", machine, ""),
             &shoot("1.33.1", machine, ", zones: [a]")
         )
-        .rules()
-        .is_empty()
+        .rules(),
+        ["change/version-drift"]
     );
 }
 
