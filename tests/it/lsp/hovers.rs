@@ -41,6 +41,9 @@ pub fn landscape() -> Dir {
     for (provider, region, machine) in PROVIDERS {
         let name = format!("testdata/regions/{provider}.yaml");
         let profile = std::fs::read_to_string(root().join(name)).unwrap();
+        let zoned = format!("- {{name: {region}, zones: [{{name: a}}]}}");
+        let profile = profile.replacen(&format!("- {{name: {region}}}"), &zoned, 1)
+            + "  volumeTypes: [{name: ssd, class: standard}]\n";
         dir.write(&format!("{provider}.yaml"), profile);
         let text = shoot(
             &format!("of-{provider}"),
@@ -48,6 +51,10 @@ pub fn landscape() -> Dir {
             provider,
             region,
             machine,
+        );
+        let text = crate::common::shoot::with_provider_config(&text, provider, "a").replace(
+            "maximum: 2",
+            "maximum: 2, zones: [a], volume: {type: ssd, size: 50Gi}",
         );
         dir.write(&format!("of-{provider}.yaml"), text);
     }
