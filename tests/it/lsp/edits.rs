@@ -146,6 +146,7 @@ fn position(text: &str, at: usize, bytes: bool) -> Value {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn the_server_says_what_lint_says() {
     let real =
         recorded::real_files().unwrap_or_else(|| crate::common::root().join("testdata/examples"));

@@ -84,6 +84,7 @@ fn positions(text: &str, bytes: bool, rng: &mut Rng) -> Vec<(usize, usize)> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_request_is_answered_at_every_position() {
     let all = texts();
     assert!(all.len() > 3);

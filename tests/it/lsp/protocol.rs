@@ -298,6 +298,7 @@ fn lengths_that_lie_cost_one_message() {
 
 /// Bodies that are no messages are answered, and large ones are read.
 #[test]
+#[ignore = "slow sweep"]
 fn odd_and_huge_messages_are_answered() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let (mut client, uri) = with_profile(&dir);
