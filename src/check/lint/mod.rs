@@ -55,7 +55,7 @@ pub use reading::{Reading, texts, unknown};
 pub(crate) use shoot::{maintenance, offers};
 pub(crate) use sink::sort as sort_findings;
 pub use uncertainty::describe_uncertainty;
-pub(crate) use update::{brought, errors_as_update, judged_as_update};
+pub(crate) use update::{brought, judged_as_update};
 
 /// The rules that apply to every kind, selected once rather than for each object.
 static OF_OBJECTS: LazyLock<Vec<&'static Rule>> =
@@ -423,7 +423,6 @@ fn object<'a>(
 ) -> bool {
     let settings = run.settings;
     let mut is_complete = true;
-    let incomplete = item.document.incomplete;
     let mut found = Vec::new();
     let parent = match &item.body {
         Body::NamespacedCloudProfile(child) => run.parents.find(item, child, run.sources),
@@ -440,33 +439,7 @@ fn object<'a>(
         apply_mode: run.sources.deployment().apply_mode,
         settings,
     };
-    let used = UsedView {
-        item,
-        shoots: run.dependents.shoots_of(item),
-    };
-    for rule in OF_OBJECTS.iter().filter(|rule| rule.applies(incomplete)) {
-        let mut reporter = rule.reporter_of(item, &mut found);
-        match rule.check {
-            Check::Object(check) => check(&view, &mut reporter),
-            Check::Used(check) => check(&used, &mut reporter),
-            _ => {}
-        }
-    }
-    run.references.judge(item, &mut found);
-    // Do not also report a misspelled field as missing.
-    let misspelled = found
-        .iter()
-        .filter_map(|finding| finding.meant.as_ref())
-        .map(|path| own_path(path, item));
-    let provider_fields = part
-        .map_or(&[][..], |part| &part.problems)
-        .iter()
-        .map(|problem| problem.field.clone());
-    // The same goes for a field that a duplicate key overwrites.
-    let replaced = repeated::replaced(item.document, item.object.node);
-    let refused = item
-        .refused
-        .and(misspelled.chain(provider_fields).chain(replaced));
+    let refused = run_object_rules(item, &view, run, &mut found);
     let unread = provided::unread(item, provided.as_ref());
     let unread_parent = parent.map(|found| found.parent.unread());
     let stored = old.map(|old| &old.unread);
@@ -533,6 +506,42 @@ fn object<'a>(
     rules::change::repeated_merge_key::report(item, view.apply_mode, &mut found);
     stages::put_off(found, out);
     is_complete && gaps.is_whole()
+}
+
+/// Runs the rules that apply to every kind, and returns the fields that could not be decoded.
+fn run_object_rules<'a>(
+    item: &'a Item<'a>,
+    view: &ObjectView<'_>,
+    run: Run<'a>,
+    found: &mut Vec<Finding>,
+) -> Refused {
+    let (incomplete, part) = (item.document.incomplete, view.part);
+    let used = UsedView {
+        item,
+        shoots: run.dependents.shoots_of(item),
+    };
+    for rule in OF_OBJECTS.iter().filter(|rule| rule.applies(incomplete)) {
+        let mut reporter = rule.reporter_of(item, found);
+        match rule.check {
+            Check::Object(check) => check(view, &mut reporter),
+            Check::Used(check) => check(&used, &mut reporter),
+            _ => {}
+        }
+    }
+    run.references.judge(item, found);
+    // Do not also report a misspelled field as missing.
+    let misspelled = found
+        .iter()
+        .filter_map(|finding| finding.meant.as_ref())
+        .map(|path| own_path(path, item));
+    let provider_fields = part
+        .map_or(&[][..], |part| &part.problems)
+        .iter()
+        .map(|problem| problem.field.clone());
+    // The same goes for a field that a duplicate key overwrites.
+    let replaced = repeated::replaced(item.document, item.object.node);
+    item.refused
+        .and(misspelled.chain(provider_fields).chain(replaced))
 }
 
 fn cloud_profile<'a>(

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::{Item, ReadFile};
+use crate::analysis::landscape::ReadFile;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
@@ -30,18 +30,6 @@ pub(crate) fn judged_as_update(
     let files = new.iter().chain(&others).chain(&old);
     set_anchors(&mut outcome.findings, files.copied());
     outcome
-}
-
-/// The errors of updating the stored `item`, which is in `files`, to its revision in `new`.
-pub(crate) fn errors_as_update(
-    sources: &Sources,
-    files: &[ReadFile<'_>],
-    new: &ReadFile<'_>,
-    item: &Item<'_>,
-    settings: &Settings,
-) -> Vec<Finding> {
-    judged_as_update(sources, files, &[new], |file| file == item.file, settings)
-        .errors_of(new.file, item.document.index)
 }
 
 /// The errors in `after` that have no counterpart with the same rule and anchor in `before`.

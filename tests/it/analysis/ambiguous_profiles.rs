@@ -281,7 +281,7 @@ fn shoots_of_another_landscape_do_not_prove_an_entry_unused() {
         let retire = dir.run(&line);
         let reported = output(&retire);
         assert!(
-            !reported.contains("it can go at once") && !reported.contains("no announcement"),
+            !reported.contains("so it can be removed") && !reported.contains("no notice period"),
             "{reported}"
         );
         assert!(

@@ -122,7 +122,7 @@ fn a_kubernetes_prefix_may_be_any_matching_version() {
         ];
         let reported = dir.run(&line).stdout;
         let is_reported =
-            reported.contains("Shoots that name no version, or only its beginning, may have it");
+            reported.contains("Shoots with an omitted or partial version may also use it");
         assert_eq!(is_reported, may, "{written}: {version}: {reported}");
     }
 }

@@ -195,7 +195,7 @@ fn is_unused(dir: &Dir, removal: usize) -> [bool; 2] {
     let unused = entry.is_some_and(|entry| {
         entry["users"].as_array().unwrap().is_empty() && entry["mayBeUsed"] != true
     });
-    [retire.contains("it can go at once"), unused]
+    [retire.contains("so it can be removed"), unused]
 }
 
 /// Joins two documents.
@@ -424,7 +424,10 @@ fn templates_of_other_kinds_contain_no_users() {
             "all",
         ];
         let reported = dir.run(&line).stdout;
-        assert!(reported.contains("it can go at once"), "{other}{reported}");
+        assert!(
+            reported.contains("so it can be removed"),
+            "{other}{reported}"
+        );
         let ran = dir.run(&["lint", "all"]);
         assert_eq!(ran.exit.code(), 0, "{other}{}{}", ran.stdout, ran.stderr);
         // A manifest that follows without `---` makes the verdict unknown.
@@ -553,7 +556,7 @@ fn patches_may_omit_the_api_version() {
         "all",
     ];
     let reported = dir.run(&line).stdout;
-    assert!(reported.contains("it can go at once"), "{reported}");
+    assert!(reported.contains("so it can be removed"), "{reported}");
     assert_eq!(dir.run(&["lint", "all"]).exit.code(), 0);
 }
 
@@ -695,7 +698,11 @@ fn a_placeholder_may_be_any_version() {
         ]
         .concat();
         let ran = dir.run(&line);
-        assert!(!ran.stdout.contains("at once"), "{written}: {}", ran.stdout);
+        assert!(
+            !ran.stdout.contains("so it can be removed"),
+            "{written}: {}",
+            ran.stdout
+        );
     }
 }
 

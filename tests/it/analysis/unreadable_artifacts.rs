@@ -143,7 +143,11 @@ fn an_unreadable_file_may_contain_users() {
         let dir = Dir::with(&[("p.yaml", PROFILE), ("s.yaml", SHOOT), ("x.yaml", text)]);
         let line = "retire kubernetes 1.32.5 -p p.yaml --with s.yaml --with x.yaml";
         let ran = run(&dir, line);
-        assert!(!ran.stdout.contains("at once"), "{text}: {}", ran.stdout);
+        assert!(
+            !ran.stdout.contains("so it can be removed"),
+            "{text}: {}",
+            ran.stdout
+        );
         let ran = run(&dir, "uses --unused p.yaml s.yaml x.yaml");
         assert!(
             !ran.stdout.contains("Not used in"),
@@ -162,7 +166,7 @@ fn an_unreadable_file_may_contain_users() {
     ]);
     let ran = run(&dir, "retire kubernetes 1.32.5 -p all/p.yaml --with all");
     assert!(
-        ran.stdout.contains("at once"),
+        ran.stdout.contains("so it can be removed"),
         "{}{}",
         ran.stdout,
         ran.stderr

@@ -264,8 +264,8 @@ fn retire_reports_both_unreadable_fields_and_documents() {
         .replace("1.33.1", "{{ .v }}");
     let broken = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nspec: [\n";
     let (value, text) = (
-        "No file tells spec.kubernetes.version of Shoot garden-a/marked (s.yaml:",
-        "What cpcap could not read may use it too",
+        "Cannot determine spec.kubernetes.version of Shoot garden-a/marked (s.yaml:",
+        "Unreadable documents may also use it",
     );
     for (texts, expected) in [
         (vec![&own], [false, false]),

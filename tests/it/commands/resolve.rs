@@ -129,7 +129,7 @@ fn migration_names_anchors_that_it_cannot_write_out() {
         write("one.yaml").stderr
     );
     for (file, why) in [
-        ("twice.yaml", "such as an aliased value"),
+        ("twice.yaml", "through a YAML alias"),
         ("list.yaml", "is part of a List"),
     ] {
         let ran = write(file);
