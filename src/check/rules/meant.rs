@@ -37,7 +37,7 @@ mod tests {
     use super::{did_you_mean, selectors};
 
     #[test]
-    fn rules_of_every_group_are_near() {
+    fn suggests_rules_from_any_group() {
         let meant = |text: &str| did_you_mean(text, selectors()).unwrap_or_default();
         for rule in crate::check::rules::all() {
             let wrong = rule.name.replacen('-', "", 1) + "x";

@@ -38,7 +38,7 @@ mod tests {
     use super::ends;
 
     #[test]
-    fn names_are_paths() {
+    fn rule_names_match_module_paths() {
         let ends = |module: &str, name: &str| ends(module.as_bytes(), name.as_bytes());
         assert!(ends("cpcap::rules::yaml::open_quote", "yaml/open-quote"));
         assert!(!ends("cpcap::rules::yaml::open_quote", "json/open-quote"));

@@ -142,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn comments_are_read() {
+    fn parses_comments() {
         let text = " ignore[a/b , c]: since then";
         let directive = read(text, 0).unwrap();
         let parts: Vec<(&str, &str)> = directive

@@ -371,7 +371,10 @@ fn moved_files_are_matched_unless_ambiguous() {
     );
     let lint = change.plain.run(&["lint", "new", "--old", "old"]);
     assert!(
-        lint.exit.code() == 2 && lint.stderr.contains("it is unclear which replaces which"),
+        lint.exit.code() == 2
+            && lint
+                .stderr
+                .contains("cannot determine which old definition"),
         "{}",
         lint.stderr
     );
@@ -1003,7 +1006,7 @@ fn every_format_reports_unpaired_objects() {
         let ran = dir.run(&["diff", "old", "new", "-f", &format]);
         let output = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(
-            output.contains("it is unclear which replaces which"),
+            output.contains("cannot determine which old definition"),
             "{format}: {output}"
         );
         assert_eq!(ran.exit.code(), 2, "{format}");

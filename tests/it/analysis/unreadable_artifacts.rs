@@ -96,7 +96,7 @@ fn an_unreadable_image_reference_is_not_missing() {
         dir.write("n.yaml", &half);
         for line in ["resolve s.yaml -p n.yaml", "maintain s.yaml -p n.yaml"] {
             let ran = run(&dir, line);
-            for output in ["does not have", "none:"] {
+            for output in ["is missing from", "none:"] {
                 assert!(
                     !ran.stdout.contains(output),
                     "{line}, {unread}: {}",

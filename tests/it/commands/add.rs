@@ -644,7 +644,7 @@ fn what_has_no_answer_is_told() {
                 "-p",
                 "both.yaml",
             ],
-            "name one of them with --profile-name",
+            "select one with --profile-name",
         ),
         (
             &[

@@ -227,12 +227,12 @@ fn overwritten_flavors_show_where_they_differ() {
         (
             same.replacen("- architecture: [amd64]", "- architecture: [amd46]", 1),
             "amd46",
-            "but `amd64`",
+            "(it has `amd64`)",
         ),
         (
             same.replacen("- architecture: [amd64]", "- architectur: [amd64]", 1),
             "architectur",
-            "but `architecture`",
+            "(it has `architecture`)",
         ),
         (bad.to_owned(), "architecture", "has no flavor for"),
     ] {

@@ -184,11 +184,11 @@ fn versions_of_which_other_pools_move_are_told_apart() {
             one,
             vec![
                 (
-                    "the supported `1.0.0` up",
-                    "fits those with machine type `arm`",
+                    "from the supported `1.0.0`,",
+                    "compatible with pools with machine type `arm`",
                 ),
                 (
-                    "the supported `1.1.0` up",
+                    "from the supported `1.1.0`,",
                     "there is no newer supported version",
                 ),
             ],
@@ -196,7 +196,7 @@ fn versions_of_which_other_pools_move_are_told_apart() {
         (
             both,
             vec![(
-                "the supported `1.1.0` up",
+                "from the supported `1.1.0`,",
                 "there is no newer supported version",
             )],
         ),

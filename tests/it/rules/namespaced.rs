@@ -111,7 +111,7 @@ fn a_parent_that_is_nearly_there_is_named_and_shown() {
         found[0]["help"]
             .as_str()
             .unwrap()
-            .starts_with("did you mean `example`? pass the file"),
+            .starts_with("did you mean `example`? add the CloudProfile"),
         "{}",
         found[0]["help"]
     );

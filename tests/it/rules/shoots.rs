@@ -487,7 +487,7 @@ fn a_profile_that_is_nearly_there_is_named() {
     let typo = Run::of(&text.replace("name: example}", "name: exmaple}"));
     assert!(
         typo.text("shoot/unknown-profile")
-            .contains("did you mean `example`? pass the file"),
+            .contains("did you mean `example`? add the CloudProfile"),
         "{:?}",
         typo.findings
     );
@@ -737,7 +737,7 @@ fn the_webhook_of_aws_refuses_a_pool_without_an_artifact_in_the_region() {
             found["message"]
                 .as_str()
                 .unwrap()
-                .contains("in other regions only"),
+                .contains("only for other regions"),
             "{found}"
         );
     }

@@ -85,14 +85,25 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .help(help),
         );
     }
-    // The API server keeps the values of the stored object.
+    check_deletion(view, stored, &compared, reporter);
+}
+
+/// Reports deletion fields that the update adds. Values that are already stored are kept.
+fn check_deletion(
+    view: &ObjectView<'_>,
+    stored: &Item<'_>,
+    label: &str,
+    reporter: &mut Reporter<'_>,
+) {
+    let (new, old) = (&view.item.object.meta, &stored.object.meta);
+    let metadata = Path::new("metadata");
     let time = new
         .more()
         .deletion_timestamp
         .time()
         .filter(|_| !old.is_deleted())
         .map(|time| time.to_string());
-    let [new_period, old_period] = [view.item, stored].map(grace_period);
+    let (new_period, old_period) = (grace_period(view.item), grace_period(stored));
     let period = new_period
         .filter(|_| old_period.is_none())
         .map(|seconds| seconds.to_string());
@@ -119,7 +130,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                         file: stored.file,
                         span: old.name.span,
                     },
-                    compared.as_str(),
+                    label,
                 )
                 .help(format!(
                     "remove `{name}`: the API server sets it when the object is deleted"

@@ -107,13 +107,13 @@ mod tests {
     use super::{is_negated, is_question};
 
     #[test]
-    fn tells_negations_from_words() {
+    fn negation_prefixes_need_a_word_boundary() {
         assert!(is_negated("no-nvme") && is_negated("withoutTPM") && is_negated("non_metal"));
         assert!(!is_negated("normal") && !is_negated("nonce") && !is_negated("no"));
     }
 
     #[test]
-    fn tells_questions_from_words() {
+    fn flag_prefixes_need_a_word_boundary() {
         assert!(is_question("isMetal", "is"));
         assert!(is_question("has-gpu", "has"));
         assert!(is_question("SupportsNVMe", "supports"));

@@ -149,26 +149,7 @@ fn report(
             messages::some(several.iter().copied(), NAMED)
         ),
     };
-    let it = if versions.len() == 1 { "it" } else { "them" };
-    let why = match cause {
-        Cause::Absent => format!("`providerConfig` does not have {it}"),
-        Cause::Unnamed => messages::artifacts::names_none(it),
-        Cause::Region => format!("`providerConfig` has {it} in other regions only"),
-        Cause::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
-            "no `providerConfig` entry has the right architecture".to_owned()
-        }
-        Cause::Incompatible => "no `providerConfig` flavor is compatible".to_owned(),
-        Cause::Nameless => if versions.len() == 1 {
-            "its image reference is empty"
-        } else {
-            "their image references are empty"
-        }
-        .to_owned(),
-        Cause::NoArchitecture => {
-            "the `providerConfig` entry has no architecture, so it matches no worker pool"
-                .to_owned()
-        }
-    };
+    let why = describe_cause(view, cause, versions.len() == 1);
     // The webhook accepts a flavor without an architecture, which another rule reports.
     let refused = view.provided.provider.lookup.judges_shoots && cause != Cause::NoArchitecture;
     // Do not say "admitted" if the extension rejects the Shoot or the profile.
@@ -199,22 +180,7 @@ fn report(
     });
     let images = spec.field("machineImages").index(first.image_index);
     let path = images.field("versions").index(first.version_index);
-    let help = match cause {
-        Cause::Region => {
-            "add a provider image for the region, or mark the machine types as unavailable there"
-        }
-        Cause::Absent => "add the version to `providerConfig`, or remove it here",
-        Cause::Unnamed => "add its provider images to `providerConfig`, or remove the version",
-        Cause::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
-            "add a provider image for the architecture of the machine type"
-        }
-        Cause::Incompatible => {
-            "add a provider image with the capabilities of the machine type, or remove the \
-             flavor from the profile"
-        }
-        Cause::Nameless => "set the image reference",
-        Cause::NoArchitecture => "set the architecture in `providerConfig`",
-    };
+    let help = help_for(view, cause);
     let mut report = Report::new(first.version.version().span, path, message).help(help);
     let config = &view.artifacts.config;
     let entry = config
@@ -237,4 +203,46 @@ fn report(
         report = report.also(region.name.span, "the region");
     }
     report
+}
+
+fn help_for(view: &ProvidedView<'_>, cause: Cause) -> &'static str {
+    match cause {
+        Cause::Region => {
+            "add a provider image for the region, or mark the machine types as unavailable there"
+        }
+        Cause::Absent => "add the version to `providerConfig`, or remove it here",
+        Cause::Unnamed => "add its provider images to `providerConfig`, or remove the version",
+        Cause::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
+            "add a provider image for the architecture of the machine type"
+        }
+        Cause::Incompatible => {
+            "add a provider image with the capabilities of the machine type, or remove the \
+             flavor from the profile"
+        }
+        Cause::Nameless => "set the image reference",
+        Cause::NoArchitecture => "set the architecture in `providerConfig`",
+    }
+}
+
+fn describe_cause(view: &ProvidedView<'_>, cause: Cause, is_single: bool) -> String {
+    let it = if is_single { "it" } else { "them" };
+    match cause {
+        Cause::Absent => format!("`providerConfig` does not have {it}"),
+        Cause::Unnamed => messages::artifacts::names_none(it),
+        Cause::Region => format!("`providerConfig` has {it} in other regions only"),
+        Cause::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
+            "no `providerConfig` entry has the right architecture".to_owned()
+        }
+        Cause::Incompatible => "no `providerConfig` flavor is compatible".to_owned(),
+        Cause::Nameless => if is_single {
+            "its image reference is empty"
+        } else {
+            "their image references are empty"
+        }
+        .to_owned(),
+        Cause::NoArchitecture => {
+            "the `providerConfig` entry has no architecture, so it matches no worker pool"
+                .to_owned()
+        }
+    }
 }

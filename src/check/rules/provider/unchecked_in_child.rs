@@ -32,6 +32,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Returns the message and help for an error.
+#[allow(clippy::too_many_lines, reason = "one exhaustive dispatch table")]
 fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'static str)> {
     Some(match fault.what {
         What::Missing(Missing::Name(_)) => (

@@ -193,21 +193,7 @@ fn report<'a>(
         .filter(|other| failure_free(view, machine, *other.name))
         .map(|other| *other.name);
     let alternatives = messages::some(alternatives, 2);
-    let help = match why {
-        Why::Inactive(_) => {
-            "remove the version once it is unused, or extend its expiration date; until then, \
-             Shoots must specify a version"
-                .to_owned()
-        }
-        _ if alternatives.is_empty() => {
-            "no other image is compatible either: add a compatible version that is not in preview"
-                .to_owned()
-        }
-        _ => format!(
-            "move a compatible image such as {alternatives} to the top of `spec.machineImages`, or \
-             add a compatible version to {name}; Gardener tries only the first candidate"
-        ),
-    };
+    let help = help_for(why, &name, &alternatives);
     let mut report = Report::new(
         written.name.span,
         FieldPath::from("spec.machineImages").index(image),
@@ -244,5 +230,23 @@ fn failure_free<'a>(view: &ProfileView<'a>, machine: &Machine<'a, 'a>, image: &s
             .classification_at(view.settings.now)
             .is_active(),
         Ok(Default::Kept) | Err(_) => false,
+    }
+}
+
+fn help_for(why: Why, name: &str, alternatives: &str) -> String {
+    match why {
+        Why::Inactive(_) => {
+            "remove the version once it is unused, or extend its expiration date; until then, \
+             Shoots must specify a version"
+                .to_owned()
+        }
+        _ if alternatives.is_empty() => {
+            "no other image is compatible either: add a compatible version that is not in preview"
+                .to_owned()
+        }
+        _ => format!(
+            "move a compatible image such as {alternatives} to the top of `spec.machineImages`, or \
+             add a compatible version to {name}; Gardener tries only the first candidate"
+        ),
     }
 }

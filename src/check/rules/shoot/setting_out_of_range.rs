@@ -6,7 +6,7 @@ rule!(
     Static,
     Error,
     Fault,
-    "A worker pool setting is out of range, or requires a different update strategy."
+    "A Shoot setting is out of range, or requires a different update strategy."
 );
 
 pub(in crate::check::rules) fn needs_in_place(

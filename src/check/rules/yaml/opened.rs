@@ -135,7 +135,7 @@ mod tests {
     use super::Open;
 
     #[test]
-    fn brackets_and_quotes_in_texts_and_comments_open_nothing() {
+    fn ignores_delimiters_in_scalars_and_comments() {
         let open = |text: &str| {
             let open = Open::before(text, text.len());
             (open.brackets, open.quote)

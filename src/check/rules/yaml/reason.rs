@@ -363,7 +363,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn dots_stand_for_something_left_out() {
+    fn recognizes_ellipsis_placeholders() {
         for (before, line) in [
             ("a:\n  ", "..."),
             ("a:\n  - ", "..."),
@@ -379,7 +379,7 @@ mod tests {
     }
 
     #[test]
-    fn json_faults_are_told_apart() {
+    fn distinguishes_json_errors() {
         let after = "invalid character '\"' after object key:value pair";
         for (reason, before, found, clause) in [
             ("", "{\"a\": 1,", Some('}'), "`}` follows a comma"),

@@ -249,16 +249,16 @@ fn answers_are_advised_against() {
         advice.to_string()
     };
     let given = ["--capability", "fast=true,false", "--set", "fast=true:m"];
-    assert!(advice(&given).contains("answers a question"));
+    assert!(advice(&given).contains("is a yes/no flag with the values"));
     let given = [
         "--capability",
         "supportsNVMe=a,b",
         "--set",
         "supportsNVMe=a:m",
     ];
-    assert!(advice(&given).contains("like a question"));
+    assert!(advice(&given).contains("looks like a yes/no flag"));
     let given = ["--capability", "boot=tpm,no-tpm", "--set", "boot=tpm:m"];
-    assert!(advice(&given).contains("says with `no-tpm` what is missing"));
+    assert!(advice(&given).contains("has the negated value `no-tpm`"));
     let given = [
         "--capability",
         "storage=NVMe,SCSI",

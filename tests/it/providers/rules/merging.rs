@@ -145,7 +145,7 @@ fn one_entry_of_a_version_stays_where_both_have_the_image() {
             assert!(
                 found
                     .iter()
-                    .all(|finding| finding.related.iter().any(|label| label.text == "stays")),
+                    .all(|finding| finding.related.iter().any(|label| label.text == "kept")),
                 "{of_type} {found:#?}"
             );
         }
@@ -227,7 +227,7 @@ fn all_that_is_lost_is_named_once() {
                 finding
                     .related
                     .iter()
-                    .any(|label| label.text.starts_with("lost")),
+                    .any(|label| label.text.contains("dropped")),
                 "{finding:#?}"
             );
         }

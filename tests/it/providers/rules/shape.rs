@@ -250,7 +250,7 @@ fn a_covering_flavor_is_not_equal() {
     assert_eq!(rules, ["provider/unmapped-flavor"]);
     assert_eq!(
         findings[0].related[0].text,
-        "the nearest: for `disk` it has `fast` instead of `fast` and `slow`"
+        "closest match: for `disk` it has `fast` instead of `fast` and `slow`"
     );
 }
 

@@ -124,7 +124,10 @@ fn repeated_entries_say_who_looks_at_which() {
         HEADER.replace("local", "aws")
     );
     let found = messages(&profile("aws", BOTH, &images), "provider/repeated-entry");
-    assert!(found[0].contains("the first that has"), "{found:?}");
+    assert!(
+        found[0].contains("the first with matching flavors"),
+        "{found:?}"
+    );
 }
 
 #[test]
@@ -211,7 +214,7 @@ fn texts_fit_the_provider() {
     let metal = profile("metal", BOTH, "").replace("  providerConfig:\n", "");
     let found = messages(&metal, "provider/missing-config");
     assert!(
-        !found[0].contains("machineImages") && !found[0].contains("artifact"),
+        !found[0].contains("machineImages") && !found[0].contains("provider image"),
         "{found:?}"
     );
     let flavors = "{version: 1.0.0, capabilityFlavors: [{regions: [{name: eu, ami: a, architecture: ignore}], capabilities: {architecture: [amd64]}}]}";
