@@ -129,8 +129,8 @@ fn lint_names_the_artifacts_to_fill_in_and_nothing_else() {
             (i32::from(written.exit.code()), written.stdout.as_str()),
             (0, "")
         );
-        // The first line names the file.
-        assert_eq!(written.stderr.lines().count(), places.len() + 1);
+        // The first two lines name the file and the edit.
+        assert_eq!(written.stderr.lines().count(), places.len() + 2);
         let text = text_of(&dir);
         let new = added(&profile, &text);
         assert!(new.iter().all(|line| !line.contains('#')), "{new:?}");
@@ -310,7 +310,7 @@ fn copies_have_the_style_of_the_list() {
 
 /// An entry that `providerConfig` has already is none to fill in.
 #[test]
-fn entries_left_in_provider_config_are_told() {
+fn rejects_leftover_provider_entries() {
     let left =
         "\n      - version: 1.1.0\n        image: a\n      - version: 1.0.0\n        image: b\n";
     let profile = profile("\n    - version: 1.0.0\n", left);
@@ -318,7 +318,7 @@ fn entries_left_in_provider_config_are_told() {
     let ran = add(&dir, &["--write"]);
     assert_eq!(i32::from(ran.exit.code()), 2);
     let said =
-        "`providerConfig` of CloudProfile `local` lists version `1.1.0` of image `linux` already";
+        "`providerConfig` of CloudProfile `local` already lists version `1.1.0` of image `linux`";
     assert!(ran.stderr.contains(said), "{}", ran.stderr);
     assert_eq!(text_of(&dir), profile);
 }
@@ -375,7 +375,7 @@ fn json_keeps_its_layout() {
 
 /// A new version does not end when the one ends that it is like.
 #[test]
-fn the_life_of_the_other_version_stays_behind() {
+fn does_not_copy_the_lifecycle() {
     let stages = "\n    - version: 1.0.0\n      lifecycle:\n      - classification: preview\n      - classification: supported\n        startTime: \"2027-06-01T00:00:00Z\"\n      - classification: expired\n        startTime: \"2029-01-01T00:00:00Z\"\n";
     let one = "\n      - {version: 1.0.0, image: b}\n";
     let gate = ["--feature-gate", "VersionClassificationLifecycle=true"];
@@ -436,7 +436,7 @@ fn the_life_of_the_other_version_stays_behind() {
 /// What the command says of defaults and maintenance is what `diff` says of the profile with the
 /// artifacts.
 #[test]
-fn effects_are_those_of_diff_and_maintain() {
+fn impact_matches_diff_and_maintain() {
     let profile = &profiles()[1];
     let dir = Dir::with(&[
         ("profile.yaml", profile),
@@ -586,7 +586,7 @@ spec:
 }
 
 #[test]
-fn what_has_no_answer_is_told() {
+fn reports_invalid_requests() {
     let profiles = profiles();
     let both = format!(
         "{}---\n{}",
@@ -605,7 +605,7 @@ fn what_has_no_answer_is_told() {
                 "-p",
                 "profile.yaml",
             ][..],
-            "its versions there are `1.0.0`",
+            "available versions: `1.0.0`",
         ),
         (
             &["image", "linux", "--like", "1.0.0", "-p", "profile.yaml"],
@@ -658,7 +658,7 @@ fn what_has_no_answer_is_told() {
                 "--profile-name",
                 "none",
             ],
-            "there is no profile `none`",
+            "no profile `none` found",
         ),
     ] {
         let ran = run(&dir, &[&["add"], args].concat());
@@ -695,7 +695,11 @@ fn what_has_no_answer_is_told() {
     for flag in ["--write", "--diff"] {
         let ran = run(&dir, &[&refused[..], &[flag]].concat());
         assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stderr);
-        assert!(ran.stderr.contains("the server refuses"), "{}", ran.stderr);
+        assert!(
+            ran.stderr.contains("`one` is not a version number"),
+            "{}",
+            ran.stderr
+        );
     }
     assert_eq!(text_of(&dir), profiles[1]);
 }
@@ -764,7 +768,7 @@ const ADD_IMAGE: [&str; 8] = [
 
 /// A refusal stands once, and what would be accepted is named.
 #[test]
-fn a_refusal_is_told_once_with_a_way_out() {
+fn reports_a_rejection_once_with_a_remedy() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/testdata/examples/valid.yaml");
     let dir = Dir::with(&[("profile.yaml", &*fs::read_to_string(path).unwrap())]);
     let ran = dir.run(&ADD_IMAGE);
@@ -776,13 +780,14 @@ fn a_refusal_is_told_once_with_a_way_out() {
         "{text}"
     );
     assert!(
-        text.contains("With `--classification preview` it brings no error."),
+        text.contains("help: use `--classification preview`"),
         "{text}"
     );
     let ran = dir.run(&[&ADD_IMAGE[..], &["--classification", "preview"]].concat());
     assert_eq!(i32::from(ran.exit.code()), 0, "{}", ran.stdout);
     assert!(
-        ran.stdout.contains("Its classification is `preview`."),
+        ran.stdout
+            .contains("The new version is classified as `preview`."),
         "{}",
         ran.stdout
     );

@@ -109,7 +109,12 @@ fn exit_codes_say_whether_windows_succeed() {
     assert_eq!(code(&["--profile", "profile.yaml"]), 0);
     assert_eq!(code(&["shoot.yaml", "--profile", "profile.yaml"]), 0);
     assert_eq!(code(&["shoot.yaml"]), 2, "there is no profile");
-    assert_eq!(code(&["profile.yaml"]), 2, "there is no Shoot");
+    assert_eq!(
+        code(&["profile.yaml"]),
+        0,
+        "a profile is checked on its own"
+    );
+    assert_eq!(code(&["profile.yaml", "--summary"]), 2, "there is no Shoot");
     assert_eq!(code(&["--profile", "shoot.yaml"]), 2, "there is no profile");
     assert_eq!(
         code(&["--from", LATER, "--until", NOW]),
@@ -191,7 +196,7 @@ fn a_namespaced_cloud_profile_is_merged_into_its_parent() {
 /// A window may lead to a version that has no artifact in the Shoot's region: admission does not
 /// mind, and no machine comes up.
 #[test]
-fn a_move_to_a_version_without_artifact_in_the_region_is_shown() {
+fn reports_a_target_without_a_regional_image() {
     let ran = maintain(&["testdata/artifacts", "-f", "json"]);
     let json: Value = serde_json::from_str(&ran.stdout).unwrap();
     let image = &json["shoots"][0]["windows"][0]["versions"][1];
@@ -202,7 +207,7 @@ fn a_move_to_a_version_without_artifact_in_the_region_is_shown() {
     );
     let ran = maintain(&["testdata/artifacts"]);
     assert!(
-        ran.stdout.contains("ami ami-1 → none:") && ran.stdout.contains("no artifact"),
+        ran.stdout.contains(" ami-1 → none:") && ran.stdout.contains("no image ID"),
         "{}",
         ran.stdout
     );
@@ -217,7 +222,7 @@ fn a_move_to_a_version_without_artifact_in_the_region_is_shown() {
 
 /// The server fills in omitted fields before maintenance.
 #[test]
-fn defaulting_comes_before_the_judgement_of_a_shoot() {
+fn defaults_shoots_before_simulating() {
     let dir = Dir::with(&[
         (
             "profile.yaml",
@@ -461,7 +466,7 @@ fn repeated_windows_show_what_a_withdrawn_version_leads_to() {
     );
     let reason = windows[1]["versions"][1]["reason"].as_str().unwrap();
     assert!(
-        reason.ends_with("; deprecated, because there is no better one"),
+        reason.ends_with("; deprecated, because no supported version qualifies"),
         "{reason}"
     );
 }
@@ -490,7 +495,7 @@ fn no_pool_is_updated_in_place_to_a_version_without_a_minimum() {
 
 /// "The last version of an image gets an end date: [...] maintenance can only fail."
 #[test]
-fn a_profile_alone_says_which_versions_get_stuck_and_when() {
+fn profile_report_lists_missing_upgrade_paths() {
     let versions = "    - version: 1592.1.0\n      expirationDate: \"2027-01-01T00:00:00Z\"\n";
     let dir = Dir::with(&[("profile.yaml", &profile("minor", versions))]);
     let ran = dir.run(&["maintain", "--profile", "profile.yaml", "-f", "json"]);
@@ -529,15 +534,15 @@ fn a_profile_alone_says_which_versions_get_stuck_and_when() {
 }
 
 #[test]
-fn a_profile_alone_names_the_time_that_it_is_asked_about() {
+fn profile_report_shows_its_time_range() {
     let dir = Dir::with(&[(
         "profile.yaml",
         &profile("minor", &image_versions(&["1592.1.0"])),
     )]);
     for (args, range) in [
-        (&[][..], format!("; the time is {NOW}.")),
-        (&["--from", EARLIER], format!(" from {EARLIER} on.")),
-        (&["--until", LATER], format!(" from {NOW} until {LATER}.")),
+        (&[][..], format!(", as of {NOW}.")),
+        (&["--from", EARLIER], format!(" from {EARLIER}.")),
+        (&["--until", LATER], format!(" from {NOW} to {LATER}.")),
     ] {
         for format in formats_but("maintain", &["csv", "json"]) {
             let ran = dir.run(
@@ -549,7 +554,7 @@ fn a_profile_alone_names_the_time_that_it_is_asked_about() {
             );
             assert!(
                 ran.stdout
-                    .contains(&format!("hanges of its versions{range}")),
+                    .contains(&format!("lassification changes{range}")),
                 "{}",
                 ran.stdout
             );
@@ -598,7 +603,7 @@ fn findings(profile: &str, shoot: &str) -> Vec<String> {
 }
 
 #[test]
-fn lint_says_where_the_next_window_fails() {
+fn lint_reports_a_failing_window() {
     let expired = "    - version: 1592.1.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n";
     let all = findings(&profile("minor", expired), &shoot("1592.1.0", false));
     assert_eq!(all.len(), 1, "{all:?}");
@@ -636,7 +641,7 @@ fn lint_says_where_the_next_window_fails() {
 
 /// A refusal of the server, and a move between deprecated versions, need no finding.
 #[test]
-fn lint_says_nothing_of_windows_that_a_refused_shoot_never_sees() {
+fn lint_skips_maintenance_of_rejected_shoots() {
     let expired = "    - version: 1592.1.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n";
     let dir = Dir::with(&[
         ("profile.yaml", &profile("minor", expired)),
@@ -710,7 +715,7 @@ fn image(dir: &Dir, args: &[&str]) -> Value {
 
 /// That every version has a target says nothing where none expires.
 #[test]
-fn profiles_without_dates_say_so() {
+fn reports_profiles_without_dates() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/testdata/examples/valid.yaml");
     let dir = Dir::with(&[("profile.yaml", &*std::fs::read_to_string(path).unwrap())]);
     let ran = dir.run(&["maintain", "--profile", "profile.yaml"]);

@@ -133,7 +133,7 @@ fn names(list: &Value) -> Vec<&str> {
 /// What the plan says of each date is what `maintain` says of the edited profile, and the server
 /// takes the edit.
 #[test]
-fn the_plan_is_that_of_maintain_and_lint() {
+fn plan_matches_maintain_and_lint() {
     let entries: [&[&str]; 7] = [
         &["kubernetes", "1.33.2"],
         &["kubernetes", "1.32.5"],
@@ -232,7 +232,7 @@ fn the_plan_is_that_of_maintain_and_lint() {
 }
 
 #[test]
-fn users_and_steps_are_named() {
+fn lists_shoots_and_steps() {
     let dir = landscape();
     let report = json(&retire(&dir, &["kubernetes", "1.32.3", "-f", "json"]));
     assert_eq!(
@@ -287,7 +287,7 @@ fn users_and_steps_are_named() {
 
 /// What nobody can know is not called free.
 #[test]
-fn a_version_is_free_only_if_all_users_are_known() {
+fn removal_requires_complete_usage_information() {
     let own = "{kind: CloudProfile, name: local}";
     let announced = PROFILE.replace("- version: 1.33.2\n", "- version: 1.34.0\n    - version: 1.33.3\n    - {version: 1.33.2, classification: deprecated, expirationDate: \"2027-12-01T00:00:00Z\"}\n");
     let run = |shoots: &str, format: &str| {
@@ -355,30 +355,30 @@ fn a_version_is_free_only_if_all_users_are_known() {
     for (open, why) in [
         (
             &child,
-            "Shoot garden-a/two refers to a NamespacedCloudProfile that is not among",
+            "Shoot garden-a/two may use it through a NamespacedCloudProfile that is not in",
         ),
-        (&begun, "Shoots that name no version"),
+        (&begun, "Shoots with an omitted or partial version"),
         (
             &broken,
-            "What cpcap could not read may use it too: mend that",
+            "Unreadable documents may also use it. Fix or exclude",
         ),
         (
             &marked,
-            "No file tells spec.kubernetes.version of Shoot garden-a/five (shoots.yaml:",
+            "Cannot determine spec.kubernetes.version of Shoot garden-a/five (shoots.yaml:",
         ),
     ] {
         let said = text(&format!("{other}---\n{open}"));
         let all = said.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(all.contains("No user is known for certain."), "{said}");
+        assert!(all.contains("It may be in use."), "{said}");
         assert!(all.contains(why), "{said}");
     }
     let said = text(&other);
-    assert!(!said.contains("for certain"), "{said}");
+    assert!(!said.contains("may be in use"), "{said}");
 }
 
 /// What a Shoot has is what the profile made of it before the edit, and a date of a child counts.
 #[test]
-fn moves_begin_with_what_is_stored() {
+fn forecast_starts_from_the_stored_version() {
     let own = "{kind: CloudProfile, name: local}";
     let profile = PROFILE.replace("- version: 1.33.2\n", "- version: 1.34.0\n    - {version: 1.33.2, classification: supported}\n    - {version: 1.33.1, classification: deprecated}\n");
     let dir = Dir::with(&[
@@ -513,7 +513,7 @@ fn each_step_can_be_written() {
     assert!(
         nothing
             .stderr
-            .contains("nothing changes: 1 Shoot still uses it"),
+            .contains("is unchanged: 1 Shoot still uses it"),
         "{}",
         nothing.stderr
     );
@@ -608,7 +608,7 @@ fn a_text_that_cannot_be_edited_has_a_plan() {
     assert_eq!(names(&report["shoots"]).len(), 3);
     let ran = retire(&dir, &["image", "linux", "1.0.1", "--write"]);
     assert_eq!(i32::from(ran.exit.code()), 2);
-    assert!(ran.stderr.contains("edit it by hand"), "{}", ran.stderr);
+    assert!(ran.stderr.contains("edit it manually"), "{}", ran.stderr);
 }
 
 #[test]
@@ -655,7 +655,7 @@ fn edits_keep_the_text() {
 }
 
 #[test]
-fn what_has_no_answer_is_told() {
+fn reports_invalid_requests() {
     let dir = landscape();
     for (args, said) in [
         (
@@ -680,7 +680,7 @@ fn what_has_no_answer_is_told() {
                 "--notice",
                 "400d",
             ],
-            "times end with the year 9999",
+            "is after the year 9999",
         ),
         (
             &["kubernetes", "1.32.3", "--notice", "900000d"],
@@ -688,7 +688,7 @@ fn what_has_no_answer_is_told() {
         ),
         (
             &["kubernetes", "1.32.3", "--notice", "12y"],
-            "`y` is no unit of time",
+            "unknown time unit `y`",
         ),
     ] {
         let ran = retire(&dir, args);
@@ -697,7 +697,7 @@ fn what_has_no_answer_is_told() {
     }
     let child = dir.run(&["retire", "kubernetes", "1.32.3", "-p", "child.yaml"]);
     assert!(
-        child.stderr.contains("there is no CloudProfile"),
+        child.stderr.contains("no CloudProfile found"),
         "{}",
         child.stderr
     );
@@ -732,7 +732,7 @@ fn what_has_no_answer_is_told() {
     );
     let none = picked("third");
     assert!(
-        none.stderr.contains("there is no CloudProfile `third`"),
+        none.stderr.contains("no CloudProfile `third` found"),
         "{}",
         none.stderr
     );
@@ -741,7 +741,9 @@ fn what_has_no_answer_is_told() {
         let newest = retire(&dir, &["kubernetes", "1.33.2", flag]);
         assert_eq!(i32::from(newest.exit.code()), 1, "{}", newest.stderr);
         assert!(
-            newest.stderr.contains("the server refuses the edit"),
+            newest
+                .stderr
+                .contains("fails validation:\n  spec.kubernetes.versions"),
             "{}",
             newest.stderr
         );
@@ -751,8 +753,8 @@ fn what_has_no_answer_is_told() {
 
 /// An error that was there before refuses the edit as well.
 #[test]
-fn errors_from_before_refuse_the_edit() {
-    let said = "so the server refuses this edit too; `cpcap lint` shows it.";
+fn existing_errors_get_the_edit_rejected() {
+    let said = "so the API server would reject this edit; run `cpcap lint` to see it.";
     let stages = PROFILE.replace(
         "{version: 1.0.1, classification: supported}",
         "{version: 1.0.1, lifecycle: [{classification: supported}]}",
@@ -801,16 +803,15 @@ fn step<'r>(report: &'r Value, code: &str) -> &'r Value {
 
 /// After the date, the step says of each Shoot what the table says of it.
 #[test]
-fn the_last_moves_are_those_of_the_table() {
+fn upgrade_step_matches_the_table() {
     let late = "2027-03-05";
-    let child =
-        "Shoots of a NamespacedCloudProfile with a date of its own follow by 2027-09-01T00:00:00Z.";
+    let child = "Shoots whose NamespacedCloudProfile extends the version are upgraded by 2027-09-01T00:00:00Z.";
     let dir = landscape();
     let args = ["kubernetes", "1.32.3", "--now", late, "-f", "json"];
     let report = json(&retire(&dir, &args));
     assert_eq!(
         step(&report, "move")["text"],
-        format!("Now: the next maintenance window moves `garden-a/three`. {child}")
+        format!("Now: the next maintenance window upgrades `garden-a/three`. {child}")
     );
     let only = "{kind: NamespacedCloudProfile, name: child}";
     dir.write("shoots.yaml", shoot("four", only, "1.32.3", "1.1.2", false));
@@ -831,13 +832,13 @@ fn the_last_moves_are_those_of_the_table() {
     let args = ["image", "linux", "1.1.2", "--now", late, "-f", "json"];
     assert_eq!(
         step(&json(&retire(&dir, &args)), "move")["text"],
-        "Now: move `garden-a/four` by hand: maintenance does not move it."
+        "Now: upgrade `garden-a/four` manually, because maintenance will not upgrade it."
     );
 }
 
 /// A NamespacedCloudProfile offers a version until its own date, whoever uses it now.
 #[test]
-fn a_date_of_a_child_holds() {
+fn waits_for_extended_expiration_dates() {
     let dir = landscape();
     let own = "{kind: CloudProfile, name: local}";
     dir.write("shoots.yaml", shoot("one", own, "1.32.5", "1.0.1", false));
@@ -852,7 +853,7 @@ fn a_date_of_a_child_holds() {
         let ran = run(now, &["--write"]);
         assert!(
             ran.stderr
-                .contains("nothing changes: the next edit waits until 2027-09-01"),
+                .contains("is unchanged: the notice period runs until 2027-09-01"),
             "{}",
             ran.stderr
         );
@@ -863,19 +864,19 @@ fn a_date_of_a_child_holds() {
 
 /// The plan says why nothing is announced.
 #[test]
-fn what_nobody_uses_can_go_at_once() {
+fn unused_entries_are_removable_immediately() {
     let own = "{kind: CloudProfile, name: local}";
     let shoots = shoot("one", own, "1.32.5", "1.0.1", false);
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("shoots.yaml", &*shoots)]);
     for (entry, said) in [
         (
             &["image", "linux", "1.1.2"][..],
-            "so it can go at once. It is the highest supported version.\n",
+            "so it can be removed now. It is the highest supported version.\n",
         ),
-        (&["image", "linux", "0.9.0"], "so it can go at once.\n"),
+        (&["image", "linux", "0.9.0"], "so it can be removed now.\n"),
         (
             &["kubernetes", "1.33.2"],
-            "maintenance cannot move `garden-a/one`. It is the highest supported version.\n",
+            "make maintenance fail for `garden-a/one`. It is the highest supported version.\n",
         ),
     ] {
         let args = [
@@ -917,7 +918,7 @@ fn markdown_has_no_escaped_numbers() {
 
 /// An entry of a NamespacedCloudProfile alone is told as one, and so are the entries there are.
 #[test]
-fn an_entry_that_no_profile_lists_is_told() {
+fn reports_unknown_entries() {
     let dir = landscape();
     dir.write(
         "child.yaml",
@@ -926,14 +927,13 @@ fn an_entry_that_no_profile_lists_is_told() {
              machineImages: [{{name: custom, versions: [{{version: 1.0.0}}]}}]\n"
         ),
     );
-    let child = "; NamespacedCloudProfile `garden-a/child` lists it, and `cpcap retire` looks at \
-                 CloudProfiles only";
+    let child = "; NamespacedCloudProfile `garden-a/child` lists it, but `cpcap retire` only supports CloudProfiles";
     for (entry, said) in [
         (&["machine-type", "m2"][..], child),
         (&["image", "custom", "1.0.0"], child),
         (
             &["kubernetes", "7.0"],
-            "; its versions there are `1.31.9`, `1.32.3`, `1.32.5` and `1.33.2`",
+            "; available versions: `1.31.9`, `1.32.3`, `1.32.5` and `1.33.2`",
         ),
     ] {
         let ran = retire(&dir, entry);
@@ -992,7 +992,7 @@ fn many_children_of_a_file_change_at_once() {
 
 /// A comment below an entry goes with it, and is told.
 #[test]
-fn comments_below_an_entry_go_with_it() {
+fn removes_comments_nested_below_an_entry() {
     let below = "    - {version: 1.32.5, expirationDate";
     let profile = PROFILE.replace(below, &format!("      # for the newest only\n{below}"));
     let old = "      expirationDate: \"2027-02-10T00:00:00Z\"\n";
@@ -1035,19 +1035,19 @@ const ALL: [&str; 4] = ["-p", "profile.yaml", "--with", "shoots.yaml"];
 
 /// Others may need a version that nobody uses: `diff` says so of the same edit.
 #[test]
-fn a_version_that_maintenance_needs_cannot_go_at_once() {
+fn keeps_a_required_upgrade_target() {
     let dir = maintained();
     let entry = ["image", "gardenlinux", "1592.8.0"];
     let ran = plan(&dir, &entry, &ALL);
     assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stdout);
     let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(!text.contains("can go at once"), "{text}");
+    assert!(!text.contains("can be removed now"), "{text}");
     for said in [
-        "without it maintenance cannot move `garden-x/new`.",
-        "1. First add a version to move to (`cpcap add`). Then: remove version `1592.8.0`",
-        "gets stuck: image version gardenlinux 1592.3.0",
-        "another default image: m4.large, m5.large, m6g.large",
-        "the next maintenance window: image version gardenlinux 1592.3.0: moves to 1592.8.0 → stays",
+        "removing it would make maintenance fail for `garden-x/new`.",
+        "1. First add a version to upgrade to (`cpcap add`). Then: remove version `1592.8.0`",
+        "no upgrade path for image version gardenlinux 1592.3.0",
+        "default image for m4.large, m5.large, m6g.large",
+        "maintenance no longer updates image version gardenlinux 1592.3.0 to 1592.8.0",
     ] {
         assert!(text.contains(said), "{said}\n{text}");
     }
@@ -1056,7 +1056,7 @@ fn a_version_that_maintenance_needs_cannot_go_at_once() {
     dir.write("old.yaml", text_of(&dir, "profile.yaml"));
     let ran = plan(&dir, &entry, &[&ALL[..], &["--write"]].concat());
     assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stderr);
-    let said = "nothing changes: without it maintenance cannot move `garden-x/new`; first add";
+    let said = "removing it would make maintenance fail for `garden-x/new`\n  help: first add";
     assert!(ran.stderr.contains(said), "{}", ran.stderr);
     let old = text_of(&dir, "profile.yaml");
     assert_eq!(old, text_of(&dir, "old.yaml"));
@@ -1081,36 +1081,36 @@ fn a_version_that_maintenance_needs_cannot_go_at_once() {
 
 /// What maintenance cannot do is not promised, whether or not a Shoot is known.
 #[test]
-fn users_without_a_way_on_are_not_forced() {
+fn reports_shoots_without_an_upgrade_path() {
     let dir = maintained();
     for (entry, files, said) in [
         (
             &["image", "suse-chost", "15.6.20250901"][..],
             &ALL[..],
-            "maintenance cannot move `garden-x/old`: first add a version to move to",
+            "maintenance fails for `garden-x/old`: first add a version to upgrade to",
         ),
         (
             &["image", "local", "1.0.0"],
             &["-p", "alone.yaml"],
-            "maintenance fails for every machine type, since",
+            "maintenance fails for every machine type because",
         ),
         (
             &["image", "local", "1.0.0"],
             &["-p", "alone.yaml"],
-            "First add a version to move to (`cpcap add`)",
+            "First add a version to upgrade to (`cpcap add`)",
         ),
     ] {
         let ran = plan(&dir, entry, files);
         assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stdout);
         let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(text.contains(said), "{said}\n{text}");
-        assert!(!text.contains("maintenance forces those"), "{text}");
+        assert!(!text.contains("maintenance force-updates"), "{text}");
     }
 }
 
 /// A plan offers `--write` only where that writes, and both end alike.
 #[test]
-fn a_plan_says_what_write_does() {
+fn plan_matches_write() {
     let dir = maintained();
     for (entry, files) in [
         (
@@ -1137,7 +1137,7 @@ fn a_plan_says_what_write_does() {
             ran.stderr
         );
         assert_eq!(plan_ran.exit, ran.exit, "{text}\n{}", ran.stderr);
-        assert!(!text.ends_with("What follows is without it."), "{text}");
+        assert!(!text.ends_with("does not include this edit."), "{text}");
     }
 }
 
@@ -1161,7 +1161,7 @@ fn the_control_plane_is_named_beside_pools() {
 
 /// A day alone would be read as a whole one.
 #[test]
-fn dates_say_the_time_unless_the_day_is_over() {
+fn dates_omit_end_of_day_times() {
     let dir = maintained();
     let ran = plan(&dir, &["image", "suse-chost", "15.6.20250901"], &ALL);
     let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -1187,7 +1187,7 @@ fn markdown_has_lists() {
     let entry = ["image", "gardenlinux", "1592.8.0"];
     let ran = plan(&dir, &entry, &[&ALL[..], &["-f", "markdown"]].concat());
     let text = &ran.stdout;
-    assert!(text.contains("\n- gets stuck: "), "{text}");
-    assert!(text.contains("\n  profile.yaml:45:16 → "), "{text}");
+    assert!(text.contains("\n- no upgrade path for "), "{text}");
+    assert!(text.contains("\n  affects: garden-x/new"), "{text}");
     assert!(!text.contains("\\-") && !text.contains("\n\n\n"), "{text}");
 }

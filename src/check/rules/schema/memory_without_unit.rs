@@ -3,6 +3,7 @@ use crate::base::model::path::Path;
 use crate::base::model::quantity::Quantity;
 use crate::check::rules::schema::machine_types;
 use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::edit::in_quotes_of;
 
 rule!(
     "schema/memory-without-unit",
@@ -34,14 +35,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         let unit = likely_unit(bytes);
-        let quote = if view.item.document.json && raw == number {
-            "\""
-        } else {
-            ""
-        };
         let edit = Edit {
             span: machine_type.memory.span,
-            text: raw.replacen(number, &format!("{quote}{number}{unit}{quote}"), 1),
+            text: in_quotes_of(raw, view.item.document.json, &format!("{number}{unit}")),
         };
         reporter.report(
             Report::new(

@@ -174,7 +174,7 @@ impl<'a> MaintenanceSummary<'a> {
             for group in shown {
                 let date = group
                     .date
-                    .map_or_else(|| "next window".to_owned(), |date| date.date().to_string());
+                    .map_or_else(|| "next window".to_owned(), Time::date);
                 table.row([
                     date.as_str(),
                     group.component(),

@@ -509,9 +509,9 @@ fn maintenance_onto_a_version_without_artifact_says_so() {
         "-f",
         "markdown",
     ]);
-    let told = "without an artifact: the provider-aws webhook rejects such Shoots";
+    let told = "the target has no image reference: the provider-aws webhook rejects such Shoots";
     assert!(
-        ran.stdout.contains("| no artifact |") && ran.stdout.contains(told),
+        ran.stdout.contains("| no image ID |") && ran.stdout.contains(told),
         "{}{}",
         ran.stdout,
         ran.stderr

@@ -77,7 +77,7 @@ fn with(from: &str, to: &str) -> String {
 }
 
 #[test]
-fn names_that_are_nearly_right_are_written_right() {
+fn fixes_misspelt_names() {
     assert_eq!(fixed(PROFILE, true), PROFILE);
     for (right, wrong) in [
         ("name: example # the", "name: exampel # the"),

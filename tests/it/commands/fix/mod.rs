@@ -179,7 +179,7 @@ fn renamed_fields_get_their_name() {
 }
 
 #[test]
-fn bad_container_runtimes_go() {
+fn removes_invalid_container_runtimes() {
     becomes(
         false,
         &[(
@@ -191,7 +191,7 @@ fn bad_container_runtimes_go() {
 }
 
 #[test]
-fn repeated_values_go() {
+fn removes_duplicate_values() {
     becomes(false, &[("values: [a, b]", "values: [a, b, a]")], &[]);
     becomes(false, &[("values: [a, b]", "values: [a, a, a, b]")], &[]);
     becomes(
@@ -202,7 +202,7 @@ fn repeated_values_go() {
 }
 
 #[test]
-fn repeated_entries_go_if_they_say_nothing_else() {
+fn removes_only_identical_duplicates() {
     const CRI: &str = "            - name: containerd # runs here\n";
     let twice = |more: &str| format!("            - name: containerd{more}\n{CRI}");
     becomes(
@@ -247,7 +247,7 @@ fn a_fix_that_reveals_another_error_is_not_made() {
 }
 
 #[test]
-fn a_shared_value_changes_only_where_all_places_ask() {
+fn edits_an_anchor_only_if_all_aliases_need_it() {
     let all = whole(&[
         ("gpu: [a]\n  machine", "gpu: &v [a, a]\n  machine"),
         ("gpu: [a]\n  regions", "gpu: *v\n  regions"),
@@ -264,7 +264,7 @@ fn a_shared_value_changes_only_where_all_places_ask() {
 }
 
 #[test]
-fn silenced_findings_are_not_fixed() {
+fn suppressed_findings_are_not_fixed() {
     let text = whole(&[(
         "values: [a, b]",
         "values: [a, b, a] # cpcap: ignore[capability/repeated-value] wanted",
@@ -380,7 +380,7 @@ fn context_and_stored_objects_are_never_changed() {
 
 #[cfg(unix)]
 #[test]
-fn permissions_and_links_stay() {
+fn preserves_permissions_and_symlinks() {
     use std::os::unix::fs::{PermissionsExt, symlink};
     let dir = Dir::with(&[("real/a.yaml", &whole(&[REPEATED]))]);
     let real = dir.path().join("real/a.yaml");
@@ -402,13 +402,19 @@ fn permissions_and_links_stay() {
 }
 
 #[test]
-fn files_of_other_encodings_are_left_alone() {
+fn fixes_keep_latin1_comments_and_skip_undecodable_files() {
     let dir = Dir::new();
-    let mut bytes = whole(&[REPEATED]).into_bytes();
-    bytes.extend(b"# \xff\n");
-    dir.write("a.yaml", &bytes);
-    dir.run(&["lint", "--fix", "--unsafe-fixes", "a.yaml"]);
-    assert_eq!(std::fs::read(dir.path().join("a.yaml")).unwrap(), bytes);
+    for (tail, expected) in [
+        (&b"# \xff\n"[..], whole(&[])),
+        (&b"status: {a: \xff}\n"[..], whole(&[REPEATED])),
+    ] {
+        dir.write("a.yaml", [whole(&[REPEATED]).as_bytes(), tail].concat());
+        dir.run(&["lint", "--fix", "--unsafe-fixes", "a.yaml"]);
+        assert_eq!(
+            std::fs::read(dir.path().join("a.yaml")).unwrap(),
+            [expected.as_bytes(), tail].concat()
+        );
+    }
 }
 
 #[test]

@@ -146,19 +146,25 @@ fn every_stage_with_axes_is_an_update() {
 }
 
 #[test]
-fn axes_that_do_not_fit_are_refused() {
+fn rejects_invalid_capability_options() {
     let good = aws(
         "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
          {name: eu, ami: ami-2, architecture: arm64}]}\n",
     );
     let cases: [(&[&str], &str); 15] = [
         (&["--capability", "architecture=amd64"], "is reserved"),
-        (&["--capability", "gardener-x=a,b"], "call it `x`"),
-        (&["--capability", "a b=c"], "cannot name a capability"),
-        (&["--capability", "a"], "write NAME=VALUE,VALUE"),
+        (
+            &["--capability", "gardener-x=a,b"],
+            "use a name such as `x`",
+        ),
+        (&["--capability", "a b=c"], "is not a valid capability name"),
+        (&["--capability", "a"], "expected NAME=VALUE,VALUE"),
         (&["--capability", "a=b,,c"], "a value is empty"),
-        (&["--capability", "a=b,c,b"], "`b` is there twice"),
-        (&["--capability", "a=b c"], "cannot be a value"),
+        (&["--capability", "a=b,c,b"], "duplicate value `b`"),
+        (
+            &["--capability", "a=b c"],
+            "is not a valid capability value",
+        ),
         (
             &["--capability", "a=b,c", "--capability", "a=d"],
             "defines `a` twice",
@@ -169,7 +175,7 @@ fn axes_that_do_not_fit_are_refused() {
         ),
         (
             &["--capability", "a=b,c", "--set", "a=d:m"],
-            "`d` is no value of the capability `a`, which has `b` and `c`",
+            "`d` is not a value of capability `a` (available: `b` and `c`)",
         ),
         (
             &["--capability", "size=b,c", "--set", "sizes=b:m"],
@@ -177,11 +183,14 @@ fn axes_that_do_not_fit_are_refused() {
         ),
         (
             &["--capability", "a=b,c", "--set", "a=b:q*"],
-            "no profile has one",
+            "no machine type matches",
         ),
-        (&["--set", "a=b"], "write NAME=VALUE:GLOB"),
+        (&["--set", "a=b"], "expected NAME=VALUE:GLOB"),
         (&["--capability", "a=b,c", "--set", "a=b:[m"], "not a glob"),
-        (&["--set", "architecture=amd64:m"], "leave it out"),
+        (
+            &["--set", "architecture=amd64:m"],
+            "`architecture` cannot be set",
+        ),
     ];
     let dir = Dir::with(&[("profile.yaml", good.as_str())]);
     for (args, said) in cases {
@@ -211,7 +220,7 @@ fn axes_that_do_not_fit_are_refused() {
     let ran = dir.run(&[&["migrate", "--write", "profile.yaml"][..], &own].concat());
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
     assert!(
-        ran.stderr.contains("gives the capability"),
+        ran.stderr.contains("reserves the capability"),
         "{}",
         ran.stderr
     );
@@ -223,7 +232,8 @@ fn axes_that_do_not_fit_are_refused() {
     let ran = dir.run(&[&args[..], &["--capability", "a=b,c"]].concat());
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
     assert!(
-        ran.stderr.contains("its parent, does not define `a`"),
+        ran.stderr
+            .contains("its parent CloudProfile `made` does not define the capability `a`"),
         "{}",
         ran.stderr
     );
@@ -231,7 +241,7 @@ fn axes_that_do_not_fit_are_refused() {
 
 /// The server takes them, so cpcap does; it says why others would be better.
 #[test]
-fn answers_are_advised_against() {
+fn advises_against_boolean_capabilities() {
     let good = aws(
         "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
          {name: eu, ami: ami-2, architecture: arm64}]}\n",
@@ -278,14 +288,14 @@ fn answers_are_advised_against() {
 
 /// What the server or a webhook fills in, by provider.
 #[test]
-fn parts_that_may_be_left_out_are_told() {
+fn reports_optional_fields() {
     let mut rng = fastrand::Rng::with_seed(41);
     for provider in PROVIDERS {
         let mut made = Made::new(&mut rng, provider, 0);
         let text = made.text();
         let dir = Dir::with(&[("profile.yaml", &*text)]);
         let ran = dir.run(&["migrate", "--now", NOW, "profile.yaml"]);
-        let told = ran.stderr.contains("may be left out: `capabilityFlavors`");
+        let told = ran.stderr.contains("optional: `capabilityFlavors`");
         assert_eq!(told, provider != "local", "{provider}: {}", ran.stderr);
         // Without these flavors the server stores the same.
         let documents = cpcap::yaml::read(&ran.stdout);

@@ -522,7 +522,9 @@ fn children_follow_their_parents() {
             );
             let both = |parent: &str, child: &str| artifacts(&format!("{parent}---\n{child}"));
             let (was, is) = (both(&parent, &child), both(&new_parent, &new_child));
-            let fixes = ran.stderr.contains("the extension loses the legacy entry");
+            let fixes = ran
+                .stderr
+                .contains("the extension dropped the legacy entry");
             for (key, before) in &was {
                 // Legacy lists that are merged have one entry a version, and lose the others.
                 let fixed = before.is_none() && key[0] == "child" && fixes;
@@ -571,7 +573,7 @@ fn children_follow_their_parents() {
 /// Each stage proves the children too, and a child of the context that would change holds its
 /// parent back.
 #[test]
-fn children_get_the_same_at_every_stage() {
+fn children_keep_their_images_at_every_stage() {
     let mut rng = fastrand::Rng::with_seed(23);
     let mut held_back = 0;
     for _ in 0..2 {
@@ -581,7 +583,7 @@ fn children_get_the_same_at_every_stage() {
         let was = both(&parent, &child);
         let dir = Dir::with(&[("a/parent.yaml", &*parent), ("b/child.yaml", &*child)]);
         let alone = dir.run(&["migrate", "--now", NOW, "a", "--with", "b"]);
-        held_back += usize::from(alone.stderr.contains("migrate it in the same run"));
+        held_back += usize::from(alone.stderr.contains("migrate both together"));
         for stage in [
             "vocabulary",
             "machine-types",
@@ -610,21 +612,21 @@ fn children_get_the_same_at_every_stage() {
 
 /// A child stays where its parent does.
 #[test]
-fn children_stay_where_their_parents_stay() {
+fn skips_children_of_unmigrated_parents() {
     let mut rng = fastrand::Rng::with_seed(3);
     let mut made = Made::new(&mut rng, "aws", 0);
     let (parent, child) = (made.text(), made.child());
     let dir = Dir::with(&[("parent.yaml", &*parent), ("child.yaml", &*child)]);
     let ran = dir.run(&["migrate", "--write", "child.yaml"]);
     assert_eq!(code(&ran), 2);
+    assert!(ran.stderr.contains("pass it with --with"), "{}", ran.stderr);
+    let ran = dir.run(&["migrate", "--write", "child.yaml", "--with", "parent.yaml"]);
+    assert_eq!(code(&ran), 2);
     assert!(
-        ran.stderr.contains("give its file with --with"),
+        ran.stderr.contains("defines no `machineCapabilities`"),
         "{}",
         ran.stderr
     );
-    let ran = dir.run(&["migrate", "--write", "child.yaml", "--with", "parent.yaml"]);
-    assert_eq!(code(&ran), 2);
-    assert!(ran.stderr.contains("has no vocabulary"), "{}", ran.stderr);
     // A child that cannot be read may need more of the vocabulary.
     dir.write(
         "broken.yaml",
@@ -642,7 +644,8 @@ fn children_stay_where_their_parents_stay() {
     let ran = dir.run(&["migrate", "--write", "."]);
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
     assert!(
-        ran.stderr.contains("its parent in parent.yaml stays"),
+        ran.stderr
+            .contains("its parent in parent.yaml was not migrated"),
         "{}",
         ran.stderr
     );
@@ -674,7 +677,7 @@ fn stages_follow_each_other() {
                 let args = ["migrate", "--now", NOW, "--stage", stage, "profile.yaml"];
                 let ran = dir.run(&args);
                 assert_eq!(code(&ran), 0, "{provider} {stage}: {}\n{text}", ran.stderr);
-                brought_forward += ran.stderr.matches("taken along").count();
+                brought_forward += ran.stderr.matches("also includes").count();
                 dir.write("after.yaml", &ran.stdout);
                 let update = errors_of(&dir, &["--old", "before.yaml", "after.yaml"]);
                 assert_eq!(
@@ -803,8 +806,8 @@ fn public_files_are_migrated() {
                     path.display()
                 );
             }
-            _ if ran.stderr.contains("has no capability format") => without_format += 1,
-            _ if ran.stderr.contains("does not know the provider")
+            _ if ran.stderr.contains("does not support capability flavors") => without_format += 1,
+            _ if ran.stderr.contains("unknown provider")
                 || ran.stderr.contains("no CloudProfile") =>
             {
                 unknown += 1;
@@ -869,7 +872,7 @@ fn aws(versions: &str) -> String {
 }
 
 #[test]
-fn anchors_stay_or_are_written_out() {
+fn keeps_or_expands_anchors() {
     let versions = "      - version: 1.0.0\n        regions:\n        - &eu \
         {name: eu, ami: ami-1}\n        - {<<: *eu, architecture: arm64, ami: ami-2}\n";
     let old = aws(versions);
@@ -888,7 +891,7 @@ fn anchors_stay_or_are_written_out() {
 
 /// Whatever stands before it, the output names a lost comment; a `#` in a text is not one.
 #[test]
-fn comments_that_go_are_told() {
+fn reports_dropped_comments() {
     let versions = "      - version: 1.0.0\n        regions:\n        - name: eu\n          ami: \
         \"a #1\"\n          architecture: arm64BLANK# why arm\n        - {name: eu, ami: ami-2}\n";
     for blank in [" ", "\t", " \t "] {
@@ -898,7 +901,7 @@ fn comments_that_go_are_told() {
         )]);
         let ran = dir.run(&["migrate", "profile.yaml"]);
         assert_eq!(code(&ran), 0, "{}", ran.stderr);
-        let told = ran.stderr.matches("not kept: the comment").count();
+        let told = ran.stderr.matches("dropped: the comment").count();
         assert_eq!(
             told,
             usize::from(!ran.stdout.contains("# why arm")),
@@ -912,7 +915,7 @@ fn comments_that_go_are_told() {
 
 /// Without two profiles to compare there is no proof.
 #[test]
-fn a_missing_document_has_no_proof() {
+fn cannot_verify_a_missing_document() {
     let old = aws(
         "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
          {name: eu, ami: ami-2, architecture: arm64}]}\n",
@@ -1007,7 +1010,7 @@ fn a_profile_that_is_half_migrated_is_completed() {
 }
 
 #[test]
-fn with_a_vocabulary_an_entry_without_architecture_is_for_amd64() {
+fn provider_entries_default_to_amd64() {
     let images = "  machineCapabilities: [{name: architecture, values: [amd64, arm64]}]\n  \
         machineImages:\n  - name: linux\n    versions:\n    - version: 1.0.0\n  \
         providerConfig:\n    apiVersion: \
@@ -1030,7 +1033,7 @@ fn with_a_vocabulary_an_entry_without_architecture_is_for_amd64() {
 }
 
 #[test]
-fn migration_refuses_unsuitable_profiles() {
+fn rejects_unsupported_profiles() {
     let good = aws(
         "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
          {name: eu, ami: ami-2, architecture: arm64}]}\n",
@@ -1050,11 +1053,11 @@ fn migration_refuses_unsuitable_profiles() {
         ),
         (
             good.replace("type: aws", "type: other"),
-            "does not know the provider `other`",
+            "unknown provider `other`",
         ),
         (
             small("hcloud", "  machineImages: []\n"),
-            "has no capability format",
+            "does not support capability flavors",
         ),
         (
             good.replace(
@@ -1084,7 +1087,7 @@ fn migration_refuses_unsuitable_profiles() {
 }
 
 #[test]
-fn files_change_only_with_proof() {
+fn writes_only_verified_migrations() {
     let good = aws(
         "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
          {name: eu, ami: ami-2, architecture: arm64}]}\n",

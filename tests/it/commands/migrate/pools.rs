@@ -87,7 +87,7 @@ fn pools_of_shoots_are_compared() {
         "{of}"
     );
     assert!(
-        told.contains("2 worker pools of 1 Shoot compared; all get the same"),
+        told.contains("compared 2 worker pools in 1 Shoot; all unchanged"),
         "{told}"
     );
     assert!(!told.contains("garden-a/s"), "{told}");
@@ -136,7 +136,7 @@ fn pools_of_shoots_are_compared() {
 
 /// A Shoot that cannot be read is named.
 #[test]
-fn shoots_that_cannot_be_judged_are_told() {
+fn reports_unverified_shoots() {
     let dir = Dir::with(&[
         ("p.yaml", PARENT),
         (
@@ -150,16 +150,16 @@ fn shoots_that_cannot_be_judged_are_told() {
         Some(1),
         "{of}"
     );
-    assert!(told.contains("1 Shoot cannot be judged"), "{told}");
+    assert!(told.contains("1 Shoot could not be verified"), "{told}");
     assert!(!told.contains("worker pool"), "{told}");
     let ran = dir.run(&["migrate", "-q", "p.yaml", "--with", "s.yaml", "--diff"]);
-    let line = "cpcap: 1 Shoot cannot be judged: Shoot `garden-a/s`\n";
+    let line = "cpcap: 1 Shoot could not be verified: Shoot `garden-a/s`\n";
     assert_eq!(ran.stderr, line);
 }
 
 /// Another artifact is no fix, although the server refused the pool in new Shoots before.
 #[test]
-fn another_artifact_fixes_nothing() {
+fn a_different_image_is_not_a_repair() {
     use cpcap::migrate::{Got, PoolChange};
     let got = |artifact: Result<&str, &str>, is_refused| Got {
         image: "linux".to_owned(),
@@ -238,7 +238,7 @@ fn a_file_changes_as_a_whole() {
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
     assert!(
         ran.stderr
-            .contains("keeps the legacy format, because CloudProfile `p` does"),
+            .contains("because CloudProfile `p` was not migrated"),
         "{}",
         ran.stderr
     );

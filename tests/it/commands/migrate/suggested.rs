@@ -122,7 +122,7 @@ fn suffixed_versions_become_flavors() {
             );
             assert_eq!(of(&is, "arm", "1.0.0").is_some(), has_arm, "{provider}");
             // Each difference is told with its cause.
-            let differs = ran.stderr.matches("another flavor of it").count();
+            let differs = ran.stderr.matches("selects a different flavor").count();
             assert_eq!(differs, 1 + usize::from(has_arm), "{}", ran.stderr);
             dir.write("new.yaml", &ran.stdout);
             let update = errors_of(&dir, &["--old", "p.yaml", "new.yaml"]);
@@ -142,7 +142,7 @@ fn suffixed_versions_become_flavors() {
 
 /// Each stage is an update of the one before it, and the last one is the whole.
 #[test]
-fn stages_take_suggestions_too() {
+fn stages_apply_suggestions() {
     for provider in PROVIDERS {
         let mut profile = of_page(provider);
         with_version(&mut profile, "1.0.0-gen2");
@@ -369,11 +369,7 @@ fn users_of_renamed_versions_are_named() {
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
     let ran = dir.run(&[&shown[..], &["--suggested=generation"]].concat());
     assert_eq!(code(&ran), 1, "{}", ran.stderr);
-    assert!(
-        ran.stderr.contains("1 gets something else"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("Shoot; 1 changed"), "{}", ran.stderr);
     // A user can do it all the same.
     let ran = dir.run(&[&args[..], &["--suggested=generation", "--force"]].concat());
     assert_eq!(code(&ran), 1, "{}", ran.stderr);
@@ -390,7 +386,7 @@ fn ambiguous_suffixes_are_refused() {
             "1.0.0-gen2",
             |_| {},
             &["--suggested=nosuch"],
-            "has no suggestion `nosuch`; it has `generation`",
+            "unknown suggestion `nosuch` (available: `generation`)",
         ),
         (
             "1.0.0-gen2",
@@ -408,7 +404,7 @@ fn ambiguous_suffixes_are_refused() {
             "1.0.0-gen2-metal",
             |_| {},
             &["--suggested"],
-            "differs from `1.0.0` by more than one trait: `gen2` and `metal`",
+            "differs from `1.0.0` in several capabilities: `gen2` and `metal`",
         ),
         (
             "1.0.0-fips",
@@ -425,7 +421,7 @@ fn ambiguous_suffixes_are_refused() {
                 versions[1]["classification"] = json!("preview");
             },
             &["--suggested"],
-            "differ in `classification`; make that equal first",
+            "differ in `classification`; set the same value in both first",
         ),
         (
             "1.0.0-fast",
@@ -449,7 +445,7 @@ fn ambiguous_suffixes_are_refused() {
             "1.0.0-gen2",
             |profile| profile["spec"]["machineTypes"][0]["name"] = json!("a-gen1-gen2"),
             &["--suggested"],
-            "machine type `a-gen1-gen2` has several values of `generation`",
+            "machine type `a-gen1-gen2` implies several values of `generation`",
         ),
     ];
     for (version, change, args, said) in cases {
@@ -485,7 +481,7 @@ fn ambiguous_suffixes_are_refused() {
 
 /// Machine types by their names, and what machine types of azure say of themselves.
 #[test]
-fn machine_types_say_what_they_are() {
+fn suggests_values_from_machine_type_names() {
     let mut profile = of_page("aws");
     profile["spec"]["machineTypes"][0]["name"] = json!("m5.metal");
     let text = yaml(&profile);
@@ -527,7 +523,7 @@ fn machine_types_say_what_they_are() {
     let dir = Dir::with(&[("p.yaml", &*text)]);
     let ran = dir.run(&["migrate", "--now", NOW, "p.yaml"]);
     assert!(!ran.stdout.contains("azure-networking"), "{}", ran.stdout);
-    let said = "--suggested=azure-networking takes it";
+    let said = "apply it with --suggested=azure-networking";
     assert!(ran.stderr.contains(said), "{}", ran.stderr);
     let ran = dir.run(&[
         "migrate",

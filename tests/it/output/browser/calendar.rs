@@ -50,9 +50,9 @@ fn dates_and_bars_match_the_json() {
                 "Kubernetes",
                 "1.33.5",
                 "1.33.6",
-                "every cluster",
+                "every Shoot",
             ),
-            ("now", "Kubernetes", "1.31.13", "1.32.9", "every cluster"),
+            ("now", "Kubernetes", "1.31.13", "1.32.9", "every Shoot"),
             (
                 "2027-01-31T23:59:59Z",
                 "gardenlinux",

@@ -116,7 +116,7 @@ fn names_that_are_no_text() {
     for name in ["a\\xFE.yaml", "a\\xFF.yaml"] {
         assert!(
             ran.stderr.contains(&format!(
-                "cannot write {name}: its name is not UTF-8, and cpcap changes no such file; rename \
+                "cannot write {name}: its name is not UTF-8; rename \
                  it first; nothing in it is fixed"
             )),
             "{ran:?}"
