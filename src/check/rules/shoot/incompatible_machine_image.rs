@@ -39,7 +39,8 @@ pub(in crate::check::rules) fn report(
         more => format!("; and {more} more"),
     };
     let message = format!(
-        "version {} of image {} is incompatible with machine type {} of {}: {}{more}",
+        "the capabilities of version {} of image {} are incompatible with machine type {} of {}: \
+         {}{more}",
         messages::quoted(fault.value),
         messages::quoted(*version.image.name),
         messages::quoted(*machine.machine_type.name),
