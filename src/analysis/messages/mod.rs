@@ -115,12 +115,17 @@ pub(crate) fn tied(ambiguity: &Tie<'_>, sources: &Sources) -> String {
     let user = ambiguity.users.first().map(|item| object(item));
     let more = ambiguity.users.len().saturating_sub(1);
     format!(
-        "{} has conflicting definitions at the same directory distance ({}). Cannot determine \
+        "{} has conflicting definitions {} ({}). Cannot determine \
          which one {}{} {}. Keep only one{}",
         ambiguity
             .profiles
             .first()
             .map_or_else(String::new, |item| object(item)),
+        if ambiguity.is_in_one_file() {
+            "in the same file"
+        } else {
+            "at the same directory distance"
+        },
         lines(&places, sources),
         user.unwrap_or_default(),
         if more > 0 {

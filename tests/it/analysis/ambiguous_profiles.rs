@@ -40,7 +40,7 @@ fn shoot_commands_report_an_ambiguous_profile() {
             assert_eq!(ran.exit, Exit::Failure, "{line:?}: {output}");
             assert!(output.contains(NAMES), "{line:?}: {output}");
             assert!(
-                output.contains("which one Shoot `garden-a/web` means"),
+                output.contains("which one Shoot `garden-a/web` references"),
                 "{line:?}: {output}"
             );
             let answers = ran.stdout.contains("web") && line[0] != "uses";
@@ -78,7 +78,7 @@ fn commands_report_an_ambiguous_parent() {
             let ran = dir.run(line);
             let output = output(&ran);
             assert_eq!(ran.exit, Exit::Failure, "{line:?}: {output}");
-            let means = "which one NamespacedCloudProfile `garden-a/own` means";
+            let means = "which one NamespacedCloudProfile `garden-a/own` references";
             assert!(
                 output.contains(NAMES) && output.contains(means),
                 "{line:?}: {output}"

@@ -479,7 +479,7 @@ fn a_duplicate_in_the_same_directory_is_not_an_addition() {
         let output = format!("{}{}", ran.stdout, ran.stderr);
         assert_eq!(ran.exit, Exit::Failure, "{line:?}: {output}");
         assert!(
-            output.contains("n/web-copy.yaml") && output.contains("unclear"),
+            output.contains("n/web-copy.yaml") && output.contains("is ambiguous"),
             "{line:?}: {output}"
         );
         assert!(
@@ -530,7 +530,9 @@ fn errors_distinguish_profiles_with_the_same_name() {
         );
         let lines = output(verb, &["-p", "x.yaml"]);
         assert!(
-            lines.contains("(x.yaml:3) and CloudProfile `example` (x.yaml:16); keep one of"),
+            lines.contains(
+                "(x.yaml:3) and CloudProfile `example` (x.yaml:16); remove the duplicate"
+            ),
             "{lines}"
         );
     }
@@ -600,8 +602,5 @@ fn versions_of_a_superseded_duplicate_are_unavailable() {
         "s.yaml",
     ];
     let output = dir.run(&line).stderr;
-    assert!(
-        output.contains("its versions there are `1.33.1`"),
-        "{output}"
-    );
+    assert!(output.contains("available versions: `1.33.1`"), "{output}");
 }

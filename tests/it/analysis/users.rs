@@ -195,10 +195,7 @@ fn shoots_of_missing_profiles_do_not_prove_an_entry_unused() {
         assert_eq!(verdict(&dir), "notKnown", "{reference}");
         assert_eq!(retire(&dir, &["kubernetes", "1.32.5"])["state"], "announce");
         let output = retire_text(&dir, &["kubernetes", "1.32.5"]);
-        assert!(
-            output.contains("Cannot determine which Shoots use"),
-            "{output}"
-        );
+        assert!(output.contains("so usage is unknown"), "{output}");
     }
 }
 
