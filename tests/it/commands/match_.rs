@@ -776,7 +776,7 @@ fn artifacts_region_by_region() {
         "{text}"
     );
     assert!(
-        text.contains("1.0.0 in all regions: no provider image: `providerConfig` does not have"),
+        text.contains("1.0.0 in all regions: no provider image: the version is missing from"),
         "{text}"
     );
     let expanded = keeps(

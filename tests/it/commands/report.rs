@@ -120,7 +120,7 @@ fn what_was_not_judged_whole_is_not_known() {
             "NamespacedCloudProfile garden-a/orphan",
             "its parent CloudProfile `nowhere` is not in the input",
         ),
-        ("CloudProfile foreign", "does not know the provider `other`"),
+        ("CloudProfile foreign", "unknown provider `other`"),
         ("CloudProfile unread", "cannot parse this document"),
         ("CloudProfile broken", "cannot parse this document"),
     ] {

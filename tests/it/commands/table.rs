@@ -793,7 +793,7 @@ fn a_table_by_regions_needs_a_provider_part_that_can_be_read() {
     };
     refused(
         &["typo.yaml"],
-        "nothing to show for CloudProfile `gcp` in typo.yaml: cpcap does not know the provider `gpc`",
+        "nothing to show for CloudProfile `gcp` in typo.yaml: cannot read `providerConfig` of unknown provider `gpc`",
     );
     refused(&["typo.yaml"], "did you mean `gcp`?");
     refused(&["own.yaml"], "known providers: alicloud, aws,");
@@ -846,7 +846,7 @@ fn a_table_by_regions_needs_a_provider_part_that_can_be_read() {
         both.stdout.contains("all regions")
             && both
                 .stderr
-                .contains("cpcap does not know the provider `example`"),
+                .contains("cannot read `providerConfig` of unknown provider `example`"),
         "{}",
         both.stderr
     );

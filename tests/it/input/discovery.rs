@@ -265,10 +265,10 @@ fn keys_with_dots_are_named_whole() {
     let ran = dir.run(&["lint", "-f", "compact", "--select", "schema/wrong-type"]);
     for named in [
         ": `a.b/c` must be a string",
-        ": `shoot.gardener.cloud/d` takes text",
-        ": `net.ipv4.ip_forward` takes text",
+        ": `shoot.gardener.cloud/d` must be a string",
+        ": `net.ipv4.ip_forward` must be a string",
         ": `x.y` must be a string",
-        ": `seed.gardener.cloud/eu-access` takes text",
+        ": `seed.gardener.cloud/eu-access` must be a string",
         ": an entry of `a.b` must be a string",
         ": `c.d[0]` must be a list",
     ] {
