@@ -1,6 +1,7 @@
 //! The objects in the input and the references between them.
 
 pub(crate) mod embedded;
+pub(crate) mod garden;
 #[allow(missing_docs)]
 pub mod impact;
 pub mod landscape;

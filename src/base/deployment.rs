@@ -1,5 +1,7 @@
 //! Describes where and how a set of manifests is deployed.
 
+use crate::base::release::GardenerRelease;
+
 /// Where and how the manifests in a [`Sources`](crate::base::source::Sources) are deployed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -16,6 +18,10 @@ pub struct Deployment {
     pub live_migration: bool,
     /// The numbers of the context files (`FileId.0`) that hold exports of the stored objects.
     pub stored_files: Vec<u32>,
+    /// Set by `Sources::set_release`.
+    pub(crate) release: GardenerRelease,
+    /// The release that the landscape moves from, if a Gardener upgrade is being checked.
+    pub(crate) previous_release: Option<GardenerRelease>,
 }
 
 /// The Gardener feature gates that [`Deployment`] holds. Both are off by default.

@@ -7,6 +7,7 @@ pub mod finding;
 #[allow(missing_docs)]
 pub mod model;
 pub(crate) mod ordering;
+pub mod release;
 pub(crate) mod sanitize;
 pub mod source;
 #[doc(hidden)]

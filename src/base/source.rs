@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::base::deployment::Deployment;
 use crate::base::encoding::FileEncoding;
+use crate::base::release::GardenerRelease;
 
 /// A half-open range of bytes in one text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -117,12 +118,13 @@ pub struct LineColumn {
 }
 
 /// A text with its name, as `Sources` keeps it.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Source {
     name: String,
     path: Option<String>,
     root: Option<String>,
-    text: String,
+    text: Arc<String>,
+    release: GardenerRelease,
     encoding: FileEncoding,
     searched: bool,
     is_escaped: bool,
@@ -171,6 +173,11 @@ pub(crate) enum Embedding {
 }
 
 impl Source {
+    /// The Gardener release that the manifests in this file are validated against.
+    pub(crate) fn release(&self) -> GardenerRelease {
+        self.release
+    }
+
     /// Creates the source `NAME#label` for a manifest that was extracted from this one.
     pub(crate) fn embedded(&self, label: &str, text: String, embedding: Embedding) -> Self {
         Self {
@@ -193,7 +200,7 @@ impl Source {
     pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
         Self {
             name: name.into(),
-            text: text.into(),
+            text: Arc::new(text.into()),
             ..Self::default()
         }
     }
@@ -267,13 +274,14 @@ impl Source {
             name: self.name.clone(),
             path: self.path.clone(),
             root: self.root.clone(),
-            text: text.into(),
+            text: Arc::new(text.into()),
             encoding: self.encoding.clone(),
             searched: self.searched,
             is_escaped: self.is_escaped,
             patch_of: self.patch_of.clone(),
             rendered_from: self.rendered_from.clone(),
             embedding: self.embedding,
+            release: self.release,
             ..Self::default()
         }
     }
@@ -489,9 +497,25 @@ impl Sources {
         &mut self.deployment
     }
 
+    /// Selects the Gardener release for all files, including those that are added later.
+    pub fn set_release(&mut self, release: GardenerRelease) {
+        self.deployment.release = release;
+        for file in self.files.iter_mut().filter(|file| file.release != release) {
+            Arc::make_mut(file).release = release;
+        }
+    }
+
+    /// Applies the selected release. Without one, a copy of another run's file keeps its release.
+    fn adopt(&self, mut source: Source) -> Source {
+        if self.deployment.release != GardenerRelease::default() {
+            source.release = self.deployment.release;
+        }
+        source
+    }
+
     /// Adds a text, and returns the id that places refer to it by.
     pub fn add(&mut self, source: Source) -> FileId {
-        self.files.push(Arc::new(source));
+        self.files.push(Arc::new(self.adopt(source)));
         FileId(Span::at(self.files.len() - 1).start)
     }
 
@@ -516,6 +540,7 @@ impl Sources {
 
     /// Puts another text, with its own name and path, in the place of one that nothing needs any more.
     pub fn reuse(&mut self, id: FileId, source: Source) {
+        let source = self.adopt(source);
         if let Some(place) = self.files.get_mut(id.0 as usize) {
             *place = Arc::new(source);
         }

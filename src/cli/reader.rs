@@ -1,19 +1,23 @@
 //! Reads input files, applying the `with` and `exclude` settings of the configuration file.
 
-use std::collections::BTreeSet;
+use std::cell::RefCell;
+use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
 use ignore::gitignore::Gitignore;
 
 use crate::analysis::landscape::Input;
 use crate::base::config::file::{Configuration, LandscapeConfig};
 use crate::base::config::{ProviderRules, Settings};
+use crate::base::model::cursor::Spanned;
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Sources;
 use crate::cli::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
 use crate::cli::inputs::{self, Failure};
 use crate::cli::settings::args::GateArgs;
+use crate::cli::settings::server::configure_server;
 use crate::cli::settings::{self, Found};
 use crate::cli::{CliError, CliResult, Io};
 
@@ -23,6 +27,8 @@ pub(super) struct Reader<'a> {
     options: &'a InputArgs,
     found: Option<Found>,
     exclude: Gitignore,
+    /// The warnings printed so far. Shared, so that landscapes do not repeat them.
+    warned: Rc<RefCell<HashSet<String>>>,
 }
 
 impl<'a> Reader<'a> {
@@ -34,6 +40,7 @@ impl<'a> Reader<'a> {
             options,
             found,
             exclude,
+            warned: Rc::default(),
         })
     }
 
@@ -60,7 +67,10 @@ impl<'a> Reader<'a> {
             .find(|landscape| name == Some(landscape.name.as_str()));
         if let (Some(config), Some(landscape)) = (&mut reader.found, landscape) {
             let general = &mut config.file.general;
-            general.gardener_minor = landscape.gardener_minor.or(general.gardener_minor);
+            if let Some(release) = landscape.gardener_release {
+                general.gardener_minor = Some(Spanned::new(release.minor(), release.span));
+                config.file.gardener_release = Some(release.value);
+            }
             general
                 .feature_gates
                 .extend_from_slice(&landscape.feature_gates);
@@ -155,16 +165,21 @@ impl<'a> Reader<'a> {
         settings::provider_rules(args, self.found())
     }
 
-    /// Combines the API server settings of the flags and the configuration file.
+    /// Combines the API server settings of the flags, the configuration file and any Garden.
     pub fn server(
         &self,
         flags: &GateArgs,
         provider: &ProviderArgs,
         now: Time,
+        (inputs, sources): (&[Input], &mut Sources),
         io: &mut Io<'_>,
     ) -> CliResult<Settings> {
-        let gates = settings::gates(flags, self.found())?;
-        settings::beyond(flags, self.found(), io);
+        let (gates, warnings) = configure_server(flags, self.found(), inputs, sources)?;
+        for warning in warnings {
+            if self.warned.borrow_mut().insert(warning.clone()) {
+                io.complain(&format!("warning: {warning}"));
+            }
+        }
         Ok(Settings {
             gates,
             provider_rules: self.provider_rules(provider),

@@ -128,6 +128,10 @@ impl LoadedInputs<'_> {
             request.gates.unwrap_or(&GateArgs::default()),
             request.provider.unwrap_or(&ProviderArgs::default()),
             When::or_now(request.now, io.now),
+            (
+                &[&self.primary[..], &self.context[..]].concat(),
+                &mut self.sources,
+            ),
             io,
         )?;
         self.configure_rules(request, io)
@@ -261,7 +265,6 @@ fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Vec<Loaded
     }
     for loaded in &mut landscapes {
         loaded.configure(request, io)?;
-        settings::set_shoot_gates(request.gates, loaded.reader.found(), &mut loaded.sources);
     }
     Ok(landscapes)
 }

@@ -204,9 +204,7 @@ pub(super) fn gate(text: &str) -> Result<(String, bool), ValueError> {
             ));
         }
     };
-    config::known_gate(name)
-        .map(|()| (name.to_owned(), value))
-        .map_err(ValueError::Rejected)
+    Ok((name.to_owned(), value))
 }
 
 /// Validates a `.gitignore` pattern.

@@ -11,5 +11,6 @@ pub mod matching;
 pub mod merge;
 #[doc(hidden)]
 pub mod provider;
+pub(crate) mod release_fields;
 #[doc(hidden)]
 pub mod shoot;

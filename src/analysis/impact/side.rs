@@ -53,7 +53,7 @@ impl<'a> Side<'a> {
             kubernetes.entry(*version.version).or_insert(version);
         }
         let catalog = usable.decoded_catalog();
-        let offer = Offer::new(matcher, usable.identity(), now);
+        let offer = Offer::for_release(usable.item.release(), matcher, usable.identity(), now);
         Self {
             usable,
             matcher,

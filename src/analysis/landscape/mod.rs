@@ -30,10 +30,12 @@ use crate::base::model::object::{self, Foreign, Object, ObjectKind, Unit, Unknow
 use crate::base::model::schema;
 use crate::base::model::shape::{self, ShapeProblem};
 use crate::base::model::shoot::{ProfileReference, Shoot};
+use crate::base::release::GardenerRelease;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::threads;
 use crate::base::yaml::{self, Document, NodeId, Sizes, TextError};
 use crate::gardener::merge::Raw;
+use crate::gardener::release_fields;
 
 pub use templates::Unrendered;
 
@@ -201,6 +203,11 @@ impl Other<'_> {
 }
 
 impl<'t> Item<'t> {
+    /// The Gardener release that the object is validated against.
+    pub(crate) fn release(&self) -> GardenerRelease {
+        self.source.release()
+    }
+
     /// Decodes the Shoot fields that depend on the profile. The result is not cached.
     #[must_use]
     pub fn shoot(&self) -> Option<Shoot<'t>> {
@@ -590,6 +597,12 @@ fn item<'t>(
         kustomize::without_directives(&mut shape);
     }
     let cursor = Cursor::new(&document.tree, read.text, object.node);
+    release_fields::adjust_problems(
+        read.source.release(),
+        object.kind.as_str(),
+        cursor,
+        &mut shape,
+    );
     let body = Body::read(object.kind, cursor);
     let refused = Refused::of(&shape);
     let unread = Unread::new(document, object.node, &shape, read.template.is_some());

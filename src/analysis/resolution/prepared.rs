@@ -137,7 +137,7 @@ impl<'v> Prepared<'v> {
         Self {
             usable,
             maintenance: Maintenance::new(matcher),
-            offer: Offer::new(matcher, usable.identity(), now),
+            offer: Offer::for_release(usable.item.release(), matcher, usable.identity(), now),
             catalog,
         }
     }

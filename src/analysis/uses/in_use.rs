@@ -14,6 +14,7 @@ use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
+use crate::base::release::Behavior;
 use crate::base::source::Span;
 use crate::gardener::capability::ARCHITECTURE;
 
@@ -410,8 +411,11 @@ impl<'a> Change<'a> {
         let removed = removed_values(old, new);
         // The API server runs this check only if a child uses a capability other than
         // `architecture`.
-        let beyond = |(_, child): &(_, &'a NamespacedCloudProfile<'a>)| {
-            named(child).any(|entry| *entry.name != ARCHITECTURE)
+        let beyond = |(item, child): &(&Item<'_>, &'a NamespacedCloudProfile<'a>)| {
+            !item
+                .release()
+                .has(Behavior::RemovableArchitectureCapability)
+                || named(child).any(|entry| *entry.name != ARCHITECTURE)
         };
         if removed.is_empty() || !children.iter().any(beyond) {
             return;
@@ -536,6 +540,15 @@ impl<'a> Change<'a> {
                 let nodes = shoot.workers.iter().fold(0_i64, |sum, worker| {
                     sum.saturating_add(worker.minimum.unwrap_or_default())
                 });
+                let nodes = if item.release().has(Behavior::LimitBelowPoolMaximum) {
+                    nodes
+                } else {
+                    shoot
+                        .workers
+                        .iter()
+                        .filter_map(|worker| *worker.maximum)
+                        .fold(nodes, i64::max)
+                };
                 if nodes > limit {
                     add(
                         What::Limit { limit, nodes },

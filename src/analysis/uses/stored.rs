@@ -41,7 +41,7 @@ impl<'a> InFull<'a> {
             return;
         }
         let matcher = Matcher::new(&profile.profile);
-        let offer = Offer::new(&matcher, profile.identity(), now);
+        let offer = Offer::for_release(profile.item.release(), &matcher, profile.identity(), now);
         for (item, written) in partial {
             self.0.insert(item.standing(), full(&written, &offer));
         }

@@ -9,8 +9,10 @@ pub mod file;
 use crate::base::finding::Severity;
 use crate::base::model::near::near;
 use crate::base::model::time::Time;
+use crate::base::release::{Behavior, GardenerRelease};
 
 pub use crate::base::deployment::Deployment;
+pub use crate::base::release;
 use baseline::Baseline;
 pub use choice::{Choice, Layer, matches};
 
@@ -131,23 +133,29 @@ pub struct Gate {
 pub static GATES: [Gate; 3] = [
     Gate {
         name: "CloudProfileCapabilities",
-        exists_from: 117,
-        on_from: Some(146),
+        exists_from: Behavior::CapabilitiesGate.since().minor(),
+        on_from: Some(Behavior::CapabilitiesByDefault.since().minor()),
         set: |gates, on| gates.capabilities = on,
     },
     Gate {
         name: "VersionClassificationLifecycle",
-        exists_from: 137,
+        exists_from: Behavior::LifecycleGate.since().minor(),
         on_from: None,
         set: |gates, on| gates.lifecycle = on,
     },
     Gate {
         name: "InPlaceNodeUpdates",
-        exists_from: 113,
+        exists_from: Behavior::InPlaceGate.since().minor(),
         on_from: None,
         set: |gates, on| gates.in_place = on,
     },
 ];
+
+impl Gate {
+    pub(crate) fn exists_in(&self, release: GardenerRelease) -> bool {
+        release.minor() >= self.exists_from
+    }
+}
 
 impl Gates {
     /// The defaults of Gardener 1.`minor`.
@@ -213,22 +221,9 @@ impl Gates {
 /// # Errors
 /// What was expected.
 pub fn gardener_minor(text: &str) -> Result<u64, String> {
-    let expected =
-        || format!("`{text}` is not a Gardener version; expected one such as 1.145 or v1.145.2");
-    let mut numbers = text
-        .strip_prefix('v')
-        .unwrap_or(text)
-        .split('.')
-        .map(|number| number.parse::<u64>().ok());
-    match (
-        numbers.next().flatten(),
-        numbers.next().flatten(),
-        numbers.next(),
-        numbers.next(),
-    ) {
-        (Some(1), Some(minor), None | Some(Some(_)), None) => Ok(minor),
-        _ => Err(expected()),
-    }
+    text.parse()
+        .map(GardenerRelease::minor)
+        .map_err(|error| error.to_string())
 }
 
 /// Whether there is such a gate.
@@ -244,9 +239,7 @@ pub fn known_gate(name: &str) -> Result<(), String> {
         || format!("known gates: {}", known.collect::<Vec<_>>().join(", ")),
         |name| format!("did you mean `{name}`?"),
     );
-    Err(format!(
-        "no feature gate `{name}` decides what cpcap checks; {hint}"
-    ))
+    Err(format!("ignoring unknown feature gate `{name}`; {hint}"))
 }
 
 /// The names of all feature gates that affect validation.
@@ -264,7 +257,7 @@ impl Default for Gates {
 }
 
 /// The minor version of Gardener 1.x whose behaviour cpcap knows.
-pub const NEWEST_MINOR: u64 = 150;
+pub const NEWEST_MINOR: u64 = GardenerRelease::NEWEST.minor();
 
 #[cfg(test)]
 mod tests {

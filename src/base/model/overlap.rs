@@ -9,6 +9,7 @@ use super::lifecycle::{Classification, rank};
 use super::time::Time;
 use super::version::Version;
 use crate::base::ordering::{CollectOrdered as _, Order as _};
+use crate::base::release::{Behavior, GardenerRelease};
 
 /// A version of a list that is supported at the same time as others of it; all are positions in the
 /// list.
@@ -49,11 +50,24 @@ pub fn supported_overlaps(
     now: Time,
     most: usize,
 ) -> Vec<Overlaps> {
+    supported_overlaps_in(GardenerRelease::NEWEST, versions, now, most)
+}
+
+/// Like [`supported_overlaps`], for a given Gardener release.
+pub(crate) fn supported_overlaps_in(
+    release: GardenerRelease,
+    versions: &[&ExpirableVersion<'_>],
+    now: Time,
+    most: usize,
+) -> Vec<Overlaps> {
+    let counts_expired = release.has(Behavior::PairwiseSupportedConflicts);
+    let skips_lifecycles = release.has(Behavior::OverlappingLifecycles);
     let mut minors: BTreeMap<(u64, u64), Minor<'_>> = BTreeMap::new();
     for (index, version) in versions
         .iter()
         .enumerate()
         .filter(|(_, version)| may_be_supported(version))
+        .filter(|(_, version)| counts_expired || version.classification_at(now).is_active())
     {
         // One of them that cannot be compared, and the server gives up on the whole list.
         let Some(parsed) = Version::parse(version.version.value) else {
@@ -68,7 +82,7 @@ pub fn supported_overlaps(
     minors.values_mut().for_each(Minor::sort);
     let mut overlaps = Vec::new();
     for (subject, version) in versions.iter().enumerate() {
-        if version.classification.is_none()
+        if version.classification.is_none() && (skips_lifecycles || version.stages().is_empty())
             || version.classification_at(now) != Classification::Supported
         {
             continue;

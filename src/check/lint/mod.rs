@@ -14,6 +14,7 @@ mod stages;
 mod uncertainty;
 mod unread;
 mod update;
+mod upgrade;
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -56,6 +57,7 @@ pub(crate) use shoot::{maintenance, offers};
 pub(crate) use sink::sort as sort_findings;
 pub use uncertainty::describe_uncertainty;
 pub(crate) use update::{brought, judged_as_update};
+pub(crate) use upgrade::take_upgrade_findings;
 
 /// The rules that apply to every kind, selected once rather than for each object.
 static OF_OBJECTS: LazyLock<Vec<&'static Rule>> =
@@ -519,6 +521,8 @@ fn run_object_rules<'a>(
     let used = UsedView {
         item,
         shoots: run.dependents.shoots_of(item),
+        now: run.settings.now,
+        previous_release: run.sources.deployment().previous_release,
     };
     for rule in OF_OBJECTS.iter().filter(|rule| rule.applies(incomplete)) {
         let mut reporter = rule.reporter_of(item, found);

@@ -252,6 +252,7 @@ fn by_itself(view: &NamespacedView<'_>) -> Vec<Finding> {
             check(view, &mut reporter.rewritten(view.rewriting.as_ref()));
         }
     }
+    rules::older_releases::check_namespaced(view, &mut found);
     for finding in &mut found {
         if rules::namespaced::is_parent_lookup(finding.rule) {
             finding.stage = Some(finding::Stage::Mutation);
@@ -288,6 +289,7 @@ fn with_parent<'a>(
             among,
         ));
     }
+    let is_rejected = rules::older_releases::check_against_parent(own, family, &mut found);
     let additions = overrides::additions(family);
     let [mut added, mut merged] = [Vec::new(), Vec::new()];
     spec(
@@ -311,7 +313,7 @@ fn with_parent<'a>(
     let mut later = Vec::new();
     if view.kubernetes.is_some() {
         stage = Some(Stage::Kubernetes);
-    } else if !view.overrides.is_empty() || !added.is_empty() {
+    } else if is_rejected || !view.overrides.is_empty() || !added.is_empty() {
         stage = Some(Stage::Overrides);
     } else if !merged.is_empty() {
         stage = Some(Stage::Merged);

@@ -38,7 +38,12 @@ pub(super) struct Profiles<'a> {
 pub(crate) fn offers<'a>(matchers: &'a Matchers<'a, 'a>, now: Time) -> BTreeMap<usize, Offer<'a>> {
     matchers
         .iter()
-        .map(|(at, (usable, matcher))| (*at, Offer::new(matcher, usable.identity(), now)))
+        .map(|(at, (usable, matcher))| {
+            (
+                *at,
+                Offer::for_release(usable.item.release(), matcher, usable.identity(), now),
+            )
+        })
         .collect_ordered()
 }
 
@@ -201,6 +206,7 @@ pub(super) fn judge<'a>(
     };
     found.append(&mut worded(&view));
 
+    rules::older_releases::check_shoot(&view, found);
     add_violations(&view, undecodable, deployment, found);
 
     for rule in OF_SHOOTS.iter() {

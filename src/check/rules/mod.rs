@@ -59,6 +59,7 @@ mod lookalike;
 pub mod meant;
 pub mod metadata;
 pub mod namespaced;
+pub(crate) mod older_releases;
 pub mod provider;
 pub mod refusals;
 pub mod schema;
@@ -89,6 +90,8 @@ use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity, Stage, Subject};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::{FieldPath, Path};
+use crate::base::model::time::Time;
+use crate::base::release::GardenerRelease;
 use crate::base::source::{FileId, Source, Span};
 use crate::base::yaml::Document;
 use crate::check::suppress::Silence;
@@ -272,6 +275,9 @@ pub struct UsedView<'a> {
     pub item: &'a Item<'a>,
     /// The referencing Shoots, in input order.
     pub shoots: &'a [&'a Item<'a>],
+    pub now: Time,
+    /// The release that the landscape moves from, if a Gardener upgrade is being checked.
+    pub previous_release: Option<GardenerRelease>,
 }
 
 /// A profile update and the references that block it.

@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-use lsp_types::Diagnostic;
+use lsp_types::{Diagnostic, DiagnosticSeverity};
 
 use crate::analysis::landscape::Input;
-use crate::base::config::Gates;
 use crate::base::config::file::{ConfigFile, NAME};
+use crate::base::config::{Gates, known_gate};
 use crate::base::source::{Source, Sources, Span};
 use crate::cli::lsp::features::{self, Encoding};
 use crate::cli::settings::{Fault, checked};
@@ -22,8 +22,8 @@ pub(super) fn diagnostics(path: &Path, source: &Source, encoding: Encoding) -> V
     let mut sources = Sources::default();
     let file = sources.add(Source::new(source.name(), source.text()));
     let (config, mut faults) = checked(Input { file, fault: None }, &sources);
-    if let (Some(config), Some(dir)) = (config, path.parent()) {
-        faults.extend(beyond(&config, dir));
+    if let (Some(config), Some(dir)) = (&config, path.parent()) {
+        faults.extend(beyond(config, dir));
     }
     let convert = |fault: Fault| {
         let message = match fault.field.as_str() {
@@ -36,7 +36,22 @@ pub(super) fn diagnostics(path: &Path, source: &Source, encoding: Encoding) -> V
             span: fault.span,
         }
     };
-    features::faults(faults.into_iter().map(convert), source, encoding)
+    let mut diagnostics = features::faults(faults.into_iter().map(convert), source, encoding);
+    let unknown_gates = config
+        .iter()
+        .flat_map(|config| &config.feature_gates)
+        .filter_map(|gate| {
+            Some(features::Fault {
+                message: known_gate(&gate.value.0).err()?,
+                help: None,
+                span: gate.span,
+            })
+        });
+    for mut warning in features::faults(unknown_gates, source, encoding) {
+        warning.severity = Some(DiagnosticSeverity::WARNING);
+        diagnostics.push(warning);
+    }
+    diagnostics
 }
 
 /// Checks for conflicting feature gates and missing paths.

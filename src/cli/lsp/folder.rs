@@ -114,18 +114,31 @@ impl Folder {
             io.complain(&format!("cannot read {}: {}", failure.path, failure.reason));
         }
         let found = reader.found();
-        settings::set_shoot_gates(Some(&chosen.gates), found, &mut self.sources);
-        self.gates = settings::gates(&chosen.gates, found).unwrap_or_else(|error| {
-            error.report(io);
-            Gates::default()
-        });
+        // A folder has one release, so the settings of a landscape apply only if it is unambiguous.
+        let landscape = match reader.landscapes() {
+            [only] => Some(only.name.as_str()),
+            _ => args.input.landscapes.landscape.as_deref(),
+        };
+        let all = [&inputs[..], &context_inputs[..]].concat();
+        match reader.for_landscape(landscape).server(
+            &chosen.gates,
+            &chosen.provider,
+            io.now,
+            (&all, &mut self.sources),
+            io,
+        ) {
+            Ok(server) => self.gates = server.gates,
+            Err(error) => {
+                error.report(io);
+            }
+        }
         let with = reader.with_of_file(&io.cwd).into_iter();
         let with = with.chain(chosen.context.with.iter().cloned());
         self.with = with
             .map(|path| normal(&io.cwd.join(path)))
             .filter(|path| !path.starts_with(&self.root))
             .collect();
-        let all: Vec<Input> = inputs.iter().chain(&context_inputs).copied().collect();
+
         self.baseline = baseline::path(chosen, found, &io.cwd).and_then(|path| {
             let limit = args.input.max_file_size;
             baseline::load(&path, &all, limit, &mut self.sources, io)

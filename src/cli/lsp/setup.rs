@@ -13,6 +13,7 @@ use lsp_types::{
 use serde_json::{Value as Json, json};
 
 use super::server::{Open, Server};
+use crate::analysis::garden::may_contain_garden;
 use crate::base::ordering::CollectOrdered as _;
 use crate::cli::lsp::client::Abilities;
 use crate::cli::lsp::folder::Folder;
@@ -90,6 +91,7 @@ impl Server<'_> {
             let is_open = |document: &Open| document.copies.contains(&(at, file));
             let is_open = self.open.values().any(is_open);
             if folder.has_embedded_manifests()
+                || may_contain_garden(folder.sources.get(file).text())
                 || !folder.is_saved(file)
                 || !(is_open || folder.is_same(file, &path, self.environment))
             {

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::base::finding::Severity;
+use crate::base::release::GardenerRelease;
 use crate::cli::flags::{ContextArgs, ProviderArgs};
 use crate::cli::values;
 
@@ -61,11 +62,28 @@ pub(in crate::cli) struct GateArgs {
     /// Takes a comma-separated list. Can be repeated.
     #[arg(long = "feature-gate", value_name = "NAME=BOOL", value_delimiter = ',', value_parser = values::gate, help_heading = "Server")]
     pub feature_gates: Vec<(String, bool)>,
+    #[command(flatten)]
+    pub release: ReleaseArgs,
+}
+
+/// The Gardener release of the landscape.
+#[derive(Clone, Copy, Debug, Default, Args)]
+pub(in crate::cli) struct ReleaseArgs {
     /// Gardener version to validate against.
     ///
-    /// Determines the default feature gates. [default: 1.150]
-    #[arg(long, value_name = "VERSION", value_parser = crate::base::config::gardener_minor, help_heading = "Server")]
-    pub gardener_version: Option<u64>,
+    /// Determines the API fields, validation, default feature gates and supported Kubernetes
+    /// versions. [default: 1.150]
+    #[arg(long, value_name = "VERSION", help_heading = "Server")]
+    pub gardener_version: Option<GardenerRelease>,
+}
+
+impl From<ReleaseArgs> for GateArgs {
+    fn from(release: ReleaseArgs) -> Self {
+        Self {
+            release,
+            ..Self::default()
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

@@ -1,6 +1,7 @@
 //! Loads the nearest configuration file and combines it with the flags, which take precedence.
 
 pub(super) mod args;
+pub(super) mod server;
 
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
@@ -9,7 +10,7 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
 use crate::analysis::landscape::{self, Input};
 use crate::base::config::file::{self, Configuration, NAME, RuleChoice, Words};
-use crate::base::config::{Choice, Gates, Layer, NEWEST_MINOR, ProviderRules, Settings};
+use crate::base::config::{Choice, Gates, Layer, ProviderRules, Settings};
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::time::Time;
@@ -17,7 +18,7 @@ use crate::base::source::{FileId, LineColumn, Place, Sources};
 use crate::check::lint;
 use crate::cli::flags::{FileArgs, ProviderArgs};
 use crate::cli::paths::{is_matched, normal};
-use crate::cli::settings::args::{GateArgs, SettingsArgs};
+use crate::cli::settings::args::SettingsArgs;
 use crate::cli::{CliError, CliResult, Io, inputs, values};
 use crate::output::findings::{self, Look};
 
@@ -183,56 +184,6 @@ fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> CliResult<Configura
         Some(_) => Err(CliError::Config(format!(
             "the configuration file {name} has invalid settings; see `cpcap schema config`"
         ))),
-    }
-}
-
-/// Combines the feature gates of the flags and the configuration file.
-pub(super) fn gates(args: &GateArgs, config: Option<&Found>) -> CliResult<Gates> {
-    let minor = args
-        .gardener_version
-        .or_else(|| config?.file.gardener_minor.map(|minor| minor.value));
-    let configured = config
-        .iter()
-        .flat_map(|config| &config.file.feature_gates)
-        .map(|gate| &gate.value);
-    Gates::chosen(
-        minor,
-        configured
-            .chain(&args.feature_gates)
-            .map(|(name, on)| (name.as_str(), *on)),
-    )
-    .map_err(CliError::Config)
-}
-
-/// Stores the feature gates that are not part of [`Gates`]. Flags override the configuration file.
-pub(super) fn set_shoot_gates(
-    args: Option<&GateArgs>,
-    config: Option<&Found>,
-    sources: &mut Sources,
-) {
-    let deployment = sources.deployment_mut();
-    for name in crate::base::deployment::SHOOT_GATES {
-        deployment.set_gate(name, false);
-    }
-    let configured = config
-        .into_iter()
-        .flat_map(|config| &config.file.feature_gates)
-        .map(|gate| &gate.value);
-    for (name, enabled) in configured.chain(args.into_iter().flat_map(|args| &args.feature_gates)) {
-        deployment.set_gate(name, *enabled);
-    }
-}
-
-/// Warns if the requested Gardener version is newer than the latest supported one.
-pub(super) fn beyond(args: &GateArgs, config: Option<&Found>, io: &mut Io<'_>) {
-    let minor = args
-        .gardener_version
-        .or_else(|| config?.file.gardener_minor.map(|minor| minor.value));
-    if let Some(minor) = minor.filter(|minor| *minor > NEWEST_MINOR) {
-        io.complain(&format!(
-            "warning: Gardener 1.{minor} is not supported yet; validating against \
-             1.{NEWEST_MINOR}"
-        ));
     }
 }
 

@@ -4,6 +4,7 @@
 use crate::base::model::lifecycle::{Classification, Current};
 use crate::base::model::time::Time;
 use crate::base::model::version;
+use crate::base::release::{Behavior, GardenerRelease};
 use crate::gardener::capability::Demand;
 use crate::gardener::matching::{Machine, Matcher, Version};
 
@@ -116,6 +117,17 @@ pub fn default_image<'m, 'a, 't>(
     wanted: Wanted<'_>,
     now: Time,
 ) -> Result<Default<'m, 'a, 't>, DefaultFault> {
+    default_image_in(GardenerRelease::NEWEST, matcher, machine, wanted, now)
+}
+
+/// Like [`default_image`], for a given Gardener release.
+pub(crate) fn default_image_in<'m, 'a, 't>(
+    release: GardenerRelease,
+    matcher: &'m Matcher<'a, 't>,
+    machine: Option<&Machine<'a, 't>>,
+    wanted: Wanted<'_>,
+    now: Time,
+) -> Result<Default<'m, 'a, 't>, DefaultFault> {
     let images = &matcher.profile().machine_images;
     if images.is_empty() {
         return Err(DefaultFault::NoImages);
@@ -140,6 +152,7 @@ pub fn default_image<'m, 'a, 't>(
                 .position(|image| *image.name == name)
                 .ok_or(DefaultFault::NoSuchImage)?;
             if let Some(written) = wanted.version
+                && release.has(Behavior::ExactShortImageVersion)
                 && of_image(index).any(|version| *version.version.version() == written)
             {
                 return Ok(Default::Kept);

@@ -30,6 +30,7 @@ pub use answers::{
 };
 pub use bastion::{Bastion, By, Chosen, NoBastion, Passed, Unfit, bastion, passed, unfit};
 pub use comparison::{Comparison, FlavorSide, Origins, Side, TieBreak};
+pub(crate) use default_image::default_image_in;
 pub use default_image::{Default, DefaultFault, Prefix, Wanted, default_image};
 pub use flavors::{FlavorUse, Lost};
 pub use names::{NamePattern, VersionPattern};

@@ -4,7 +4,9 @@
 use serde_json::{Map, Value as Json};
 
 use crate::base::model::canonical::{self, Purpose};
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::schema;
+use crate::base::release::{Behavior, GardenerRelease};
 use crate::gardener::merge::Raw;
 
 /// A field that needs a verb of its own.
@@ -31,6 +33,28 @@ impl Verb {
             name: "modify-spec-providerconfig",
         },
     ];
+
+    /// Returns the verb that older releases require for a node limit above the parent's. Without a
+    /// `parent`, any new limit may require it.
+    pub(crate) fn for_limits(
+        release: GardenerRelease,
+        new: &CloudProfile<'_>,
+        old: Option<&CloudProfile<'_>>,
+        parent: Option<&CloudProfile<'_>>,
+    ) -> Option<Self> {
+        let limit = new.max_nodes_total.value?;
+        let is_required = !release.has(Behavior::RaiseLimitsWithoutVerb)
+            && old.is_none_or(|old| *old.max_nodes_total != Some(limit))
+            && parent.is_none_or(|parent| {
+                parent
+                    .max_nodes_total
+                    .is_some_and(|inherited| limit > inherited)
+            });
+        is_required.then_some(Self {
+            field: "limits",
+            name: "raise-spec-limits",
+        })
+    }
 }
 
 /// The verbs that creating an object needs, or updating the stored one.

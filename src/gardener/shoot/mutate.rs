@@ -6,8 +6,9 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{Shoot, Worker, WorkerImage};
 use crate::base::model::version::Version;
+use crate::base::release::Behavior;
 use crate::gardener::capability::Demand;
-use crate::gardener::matching::{Default, DefaultFault, Prefix, Wanted, default_image};
+use crate::gardener::matching::{Default, DefaultFault, Prefix, Wanted, default_image_in};
 use crate::gardener::shoot::fault::{Fault, Faults, Reason};
 use crate::gardener::shoot::offer::Offer;
 use crate::gardener::shoot::request::Stored;
@@ -32,6 +33,7 @@ pub(super) fn mutate<'a>(
             worker.architecture.value = Some(
                 machine
                     .and_then(|machine| machine.architecture)
+                    .filter(|_| offer.release.has(Behavior::InferredArchitecture))
                     .unwrap_or(DEFAULT_ARCHITECTURE),
             );
         }
@@ -153,6 +155,9 @@ fn image<'a>(
                 version: Spanned::new(*stored.version, wanted.version.span),
                 ..wanted
             });
+            if !offer.release.has(Behavior::ImageConfigUpdate) {
+                worker.image_config = old.and_then(|worker| worker.image_config.clone());
+            }
             return;
         }
     }
@@ -186,7 +191,7 @@ fn choose<'a>(
     let machine = offer
         .machine(*worker.machine_type)
         .map(|at| offer.machine_at(at));
-    match default_image(offer.matcher, machine, wanted, offer.now) {
+    match default_image_in(offer.release, offer.matcher, machine, wanted, offer.now) {
         Ok(Default::Chosen { version, .. }) => {
             let at = worker.at;
             let place = |value: &str, span| if value.is_empty() { at } else { span };

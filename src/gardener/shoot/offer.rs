@@ -9,6 +9,7 @@ use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::model::version;
 use crate::base::ordering::Order as _;
+use crate::base::release::{Behavior, GardenerRelease};
 use crate::base::source::Span;
 use crate::gardener::capability::Demand;
 use crate::gardener::matching::{Machine, Matcher, Verdict, Version};
@@ -20,6 +21,7 @@ pub struct Offer<'a> {
     /// The kind and name of the profile.
     pub identity: Identity<'a>,
     pub now: Time,
+    pub(super) release: GardenerRelease,
     machines: BTreeMap<&'a str, usize>,
     images: BTreeMap<&'a str, usize>,
     versions: BTreeMap<(&'a str, &'a str), usize>,
@@ -44,6 +46,22 @@ pub struct Identity<'a> {
 impl<'a> Offer<'a> {
     #[must_use]
     pub fn new(matcher: &'a Matcher<'a, 'a>, identity: Identity<'a>, now: Time) -> Self {
+        Self::for_release(GardenerRelease::NEWEST, matcher, identity, now)
+    }
+
+    /// Like [`Self::new`], for admission by a given Gardener release.
+    pub(crate) fn for_release(
+        release: GardenerRelease,
+        matcher: &'a Matcher<'a, 'a>,
+        identity: Identity<'a>,
+        now: Time,
+    ) -> Self {
+        // Dates have a resolution of one second, so this makes the expiration date inclusive.
+        let now = if release.has(Behavior::UsableAtExpirationDate) {
+            now
+        } else {
+            Time::from_unix(now.unix().saturating_add(1))
+        };
         let profile = matcher.profile();
         let versions = matcher.versions();
         let key = |version: &Version<'a, 'a>| (*version.image.name, *version.version.version());
@@ -51,6 +69,7 @@ impl<'a> Offer<'a> {
             matcher,
             identity,
             now,
+            release,
             machines: index(
                 profile
                     .machine_types

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::config::Gates;
 use crate::base::model::shoot::{Shoot, Worker};
+use crate::base::release::GardenerRelease;
 use crate::gardener::shoot::offer::Offer;
 
 /// The result of resolving a Shoot's profile reference.
@@ -29,6 +30,16 @@ pub struct Request<'o, 'a> {
     /// Whether the Shoot is known to be new.
     pub create: bool,
     pub gates: Gates,
+}
+
+impl Request<'_, '_> {
+    /// The release that admits the Shoot. The checks that depend on it need the profile.
+    pub(super) fn release(&self) -> GardenerRelease {
+        match self.profile {
+            Known::Offer(offer) => offer.release,
+            Known::Nothing | Known::Absent { .. } => GardenerRelease::NEWEST,
+        }
+    }
 }
 
 /// An old Shoot, defaulted as on create against its own profile.

@@ -7,9 +7,9 @@ use std::collections::HashSet;
 
 use crate::analysis::landscape::{Input, ReadFile, read};
 use crate::base::config::{Choice, Gates, Settings};
-use crate::base::finding::Severity;
+use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::lint_read;
+use crate::check::lint::{lint_among, lint_read, take_upgrade_findings};
 use crate::ops::diff::{Diff, Revisions, diff};
 
 pub use new_findings::LintComparison;
@@ -73,7 +73,8 @@ pub fn check_change<T>(
             .collect();
         lint_read(sources, [&files, &others, &[]], settings, &mut |_, _| {})
     };
-    let outcome = lint(new.iter().collect(), Vec::new(), settings);
+    let mut outcome = lint(new.iter().collect(), Vec::new(), settings);
+    let upgrade = take_release_findings(request, &mut outcome.findings);
     let (changed, unchanged): (Vec<_>, Vec<_>) = new
         .into_iter()
         .partition(|file| !shared.contains(&file.file));
@@ -90,6 +91,14 @@ pub fn check_change<T>(
         };
         lint(files, others, &settings).findings
     });
+
+    for finding in upgrade {
+        if finding.severity >= request.deny {
+            comparison.errors.push(finding);
+        } else {
+            comparison.warnings.push(finding);
+        }
+    }
 
     context.extend(unchanged);
     let revisions = Revisions {
@@ -112,4 +121,22 @@ pub fn check_change<T>(
         comparison.reconcile(diff, sources);
         report(diff, comparison)
     })
+}
+
+/// Removes and returns the findings that a change of `gardener-version` causes, in any file.
+fn take_release_findings(request: CheckRequest<'_>, findings: &mut Vec<Finding>) -> Vec<Finding> {
+    let deployment = request.sources.deployment();
+    let Some(previous) = deployment.previous_release else {
+        return Vec::new();
+    };
+    let mut sources = request.sources.clone();
+    sources.set_release(previous);
+    let mut context = request.context.to_vec();
+    context.retain(|input| !deployment.stored_files.contains(&input.file.0));
+    let settings = Settings {
+        gates: request.base_gates,
+        ..request.settings.clone()
+    };
+    let before = lint_among(&sources, request.new, &context, &[], &settings);
+    take_upgrade_findings(&before.findings, findings, deployment.release)
 }

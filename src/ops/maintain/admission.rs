@@ -33,7 +33,8 @@ pub(super) fn rejection<'v>(
     first_new_error(
         &old,
         &new,
-        &Offer::new(
+        &Offer::for_release(
+            profile.usable.item.release(),
             profile.maintenance.matcher(),
             profile.usable.identity(),
             window.at,

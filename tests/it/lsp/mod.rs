@@ -2,7 +2,7 @@
 
 mod actions;
 mod check;
-mod client;
+pub(crate) mod client;
 mod compatibility;
 mod edits;
 mod everywhere;

@@ -6,6 +6,7 @@ pub(crate) mod deprecated_versions;
 pub(crate) mod grouped_findings;
 pub(crate) mod namespaced;
 pub(crate) mod pages;
+mod releases;
 pub(crate) mod shoot_updates;
 pub(crate) mod shoots;
 mod stored_size;

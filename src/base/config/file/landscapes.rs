@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use crate::base::config::Gates;
 use crate::base::config::file::read::{Entry, Reader};
 use crate::base::model::cursor::Spanned;
+use crate::base::release::GardenerRelease;
 use crate::base::yaml::{NodeId, Value};
 
 const LANDSCAPE_KEYS: [&str; 5] = [
@@ -28,7 +29,7 @@ pub struct LandscapeConfig {
     /// Values for `${NAME}`. `None` disables substitution.
     pub variables: Option<Vec<(String, String)>>,
     /// Overrides the top-level `gardener-version`.
-    pub gardener_minor: Option<Spanned<u64>>,
+    pub gardener_release: Option<Spanned<GardenerRelease>>,
     /// Applied after the top-level `feature-gates`.
     pub feature_gates: Vec<Spanned<(String, bool)>>,
 }
@@ -90,12 +91,12 @@ impl Reader<'_, '_> {
                     }
                 }
                 "variables" => landscape.variables = Some(self.variables(node, &path)),
-                "gardener-version" => landscape.gardener_minor = self.version(node, &path),
+                "gardener-version" => landscape.gardener_release = self.version(node, &path),
                 _ => landscape.feature_gates = self.gates(node, &path),
             }
         }
         self.require(item, field, &["name", "sources"]);
-        let minor = landscape.gardener_minor.map(|minor| minor.value);
+        let minor = landscape.gardener_release.map(|release| release.minor());
         for gate in &landscape.feature_gates {
             let (name, enabled) = &gate.value;
             if let Err(error) = Gates::chosen(minor, std::iter::once((name.as_str(), *enabled))) {

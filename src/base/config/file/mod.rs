@@ -13,6 +13,7 @@ use crate::base::config::ProviderRules;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
+use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
 
 pub use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
@@ -33,6 +34,8 @@ pub struct Configuration {
     pub landscapes: Vec<LandscapeConfig>,
     /// `check`: the policy of `cpcap check`.
     pub policy: CheckPolicy,
+    /// `gardener-version`, including the patch version.
+    pub gardener_release: Option<GardenerRelease>,
     /// `apply-mode`: how manifests are sent to the API server.
     pub apply_mode: Option<Spanned<ApplyMode>>,
 }

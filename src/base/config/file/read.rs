@@ -2,11 +2,12 @@
 //! with a problem is left out.
 
 use crate::base::config::file::{ConfigFile, Configuration, Override, Problem, RuleChoice};
-use crate::base::config::{self, Gates, ProviderRules};
+use crate::base::config::{Gates, ProviderRules};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::near::near;
+use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
 use crate::base::yaml::{Document, Kind, NodeId, Tree, Value};
 
@@ -140,7 +141,12 @@ impl<'t> Reader<'t, '_> {
                         .scalar(node, key, "error, warning or note")
                         .and_then(|level| self.level(level, key));
                 }
-                "gardener-version" => file.gardener_minor = self.version(node, key),
+                "gardener-version" => {
+                    let release = self.version(node, key);
+                    file.gardener_minor =
+                        release.map(|release| Spanned::new(release.minor(), release.span));
+                    configuration.gardener_release = release.map(|release| release.value);
+                }
                 "feature-gates" => file.feature_gates = self.gates(node, key),
                 "provider-rules" => file.provider_rules = self.provider(node, key),
                 "with" => file.with = self.texts(node, key, "paths"),
@@ -421,12 +427,16 @@ impl<'t> Reader<'t, '_> {
         level.map(|level| Spanned::new(level, word.span))
     }
 
-    pub(super) fn version(&mut self, node: NodeId, field: &str) -> Option<Spanned<u64>> {
+    pub(super) fn version(
+        &mut self,
+        node: NodeId,
+        field: &str,
+    ) -> Option<Spanned<GardenerRelease>> {
         let word = self.scalar(node, field, "a version of Gardener such as \"1.145\"")?;
-        match config::gardener_minor(word.value) {
-            Ok(minor) => Some(Spanned::new(minor, word.span)),
-            Err(reason) => {
-                self.reasoned(word.span, field, &reason);
+        match word.value.parse::<GardenerRelease>() {
+            Ok(release) => Some(Spanned::new(release, word.span)),
+            Err(error) => {
+                self.reasoned(word.span, field, &error.to_string());
                 None
             }
         }
@@ -455,9 +465,7 @@ impl<'t> Reader<'t, '_> {
         } in self.entries(node, field, &NO_KEYS)
         {
             let path = format!("{field}.{key}");
-            if let Err(reason) = config::known_gate(key) {
-                self.reasoned(span, &path, &reason);
-            } else if let Value::Bool(on) = self.tree.value(value) {
+            if let Value::Bool(on) = self.tree.value(value) {
                 good.push(Spanned::new((key.to_owned(), on), span));
             } else {
                 self.problem(

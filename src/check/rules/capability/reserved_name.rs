@@ -3,6 +3,7 @@ use std::collections::BTreeMap;
 use crate::base::finding::{Edit, ErrorType};
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::path::Path;
+use crate::base::release::Behavior;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::check::rules::{ProfileView, Report, Reporter, edit, walk};
@@ -19,6 +20,9 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    if !view.item.release().has(Behavior::ReservedCapabilityPrefix) {
+        return;
+    }
     let spec = Path::new("spec");
     let list = spec.field("machineCapabilities");
     let mut places = places(view);
@@ -31,9 +35,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             name.span,
             list.index(i).field("name"),
             format!(
-                "capability `{}` begins with `{PREFIX}`, a prefix that Gardener reserves for \
-                 itself",
-                *name
+                "capability `{}` begins with `{PREFIX}`, which is reserved since Gardener {}",
+                *name,
+                Behavior::ReservedCapabilityPrefix.since()
             ),
         )
         .error(ErrorType::Forbidden)

@@ -1,5 +1,6 @@
 use crate::analysis::uses::in_use::What;
 use crate::base::model::path::Path;
+use crate::base::release::Behavior;
 use crate::check::rules::change::users;
 use crate::check::rules::{ReferencesView, Report, Reporter};
 
@@ -27,6 +28,24 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             })
             .max()
             .unwrap_or(*limit);
+        if !view.stored.release().has(Behavior::LimitBelowPoolMaximum) {
+            let message = format!(
+                "the node limit becomes {limit}, but {} can reach {most}; ignoring pool maximums {}",
+                users::named(&users),
+                Behavior::LimitBelowPoolMaximum.requirement()
+            );
+            let report = Report::new(
+                view.profile.max_nodes_total.span,
+                "spec.limits.maxNodesTotal",
+                message,
+            )
+            .value(limit)
+            .help(format!(
+                "set the limit to at least {most}, or shrink the pools first"
+            ));
+            reporter.report(users::shown(report, &users, "these pools"));
+            continue;
+        }
         let (verb, have) = if users.len() == 1 {
             ("has", "pool minimums add up")
         } else {

@@ -4,6 +4,7 @@ mod ambiguous_object;
 pub(crate) mod apply_order;
 pub(crate) mod circular_dependency;
 mod claimed_image;
+mod discarded_image_config;
 mod dropped_vocabulary;
 pub(crate) mod exported_metadata;
 pub(crate) mod field_conflict;
@@ -11,7 +12,7 @@ mod first_migration;
 mod immutable_metadata;
 pub(crate) mod implicit_update;
 mod limit_below_nodes;
-mod lowered_node_limit;
+pub(super) mod lowered_node_limit;
 pub(super) mod machine_type_in_use;
 mod made_unavailable;
 mod pool_version_in_use;
@@ -40,6 +41,7 @@ pub static RULES: &[&Rule] = &[
     &machine_type_in_use::RULE,
     &dropped_vocabulary::RULE,
     &first_migration::RULE,
+    &discarded_image_config::RULE,
     &apply_order::RULE,
     &circular_dependency::RULE,
     &field_conflict::RULE,
@@ -71,6 +73,7 @@ pub(super) static ROLES: &[(Role, &[&Rule])] = &[
             &limit_below_nodes::RULE,
             &dropped_vocabulary::RULE,
             &first_migration::RULE,
+            &discarded_image_config::RULE,
             &apply_order::RULE,
             &circular_dependency::RULE,
             &field_conflict::RULE,

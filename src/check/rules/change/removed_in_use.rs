@@ -1,8 +1,10 @@
 use crate::analysis::uses::in_use::{InUse, What};
 use crate::base::model::path::{FieldPath, Path};
+use crate::base::release::Behavior;
 use crate::base::source::{Place, Span};
 use crate::check::rules::change::users;
 use crate::check::rules::{ReferencesView, Report, Reporter, messages};
+use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
     "change/removed-in-use",
@@ -40,7 +42,24 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             },
             "defined in the stored profile",
         );
-        reporter.report(users::shown(report, &users, "still used here").help(help(&first.what)));
+        let (mut help, behavior) = (
+            help(&first.what).to_owned(),
+            Behavior::RemovableArchitectureCapability,
+        );
+        if matches!(
+            first.what,
+            What::Capability {
+                name: ARCHITECTURE,
+                ..
+            }
+        ) && !view.stored.release().has(behavior)
+        {
+            help = format!(
+                "{help}; removing an architecture in use {}",
+                behavior.requirement()
+            );
+        }
+        reporter.report(users::shown(report, &users, "still used here").help(help));
     }
 }
 

@@ -15,6 +15,7 @@ mod several_effectively_supported;
 mod several_supported;
 mod stages;
 pub(super) mod unknown_classification;
+mod unsupported_kubernetes;
 mod written_expired;
 
 use crate::check::rules::{FieldDependencies, Role, Rule};
@@ -37,6 +38,7 @@ pub static RULES: &[&Rule] = &[
     &several_effectively_supported::RULE,
     &no_lasting_version::RULE,
     &no_upgrade_path::RULE,
+    &unsupported_kubernetes::RULE,
     &deprecated_above_supported::RULE,
     &dropped_on_create::RULE,
 ];

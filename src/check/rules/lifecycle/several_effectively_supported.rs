@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
-use crate::base::model::overlap::supported_overlaps;
+use crate::base::model::overlap::supported_overlaps_in;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
 use crate::base::ordering::CollectOrdered as _;
@@ -27,10 +27,11 @@ type Minor<'a, 't> = BTreeMap<Version<'t>, (usize, &'a ExpirableVersion<'t>)>;
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let now = view.settings.now;
     walk::version_lists(view.profile, |list, owner, versions| {
-        let rejected: BTreeSet<usize> = supported_overlaps(versions, now, 0)
-            .iter()
-            .map(|overlap| overlap.subject)
-            .collect_ordered();
+        let rejected: BTreeSet<usize> =
+            supported_overlaps_in(view.item.release(), versions, now, 0)
+                .iter()
+                .map(|overlap| overlap.subject)
+                .collect_ordered();
         let classified = versions
             .iter()
             .any(|version| version.classification.is_some() || !version.stages().is_empty());

@@ -1,7 +1,8 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::overlap::{Reason, supported_overlaps};
+use crate::base::model::overlap::{Reason, supported_overlaps_in};
 use crate::base::model::path::Path;
+use crate::base::release::Behavior;
 use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
 
 rule!(
@@ -21,7 +22,9 @@ const MOST_PEERS: usize = 20;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::version_lists(view, |list, owner, versions| {
-        for overlaps in supported_overlaps(versions, view.settings.now, MOST_PEERS) {
+        for overlaps in
+            supported_overlaps_in(view.item.release(), versions, view.settings.now, MOST_PEERS)
+        {
             let Some(subject) = versions.get(overlaps.subject) else {
                 continue;
             };
@@ -29,7 +32,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let path = list.index(overlaps.subject);
             // `peers` holds either all overlapping versions or one representative.
             let count = overlaps.count - overlaps.peers.len();
-            for (peer, reason) in &overlaps.peers {
+            let errors = if view
+                .item
+                .release()
+                .has(Behavior::PairwiseSupportedConflicts)
+            {
+                usize::MAX
+            } else {
+                1
+            };
+            for (peer, reason) in overlaps.peers.iter().take(errors) {
                 if let Some(peer) = versions.get(*peer) {
                     let others = Others { peer, count };
                     reporter.report(report(&name, &path, subject, others, *reason));
@@ -74,6 +86,14 @@ fn report(
              minor can be supported, and the API server reports each pair",
             messages::count(count, "other version")
         )
+    };
+    let message = if subject.classification.is_none() && !peer.stages().is_empty() {
+        format!(
+            "{message}; overlapping lifecycle support {}",
+            Behavior::OverlappingLifecycles.requirement()
+        )
+    } else {
+        message
     };
     Report::new(subject.classification.span, path, message)
         .error(ErrorType::Forbidden)

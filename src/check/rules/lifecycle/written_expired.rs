@@ -1,5 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::lifecycle::Classification;
+use crate::base::release::Behavior;
 use crate::check::rules::{ProfileView, Report, Reporter};
 
 use super::stages::judged;
@@ -26,7 +27,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 owner.version(*version.version)
             ),
         )
-        .error(ErrorType::Forbidden)
+        .error(
+            if view.item.release().has(Behavior::ExpiredClassification) {
+                ErrorType::Forbidden
+            } else {
+                ErrorType::NotSupported
+            },
+        )
         .value(expired);
         report = if version.expiration_date.is_set() {
             report

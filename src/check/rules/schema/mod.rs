@@ -32,6 +32,7 @@ use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{Expected, Found, ShapeKind, ShapeProblem};
 use crate::check::rules::{FieldDependencies, ObjectView, Role, Rule};
+use crate::gardener::release_fields::find_field_change;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
@@ -69,6 +70,11 @@ fn rule_of(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Rul
     Some(match &problem.kind {
         ShapeKind::UnknownField { name, owner, .. } if renames::find(owner, name).is_some() => {
             &renamed_field::RULE
+        }
+        ShapeKind::UnknownField { .. }
+            if find_field_change(view.item.object.kind.as_str(), &problem.field).is_some() =>
+        {
+            &unknown_field::RULE
         }
         ShapeKind::UnknownField { .. } if place::is_unwrapped(view, problem) => return None,
         ShapeKind::UnknownField { crowd: true, .. } => &unknown_field::RULE,
@@ -135,6 +141,14 @@ fn consequence(view: &ObjectView<'_>, problem: &ShapeProblem, server_outcome: &s
         .filter(|_| problem.field.after(["spec", "providerConfig"]).is_some())
     {
         Some(part) => format!("the {} extension cannot decode it", part.provider.title),
+        None if view.item.release().is_newer_than_known()
+            && matches!(problem.kind, ShapeKind::UnknownField { .. }) =>
+        {
+            format!(
+                "it may be new in Gardener {}; otherwise the API server {server_outcome}",
+                view.item.release()
+            )
+        }
         None => format!("the API server {server_outcome}"),
     }
 }

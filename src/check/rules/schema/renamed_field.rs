@@ -5,6 +5,7 @@ use crate::check::rules::schema::problems;
 use crate::check::rules::schema::renames::{self, Change};
 use crate::check::rules::{ObjectView, Report, Reporter};
 use crate::edit::{map_to_definitions, names_to_objects, nest_scalar, remove_entry, rename_key};
+use crate::gardener::release_fields::find_field_change;
 
 rule!(
     "schema/renamed-field",
@@ -23,7 +24,13 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let Some(rename) = renames::find(owner, name) else {
             continue;
         };
-        let message = format!("the field `{name}` {}", rename.now);
+        let removal = find_field_change(view.item.object.kind.as_str(), &problem.field)
+            .map(|change| format!(" (since Gardener {})", change.release));
+        let message = format!(
+            "the field `{name}` {}{}",
+            rename.now,
+            removal.unwrap_or_default()
+        );
         let mut help = rename.help.to_owned();
         if let Change::Stage(classification) = rename.change {
             let date = view.item.document.tree.raw(problem.node, view.item.text);

@@ -11,6 +11,7 @@ use crate::check::rules::schema::place::{Owner, along};
 use crate::check::rules::schema::{REFUSES, consequence, problems};
 use crate::check::rules::{ObjectView, Report, Reporter};
 use crate::edit::rename_key;
+use crate::gardener::release_fields::find_field_change;
 
 rule!(
     "schema/unknown-field",
@@ -34,6 +35,29 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let ShapeKind::UnknownField { name, crowd, .. } = &problem.kind else {
             continue;
         };
+        if let Some(change) = find_field_change(view.item.object.kind.as_str(), &problem.field) {
+            let release = view.item.release();
+            let (message, help) = if release.includes(change) {
+                (
+                    format!("`{name}` was removed in Gardener {}", change.release),
+                    "remove it, or set --gardener-version if you run an older release",
+                )
+            } else {
+                (
+                    format!(
+                        "`{name}` {}, and is unknown in {release}",
+                        change.requirement()
+                    ),
+                    "remove it, or upgrade Gardener first",
+                )
+            };
+            reporter.report(
+                Report::new(problem.span, &problem.field, message)
+                    .value(name)
+                    .help(help),
+            );
+            continue;
+        }
         if *crowd {
             let message = format!(
                 "`{name}` is one of many unknown fields: {}",

@@ -1,3 +1,4 @@
+use crate::base::release::Behavior;
 use crate::check::rules::{Report, ShootView, messages};
 use crate::gardener::shoot::Fault;
 
@@ -22,7 +23,9 @@ pub(in crate::check::rules) fn lowered(
     ShootView::report(
         fault,
         format!(
-            "{pool} uses in-place updates, so its image cannot be downgraded from {old} to {new}"
+            "{pool} uses in-place updates, so its image cannot be downgraded from {old} to {new} \
+             (since Gardener {})",
+            Behavior::NoInPlaceImageDowngrade.since()
         ),
     )
     .help("keep the version, or add a pool with a different name")

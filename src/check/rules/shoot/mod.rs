@@ -57,7 +57,7 @@ pub(super) mod retired_profile_name;
 pub(super) mod setting_out_of_range;
 mod too_many_volumes;
 pub(super) mod too_much_reserved;
-mod unavailable_in_version;
+pub(super) mod unavailable_in_version;
 pub(super) mod unfit_image_version;
 pub(super) mod unfit_machine_type;
 pub(super) mod unfit_volume_type;

@@ -6,14 +6,15 @@ mod output;
 use std::path::Path;
 
 use crate::analysis::landscape::Input;
-use crate::base::config::Settings;
 use crate::base::config::file::NAME;
+use crate::base::config::{Gates, Settings};
 use crate::base::source::Sources;
 use crate::cli::destination::destinations;
 use crate::cli::landscapes::{LandscapeManifests, Workspace, require_one_landscape};
 use crate::cli::paths::normal;
 use crate::cli::reader::Reader;
 use crate::cli::repository::{Commit, FileTree, Repository};
+use crate::cli::settings::server::configure_server;
 use crate::cli::values::When;
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, settings};
 use crate::ops::check::policy::{LandscapePolicy, describe_config_changes};
@@ -80,42 +81,28 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         .unwrap_or_default();
     let deny = settings::deny(&args.settings, reader.found());
     for landscape in &landscapes {
-        let server = reader.for_landscape(landscape.name()).server(
-            &args.settings.gates,
-            &args.settings.provider,
-            rules.now,
-            io,
-        )?;
-        let base_gates = base_config
+        let context = landscape.additional_context(&context, &sources);
+        let base_reader = base_config
             .as_ref()
             .filter(|(_, text)| !text.is_empty())
-            .and_then(|(config, _)| {
-                settings::gates(
-                    &args.settings.gates,
-                    reader
-                        .with_config(config)
-                        .for_landscape(landscape.name())
-                        .found(),
-                )
-                .ok()
-            });
-        settings::set_shoot_gates(
-            Some(&args.settings.gates),
-            reader.for_landscape(landscape.name()).found(),
+            .map(|(config, _)| reader.with_config(config));
+        let readers = [base_reader.as_ref().unwrap_or(&reader), &reader];
+        let (base_gates, settings) = configure_landscape(
+            args,
+            readers,
+            (landscape, &context),
+            &rules,
             &mut sources,
-        );
+            io,
+        )?;
         sources.gaps.clone_from(&landscape.gaps);
         let request = CheckRequest {
             sources: &sources,
             old: &landscape.old,
             new: &landscape.new,
-            context: &landscape.additional_context(&context, &sources),
-            base_gates: base_gates.unwrap_or(server.gates),
-            settings: &Settings {
-                gates: server.gates,
-                provider_rules: server.provider_rules,
-                ..rules.clone()
-            },
+            context: &context,
+            base_gates,
+            settings: &settings,
             deny,
         };
         let policy = LandscapePolicy {
@@ -170,6 +157,42 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     } else {
         Exit::Findings
     })
+}
+
+/// Selects a landscape's release in `sources`. Returns the gates of the base and the new settings.
+fn configure_landscape(
+    args: &CheckArgs,
+    readers: [&Reader<'_>; 2],
+    (landscape, context): (&LandscapeManifests, &[Input]),
+    rules: &Settings,
+    sources: &mut Sources,
+    io: &mut Io<'_>,
+) -> CliResult<(Gates, Settings)> {
+    let [old, new] = readers.map(|reader| reader.for_landscape(landscape.name()));
+    let flags = &args.settings.gates;
+    let base = configure_server(
+        flags,
+        old.found(),
+        &[&landscape.old[..], context].concat(),
+        sources,
+    )
+    .ok();
+    let base_release = settings::server::selected_release(flags, old.found());
+    let server = new.server(
+        flags,
+        &args.settings.provider,
+        rules.now,
+        (&[&landscape.new[..], context].concat(), &mut *sources),
+        io,
+    )?;
+    let deployment = sources.deployment_mut();
+    deployment.previous_release = (base_release != deployment.release).then_some(base_release);
+    let settings = Settings {
+        gates: server.gates,
+        provider_rules: server.provider_rules,
+        ..rules.clone()
+    };
+    Ok((base.map_or(settings.gates, |(gates, _)| gates), settings))
 }
 
 /// Finds the commit at which `HEAD` diverged from the branch that it will be merged into.

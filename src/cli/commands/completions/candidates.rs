@@ -69,7 +69,7 @@ pub(super) fn attach(cli: Command, words: &[OsString], cursor: usize, io: &Io<'_
             Some("deny-impact") => arg.add(fixed_candidates(without_help(
                 ["any"].iter().chain(Kind::CODES).copied(),
             ))),
-            Some("gardener-version") => {
+            Some("gardener-version" | "target-gardener") => {
                 arg.add(ArgValueCandidates::new(complete_gardener_versions))
             }
             Some("feature-gate") => arg.add(ArgValueCandidates::new(complete_feature_gates)),

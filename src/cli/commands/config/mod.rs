@@ -5,13 +5,14 @@ pub(in crate::cli) mod args;
 use serde_json::{Map, Value as Json, json};
 
 use crate::base::config::file::{NAME, RuleChoice};
-use crate::base::config::{GATES, Gates, NEWEST_MINOR};
+use crate::base::config::{GATES, Gates};
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::sanitize;
 use crate::base::source::Span;
 use crate::base::yaml::{self, Step};
 use crate::cli::settings::args::SettingsArgs;
+use crate::cli::settings::server::{configure_server, selected_release};
 use crate::cli::settings::{self, Found};
 use crate::cli::{CliResult, Exit, Io};
 use crate::output::views::config::{self as view, Origin};
@@ -22,7 +23,15 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     let (args, file, format, quiet) = (&args.settings, &args.file, args.format, args.quiet);
     let config = settings::find(file, io)?;
     let config = config.as_ref();
-    let gates = settings::gates(&args.gates, config)?;
+    let (gates, warnings) = configure_server(
+        &args.gates,
+        config,
+        &[],
+        &mut crate::base::source::Sources::default(),
+    )?;
+    for warning in warnings {
+        io.complain(&format!("warning: {warning}"));
+    }
     let mut effective = EffectiveSettings {
         config,
         map: Map::new(),
@@ -114,21 +123,21 @@ impl EffectiveSettings<'_> {
     fn add_server_settings(&mut self, args: &SettingsArgs, gates: Gates) {
         let config = self.config;
         let file = config.map(|config| &config.file);
-        let minor = args
+        let release = selected_release(&args.gates, config);
+        self.minor = release.minor();
+        let flag = args
             .gates
+            .release
             .gardener_version
-            .or_else(|| file?.gardener_minor.map(|minor| minor.value))
-            .unwrap_or(NEWEST_MINOR);
-        self.minor = minor;
-        let flag = args.gates.gardener_version.map(|_| "--gardener-version");
+            .map(|_| "--gardener-version");
         self.add_value(
             "gardener-version",
-            json!(format!("1.{minor}")),
+            json!(release.to_string()),
             flag,
             file.and_then(|file| file.gardener_minor.map(|minor| minor.span)),
         );
         self.map.insert("feature-gates".to_owned(), json!({}));
-        for gate in GATES.iter().filter(|gate| minor >= gate.exists_from) {
+        for gate in GATES.iter().filter(|gate| gate.exists_in(release)) {
             let flag = args
                 .gates
                 .feature_gates
@@ -283,8 +292,8 @@ impl EffectiveSettings<'_> {
         // As a number, an unquoted 1.150 would lose its last digit.
         for (index, landscape) in config.file.landscapes.iter().enumerate() {
             let shown = &mut self.map["landscapes"][index];
-            if let Some(minor) = landscape.gardener_minor {
-                shown["gardener-version"] = json!(format!("1.{}", minor.value));
+            if let Some(release) = landscape.gardener_release {
+                shown["gardener-version"] = json!(release.value.to_string());
             }
             for (name, value) in landscape.variables.iter().flatten() {
                 shown["variables"][name] = json!(value);

@@ -42,23 +42,19 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
         LandscapeManifests::name,
         io,
         &mut |landscape, io| {
-            let settings = reader.for_landscape(landscape.name()).server(
-                &args.gates,
-                &args.provider,
-                now,
-                io,
-            )?;
             let mut sources = inputs.sources.clone();
-            crate::cli::settings::set_shoot_gates(
-                Some(&args.gates),
-                reader.for_landscape(landscape.name()).found(),
-                &mut sources,
-            );
             sources.gaps.clone_from(&landscape.gaps);
             let context = match reader.renders() {
                 true => landscape.additional_context(&inputs.context, &sources),
                 false => inputs.context.clone(),
             };
+            let settings = reader.for_landscape(landscape.name()).server(
+                &args.gates,
+                &args.provider,
+                now,
+                (&[&landscape.new[..], &context[..]].concat(), &mut sources),
+                io,
+            )?;
             let revisions = Revisions {
                 sources: &sources,
                 old: read(&sources, &landscape.old),

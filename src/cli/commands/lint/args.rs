@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use clap::{ArgGroup, Args};
 
+use crate::base::release::GardenerRelease;
 use crate::cli::destination::{Destination, DestinationParser};
 use crate::cli::flags::{
     ApplyArgs, ClockArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
@@ -57,7 +58,13 @@ pub(in crate::cli) struct LintArgs {
     #[command(flatten)]
     pub display: DisplayArgs,
     /// List skipped documents and parser statistics.
-    #[arg(long, short = 'v', overrides_with = "quiet", help_heading = "Output")]
+    #[arg(
+        long,
+        short = 'v',
+        overrides_with = "quiet",
+        hide_short_help = true,
+        help_heading = "Output"
+    )]
     pub verbose: bool,
 
     #[command(flatten)]
@@ -93,6 +100,16 @@ pub(in crate::cli) struct LintArgs {
     /// an error. Without this option, the blockers for the next minor version are notes.
     #[arg(long, value_name = "VERSION", value_parser = crate::cli::values::parse_kubernetes_target, help_heading = "Rules")]
     pub target_kubernetes: Option<u64>,
+    /// Report what a Gardener upgrade would break.
+    ///
+    /// Adds the findings that this release has and the current one (--gardener-version) does not.
+    #[arg(
+        long,
+        value_name = "VERSION",
+        conflicts_with = "fixing",
+        help_heading = "Rules"
+    )]
+    pub target_gardener: Option<GardenerRelease>,
     /// Validate as an update of the objects in PATH.
     ///
     /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. Two

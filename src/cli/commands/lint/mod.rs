@@ -1,6 +1,7 @@
 //! `cpcap lint`: validates manifests, and prints, fixes or baselines the findings.
 
 pub(in crate::cli) mod args;
+mod upgrade;
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -66,7 +67,7 @@ fn execute(
     loaded.selection.warn_about_shared_file(io);
 
     let deny = settings::deny(rule_args, found);
-    let mut outcome = lint_landscapes(args, landscapes);
+    let mut outcome = lint_landscapes(args, landscapes, io)?;
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
     }
@@ -172,20 +173,28 @@ fn lint_settings(args: &LintArgs, loaded: &LoadedInputs<'_>) -> Settings {
 }
 
 /// Lints each landscape on its own, and merges the results.
-fn lint_landscapes(args: &LintArgs, landscapes: &[LoadedInputs<'_>]) -> Outcome {
+fn lint_landscapes(
+    args: &LintArgs,
+    landscapes: &[LoadedInputs<'_>],
+    io: &mut Io<'_>,
+) -> CliResult<Outcome> {
     let mut outcomes = landscapes.iter().map(|loaded| {
-        lint_applied(
+        let settings = lint_settings(args, loaded);
+        let outcome = lint_applied(
             &loaded.sources,
             &loaded.primary,
             &loaded.context,
             &loaded.old,
-            &lint_settings(args, loaded),
+            &settings,
             &mut progress::set_count,
-        )
+        );
+        upgrade::add_upgrade_findings(outcome, args, loaded, settings, io)
     });
-    let mut merged = outcomes.next().unwrap_or_default();
-    outcomes.for_each(|outcome| merged.merge(outcome));
-    merged
+    let mut merged = outcomes.next().transpose()?.unwrap_or_default();
+    for outcome in outcomes {
+        merged.merge(outcome?);
+    }
+    Ok(merged)
 }
 
 /// The stream for the format that is not written to a file.

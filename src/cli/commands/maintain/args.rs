@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::cli::flags::{ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs};
+use crate::cli::settings::args::ReleaseArgs;
 use crate::cli::values::{self, When};
 
 /// Simulate automatic and forced Shoot upgrades.
@@ -54,6 +55,8 @@ pub(in crate::cli) struct MaintainArgs {
     pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
+    #[command(flatten)]
+    pub release: ReleaseArgs,
     #[command(flatten)]
     pub provider: ProviderArgs,
 

@@ -40,7 +40,9 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
             "--until {until} is before {start}"
         )));
     }
+    let gates = args.release.into();
     let request = InputRequest {
+        gates: Some(&gates),
         profiles: &args.profile.profiles,
         with: &args.context.with,
         provider: Some(&args.provider),

@@ -7,6 +7,7 @@ use clap::{ArgGroup, Args, ValueEnum};
 use crate::cli::flags::{
     ClockArgs, ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
 };
+use crate::cli::settings::args::ReleaseArgs;
 use crate::cli::values::ImageSelector;
 use crate::gardener::matching::{NamePattern, Query, VersionPattern};
 
@@ -81,6 +82,8 @@ pub(in crate::cli) struct MatchArgs {
     pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
+    #[command(flatten)]
+    pub release: ReleaseArgs,
     #[command(flatten)]
     pub provider: ProviderArgs,
     #[command(flatten)]

@@ -37,7 +37,9 @@ const COMPATIBILITY_FIELDS: &[&str] = &[
 pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
     let source = profiles::ProfileSource::new(args, io);
     let demand = worker_demand(args)?.filter(|_| !args.bastion);
+    let gates = args.release.into();
     let request = InputRequest {
+        gates: Some(&gates),
         profiles: source.profiles(),
         with: &args.context.with,
         provider: Some(&args.provider),

@@ -9,6 +9,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::cli::flags::{
     ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs,
 };
+use crate::cli::settings::args::ReleaseArgs;
 use crate::cli::values::{self, ImageSelector};
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::matching::{NamePattern, VersionPattern};
@@ -106,6 +107,8 @@ pub(in crate::cli) struct TableArgs {
     pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
+    #[command(flatten)]
+    pub release: ReleaseArgs,
     #[command(flatten)]
     pub provider: ProviderArgs,
 }

@@ -47,7 +47,9 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
             "no file named `{word}`; did you mean `--availability={word}`?"
         )));
     }
+    let gates = args.release.into();
     let request = InputRequest {
+        gates: Some(&gates),
         profiles: &args.profile.profiles,
         with: &args.context.with,
         provider: Some(&args.provider),

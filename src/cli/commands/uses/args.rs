@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::cli::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
+use crate::cli::settings::args::ReleaseArgs;
 use crate::output::views::uses::Filter;
 
 /// Show which Shoots use each version and machine type.
@@ -55,6 +56,8 @@ pub(in crate::cli) struct UsesArgs {
     pub context: ContextArgs,
     #[command(flatten)]
     pub input: InputArgs,
+    #[command(flatten)]
+    pub release: ReleaseArgs,
 }
 
 const EXAMPLES: &str = "\

@@ -20,7 +20,9 @@ use crate::output::views::uses::{self, View};
 use args::{UsesArgs, UsesFormat};
 
 pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
+    let gates = args.release.into();
     let request = InputRequest {
+        gates: Some(&gates),
         profiles: &args.profile.profiles,
         with: &args.context.with,
         now: args.clock.now,

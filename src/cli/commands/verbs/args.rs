@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::cli::flags::{DisplayArgs, InputArgs, ProfileArgs};
+use crate::cli::settings::args::ReleaseArgs;
 use crate::cli::values;
 use crate::output::views::verbs::Subject;
 
@@ -29,6 +30,8 @@ pub(in crate::cli) struct VerbsArgs {
     pub old: Vec<PathBuf>,
     #[command(flatten)]
     pub input: InputArgs,
+    #[command(flatten)]
+    pub release: ReleaseArgs,
 
     /// Output format.
     #[arg(

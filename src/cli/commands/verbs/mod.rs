@@ -17,7 +17,9 @@ use crate::output::views::verbs::{self as table, Needs, Subject};
 use args::{VerbsArgs, VerbsFormat};
 
 pub(in crate::cli) fn run(args: &VerbsArgs, io: &mut Io<'_>) -> CliResult {
+    let gates = args.release.into();
     let request = InputRequest {
+        gates: Some(&gates),
         profiles: &args.profile.profiles,
         old: &args.old,
         per_landscape: args.format == Default::default(),
@@ -68,7 +70,14 @@ fn execute(
                 problems.report(&reason);
             }
             let old = pairs.of(item);
-            let verbs = merge::verbs(item.raw(), old.map(|old| old.raw()));
+            let mut verbs = merge::verbs(item.raw(), old.map(|old| old.raw()));
+            let parent = snapshot.parent_of(item).ok().map(|parent| &parent.profile);
+            let stored = old.and_then(|old| old.body.profile());
+            verbs.extend(
+                item.body
+                    .profile()
+                    .and_then(|new| merge::Verb::for_limits(item.release(), new, stored, parent)),
+            );
             Needs {
                 item,
                 file: sources.get(item.file).name(),

@@ -16,6 +16,7 @@ use crate::base::finding::ErrorType::{Duplicate, Forbidden, Invalid, Required};
 use crate::base::model::name::label_faults;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::Shoot;
+use crate::base::release::GardenerRelease;
 use crate::gardener::shoot::fault::{Faults, Missing, NameKind, Reason, Twice};
 use crate::gardener::shoot::reference;
 use crate::gardener::shoot::request::Stored;
@@ -28,6 +29,7 @@ pub(super) struct Context<'o, 'a> {
     /// Whether `old` is a separate revision. An exported Shoot is its own old object.
     pub is_update: bool,
     pub gates: Gates,
+    pub release: GardenerRelease,
     /// Whether mutation has run. Without the profile, omitted values are unknown rather than
     /// missing.
     pub filled: bool,

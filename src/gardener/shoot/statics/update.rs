@@ -7,6 +7,7 @@ use crate::base::model::normalised::cmp_normalised;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{Shoot, Volume, Worker};
 use crate::base::model::version::Version;
+use crate::base::release::Behavior;
 use crate::gardener::shoot::fault::{Faults, ImmutableWhy, Reason};
 use crate::gardener::shoot::request::Stored;
 use crate::gardener::shoot::statics::Context;
@@ -114,7 +115,10 @@ fn pool<'a>(
             in_place(worker, old, path, faults);
         }
     }
-    if worker.is_in_place() && context.filled {
+    if worker.is_in_place()
+        && context.filled
+        && context.release.has(Behavior::NoInPlaceImageDowngrade)
+    {
         image_step(worker, stored.unwrap_or(worker), path, faults);
     }
 }

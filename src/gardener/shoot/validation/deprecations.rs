@@ -7,6 +7,7 @@ use super::operations::{OPERATION, TWO_PHASE_ETCD_ROTATION};
 use super::violation::Remedy;
 use super::violation::ViolationKind::{Deprecated, UpgradeBlocker};
 use crate::base::model::version::Version;
+use crate::base::release::Behavior;
 
 /// A kubelet may be this many minor versions older than the control plane.
 const MAX_SKEW: u64 = 3;
@@ -15,6 +16,8 @@ struct RemovedField {
     path: &'static str,
     /// The first Kubernetes minor version that forbids the field.
     minor: u64,
+    /// The behaviour that introduced the restriction, unless all known releases have it.
+    since: Option<Behavior>,
     /// Whether the version check applies to a field that is set.
     applies: fn(&ShootSections<'_>) -> bool,
     help: &'static str,
@@ -26,6 +29,7 @@ const IN_SPEC: &[RemovedField] = &[
     RemovedField {
         path: "cloudProfileName",
         minor: 34,
+        since: None,
         // The error itself is reported with the profile reference. In an export, the server
         // filled the field in and removes it during the upgrade.
         applies: |shoot| {
@@ -39,6 +43,7 @@ const IN_SPEC: &[RemovedField] = &[
     RemovedField {
         path: "secretBindingName",
         minor: 34,
+        since: None,
         applies: |shoot| {
             !shoot.is_workerless()
                 && shoot.control_plane_pool().is_none()
@@ -50,6 +55,7 @@ const IN_SPEC: &[RemovedField] = &[
     RemovedField {
         path: "addons",
         minor: 35,
+        since: Some(Behavior::Kubernetes135Restrictions),
         applies: |shoot| !shoot.is_workerless(),
         help: "remove it, and deploy any addon that you still need yourself",
         remedy: Some(Remedy::Remove),
@@ -61,6 +67,7 @@ const IN_KUBERNETES: &[RemovedField] = &[
     RemovedField {
         path: "kubeControllerManager.podEvictionTimeout",
         minor: 33,
+        since: None,
         applies: |shoot| !shoot.is_workerless(),
         help: "it has no effect; use the default toleration seconds of `kubeAPIServer`",
         remedy: Some(Remedy::RemoveUnused),
@@ -68,6 +75,7 @@ const IN_KUBERNETES: &[RemovedField] = &[
     RemovedField {
         path: "clusterAutoscaler.maxEmptyBulkDelete",
         minor: 33,
+        since: None,
         applies: |shoot| !shoot.is_workerless(),
         help: "use `maxScaleDownParallelism`",
         remedy: Some(Remedy::RenameKey("maxScaleDownParallelism")),
@@ -75,6 +83,7 @@ const IN_KUBERNETES: &[RemovedField] = &[
     RemovedField {
         path: "kubeScheduler.kubeMaxPDVols",
         minor: 35,
+        since: Some(Behavior::Kubernetes135Restrictions),
         applies: |shoot| !shoot.is_workerless(),
         help: "remove it",
         remedy: Some(Remedy::Remove),
@@ -82,6 +91,7 @@ const IN_KUBERNETES: &[RemovedField] = &[
     RemovedField {
         path: "kubeAPIServer.watchCacheSizes.default",
         minor: 35,
+        since: Some(Behavior::Kubernetes135Restrictions),
         applies: |_| true,
         help: "remove it",
         remedy: Some(Remedy::Remove),
@@ -89,6 +99,7 @@ const IN_KUBERNETES: &[RemovedField] = &[
     RemovedField {
         path: "kubeAPIServer.enableAnonymousAuthentication",
         minor: 35,
+        since: Some(Behavior::Kubernetes135Restrictions),
         applies: |_| true,
         help: "remove it; anonymous access is configured with `structuredAuthentication`",
         remedy: Some(Remedy::Remove),
@@ -99,17 +110,22 @@ const IN_KUBERNETES: &[RemovedField] = &[
 const IN_DNS_PROVIDER: &[RemovedField] = &[RemovedField {
     path: "secretName",
     minor: 35,
+    since: Some(Behavior::DnsSecretNameRestriction),
     applies: |_| true,
     help: "use `credentialsRef`",
     remedy: Some(Remedy::UseCredentialsReference),
 }];
 
 fn for_each_removed_field(
-    shoot: &ShootSections<'_>,
+    context: &ValidationContext<'_, '_>,
     check: &dyn Fn(ShootField<'_>, &RemovedField),
 ) {
+    let (shoot, release) = (&context.new, context.request.deployment.release);
     let visit = |section: ShootField<'_>, table: &[RemovedField]| {
-        for removed in table {
+        for removed in table
+            .iter()
+            .filter(|removed| removed.since.is_none_or(|behavior| release.has(behavior)))
+        {
             section.collector.isolate(|| {
                 section
                     .find(removed.path)
@@ -128,7 +144,7 @@ fn for_each_removed_field(
 
 pub(super) fn validate_removed_fields(context: &ValidationContext<'_, '_>) {
     let shoot = &context.new;
-    for_each_removed_field(shoot, &|field, removed| {
+    for_each_removed_field(context, &|field, removed| {
         if (removed.applies)(shoot) {
             shoot
                 .version
@@ -143,7 +159,7 @@ pub(super) fn validate_removed_fields(context: &ValidationContext<'_, '_>) {
 pub(super) fn warn_about_deprecations(context: &ValidationContext<'_, '_>) {
     let shoot = &context.new;
     let has_target = context.request.deployment.target_kubernetes.is_some();
-    for_each_removed_field(shoot, &|field, removed| {
+    for_each_removed_field(context, &|field, removed| {
         let is_blocker = has_target && shoot.version.will_reach(removed.minor);
         let is_exempt = removed.path == "cloudProfileName"
             && (!shoot.version.at_least(33)

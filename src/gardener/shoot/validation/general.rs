@@ -16,6 +16,7 @@ use super::table::ValueBounds::ZeroOrBetween;
 use super::table::{CheckRow, check_rows, check_section, row};
 use super::violation::ViolationKind::{Conflict, Disallowed, Malformed, OutOfRange};
 use crate::base::finding::ErrorType::{Invalid, TooLong};
+use crate::base::release::Behavior;
 
 pub(super) const CHECKS: &[ShootCheck] = &[
     validate_sections,
@@ -318,7 +319,15 @@ fn validate_addons(context: &ValidationContext<'_, '_>) {
         .map_or(context.request.is_create, |old| {
             !old.spec.get("addons.nginxIngress.enabled").is_true()
         });
-    if context.request.deployment.disable_nginx_ingress && nginx.is_true() && is_new {
+    if context.request.deployment.disable_nginx_ingress
+        && context
+            .request
+            .deployment
+            .release
+            .has(Behavior::NginxIngressGate)
+        && nginx.is_true()
+        && is_new
+    {
         nginx.forbidden(
             Disallowed,
             "is forbidden by the feature gate DisableNginxIngressInShoot",

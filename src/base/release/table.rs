@@ -1,0 +1,156 @@
+//! The release table. `docs/guide/gardener-releases.md` is generated from it.
+
+use super::ReleaseEffect::{
+    self, AddsField, Introduces, NotSimulated, RemovesField, SupportsKubernetes,
+};
+use super::{GardenerRelease, ReleaseChange};
+#[allow(clippy::enum_glob_use, reason = "the table lists every variant")]
+use Behavior::*;
+
+/// A behaviour that older Gardener releases lack.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "each variant is described by its row")]
+pub enum Behavior {
+    InPlaceGate,
+    CapabilitiesGate,
+    MutableOverrideExpiration,
+    LowerableNamespacedLimit,
+    PoolMaximumAboveLimit,
+    ExactShortImageVersion,
+    NoInPlaceImageDowngrade,
+    Kubernetes135Restrictions,
+    LifecycleGate,
+    PairwiseSupportedConflicts,
+    ExpiredClassification,
+    UsableAtExpirationDate,
+    LimitBelowPoolMaximum,
+    RaiseLimitsWithoutVerb,
+    DnsSecretNameRestriction,
+    NginxIngressGate,
+    MachineTypeOverride,
+    CapabilitiesByDefault,
+    RemovableArchitectureCapability,
+    ReservedCapabilityPrefix,
+    ImageConfigUpdate,
+    OverlappingLifecycles,
+    InferredArchitecture,
+}
+
+const SHOOT: &[&str] = &["Shoot"];
+const CLOUD_PROFILE: &[&str] = &["CloudProfile"];
+const PROFILES: &[&str] = &["CloudProfile", "NamespacedCloudProfile"];
+
+/// The differences between releases, oldest first. The last row defines the newest known release.
+#[rustfmt::skip]
+pub const CHANGES: &[ReleaseChange] = &[
+    row(113, Introduces(InPlaceGate,
+        "Adds the `InPlaceNodeUpdates` feature gate.")),
+    row(117, Introduces(CapabilitiesGate,
+        "Adds the `CloudProfileCapabilities` feature gate.")),
+    row(134, SupportsKubernetes(30, 34)),
+    backported(135, &[GardenerRelease::new(134, 2), GardenerRelease::new(133, 3)], Introduces(MutableOverrideExpiration,
+        "A NamespacedCloudProfile may change the `expirationDate` of an image version override.")),
+    row(135, AddsField(SHOOT, "spec.dns.providers[].credentialsRef")),
+    row(135, AddsField(SHOOT, "spec.kubernetes.verticalPodAutoscaler.recommenderUpdateWorkerCount")),
+    row(135, AddsField(SHOOT, "spec.maintenance.autoRotation")),
+    row(135, NotSimulated(
+        "Merged lists keep the parent's order. Before, the default image was unpredictable.")),
+    row(136, SupportsKubernetes(30, 35)),
+    row(136, Introduces(LowerableNamespacedLimit,
+        "A NamespacedCloudProfile may lower its `maxNodesTotal`.")),
+    row(136, Introduces(PoolMaximumAboveLimit,
+        "A pool's `maximum` may exceed `maxNodesTotal`.")),
+    row(136, Introduces(ExactShortImageVersion,
+        "An image version such as `2.1` is no longer a prefix if the profile lists it.")),
+    row(136, Introduces(NoInPlaceImageDowngrade,
+        "The image of a pool with in-place updates cannot be downgraded.")),
+    row(136, Introduces(Kubernetes135Restrictions,
+        "Kubernetes 1.35 forbids `addons` and three other deprecated fields.")),
+    row(136, AddsField(SHOOT, "spec.kubernetes.kubeAPIServer.encryptionConfig.provider")),
+    row(136, AddsField(SHOOT, "spec.provider.workers[].controlPlane.exposure")),
+    row(136, AddsField(SHOOT, "status.credentials.encryptionAtRest.provider")),
+    row(137, Introduces(LifecycleGate,
+        "Adds the `VersionClassificationLifecycle` feature gate.")),
+    row(137, Introduces(PairwiseSupportedConflicts,
+        "Each conflict between `supported` versions is an error, even with an expired one.")),
+    row(137, Introduces(ExpiredClassification,
+        "`classification: expired` is Forbidden instead of NotSupported.")),
+    row(137, Introduces(UsableAtExpirationDate,
+        "A Shoot may still use a version at the exact second of its `expirationDate`.")),
+    backported(137, &[GardenerRelease::new(136, 4)], Introduces(LimitBelowPoolMaximum,
+        "`maxNodesTotal` may be set below the `maximum` of an existing pool.")),
+    row(137, AddsField(PROFILES, "spec.kubernetes.versions[].lifecycle")),
+    row(137, AddsField(PROFILES, "spec.machineImages[].versions[].lifecycle")),
+    row(137, AddsField(PROFILES, "spec.machineTypes[].machineControllerManager")),
+    row(137, AddsField(CLOUD_PROFILE, "status")),
+    row(138, AddsField(SHOOT, "spec.kubernetes.kubeControllerManager.nodeCIDRMaskSizeIPv6")),
+    row(138, AddsField(SHOOT, "status.advertisedAddresses[].application")),
+    row(138, NotSimulated(
+        "The rules for the pools of self-hosted Shoots change.")),
+    row(139, Introduces(RaiseLimitsWithoutVerb,
+        "Exceeding the parent's limit no longer requires the verb `raise-spec-limits`.")),
+    row(139, Introduces(DnsSecretNameRestriction,
+        "Kubernetes 1.35 forbids `dns.providers[].secretName`.")),
+    row(139, RemovesField(SHOOT, "status.encryptedResources", None)),
+    row(141, SupportsKubernetes(31, 35)),
+    row(141, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.emitPerNodeGroupMetrics")),
+    row(141, RemovesField(SHOOT, "spec.kubernetes.kubelet.systemReserved", Some(31))),
+    row(141, RemovesField(SHOOT, "spec.provider.workers[].kubernetes.kubelet.systemReserved", Some(31))),
+    row(141, RemovesField(SHOOT, "spec.kubernetes.kubeAPIServer.oidcConfig.clientAuthentication", Some(31))),
+    row(141, NotSimulated(
+        "`systemReserved` no longer counts towards the capacity of the machine type.")),
+    row(142, SupportsKubernetes(32, 35)),
+    row(142, Introduces(NginxIngressGate,
+        "Adds the `DisableNginxIngressInShoot` feature gate.")),
+    row(142, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.maxBinpackingTime")),
+    row(142, AddsField(SHOOT, "status.liveMigration")),
+    row(142, RemovesField(SHOOT, "spec.kubernetes.kubeAPIServer.oidcConfig", Some(32))),
+    row(142, NotSimulated(
+        "The rules for the pools of self-hosted Shoots change.")),
+    row(143, AddsField(SHOOT, "spec.kubernetes.kubelet.singleProcessOOMKill")),
+    row(143, AddsField(SHOOT, "spec.provider.workers[].kubernetes.kubelet.singleProcessOOMKill")),
+    row(145, SupportsKubernetes(32, 36)),
+    row(145, Introduces(MachineTypeOverride,
+        "A NamespacedCloudProfile may replace a machine type of its parent.")),
+    row(146, Introduces(CapabilitiesByDefault,
+        "`CloudProfileCapabilities` is on by default.")),
+    row(146, Introduces(RemovableArchitectureCapability,
+        "Capabilities may be removed if NamespacedCloudProfiles use only `architecture`.")),
+    row(147, Introduces(ReservedCapabilityPrefix,
+        "Capability names must not start with `gardener-`.")),
+    row(147, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.autoscaling")),
+    row(147, AddsField(SHOOT, "spec.provider.workers[].machineControllerManager.machinePreserveTimeout")),
+    row(147, AddsField(SHOOT, "spec.provider.workers[].machineControllerManager.autoPreserveFailedMachineMax")),
+    backported(148, &[GardenerRelease::new(147, 1), GardenerRelease::new(146, 5)], Introduces(ImageConfigUpdate,
+        "A change to only the `providerConfig` of a pool's image is no longer discarded.")),
+    row(148, NotSimulated(
+        "The rules for the pools of self-hosted Shoots change.")),
+    row(149, Introduces(OverlappingLifecycles,
+        "The `supported` stages of two versions that both use `lifecycle` may overlap.")),
+    row(149, Introduces(InferredArchitecture,
+        "A pool's architecture defaults to that of its machine type instead of `amd64`.")),
+    row(149, AddsField(SHOOT, "spec.kubernetes.kubeAPIServer.tlsMinVersion")),
+    row(149, AddsField(SHOOT, "spec.kubernetes.kubelet.imagePullCredentialsVerificationPolicy")),
+    row(149, AddsField(SHOOT, "spec.provider.workers[].kubernetes.kubelet.imagePullCredentialsVerificationPolicy")),
+    row(149, AddsField(SHOOT, "spec.kubernetes.kubelet.preloadedImagesVerificationAllowlist")),
+    row(149, AddsField(SHOOT, "spec.provider.workers[].kubernetes.kubelet.preloadedImagesVerificationAllowlist")),
+    row(150, AddsField(CLOUD_PROFILE, "spec.controlPlane")),
+    row(150, AddsField(SHOOT, "spec.controlPlane.zones")),
+];
+
+const fn row(minor: u64, effect: ReleaseEffect) -> ReleaseChange {
+    backported(minor, &[], effect)
+}
+
+const fn backported(
+    minor: u64,
+    backports: &'static [GardenerRelease],
+    effect: ReleaseEffect,
+) -> ReleaseChange {
+    ReleaseChange {
+        release: GardenerRelease::new(minor, 0),
+        backports,
+        effect,
+    }
+}

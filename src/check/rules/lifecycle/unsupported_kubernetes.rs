@@ -1,0 +1,104 @@
+use crate::base::finding::Severity;
+use crate::base::model::cursor::{Cursor, Spanned};
+use crate::base::model::path::FieldPath;
+use crate::base::release::GardenerRelease;
+use crate::check::rules::{Report, Reporter, UsedView};
+
+rule!(
+    "lifecycle/unsupported-kubernetes",
+    Design,
+    Warning,
+    Used(check),
+    "A Kubernetes version that the Gardener release cannot run."
+);
+
+fn check(view: &UsedView<'_>, reporter: &mut Reporter<'_>) {
+    let release = view.item.release();
+    let Some(profile) = view.item.body.profile() else {
+        let version = shoot_version(view.item.cursor());
+        if let Some(report) = describe(release, version, || "spec.kubernetes.version".into()) {
+            let breaks_cluster = view
+                .previous_release
+                .is_some_and(|previous| is_supported(previous, *version));
+            reporter.report(if breaks_cluster {
+                report.severity(Severity::Error)
+            } else {
+                report
+            });
+        }
+        return;
+    };
+    let used = std::cell::LazyCell::new(|| {
+        view.shoots
+            .iter()
+            .map(|shoot| *shoot_version(shoot.cursor()))
+            .collect::<std::collections::HashSet<_>>()
+    });
+    for (index, entry) in profile.kubernetes_versions.iter().enumerate() {
+        let path = || {
+            FieldPath::from("spec.kubernetes.versions")
+                .index(index)
+                .field("version")
+        };
+        if let Some(report) = describe(release, entry.version, path)
+            && (entry.classification_at(view.now).is_active() || used.contains(*entry.version))
+        {
+            reporter.report(report);
+        }
+    }
+}
+
+fn shoot_version(shoot: Cursor<'_>) -> Spanned<&str> {
+    shoot
+        .field("spec")
+        .field("kubernetes")
+        .field("version")
+        .string()
+}
+
+fn parse_minor(version: &str) -> Option<u64> {
+    version.strip_prefix("1.")?.split('.').next()?.parse().ok()
+}
+
+fn is_supported(release: GardenerRelease, version: &str) -> bool {
+    release
+        .kubernetes_minors()
+        .zip(parse_minor(version))
+        .is_some_and(|(range, minor)| range.contains(&minor))
+}
+
+/// Returns a report if `release` is not known to support `version`.
+fn describe(
+    release: GardenerRelease,
+    version: Spanned<&str>,
+    path: impl FnOnce() -> FieldPath,
+) -> Option<Report> {
+    let minor = parse_minor(*version)?;
+    let (oldest, newest) = release
+        .kubernetes_minors()
+        .filter(|range| !range.contains(&minor))?
+        .into_inner();
+    let message = if !release.is_newer_than_known() {
+        format!(
+            "Gardener {release} cannot run Kubernetes 1.{minor}: it supports 1.{oldest} to 1.{newest}"
+        )
+    } else if minor < oldest {
+        format!(
+            "Gardener {release} cannot run Kubernetes 1.{minor}: it requires at least 1.{oldest}"
+        )
+    } else {
+        format!(
+            "Kubernetes 1.{minor} may be new in Gardener {release}: cpcap only knows of support up to 1.{newest}"
+        )
+    };
+    let help = if minor < oldest {
+        "upgrade the Shoots and expire the version, or set --gardener-version if you run an older release"
+    } else {
+        "use it only with a Gardener release that supports it, or the cluster will not come up"
+    };
+    Some(
+        Report::new(version.span, path(), message)
+            .value(*version)
+            .help(help),
+    )
+}
