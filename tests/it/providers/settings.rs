@@ -329,7 +329,7 @@ fn unknown_fields_in_maps_name_their_object() {
         "prod.example.firewallControllerVersions[1].zork",
         "`spec.providerConfig.metalControlPlanes.prod.example.firewallControllerVersions[]` has \
          no field `zork`",
-        "the fields here are `version`",
+        "valid fields here: `version`",
     );
     says(
         &planes("partitions: {p.1: {zork: 1}}"),
@@ -360,7 +360,7 @@ fn only_known_fields_are_settings_of_the_provider() {
         "requestTimeout",
     ] {
         assert!(
-            help(field).contains("put a setting of the provider into `spec.providerConfig`"),
+            help(field).contains("provider settings belong in `spec.providerConfig`"),
             "{}",
             help(field)
         );

@@ -565,7 +565,7 @@ fn a_bundle_that_runs_into_the_one_of_the_parent_is_found() {
         let shown = dir
             .run(&["render", "--diff", "--with", "parent.yaml", "child.yaml"])
             .stdout
-            .contains("run together");
+            .contains("has no trailing newline");
         let found = said(&parent, &child, "namespaced/torn-ca-bundle") == 1;
         assert_eq!(shown, found, "{parent}{child}");
         found
