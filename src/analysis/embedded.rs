@@ -53,7 +53,9 @@ pub(crate) fn extract_manifests(wrapper: Input, sources: &mut Sources) -> Vec<So
 /// A quick test that avoids parsing ordinary manifests twice.
 fn may_embed(text: &str) -> bool {
     let is_nested = |at: usize| {
-        let before = text[..at].trim_end_matches(['"', '\'']).strip_suffix("apiVersion: ");
+        let before = text[..at]
+            .trim_end_matches(['"', '\''])
+            .strip_suffix("apiVersion: ");
         text[at + GROUP.len()..].starts_with("/v")
             && !before.is_some_and(|before| before.is_empty() || before.ends_with('\n'))
     };

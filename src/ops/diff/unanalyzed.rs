@@ -78,6 +78,7 @@ fn collect_differences([old, new]: [Cursor<'_>; 2], path: &str, paths: &mut BTre
             }
         }
         let absent = new.field("");
+        #[expect(clippy::iter_over_hash_type, reason = "`paths` is an ordered set")]
         for (name, values) in fields {
             let values = values.map(|value| value.unwrap_or(absent));
             collect_differences(values, &format!("{path}.{name}"), paths);

@@ -3,7 +3,7 @@
 pub(in crate::cli) mod args;
 mod output;
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::Input;
 use crate::base::config::file::NAME;
@@ -36,34 +36,16 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let mut with = reader.with_of_file(&cwd);
     let mut workspace = Workspace::new((Some(&old), &new), &cwd, &reader, &mut sources, io);
     let mut context = workspace.take_context(&mut with, &cwd)?;
-    workspace.ignore_files(
-        args.apply.stored.iter().chain(&args.settings.context.with),
-        &cwd,
-    );
-    workspace.ignore_files(
-        destinations
-            .iter()
-            .filter_map(|destination| destination.file.as_ref()),
-        &cwd,
-    );
+    let outputs = destinations.iter().flat_map(|output| &output.file);
+    let named = args.apply.stored.iter().chain(&args.settings.context.with);
+    workspace.ignore_files(named.chain(outputs), &cwd);
     let landscapes = workspace.load_rendered(&[String::new()])?;
     let base_config = workspace.base_config.take();
     if !args.apply.stored.is_empty() {
         require_one_landscape(landscapes.iter().map(LandscapeManifests::name), "--stored")?;
     }
     output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
-    with.extend_from_slice(&args.settings.context.with);
-    let (named, failures) = reader.context(&with, &mut sources, io);
-    if let Some(failure) = failures.first() {
-        return Err(CliError::input(input_errors::of_failure(failure)));
-    }
-    context.extend(named);
-    context.extend(reader.configure_apply(
-        args.apply.mode,
-        &args.apply.stored,
-        &mut sources,
-        io,
-    )?);
+    context.extend(read_context(args, with, &reader, &mut sources, io)?);
     let manifests: Vec<Input> = landscapes
         .iter()
         .flat_map(|landscape| &landscape.new)
@@ -111,34 +93,16 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
             now: rules.now,
         };
         check_change(request, |diff, lint| {
-            if lint.objects == 0
-                && !diff.has_objects
-                && diff.unchecked.is_empty()
-                && diff.unreadable.is_empty()
-            {
-                let scope = landscape.name().map_or_else(
-                    || "the repository".to_owned(),
-                    |name| format!("landscape `{name}`"),
-                );
-                return Err(CliError::input(format!(
-                    "nothing to check: {scope} has no CloudProfile, NamespacedCloudProfile or Shoot"
-                )));
+            let is_empty =
+                !diff.has_objects && diff.unchecked.is_empty() && diff.unreadable.is_empty();
+            if lint.objects == 0 && is_empty {
+                return Err(nothing_to_check(landscape.name()));
             }
             Ok(report.add_landscape(diff, lint, policy, &sources)?)
         })?;
     }
     if let Some((_, old_text)) = &base_config {
-        let new_text = reader
-            .found()
-            .and_then(|config| config.sources.iter().next())
-            .map_or("", |(_, source)| source.text());
-        for change in describe_config_changes(old_text, new_text) {
-            report.add_policy_change(
-                reader.found().map_or(NAME, |config| config.name()),
-                change,
-                &mut sources,
-            );
-        }
+        report_config_changes(old_text, &reader, &mut report, &mut sources);
     }
     if let Some(path) = baseline::path(&args.settings, reader.found(), &cwd)
         && new
@@ -193,6 +157,52 @@ fn configure_landscape(
         ..rules.clone()
     };
     Ok((base.map_or(settings.gates, |(gates, _)| gates), settings))
+}
+
+/// Reads the files of `with`, `--with` and `--stored`.
+fn read_context(
+    args: &CheckArgs,
+    mut with: Vec<PathBuf>,
+    reader: &Reader<'_>,
+    sources: &mut Sources,
+    io: &mut Io<'_>,
+) -> CliResult<Vec<Input>> {
+    with.extend_from_slice(&args.settings.context.with);
+    let (mut context, failures) = reader.context(&with, sources, io);
+    if let Some(failure) = failures.first() {
+        return Err(CliError::input(input_errors::of_failure(failure)));
+    }
+    context.extend(reader.configure_apply(args.apply.mode, &args.apply.stored, sources, io)?);
+    Ok(context)
+}
+
+fn nothing_to_check(landscape: Option<&str>) -> CliError {
+    let scope = landscape.map_or_else(
+        || "the repository".to_owned(),
+        |name| format!("landscape `{name}`"),
+    );
+    CliError::input(format!(
+        "nothing to check: {scope} has no CloudProfile, NamespacedCloudProfile or Shoot"
+    ))
+}
+
+fn report_config_changes(
+    old_text: &str,
+    reader: &Reader<'_>,
+    report: &mut CheckReport,
+    sources: &mut Sources,
+) {
+    let new_text = reader
+        .found()
+        .and_then(|config| config.sources.iter().next())
+        .map_or("", |(_, source)| source.text());
+    for change in describe_config_changes(old_text, new_text) {
+        report.add_policy_change(
+            reader.found().map_or(NAME, |config| config.name()),
+            change,
+            sources,
+        );
+    }
 }
 
 /// Finds the commit at which `HEAD` diverged from the branch that it will be merged into.
