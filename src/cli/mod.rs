@@ -62,12 +62,12 @@ pub fn main() -> ExitCode {
 pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
     let args: Vec<OsString> = args.into_iter().collect();
     if !plugin::is_plugin(&args) {
-        return execute(args, io, false);
+        return execute(&args, io, false);
     }
     let mut stderr = plugin::Complaints::new(&mut *io.stderr);
     let (stdin, stdout, cwd) = (&mut *io.stdin, &mut *io.stdout, io.cwd.clone());
     execute(
-        args,
+        &args,
         &mut Io {
             stdin,
             stdout,
@@ -79,8 +79,8 @@ pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
     )
 }
 
-fn execute(args: Vec<OsString>, io: &mut Io<'_>, plugin: bool) -> Exit {
-    if let Some(result) = completions::answer(&args, Cli::command, io) {
+fn execute(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit {
+    if let Some(result) = completions::answer(args, Cli::command, io) {
         // An error message would garble the line that the shell is completing.
         return result.unwrap_or(Exit::Failure);
     }
@@ -90,10 +90,10 @@ fn execute(args: Vec<OsString>, io: &mut Io<'_>, plugin: bool) -> Exit {
         false => Cli::command(),
     };
     // Laying out the help takes longer than parsing, so it is only done if parsing fails.
-    let parsed = command().try_get_matches_from(&args).or_else(|_| {
+    let parsed = command().try_get_matches_from(args).or_else(|_| {
         let short = args.iter().any(|arg| arg == "-h");
         help::lay_out(command(), io.width.unwrap_or(help::MAX_WIDTH), short)
-            .try_get_matches_from(&args)
+            .try_get_matches_from(args)
     });
     let (cli, matches) =
         match parsed.and_then(|matches| Ok((Cli::from_arg_matches(&matches)?, matches))) {

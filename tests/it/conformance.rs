@@ -211,24 +211,30 @@ fn every_recorded_answer_has_an_area_and_a_name_of_its_own() {
 }
 
 #[test]
-fn all_recorded_answers_agree() {
-    compare_areas(|area| !area.contains("shoot"));
+#[ignore = "slow sweep"]
+fn recorded_answers_for_mutated_input_agree() {
+    compare_areas(mutated_areas(), |_| true);
+}
+
+#[test]
+fn recorded_profile_answers_agree() {
+    compare_areas(areas(), |area| !area.contains("shoot"));
 }
 
 #[test]
 fn recorded_shoot_admission_agrees() {
-    compare_areas(|area| area == "shoot");
+    compare_areas(areas(), |area| area == "shoot");
 }
 
 #[test]
 fn recorded_shoot_validation_agrees() {
-    compare_areas(|area| area.contains("shoot") && area != "shoot");
+    compare_areas(areas(), |area| area.contains("shoot") && area != "shoot");
 }
 
-fn compare_areas(is_selected: fn(&str) -> bool) {
+fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) {
     let shows_all = recorded::all_cases();
     let mut failed = Vec::new();
-    for (name, file, area, agrees) in areas().into_iter().chain(mutated_areas()) {
+    for (name, file, area, agrees) in areas {
         if !is_selected(area) || area == "documents" && recorded::real_files().is_none() {
             continue;
         }

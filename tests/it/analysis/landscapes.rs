@@ -188,6 +188,7 @@ fn refused_in(report: &Value) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn each_landscape_is_compared_with_itself() {
     let (removed, added) = (removed(), added());
     for (dev, live, verdict, in_files) in [

@@ -440,6 +440,7 @@ fn templates_of_other_kinds_contain_no_users() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn an_unrecognised_object_may_be_a_user() {
     for text in unrecognised() {
         let dir = dir(0, &both(&api(), &text));

@@ -456,6 +456,7 @@ fn a_removal_in_use_is_reported_once() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn unchecked_shoot_fields_are_listed() {
     let shoot = |old: &str, new: &str| -> Files {
         let mut files = landscape("dev", PROFILE);

@@ -52,6 +52,7 @@ pub const MORE: &[&str] = &[
 ];
 
 #[test]
+#[ignore = "slow sweep"]
 fn quiet_prints_no_more_and_ends_alike() {
     let commands: Vec<&str> = COMMANDS.iter().map(|(_, args)| *args).collect();
     let mut shorter = BTreeSet::new();

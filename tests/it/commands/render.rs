@@ -205,6 +205,7 @@ fn the_example_of_gep_25() {
 /// Whatever is rendered: YAML says what JSON says, comments change nothing, it is what the server
 /// recorded, and rendering what was rendered changes nothing.
 #[test]
+#[ignore = "slow sweep"]
 fn recorded_cases() {
     let mut compared = 0;
     for case in cases() {

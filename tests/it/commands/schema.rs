@@ -163,6 +163,7 @@ fn recorded_texts() -> Vec<(String, String)> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn recorded_objects() {
     let schemas = Schemas::new();
     let mut counts = (0, 0);

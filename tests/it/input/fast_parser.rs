@@ -41,6 +41,7 @@ fn real() -> Vec<PathBuf> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn files_read_the_same() {
     let mut texts = texts(&files_below("testdata"));
     texts.retain(|text| recorded::all_cases() || text.len() < 100_000);

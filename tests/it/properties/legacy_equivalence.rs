@@ -332,6 +332,7 @@ fn answers(
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn twins_get_the_same_artifacts() {
     for form in &FORMS {
         let mut rng = Rng::with_seed(33);

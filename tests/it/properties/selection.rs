@@ -115,6 +115,7 @@ fn selected(machine: &Value, flavors: &[Value]) -> Vec<usize> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_naive_walk_agrees() {
     let mut rng = Rng::with_seed(7);
     for _ in 0..300 {

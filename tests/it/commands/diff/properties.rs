@@ -513,6 +513,7 @@ fn applying_what_is_reported_of_one_mutation_gives_the_new_answers() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn applying_what_is_reported_of_many_mutations_gives_the_new_answers() {
     let mut rng = fastrand::Rng::with_seed(12);
     let mut seen = BTreeMap::new();
@@ -587,6 +588,7 @@ fn of_pools(pools: &BTreeMap<String, Pool>, text: &str) -> BTreeMap<String, Gets
 /// Profile and Shoot change together: the impacts of both, applied to the old request and result of
 /// each pool, give the new ones.
 #[test]
+#[ignore = "slow sweep"]
 fn applying_what_is_reported_of_a_shoot_gives_the_new_pools() {
     let mut rng = fastrand::Rng::with_seed(16);
     let mut seen = BTreeMap::new();

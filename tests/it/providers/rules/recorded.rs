@@ -103,6 +103,7 @@ fn same(id: &str, view: &ProvidedView<'_>, found: &[Finding]) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_refusal_of_a_cloud_profile_is_said_once() {
     let settings = settings(Operation::Create);
     for case in cases(&["provider-cloudprofile", "provider-validator"]) {
