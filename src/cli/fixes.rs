@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use crate::analysis::landscape::Input;
 use crate::base::source::{FileId, Sources};
-use crate::check::fix::{Fixed, Job, fix};
+use crate::check::fix::{Fixed, Job, fix_applied};
 use crate::check::lint::{FixCounts, Outcome};
 use crate::cli::Io;
 use crate::cli::disk::reason;
@@ -45,11 +45,11 @@ pub(super) fn changeable(judged: &[Input], old: &[Input], sources: &Sources) -> 
 
 /// Applies fixes in memory, and counts the unsafe fixes that remain.
 pub(super) fn run(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
-    let mut done = fix(sources, outcome, job);
+    let mut done = fix_applied(sources, outcome, job);
     let more = if job.with_unsafe {
         0
     } else {
-        fix(
+        fix_applied(
             &done.sources,
             done.outcome.clone(),
             Job {

@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::landscape::Input;
 use crate::base::config::Settings;
+use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
@@ -101,9 +102,20 @@ impl Fixed {
     }
 }
 
-/// Applies the fixes in a lint result.
+/// Applies the fixes in a result of [`crate::check::lint::lint_among`]. Like that function, it validates
+/// an update as a replacement.
 #[must_use]
 pub fn fix(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
+    if job.old.is_empty() {
+        return fix_applied(sources, outcome, job);
+    }
+    let mut sources = sources.clone();
+    sources.deployment_mut().apply_mode = ApplyMode::Replace;
+    fix_applied(&sources, outcome, job)
+}
+
+/// Applies the fixes in a result of [`lint_applied`].
+pub(crate) fn fix_applied(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
     let mut fixed = Fixed {
         sources: sources.clone(),
         outcome,

@@ -76,7 +76,15 @@ pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {
                     .strip_prefix(reach.as_str())
                     .is_some_and(|rest| rest.starts_with(['.', '[']))
         };
-        if changed && !reach.iter().any(named) {
+        // Removing the only entry of a map removes the map. Any other entry has its own path here.
+        let is_emptied = !after.contains_key(path)
+            && fixed.iter().any(takes_lines)
+            && reach.iter().any(|field| {
+                field
+                    .strip_prefix(path.as_str())
+                    .is_some_and(|rest| rest.starts_with(['.', '[']))
+            });
+        if changed && !is_emptied && !reach.iter().any(named) {
             let rules: BTreeSet<_> = fixed.iter().map(|finding| finding.rule).collect();
             all.push(format!(
                 "changed: {path} by {rules:?} in {reach:?}: {:?} → {:?}",
@@ -151,7 +159,14 @@ fn reach(finding: &Finding) -> Vec<String> {
                 in_provider_part(".machineImages[].versions[].capabilityFlavors"),
             ]
         }
-        _ if takes_lines(finding) => vec![list],
+        // Findings write some map keys in brackets.
+        _ if takes_lines(finding) => match list
+            .strip_suffix(']')
+            .and_then(|list| list.rsplit_once('['))
+        {
+            Some((map, key)) if !key.is_empty() => vec![format!("{map}.{key}"), list.clone()],
+            _ => vec![list],
+        },
         _ => {
             let beside = |name: &str| {
                 if parent.is_empty() {
