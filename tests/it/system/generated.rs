@@ -269,37 +269,37 @@ fn provider_page() {
     let (before, rest) = page.split_once("<!-- table -->\n").unwrap();
     let (_, after) = rest.split_once("<!-- /table -->\n").unwrap();
     let mut table = String::from(
-        "| `spec.type` | decoding | who judges CloudProfiles | NamespacedCloudProfiles | updates \
-         | writes core flavors | artifacts of workers | refuses Shoots without one | refuses \
-         other things in Shoots |\n| --- | --- | --- | --- | --- | --- | --- | --- | --- |\n",
+        "| `spec.type` | Decoding | CloudProfile validation | NamespacedCloudProfiles | Update rules \
+         | Generates flavors | Image lookup | Rejects pools without an image | Other profile \
+         constraints on Shoots |\n| --- | --- | --- | --- | --- | --- | --- | --- | --- |\n",
     );
     let yes = |holds: bool| if holds { "yes" } else { "no" };
     for provider in cpcap::provider::ALL {
         let decoding = match provider.checks.decoding {
             Decoding::Strict => "strict",
             Decoding::Lenient => "unknown fields are ignored",
-            Decoding::Nobody => "nobody decodes it",
+            Decoding::Nobody => "not decoded",
         };
-        let judge = match provider.checks.judge {
+        let validator = match provider.checks.judge {
             Judge::Webhook => "webhook",
-            Judge::WebhookInWords => "webhook, without naming a field",
+            Judge::WebhookInWords => "webhook, without a field path",
             Judge::Controller => "controllers, after admission",
-            Judge::Nobody => "nobody",
+            Judge::Nobody => "none",
         };
         let children = match (provider.validate_child.is_some(), provider.merge) {
-            (true, Merge::ByVersion) => "judged; versions replace those of the parent",
-            (true, Merge::Appended) => "judged; versions come after those of the parent",
-            (false, Merge::Never) => "not seen",
-            (judged, merge) => panic!("{}: {judged} {merge:?}", provider.name),
+            (true, Merge::ByVersion) => "validated; merged by version",
+            (true, Merge::Appended) => "validated; versions are appended",
+            (false, Merge::Never) => "not supported",
+            (validated, merge) => panic!("{}: {validated} {merge:?}", provider.name),
         };
         let lookup = match (provider.lookup.is_known(), provider.lookup.is_by_flavor()) {
             (true, true) => "by flavor",
             (true, false) => "by entry",
-            (false, _) => "not known",
+            (false, _) => "unknown",
         };
         writeln!(
             table,
-            "| `{}` | {decoding} | {judge} | {children} | {} | {} | {lookup} | {} | {} |",
+            "| `{}` | {decoding} | {validator} | {children} | {} | {} | {lookup} | {} | {} |",
             provider.name,
             yes(provider.checks.update.is_some()),
             yes(provider.derive.is_some()),
@@ -310,15 +310,15 @@ fn provider_page() {
         let path = format!("docs/gardener/providers/{}.md", provider.name);
         let own = std::fs::read_to_string(crate::common::root().join(&path)).unwrap_or_default();
         let section = own
-            .split_once("\n## Judged and not judged\n")
+            .split_once("\n## Coverage\n")
             .map_or("", |(_, section)| section);
         assert!(
-            section.contains("\nJudged: ") && section.contains("\nNot judged: "),
-            "{path} does not say what is judged"
+            section.contains("\nChecked: ") && section.contains("\nNot checked: "),
+            "{path} has no Coverage section"
         );
         assert!(
             page.contains(&format!("]({}.md)", provider.name)),
-            "the page of {} is linked nowhere",
+            "the provider index does not link to {}",
             provider.name
         );
     }
