@@ -367,7 +367,7 @@ fn only_known_fields_are_settings_of_the_provider() {
     }
     for field in ["podsCIDRs", "zork", "countFaultDomains"] {
         assert!(
-            !help(field).contains("a setting of the provider"),
+            !help(field).contains("provider settings belong"),
             "{}",
             help(field)
         );
