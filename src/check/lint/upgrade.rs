@@ -17,7 +17,7 @@ pub(crate) fn take_upgrade_findings(
         .extract_if(.., |finding| !existing.contains(&key(finding)))
         .collect();
     for finding in &mut caused {
-        finding.message = format!("after the move to Gardener {target}: {}", finding.message);
+        finding.message = format!("after the switch to {target}: {}", finding.message);
     }
     caused
 }

@@ -130,6 +130,15 @@ fn compare_settings(path: &str, old: &Value, new: &Value, changes: &mut Vec<Stri
                 changes.push(format!("`{path}`: reordered"));
             }
         }
+        // An unquoted 1.140 is a number, which would be printed as 1.14.
+        _ if path.ends_with("gardener-version") && (old.is_number() || new.is_number()) => {
+            let [old, new] = [old, new].map(|value| {
+                value
+                    .as_f64()
+                    .map_or_else(|| value.clone(), |number| format!("{number:.3}").into())
+            });
+            compare_settings(path, &old, &new, changes);
+        }
         (Value::Null, _) => changes.push(format!("`{path}`: set to {new}")),
         (_, Value::Null) => changes.push(format!("`{path}`: removed (was {old})")),
         _ => changes.push(format!("`{path}`: changed from {old} to {new}")),

@@ -222,10 +222,9 @@ fn bad_flags_say_what_was_expected() {
     };
     assert_rejected(&["lint", "--formt", "json"], &["--format"]);
     assert_rejected(&["lint", "--now", "tomorrow"], &["2027-01-31T00:00:00Z"]);
-    assert_rejected(
-        &["lint", "--feature-gate", "CloudProfileCapabilitys=true"],
-        &["CloudProfileCapabilities"],
-    );
+    let typo = dir.run(&["lint", "--feature-gate", "CloudProfileCapabilitys=true"]);
+    assert_eq!(typo.exit.code(), 0, "an unknown gate is only a warning");
+    assert!(typo.stderr.contains("`CloudProfileCapabilities`"));
     assert_rejected(
         &["lint", "--feature-gate", "CloudProfileCapabilities"],
         &["NAME=true"],

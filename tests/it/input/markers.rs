@@ -30,9 +30,9 @@ fn markers_of_templates_are_counted_and_hide_nothing_else() {
     let version = "shoot/unknown-kubernetes-version";
     let all = [&pool[..], &[version]].concat();
     for (text, rules, more) in [
-        (shoot("eu", "1.30.0", "w"), all.clone(), None),
-        (shoot("${R}", "1.30.0", "w"), all.clone(), Some("")),
-        (shoot("eu", "1.30.0", "${P}"), all.clone(), Some("")),
+        (shoot("eu", "1.32.0", "w"), all.clone(), None),
+        (shoot("${R}", "1.32.0", "w"), all.clone(), Some("")),
+        (shoot("eu", "1.32.0", "${P}"), all.clone(), Some("")),
         (shoot("eu", "${V}", "w"), pool.to_vec(), Some("")),
         (
             shoot("${R}", "${V}", "${P}"),

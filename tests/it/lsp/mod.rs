@@ -296,9 +296,13 @@ fn all_fixes_are_those_of_lint() {
 /// A comment that an action writes silences what it is about, and changes nothing else.
 #[test]
 fn silencing_comments_silence() {
-    let dir = Dir::with(&[("profile.yaml", PROFILE)]);
+    // Supported Kubernetes versions keep the findings independent of the date.
+    let profile = PROFILE
+        .replace("1.32.0", "1.33.0")
+        .replace("1.31.1", "1.32.1");
+    let dir = Dir::with(&[("profile.yaml", &profile)]);
     let mut client = Client::new(dir.path(), &json!({}));
-    let uri = client.open(&dir.path().join("profile.yaml"), PROFILE);
+    let uri = client.open(&dir.path().join("profile.yaml"), &profile);
     let whole = json!({"start": {"line": 0, "character": 0}, "end": {"line": 99, "character": 0}});
     let params =
         json!({"textDocument": {"uri": uri}, "range": whole, "context": {"diagnostics": []}});
@@ -322,10 +326,10 @@ fn silencing_comments_silence() {
         rules.sort();
         rules
     };
-    let before = rules(PROFILE);
+    let before = rules(&profile);
     for action in silences {
         let rule = action["diagnostics"][0]["code"].as_str().unwrap();
-        let after = rules(&client::applied(PROFILE, &action["edit"]["changes"][&uri]));
+        let after = rules(&client::applied(&profile, &action["edit"]["changes"][&uri]));
         let others: Vec<String> = before.iter().filter(|of| *of != rule).cloned().collect();
         assert_eq!(after, others, "{rule}");
     }

@@ -116,6 +116,8 @@ fn the_language_server_uses_the_configured_release() {
             is_reported,
             "{published}"
         );
+        client.ask("shutdown", &Value::Null);
+        client.tell("exit", &Value::Null);
         assert!(client.end().success());
     }
 }

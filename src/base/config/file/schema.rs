@@ -22,7 +22,7 @@ pub struct Schema {
     /// From which severity on findings are shown; those that fail the run and those of selected
     /// rules always are.
     level: Option<Level>,
-    /// The version of Gardener whose feature gates count, such as "1.145".
+    /// The Gardener release to validate against, such as "1.145".
     gardener_version: Option<Version>,
     /// Feature gates of the API server that differ from the defaults of that version.
     feature_gates: Option<BTreeMap<String, bool>>,

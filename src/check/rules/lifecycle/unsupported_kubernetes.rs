@@ -21,7 +21,9 @@ fn check(view: &UsedView<'_>, reporter: &mut Reporter<'_>) {
                 .previous_release
                 .is_some_and(|previous| is_supported(previous, *version));
             reporter.report(if breaks_cluster {
-                report.severity(Severity::Error)
+                report
+                    .severity(Severity::Error)
+                    .help("move the Shoot to a supported version first")
             } else {
                 report
             });
