@@ -357,7 +357,7 @@ impl<'a> AddReport<'a> {
 
     fn artifact_table(&self) -> Table {
         let like = format!("Value in {}", self.like);
-        let mut table = Table::new(["Field", "Region and flavor", &like], Widths::Within);
+        let mut table = Table::new(["Field", "Applies to", &like], Widths::Within);
         for blank in &self.artifacts {
             let artifact = format!("{}:{} {}", blank.line, blank.column, blank.field);
             table.row([artifact, what(blank), blank.like.to_owned()]);
