@@ -51,7 +51,7 @@ pub enum Origin {
 }
 
 /// Where a request ends that is refused, in the order of the server
-/// (`docs/gardener/README.md#stages-of-admission`).
+/// (`docs/gardener/README.md#admission-stages`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stage {
     /// The API server's strict decoding.

@@ -1,5 +1,5 @@
 //! A CloudProfile as the server has it before and around validation: defaulting, and
-//! canonicalisation of the legacy fields (`docs/gardener/cloudprofile.md#canonicalisation`). What it
+//! canonicalisation of the legacy fields (`docs/gardener/cloudprofile.md#canonicalization`). What it
 //! drops is in `merge`, with that of NamespacedCloudProfiles. Pure functions from profile to profile.
 
 use crate::base::model::cloudprofile::{CloudProfile, Cri, Flavor};

@@ -4,7 +4,7 @@
 use std::fmt;
 
 /// A span of time in nanoseconds, which may be negative
-/// (`docs/gardener/reading.md#texts-with-a-form`).
+/// (`docs/gardener/reading.md#string-formats`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Duration {
     nanoseconds: i64,
@@ -66,7 +66,7 @@ impl Duration {
     /// Reads a duration.
     ///
     /// # Errors
-    /// If Go would not read the text (`docs/gardener/reading.md#texts-with-a-form`).
+    /// If Go would not read the text (`docs/gardener/reading.md#string-formats`).
     pub fn parse(text: &str) -> Result<Duration, DurationError> {
         let (negative, mut rest) = match text.strip_prefix('-') {
             Some(rest) => (true, rest),

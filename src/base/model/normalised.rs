@@ -1,5 +1,5 @@
 //! The comparison of versions that ignores a `v` and everything after the numbers
-//! (`docs/gardener/versions.md#normalised-comparison`).
+//! (`docs/gardener/versions.md#normalized-comparison`).
 
 use std::borrow::Cow;
 
@@ -7,7 +7,7 @@ use crate::base::model::constraint::{Constraint, Operator};
 use crate::base::model::version::Version;
 
 /// A version text as the normalised comparison sees it: every `v` removed, then cut at the first of
-/// `-`, `+`, `~` (`docs/gardener/versions.md#normalised-comparison`).
+/// `-`, `+`, `~` (`docs/gardener/versions.md#normalized-comparison`).
 pub fn normalised(text: &str) -> Cow<'_, str> {
     let without_suffix = |text: &str| text.find(['-', '+', '~']).unwrap_or(text.len());
     if text.contains('v') {
@@ -19,7 +19,7 @@ pub fn normalised(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// `cmp(a, op, b)` of `docs/gardener/versions.md#normalised-comparison`: whether `a`, normalised,
+/// `cmp(a, op, b)` of `docs/gardener/versions.md#normalized-comparison`: whether `a`, normalised,
 /// meets the constraint `op b`, `b` normalised. `None` if `a` is not a version or `op b` is not a
 /// constraint.
 pub fn cmp_normalised(a: &str, op: Operator, b: &str) -> Option<bool> {

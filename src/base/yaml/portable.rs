@@ -1,5 +1,5 @@
 //! Texts that the parser reads and kubectl's does not: the table in
-//! `docs/gardener/reading.md#what-only-some-parsers-read`. Cheap checks on the source.
+//! `docs/gardener/reading.md#non-portable-syntax`. Cheap checks on the source.
 
 use std::collections::{BTreeMap, BTreeSet};
 

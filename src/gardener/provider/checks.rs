@@ -1,6 +1,6 @@
 //! The components that decode a `providerConfig` and hold a profile to its rules: not every
 //! extension has a webhook, and not every webhook is strict
-//! (`docs/gardener/providers/README.md#which-webhooks-there-are` and
+//! (`docs/gardener/providers/README.md#webhooks` and
 //! `docs/gardener/providers/README.md#decoding`).
 
 use crate::base::model::cursor::Cursor;

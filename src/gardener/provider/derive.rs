@@ -1,5 +1,5 @@
 //! The changes of the mutating webhooks: they overwrite the flavors of the core part with those of
-//! `providerConfig` (`docs/gardener/providers/README.md#flavors-that-webhooks-write`).
+//! `providerConfig` (`docs/gardener/providers/README.md#generated-flavors`).
 
 use std::collections::BTreeMap;
 

@@ -12,7 +12,7 @@ use crate::base::source::Span;
 pub struct Fault<'t> {
     /// The path as the extension prints it: from the object's root, or from its `providerConfig`
     /// where the provider's `checks.relative` says so. Some name no field that exists
-    /// (`docs/gardener/providers/README.md#paths-that-name-no-field`); the bytes are always exact.
+    /// (`docs/gardener/providers/README.md#misleading-error-paths`); the bytes are always exact.
     pub field: FieldPath,
     pub span: Span,
     pub what: What<'t>,

@@ -1,6 +1,6 @@
 //! The common checks of the validating webhooks: the structure of the image part, one flavor
 //! against the vocabulary, and the images of the profile against those of `providerConfig`
-//! (`docs/gardener/providers/README.md#core-part-against-providerconfig`).
+//! (`docs/gardener/providers/README.md#image-mappings`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -100,7 +100,7 @@ impl<'a, 't> Mapping<'a, 't> {
     }
 
     /// The flavors of a version of the profile: as listed, or one that says nothing and so
-    /// everything (`docs/gardener/providers/README.md#core-part-against-providerconfig`).
+    /// everything (`docs/gardener/providers/README.md#image-mappings`).
     #[must_use]
     pub fn core_flavors(&self, version: &MachineImageVersion<'t>) -> Vec<ListedFlavor<'t>> {
         let flavor = |capabilities: Capabilities<'t>, span| ListedFlavor {
@@ -243,7 +243,7 @@ impl<'t> Entry<'_, 't> {
 }
 
 /// One flavor of `providerConfig` against the vocabulary
-/// (`docs/gardener/providers/README.md#flavors-against-the-vocabulary`). `path` is that of its
+/// (`docs/gardener/providers/README.md#flavor-capabilities`). `path` is that of its
 /// `capabilities`.
 pub fn flavor<'t>(
     flavor: &Flavor<'t>,

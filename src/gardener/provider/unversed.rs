@@ -1,5 +1,5 @@
 //! The common part of the providers without capabilities: a base to build on, and the image rules
-//! of vsphere and kubevirt (`docs/gardener/providers/README.md#which-webhooks-there-are`).
+//! of vsphere and kubevirt (`docs/gardener/providers/README.md#webhooks`).
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,5 @@
 //! Checks that the provider has an image reference for each pool
-//! (`docs/gardener/providers/README.md#what-workers-get`, `docs/gardener/providers/aws.md#shoots`).
+//! (`docs/gardener/providers/README.md#worker-image-lookup`, `docs/gardener/providers/aws.md#shoots`).
 //! Some webhooks reject a pool without one. Otherwise the Shoot is accepted, but its machines
 //! cannot be created.
 

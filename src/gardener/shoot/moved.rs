@@ -1,4 +1,4 @@
-//! Validates a switch to a different profile (`docs/gardener/changes.md#a-shoot-that-moves`).
+//! Validates a switch to a different profile (`docs/gardener/changes.md#switching-profiles`).
 
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::Path;

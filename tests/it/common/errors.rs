@@ -30,7 +30,7 @@ pub fn server_errors(findings: &[Finding]) -> Vec<&Finding> {
 }
 
 /// The server takes a `creationTimestamp` from the stored object before it validates
-/// (`docs/gardener/changes.md#updates-of-cloudprofiles`); the recorded answers are those of
+/// (`docs/gardener/changes.md#cloudprofile-updates`); the recorded answers are those of
 /// validation alone.
 fn is_replaced(error: &Value) -> bool {
     error["field"] == "metadata.creationTimestamp"

@@ -10,7 +10,7 @@ use std::fmt;
 use decimal::{Decimal, times};
 
 /// A quantity: an exact decimal value with the text in which the API server prints it
-/// (`docs/gardener/reading.md#texts-with-a-form`).
+/// (`docs/gardener/reading.md#string-formats`).
 ///
 /// Equality and order are those of the values: `1024Mi` equals `1Gi`.
 #[derive(Debug, Clone)]
@@ -23,7 +23,7 @@ pub struct Quantity {
 
 /// The text as the API server's decoder reads it: without the blanks around it, those of Unicode
 /// included. An escaped character of JSON, such as a tab or a line end, is not a blank there
-/// (`docs/gardener/reading.md#texts-with-a-form`).
+/// (`docs/gardener/reading.md#string-formats`).
 #[must_use]
 pub fn trimmed(text: &str) -> &str {
     text.trim_matches(|c: char| {
@@ -117,7 +117,7 @@ impl Quantity {
     /// Reads a quantity.
     ///
     /// # Errors
-    /// If the server would refuse the text (`docs/gardener/reading.md#texts-with-a-form`).
+    /// If the server would refuse the text (`docs/gardener/reading.md#string-formats`).
     pub fn parse(text: &str) -> Result<Quantity, QuantityError> {
         if text.is_empty() {
             return Err(QuantityError::Empty);
@@ -315,7 +315,7 @@ impl Suffix {
 
     /// Whether a small quantity keeps its text, leading zeros and plus sign included. The server's
     /// test for a canonical form is a rough one
-    /// (`docs/gardener/cloudprofile.md#the-canonical-text-of-quantities`).
+    /// (`docs/gardener/cloudprofile.md#canonical-quantities`).
     fn keeps(&self, parts: &Parts<'_>) -> bool {
         let digits = [parts.integer, parts.fraction].concat();
         match self.format {

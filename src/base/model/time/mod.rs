@@ -10,7 +10,7 @@ use read::{read, suggestion};
 
 /// A point in time since 1970-01-01T00:00:00Z. A fraction of a second counts where times are
 /// compared; nothing prints it, as the server drops it when it stores a time
-/// (`docs/gardener/reading.md#texts-with-a-form`).
+/// (`docs/gardener/reading.md#string-formats`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Time {
     seconds: i64,
@@ -30,7 +30,7 @@ impl Time {
     ///
     /// # Errors
     /// The first fault from the left, if Go would not read the text
-    /// (`docs/gardener/reading.md#texts-with-a-form`).
+    /// (`docs/gardener/reading.md#string-formats`).
     pub fn parse(text: &str) -> Result<Time, TimeError> {
         match read(text) {
             Ok(time) => Ok(time),
