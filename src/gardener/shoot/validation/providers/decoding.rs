@@ -206,6 +206,8 @@ impl ShootConfigType {
                 violation.error_type(error_type).reported_as(config);
             }
         };
+        // A scalar or a list gets one error for its type, and none for a missing header.
+        let needs_header = needs_header && config.read().value() == Value::Mapping;
         let mut is_other_type = false;
         for (name, prefix, suffix) in [
             ("apiVersion", provider, API_VERSION_SUFFIX),
