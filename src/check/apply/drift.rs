@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use crate::analysis::landscape::Item;
 use crate::analysis::messages::quoted;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
@@ -10,6 +11,11 @@ use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::store::{ApplyStatus, Store};
 use crate::check::rules::change::{implicit_update, rejected_on_reapply, version_drift};
 use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
+
+/// An unreadable value may decide whether an apply changes the Shoot, and whether it is admitted.
+fn has_readable_spec(shoot: &Item<'_>) -> bool {
+    !shoot.unread.hides_any(["spec".into()])
+}
 
 /// Compares each Shoot manifest with the versions stored `before` and `after` the change.
 pub(super) fn report_version_changes<'a>(
@@ -32,6 +38,7 @@ pub(super) fn report_version_changes<'a>(
         {
             continue;
         }
+        let is_predictable = has_readable_spec(old.base) && has_readable_spec(manifest);
         let applied = old
             .last_applied
             .map(|manifest| ShootVersions::read(manifest.cursor()));
@@ -55,7 +62,7 @@ pub(super) fn report_version_changes<'a>(
                 implicit_update::explain_rejection(field, *stored.version, &mut result.findings);
                 if let Some(resolved) = new
                     .get(field)
-                    .filter(|resolved| *resolved.version != *stored.version)
+                    .filter(|resolved| is_predictable && *resolved.version != *stored.version)
                 {
                     implicit_update::report(
                         manifest,
@@ -84,9 +91,9 @@ pub(super) fn report_likely_drift<'a>(results: &mut [AppliedObject<'a>], before:
     let mut ids = Vec::new();
     for result in results {
         let id = result.request.id;
-        let is_assumed = before
-            .get(id)
-            .is_some_and(|stored| stored.base.object.meta.uid().is_none())
+        let is_assumed = before.get(id).is_some_and(|stored| {
+            stored.base.object.meta.uid().is_none() && has_readable_spec(stored.base)
+        }) && has_readable_spec(result.request.manifest)
             && before.export(id).is_none();
         if result.request.kind() == ObjectKind::Shoot
             && result.status == ApplyStatus::Stored
