@@ -1,5 +1,5 @@
-//! Findings: what cpcap has to say about an object, as plain values. Printing them is the work of
-//! `report`, deciding on them that of `rules`. The parts are those of `docs/reference/output-formats.md`.
+//! Findings as plain data. `check::rules` produces them and `output::findings` prints them. Their
+//! fields are described in `docs/reference/output-formats.md`.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -12,41 +12,41 @@ use crate::base::model::object::qualified;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Span};
 
-/// How bad a finding is. The exit code follows from the worst one.
+/// The severity of a finding. The highest severity determines the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {
-    /// Worth knowing, and often on purpose: shown only on demand.
+    /// Informational and often intentional. Hidden by default.
     Note,
-    /// Works today, and will hurt.
+    /// Accepted today, but likely to cause a problem.
     Warning,
-    /// The server refuses it, or it breaks what depends on it.
+    /// Rejected by the API server, or breaks dependent objects.
     Error,
 }
 
-/// Who reports a finding, or whose judgement it is (`docs/reference/output-formats.md`).
+/// The component that reports a problem (`docs/reference/output-formats.md`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Origin {
     /// The API server's strict decoding.
     Decode,
     /// The API server's validation of the object alone.
     Static,
-    /// The API server's validation against other objects, the old object among them.
+    /// The API server's validation against other objects, including the stored version.
     Admission,
     /// The webhook of the provider extension.
     Provider,
-    /// Nobody: the documentation forbids it, the server accepts it.
+    /// Gardener's documentation forbids it, but the API server accepts it.
     Documented,
-    /// cpcap, about which flavor is selected.
+    /// cpcap's analysis of flavor selection.
     Selection,
-    /// cpcap, about how the profile is designed.
+    /// cpcap's advice on profile design.
     Design,
-    /// cpcap, about what time will do.
+    /// cpcap's analysis of expiration dates and lifecycles.
     Time,
-    /// cpcap, about limits of size.
+    /// cpcap's size checks.
     Size,
-    /// cpcap, about what a change does.
+    /// cpcap's analysis of a change.
     Change,
-    /// cpcap or kubectl, about the text before any server sees it.
+    /// kubectl or cpcap, before a request is sent.
     Input,
 }
 
@@ -56,7 +56,7 @@ pub enum Origin {
 pub enum Stage {
     /// The API server's strict decoding.
     Decoding,
-    /// Webhooks of extensions and Gardener's own mutators that change the object.
+    /// Mutating webhooks and Gardener's mutating admission plugins.
     Mutation,
     /// The API server's validation of the object alone, or of an update against the stored one.
     Validation,
@@ -66,20 +66,20 @@ pub enum Stage {
     Extension,
 }
 
-/// The type of a field error of the API server.
+/// The type of an API server field error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ErrorType {
-    /// Something that must be there is not.
+    /// A required value is missing.
     Required,
     /// A value that is malformed or contradicts another.
     Invalid,
-    /// A value outside a closed list.
+    /// A value that is not one of the supported values.
     NotSupported,
-    /// A value that stands twice where each must be unique.
+    /// A value that must be unique is repeated.
     Duplicate,
-    /// Something that must not be there.
+    /// A field that must not be set.
     Forbidden,
-    /// A text, list or file with more bytes than the server allows.
+    /// A value that exceeds its size limit.
     TooLong,
     /// A reference to an object or entry that does not exist.
     NotFound,
@@ -87,12 +87,12 @@ pub enum ErrorType {
     TypeInvalid,
 }
 
-/// A labelled place that explains a finding.
+/// A labelled source location that explains a finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {
     /// The bytes that the label points at.
     pub place: Place,
-    /// A text about the place, such as "first defined here".
+    /// Describes the location, such as "first defined here".
     pub text: String,
 }
 
@@ -101,16 +101,16 @@ pub struct Label {
 pub struct Edit {
     /// The bytes to replace; an empty span inserts.
     pub span: Span,
-    /// The text that stands there afterwards; empty to delete.
+    /// The replacement text; empty for a deletion.
     pub text: String,
 }
 
-/// A mechanical way out of a finding.
+/// An automatic fix for a finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fix {
     /// The effect of the fix, as an imperative.
     pub title: String,
-    /// Whether it certainly means what the author meant.
+    /// Whether the fix preserves the intended meaning.
     pub safe: bool,
     /// The edits, in the finding's own file.
     pub edits: Vec<Edit>,
@@ -133,7 +133,7 @@ pub struct Subject {
 }
 
 impl Subject {
-    /// Its kind; empty where none is known.
+    /// The object's kind, or an empty string if unknown.
     #[must_use]
     pub fn kind(&self) -> &str {
         self.kind.as_deref().unwrap_or_default()
@@ -149,68 +149,66 @@ impl Subject {
     }
 }
 
-/// The finding that another one most likely follows from.
+/// The finding that probably causes another finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Follows {
-    /// The object of the other finding, where that is another one.
+    /// The object of the cause, if it is a different object.
     pub subject: Option<Arc<Subject>>,
     /// The rule of the other finding.
     pub rule: &'static str,
     /// The path of the other finding.
     pub field: FieldPath,
-    /// The bytes of the other finding.
+    /// The location of the other finding.
     pub place: Place,
 }
 
-/// The end of a message about something that the server reports only afterwards.
+/// The message suffix for errors that the API server reports only once earlier errors are fixed.
 const AFTERWARDS: &str = " (afterwards)";
 
-/// One thing that cpcap has to say.
+/// A problem or observation about a manifest.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Finding {
     /// The name of the rule, as `group/name`.
     pub rule: &'static str,
-    /// The severity that counts, after settings have changed that of the rule.
+    /// The effective severity, after configured overrides.
     pub severity: Severity,
-    /// Who reports it: only what the server reports has an `error_type`.
+    /// The source of the check. Only API server errors have an `error_type`.
     pub origin: Origin,
-    /// The stage at which the server would refuse it; none where it would not.
+    /// The stage at which the API server rejects the object, if it does.
     pub stage: Option<Stage>,
     /// The object that the finding is about.
     pub subject: Arc<Subject>,
-    /// The bytes; for something missing, the nearest enclosing key.
+    /// The source location. For a missing field, this is the nearest enclosing key.
     pub place: Place,
-    /// The path as the API server prints it; empty for findings about the text itself.
+    /// The field path as the API server prints it; empty for syntax problems.
     pub field: FieldPath,
     /// The type of the field error, if the server would report one.
     pub error_type: Option<ErrorType>,
     /// The value that is wrong, as the server prints it.
     pub value: Option<String>,
-    /// The fault, and why it matters: [`Finding::says`] adds whether the server says so now.
+    /// The problem and its consequence. Use [`Finding::says`] for display.
     pub message: String,
     /// Advice for the author, as an imperative.
     pub help: Option<String>,
-    /// Other places that explain the finding.
+    /// Other locations that explain the finding.
     pub related: Vec<Label>,
-    /// The edit that resolves the finding, where a rule knows one.
+    /// The automatic fix, if the rule has one.
     pub fix: Option<Fix>,
-    /// The path that the author most likely meant: the value is only misnamed, so no rule reports
-    /// it as missing.
+    /// The intended path of a misspelt field. Other rules do not report that field as missing.
     pub meant: Option<FieldPath>,
-    /// The place in words that stay when lines and list entries move: keys, names of list entries,
-    /// and the text there. `suppress` sets it when all findings are known.
+    /// Identifies the location by keys, list item names and value, so that it survives moved lines.
+    /// Set once all findings are known.
     pub anchor: String,
-    /// Paths that the finding depends on: it is dropped where cpcap could not read one of them, or
-    /// a wrong name stands for it.
+    /// The fields that the finding depends on. It is dropped if one of them is unreadable or
+    /// misspelt.
     pub needs: Vec<FieldPath>,
-    /// It follows from another finding at the same bytes, and stands after that.
+    /// The finding is a consequence of another at the same location, and is sorted after it.
     pub follows: bool,
-    /// It is about a merged result, and what causes it stands only in the parent's text.
+    /// The finding concerns a merged profile and is caused only by the parent.
     pub inherited: bool,
-    /// The finding of the same object, or of its parent, that it most likely follows from. Set when
-    /// all findings are known.
+    /// The probable cause, in the same object or its parent. Set once all findings are known.
     pub cause: Option<Follows>,
-    /// The server would say it only once something is mended that it refuses before.
+    /// The API server reports this error only once the errors of earlier stages are fixed.
     pub afterwards: bool,
 }
 
@@ -247,22 +245,21 @@ impl Finding {
         }
     }
 
-    /// The same as something that the server reports only afterwards.
+    /// Marks the finding as reported only once earlier errors are fixed.
     #[must_use]
     pub fn put_off(mut self) -> Self {
         self.afterwards = true;
         self
     }
 
-    /// Puts it at another stage than that of its rule.
+    /// Overrides the stage that the rule declares.
     #[must_use]
     pub fn at_stage(mut self, stage: Stage) -> Self {
         self.stage = Some(stage);
         self
     }
 
-    /// The text before the message where both are one text: `spec.type: `, or nothing for a finding
-    /// about the text itself.
+    /// The message prefix, such as `spec.type: `. Empty if the finding has no field.
     #[must_use]
     pub fn lead(&self) -> String {
         if self.field.is_root() {
@@ -272,7 +269,7 @@ impl Finding {
         }
     }
 
-    /// The message, with a mark where the server says so only afterwards.
+    /// The message, with a suffix if [`Finding::afterwards`] is set.
     #[must_use]
     pub fn says(&self) -> Cow<'_, str> {
         self.marked(Cow::Borrowed(&self.message))
@@ -283,7 +280,7 @@ impl Finding {
         format!("{}: {}", self.field, self.says())
     }
 
-    /// A text that stands for the message, with the same mark.
+    /// Appends the suffix of [`Finding::says`] to a different message.
     #[must_use]
     pub fn marked<'m>(&self, message: Cow<'m, str>) -> Cow<'m, str> {
         if self.afterwards {
@@ -295,10 +292,10 @@ impl Finding {
 }
 
 impl Severity {
-    /// All of them, from bad to harmless.
+    /// All severities, most severe first.
     pub const ALL: [Self; 3] = [Self::Error, Self::Warning, Self::Note];
 
-    /// The word used in every output and flag.
+    /// The name used in output and flags.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -310,7 +307,7 @@ impl Severity {
 }
 
 impl Origin {
-    /// The word used in every output.
+    /// The name used in output.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {

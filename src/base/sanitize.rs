@@ -1,22 +1,22 @@
-//! Texts of others: what a terminal would obey or hide is shown, never sent.
+//! Escapes control and invisible characters in untrusted text before it is displayed.
 
 use std::borrow::Cow;
 
 use crate::base::source::is_unseen;
 
-/// A text with escapes for what cannot be shown; its line ends and tabs stay.
+/// Escapes unsafe characters, keeping line breaks and tabs.
 pub(crate) fn text(text: &str) -> Cow<'_, str> {
     escaped(text, is_unseen)
 }
 
-/// A text on one line, such as a name: line ends and tabs are escaped, too.
+/// Escapes unsafe characters, including line breaks and tabs.
 pub(crate) fn line(text: &str) -> Cow<'_, str> {
     escaped(text, |character| {
         matches!(character, '\n' | '\t') || is_unseen(character)
     })
 }
 
-/// A sentence on one line: line ends and tabs become blanks.
+/// Escapes unsafe characters and replaces line breaks and tabs with spaces.
 pub(crate) fn prose(text: &str) -> Cow<'_, str> {
     if text.contains(['\n', '\t', '\r']) {
         self::text(&text.split_whitespace().collect::<Vec<_>>().join(" "))
@@ -27,7 +27,7 @@ pub(crate) fn prose(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// A name as it is shown: an empty one as `""`.
+/// Escapes a name. An empty name is shown as `""`.
 pub(crate) fn named(name: &str) -> Cow<'_, str> {
     if name.is_empty() {
         Cow::Borrowed("\"\"")
@@ -51,8 +51,8 @@ fn escaped(text: &str, hides: impl Fn(char) -> bool) -> Cow<'_, str> {
     Cow::Owned(shown)
 }
 
-/// The characters that may be unsafe: all but the printed ones of ASCII and its line ends. Texts of
-/// megabytes have few of them, so blocks of bytes are passed over at once.
+/// Finds characters other than printable ASCII and line breaks. They are rare, so the input is
+/// scanned in blocks.
 fn unusual(text: &str) -> impl Iterator<Item = (usize, char)> {
     const BLOCK: usize = 64;
     let is_usual = |byte: u8| matches!(byte, b' '..=b'~' | b'\n');
@@ -67,11 +67,10 @@ fn unusual(text: &str) -> impl Iterator<Item = (usize, char)> {
         .filter_map(|(at, _)| Some((at, text.get(at..)?.chars().next()?)))
 }
 
-/// A text with a stand-in for what cannot be shown: each as many bytes as the character, so that
-/// all spans stay right.
+/// Replaces each unsafe character with a placeholder of the same byte length, so that spans stay
+/// valid.
 pub(crate) fn masked(text: &str) -> Cow<'_, str> {
-    // A carriage return before a line feed belongs to the line end, and a byte order mark may open
-    // a text.
+    // Keep the CR of a CRLF, and a leading byte order mark.
     let masks = |(at, character): (usize, char)| {
         is_unseen(character)
             && !text[at..].starts_with("\r\n")
@@ -87,7 +86,7 @@ pub(crate) fn masked(text: &str) -> Cow<'_, str> {
             1 => "?",
             2 => "\u{bf}",
             3 => "\u{fffd}",
-            // No stand-in has as many bytes in as few columns.
+            // No single narrow character has this byte length.
             _ => "\u{fffd}?",
         }
     };

@@ -1,5 +1,4 @@
-//! Text and positions: named texts, byte spans, and lines and columns computed late.
-//! Nothing here touches the file system or knows what the text means.
+//! Source files, byte spans, and lazily computed lines and columns.
 
 use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
@@ -8,7 +7,7 @@ use crate::base::deployment::Deployment;
 use crate::base::encoding::FileEncoding;
 use crate::base::release::GardenerRelease;
 
-/// A half-open range of bytes in one text.
+/// A half-open byte range in a source file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Span {
     /// Offset of the first byte.
@@ -17,15 +16,14 @@ pub struct Span {
     pub end: u32,
 }
 
-/// The bit of an offset that says: in the other one of two texts. See [`Span::elsewhere`].
+/// The offset bit that marks a span as belonging to another file. See [`Span::elsewhere`].
 const ELSEWHERE: u32 = 1 << 31;
 
-/// The bytes of the longest text that spans can point into.
+/// The maximum size of a source file, in bytes.
 pub const LONGEST: u32 = ELSEWHERE - 1;
 
 impl Span {
-    /// A span from two byte offsets. Offsets beyond [`LONGEST`] saturate; who reads texts reads no
-    /// longer ones.
+    /// Creates a span. Offsets saturate at [`LONGEST`]; callers reject larger files.
     #[must_use]
     pub fn new(start: usize, end: usize) -> Self {
         let clamp = |n: usize| u32::try_from(n).unwrap_or(LONGEST).min(LONGEST);
@@ -35,9 +33,9 @@ impl Span {
         }
     }
 
-    /// The same bytes, marked as those of another text than the one at hand. A
-    /// NamespacedCloudProfile and its parent are merged into one value: there, what comes from the
-    /// parent is marked so. No text has bytes at a marked span.
+    /// Marks the span as belonging to another file. In a merged NamespacedCloudProfile, this
+    /// identifies the values inherited from the parent. A marked span is out of range in every
+    /// file.
     #[must_use]
     pub const fn elsewhere(self) -> Self {
         Self {
@@ -46,13 +44,13 @@ impl Span {
         }
     }
 
-    /// Whether the bytes are those of the other text.
+    /// Whether the span was marked by [`Span::elsewhere`].
     #[must_use]
     pub const fn is_elsewhere(self) -> bool {
         self.start & ELSEWHERE != 0
     }
 
-    /// The bytes in their own text, without the mark.
+    /// Removes the mark of [`Span::elsewhere`].
     #[must_use]
     pub const fn unmarked(self) -> Self {
         Self {
@@ -95,20 +93,20 @@ impl Span {
     }
 }
 
-/// The text of a run that a span belongs to.
+/// Identifies a file in [`Sources`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct FileId(pub u32);
 
-/// A span in a certain text.
+/// A span in a specific file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
-    /// The text that the span counts in.
+    /// The file.
     pub file: FileId,
-    /// The bytes within that text.
+    /// The byte range in that file.
     pub span: Span,
 }
 
-/// A position as people and editors count: both from 1, columns in characters.
+/// A one-based line and column. Columns count characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LineColumn {
     /// Line, from 1. A line ends with LF, CR LF or CR.
@@ -117,7 +115,7 @@ pub struct LineColumn {
     pub column: u32,
 }
 
-/// A text with its name, as `Sources` keeps it.
+/// The name and contents of a source file.
 #[derive(Clone, Debug, Default)]
 pub struct Source {
     name: String,
@@ -132,12 +130,11 @@ pub struct Source {
     rendered_from: Option<Arc<[FileId]>>,
     pub(crate) embedding: Option<Embedding>,
     lines: OnceLock<Vec<u32>>,
-    /// The number of characters that begin before each block of bytes: very long lines need their
-    /// columns often.
+    /// The character count before each block of bytes, for fast column lookup in very long lines.
     characters: OnceLock<Vec<u32>>,
 }
 
-/// The rest of a path below a directory.
+/// Returns `path` relative to `root`.
 fn below<'p>(path: &'p str, root: &str) -> Option<&'p str> {
     match root {
         "" | "." if path.starts_with("../") || path.starts_with('/') => None,
@@ -147,7 +144,7 @@ fn below<'p>(path: &'p str, root: &str) -> Option<&'p str> {
     }
 }
 
-/// How many directories two file names begin with in common.
+/// The number of leading directories that two paths share.
 fn common_directories(a: &str, b: &str) -> usize {
     directories(a)
         .zip(directories(b))
@@ -160,7 +157,7 @@ fn directories(name: &str) -> impl Iterator<Item = &str> {
     directory.split('/').filter(|part| !part.is_empty())
 }
 
-/// Bytes of a block of [`Source::characters`].
+/// The block size of [`Source::characters`], in bytes.
 const BLOCK: usize = 1024;
 
 /// How a manifest was embedded in the object that it was extracted from.
@@ -195,7 +192,7 @@ impl Source {
         format!("{}:{}:{}", self.name(), at.line, at.column)
     }
 
-    /// A text and the name under which it is shown.
+    /// Creates a source with a display name.
     #[must_use]
     pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
         Self {
@@ -205,7 +202,7 @@ impl Source {
         }
     }
 
-    /// The same text under the path of its file: its name says more, such as the revision, or less.
+    /// Sets the file path. It can differ from the display name, which may include a revision.
     #[must_use]
     pub fn at(self, path: impl Into<String>) -> Self {
         Self {
@@ -214,25 +211,25 @@ impl Source {
         }
     }
 
-    /// The same text, found below this directory.
+    /// Records the directory that was searched to find this file.
     #[must_use]
     pub fn below(self, root: Option<String>) -> Self {
         Self { root, ..self }
     }
 
-    /// The same text, found by the search of a directory.
+    /// Records whether a directory search found this file.
     #[must_use]
     pub fn found(self, searched: bool) -> Self {
         Self { searched, ..self }
     }
 
-    /// The same text, of a file whose name shows bytes by their numbers that are not UTF-8.
+    /// Records that the display name contains escapes for invalid UTF-8.
     #[must_use]
     pub fn escaped(self, is_escaped: bool) -> Self {
         Self { is_escaped, ..self }
     }
 
-    /// The same text, a patch by the words of a file with this name.
+    /// Records the kustomization that lists this file as a patch.
     #[must_use]
     pub fn patch_of(self, by: Option<String>) -> Self {
         Self {
@@ -267,7 +264,7 @@ impl Source {
         self.rendered_from.as_deref()
     }
 
-    /// Another text in the place of this one.
+    /// Returns a copy with different contents.
     #[must_use]
     pub fn with_text(&self, text: impl Into<String>) -> Self {
         Self {
@@ -286,37 +283,37 @@ impl Source {
         }
     }
 
-    /// Whether a search found it.
+    /// Whether a directory search found this file.
     #[must_use]
     pub fn was_searched(&self) -> bool {
         self.searched
     }
 
-    /// Whether its name only shows which file it is, and leads to none.
+    /// Whether the name contains escapes and therefore cannot be used to open the file.
     #[must_use]
     pub fn is_escaped(&self) -> bool {
         self.is_escaped
     }
 
-    /// The file that says that this is a patch, where that file is not read itself.
+    /// The kustomization that lists this file as a patch, if it is not itself part of the input.
     #[must_use]
     pub fn is_patch_of(&self) -> Option<&str> {
         self.patch_of.as_deref()
     }
 
-    /// The name under which the text is shown.
+    /// The display name.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// The path of its file, whatever the revision, and however it was named.
+    /// The file path, independent of revision and display name.
     #[must_use]
     pub fn path(&self) -> &str {
         self.path.as_deref().unwrap_or(&self.name)
     }
 
-    /// The path below the searched directory; for a named file its name.
+    /// The path relative to the searched directory, or the name of an explicitly listed file.
     #[must_use]
     pub fn place(&self) -> &str {
         self.root
@@ -325,7 +322,7 @@ impl Source {
             .unwrap_or(&self.name)
     }
 
-    /// Whether the search that found it would also come to another text.
+    /// Whether the directory search that found this file also covers `other`.
     #[must_use]
     pub fn is_searched_with(&self, other: &Self) -> bool {
         self.root
@@ -333,9 +330,8 @@ impl Source {
             .is_some_and(|root| below(other.path(), root).is_some())
     }
 
-    /// How near another text is, as what compares as greater where it is nearer: the number of
-    /// directories that both paths begin with, the same below the searched directories, and the
-    /// fewest directories on the way between the two.
+    /// A sort key that is greater for nearer files: shared leading directories, then shared
+    /// directories below the search roots, then the fewest directories in between.
     #[must_use]
     pub fn nearness(&self, other: &Self) -> (usize, usize, Reverse<usize>) {
         let common = common_directories(self.path(), other.path());
@@ -347,13 +343,13 @@ impl Source {
         )
     }
 
-    /// Whether another text stands in the same directory.
+    /// Whether `other` is in the same directory.
     #[must_use]
     pub fn is_beside(&self, other: &Self) -> bool {
         directories(self.path()).eq(directories(other.path()))
     }
 
-    /// The text as it was read, with its line ends.
+    /// The contents, with their original line endings.
     #[must_use]
     pub fn text(&self) -> &str {
         &self.text
@@ -411,7 +407,7 @@ impl Source {
         while !self.text.is_char_boundary(end) {
             end -= 1;
         }
-        // Only in a very long line does it pay to count the characters of the whole text once.
+        // The character index is worth building only for very long lines.
         let before = match self.text.as_bytes().get(start..end) {
             Some(bytes) if bytes.len() <= BLOCK => characters(bytes),
             _ => self.characters_before(end) - self.characters_before(start),
@@ -447,7 +443,7 @@ impl Source {
     }
 }
 
-/// How many characters begin in some bytes.
+/// Counts the UTF-8 characters that start in `bytes`.
 fn characters(bytes: &[u8]) -> u32 {
     Span::at(bytes.iter().filter(|byte| **byte & 0xC0 != 0x80).count()).start
 }
@@ -468,7 +464,7 @@ pub(crate) struct InputGap {
     pub unreliable_paths: Vec<String>,
 }
 
-/// All texts of a run. A copy shares them.
+/// All source files of a run. Clones share the contents.
 #[derive(Clone, Debug, Default)]
 pub struct Sources {
     files: Vec<Arc<Source>>,
@@ -513,32 +509,32 @@ impl Sources {
         source
     }
 
-    /// Adds a text, and returns the id that places refer to it by.
+    /// Adds a file and returns its ID.
     pub fn add(&mut self, source: Source) -> FileId {
         self.files.push(Arc::new(self.adopt(source)));
         FileId(Span::at(self.files.len() - 1).start)
     }
 
-    /// The text of an id that this collection gave out.
+    /// Returns a file. `id` must come from this collection.
     #[must_use]
     pub fn get(&self, id: FileId) -> &Source {
         &self.files[id.0 as usize]
     }
 
-    /// `file:line:column` of the first byte of a place.
+    /// Formats the start of a location as `file:line:column`.
     #[must_use]
     pub fn place_of(&self, place: Place) -> String {
         self.get(place.file).place_of(place.span.start)
     }
 
-    /// Puts another text in the place of one, under the same id, name and path.
+    /// Replaces the contents of a file, keeping its ID, name and path.
     pub fn replace(&mut self, id: FileId, text: impl Into<String>) {
         if let Some(source) = self.files.get_mut(id.0 as usize) {
             *source = Arc::new(source.with_text(text));
         }
     }
 
-    /// Puts another text, with its own name and path, in the place of one that nothing needs any more.
+    /// Reuses the ID of a file that is no longer needed.
     pub fn reuse(&mut self, id: FileId, source: Source) {
         let source = self.adopt(source);
         if let Some(place) = self.files.get_mut(id.0 as usize) {
@@ -546,7 +542,7 @@ impl Sources {
         }
     }
 
-    /// All texts with their ids, in the order in which they were added.
+    /// All files with their IDs, in insertion order.
     pub fn iter(&self) -> impl Iterator<Item = (FileId, &Source)> {
         self.files
             .iter()
@@ -554,25 +550,25 @@ impl Sources {
             .map(|(n, source)| (FileId(Span::at(n).start), &**source))
     }
 
-    /// How many texts there are.
+    /// The number of files.
     #[must_use]
     pub fn len(&self) -> usize {
         self.files.len()
     }
 
-    /// Whether there is no text.
+    /// Whether there are no files.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.files.is_empty()
     }
 }
 
-/// Whether a terminal obeys a character, shows what follows in another order, or shows nothing at
-/// all, or a blank that is none.
+/// Whether a character is a control, bidirectional or invisible character, or looks like a space
+/// without being one.
 pub(crate) fn is_unseen(character: char) -> bool {
     match character {
         ' '..='~' | '\n' | '\t' => false,
-        // Blanks that are none to a parser.
+        // Spaces that YAML does not treat as whitespace.
         '\u{a0}' | '\u{1680}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}' => {
             true
         }

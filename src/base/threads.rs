@@ -1,13 +1,12 @@
-//! One question about many things for several threads. The result does not depend on them.
+//! A parallel map with deterministic output order.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 pub const MOST: usize = 4;
 
-/// The answers for all items, in their order. `threads`: the most threads; `batch`: the items of
-/// one step, which differ in size. `watch` hears after each step of the calling thread how many of
-/// all items are done, or about to be.
+/// Maps `items` on up to `threads` threads, which take `batch` items at a time. After each of its
+/// own batches, the calling thread reports overall progress to `watch`.
 pub fn each<'i, T: Sync, R: Send>(
     items: &'i [T],
     threads: usize,
@@ -34,7 +33,7 @@ pub fn each<'i, T: Sync, R: Send>(
     };
     let mut done = std::thread::scope(|scope| {
         let others: Vec<_> = (1..threads.min(batches.len()))
-            // Where the system gives no more threads, those that there are do the work.
+            // If a thread cannot be started, the existing ones do its work.
             .map_while(|_| {
                 let work = || run(&mut |_, _| {});
                 std::thread::Builder::new().spawn_scoped(scope, work).ok()
@@ -42,7 +41,7 @@ pub fn each<'i, T: Sync, R: Send>(
             .collect();
         let mut done = run(watch);
         for other in others {
-            // A thread that panics takes the run with it, as one that works alone does.
+            // Propagate panics, as single-threaded code would.
             done.append(
                 &mut other
                     .join()

@@ -1,13 +1,13 @@
-//! Aliases that multiply a text: go-yaml's budget, counted as go-yaml counts
-//! (`docs/gardener/reading.md#aliases`). Keeps walks through a tree bounded.
+//! Enforces go-yaml's alias expansion budget (`docs/gardener/reading.md#aliases`), which bounds
+//! every tree traversal.
 
 use super::tree::{Kind, NodeId, Tree};
 use super::{Problem, ProblemKind, merge};
 
-/// How deep nodes may lie in one another once aliases are followed.
+/// The maximum nesting depth with aliases expanded.
 const MAX_EFFECTIVE_DEPTH: usize = 200;
 
-/// Cuts all aliases loose when they exceed the budget, so that no reader can follow them.
+/// Disconnects all aliases if they exceed the budget, so that nothing can follow them.
 pub(super) fn limit(tree: &mut Tree<'_>, problems: &mut Vec<Problem>) {
     let Some(root) = tree.root else { return };
     let mut walk = Walk {
@@ -53,8 +53,7 @@ impl Walk<'_, '_> {
             Kind::Scalar { .. } | Kind::Alias(None) => {}
             Kind::Alias(Some(target)) => {
                 self.visit(target, depth + 1, true).map_err(|(kind, at)| {
-                    // The outermost alias is the one to show: the inner ones may be met on many
-                    // ways.
+                    // Report the outermost alias, because inner ones can be reached by many paths.
                     (kind, if through_alias { at } else { id })
                 })?;
             }

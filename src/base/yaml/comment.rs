@@ -1,5 +1,5 @@
-//! Comments, all of them or those that begin with a certain word. The parser drops comments; nodes
-//! with known bytes are enough to find the `#` that begins one.
+//! Finds comments. The parser drops them, so they are located as `#` characters outside scalar
+//! spans.
 
 use super::{Document, Kind, NodeId, Style, Tree};
 use crate::base::source::Span;
@@ -8,12 +8,12 @@ use crate::base::source::Span;
 pub struct Comment {
     /// From its `#` to the end of the line.
     pub span: Span,
-    /// Nothing but comments stands on the line.
+    /// The line contains only comments.
     pub alone: bool,
 }
 
-/// The comments that begin with a word: `# word …`, also after another comment on the line. Most
-/// texts hold no such word, and then this costs one search.
+/// Finds comments of the form `# word …`, even after another comment on the line. Costs one search
+/// if `word` does not occur.
 #[must_use]
 pub fn comments(text: &str, documents: &[Document<'_>], word: &str) -> Vec<Comment> {
     let hits: Vec<usize> = memchr::memmem::find_iter(text.as_bytes(), word)
@@ -22,7 +22,7 @@ pub fn comments(text: &str, documents: &[Document<'_>], word: &str) -> Vec<Comme
     among(hits, text, documents).collect()
 }
 
-/// All comments, each with all of its line.
+/// Finds all comments, each extending to the end of its line.
 #[must_use]
 pub fn all_comments(text: &str, documents: &[Document<'_>]) -> Vec<Comment> {
     let hits = memchr::memchr_iter(b'#', text.as_bytes())
@@ -37,7 +37,7 @@ pub fn all_comments(text: &str, documents: &[Document<'_>]) -> Vec<Comment> {
     among(hits, text, documents).filter(is_first).collect()
 }
 
-/// The comments among some `#` that stand in no text.
+/// Keeps the candidate `#` positions that are outside scalars.
 fn among<'t>(
     hits: Vec<usize>,
     text: &'t str,
@@ -60,14 +60,14 @@ fn among<'t>(
         .map(|hash| comment(text, hash))
 }
 
-/// The `#` that opens a comment before a word, where nothing but blanks stands between them.
+/// The comment-opening `#` that precedes `word`, separated only by whitespace.
 fn hash_before(text: &str, word: usize) -> Option<usize> {
     let before = text[..word].trim_end_matches([' ', '\t']);
     let hash = before.strip_suffix('#')?.len();
     opens(text, hash).then_some(hash)
 }
 
-/// A `#` without a blank before it belongs to the text before.
+/// A `#` starts a comment only after whitespace.
 fn opens(text: &str, hash: usize) -> bool {
     text[..hash]
         .chars()
@@ -87,7 +87,7 @@ fn comment(text: &str, hash: usize) -> Comment {
     }
 }
 
-/// The bytes of a document in which `#` opens no comment: its scalars, and all of it in JSON.
+/// The spans in which `#` is not a comment: all scalars, or the whole document for JSON.
 fn texts(document: &Document<'_>, text: &str) -> Vec<Span> {
     if document.json {
         return vec![document.span];

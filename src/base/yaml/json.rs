@@ -25,21 +25,21 @@ pub(super) enum End {
     Done,
     /// A YAML separator follows the JSON values; from this offset on the text is YAML.
     Separator(usize),
-    /// Not even the first value is JSON, and why.
+    /// The first value is not valid JSON.
     NotJson(Problem),
 }
 
-/// Reads the values of a text.
+/// Parses a stream of JSON values.
 pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<Document<'s>>) -> End {
     let mut at = 0;
-    // The whole text may begin with more than JSON's blanks.
+    // The file may start with characters that are not JSON whitespace.
     let mut first = Some(text.len() - skip_preamble(text).len());
     loop {
         let start = first.take().unwrap_or_else(|| blanks(text.as_bytes(), at));
         if start == text.len() {
             return End::Done;
         }
-        // Of many values, the next one is probably as long as the last one.
+        // Estimate the size of the next value from the previous one.
         let rest = text.len() - start;
         let bytes = documents
             .last()
@@ -129,7 +129,7 @@ impl<'s> Reader<'s> {
         self.at = blanks(self.text.as_bytes(), self.at);
     }
 
-    /// The problem in Go's words about a character that fits nothing here.
+    /// Reports an unexpected character, as Go does.
     fn unexpected(&self, context: &str) -> Problem {
         let reason = match self.text[self.at..].chars().next() {
             None => "unexpected end of JSON input".to_owned(),
@@ -189,7 +189,7 @@ impl<'s> Reader<'s> {
                 let children = self.pending.get(first..).unwrap_or_default();
                 self.tree.set_children(id, children, span);
                 self.pending.truncate(first);
-                // JSON has no merge keys, so this always settles.
+                // JSON has no merge keys, so this always succeeds.
                 merge::settle(&mut self.tree, id, &mut self.problems);
                 result.map(|()| id)
             }
@@ -267,7 +267,7 @@ impl<'s> Reader<'s> {
         })
     }
 
-    /// The loop of both collections: elements between commas up to the closing bracket.
+    /// Parses comma-separated elements up to the closing bracket.
     fn each(
         &mut self,
         close: u8,

@@ -1,5 +1,5 @@
-//! Keys of a map as the server sees them: stringified, checked for duplicates, merge keys applied
-//! (`docs/gardener/reading.md#keys`).
+//! Resolves map keys as the API server sees them: converts them to strings, detects duplicates and
+//! applies merge keys (`docs/gardener/reading.md#keys`).
 
 use std::borrow::Cow;
 use std::collections::HashMap;
@@ -12,18 +12,18 @@ use super::{Problem, ProblemKind, number};
 /// Up to this many keys are compared pair by pair; more are hashed.
 const FEW: usize = 16;
 
-/// The Go type of a key: keys of two types can be equal only as text.
+/// The Go type of a key. Keys of different types collide only after conversion to strings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Sort {
     Text,
     Bool,
     Int,
     Float,
-    /// Not a key; an error says so.
+    /// An invalid key, which has been reported.
     None,
 }
 
-/// Checks the keys of a complete map without merge keys. With one: false, and nothing is done; see
+/// Checks the keys of a complete map. Returns `false` without doing so if it has a merge key; see
 /// [`apply`].
 pub(super) fn settle(tree: &mut Tree<'_>, mapping: NodeId, problems: &mut Vec<Problem>) -> bool {
     let Kind::Mapping(pairs) = tree.node(mapping).kind else {
@@ -39,7 +39,7 @@ pub(super) fn settle(tree: &mut Tree<'_>, mapping: NodeId, problems: &mut Vec<Pr
     true
 }
 
-/// The common case, without allocation: few keys, all of them ordinary text and different.
+/// The allocation-free common case: a few distinct string keys.
 fn distinct(tree: &Tree<'_>, pairs: &[(NodeId, NodeId)]) -> bool {
     if pairs.len() > FEW {
         return false;
@@ -76,7 +76,7 @@ pub(super) fn is_merge_key(tree: &Tree<'_>, key: NodeId) -> bool {
         }
 }
 
-/// A key's text for the server.
+/// Converts a key to the string that the API server receives.
 fn stringify<'t>(tree: &'t Tree<'_>, id: NodeId) -> Result<(Sort, Cow<'t, str>), &'static str> {
     let target = tree.target(id);
     let (text, style) = match tree.node(target).kind {
@@ -112,7 +112,7 @@ fn stringify<'t>(tree: &'t Tree<'_>, id: NodeId) -> Result<(Sort, Cow<'t, str>),
     })
 }
 
-/// The facts about one collected entry.
+/// Where a collected entry came from.
 struct Known {
     sort: Sort,
     text: String,
@@ -205,8 +205,8 @@ impl Collected {
     }
 }
 
-/// Works out the effective entries of a map and notes what is wrong with its keys. Maps that it
-/// merges must have been through here before.
+/// Computes the effective entries of a map and reports invalid keys. The maps that it merges must
+/// have been processed first.
 pub(super) fn apply(tree: &mut Tree<'_>, mapping: NodeId, problems: &mut Vec<Problem>) {
     let Kind::Mapping(pairs) = tree.node(mapping).kind else {
         return;
@@ -277,7 +277,7 @@ fn merge(
     for source in sources {
         match tree.node(tree.target(source)).kind {
             Kind::Mapping(_) => {}
-            // Unknown or cut loose: reported already.
+            // An undefined or disconnected alias, which has been reported.
             Kind::Alias(_) => continue,
             _ => {
                 problems.push(Problem {

@@ -1,6 +1,5 @@
-//! YAML and JSON texts as kubectl reads them, kept as spanned trees. Hides the parser crate, and
-//! that which writes YAML. Knows nothing of Kubernetes kinds or of findings. Facts:
-//! `docs/reference/yaml.md`.
+//! Parses YAML and JSON as kubectl does, into trees with source spans (`docs/reference/yaml.md`).
+//! No other module uses the parser and serializer crates.
 
 mod alias;
 mod build;
@@ -46,31 +45,31 @@ pub use write::{Step, annotate, write};
 
 use crate::base::source::Span;
 
-/// One document of a text.
+/// One YAML or JSON document.
 #[derive(Debug, PartialEq)]
 pub struct Document<'s> {
-    /// Its position among the documents of the text, from 0. Empty chunks do not count.
+    /// The zero-based index in the file, not counting empty chunks.
     pub index: usize,
     /// Its bytes: the whole chunk between two separator lines, or the JSON value.
     pub span: Span,
     pub tree: Tree<'s>,
-    /// The problems of the text, in its order.
+    /// Syntax problems, in source order.
     pub problems: Vec<Problem>,
     /// Read as JSON. The server then sees duplicate keys itself; in YAML kubectl silently keeps the
     /// last.
     pub json: bool,
-    /// The text broke off; the tree holds what was read until then.
+    /// Parsing stopped early, and the tree is partial.
     pub incomplete: bool,
-    /// Read in one pass, without the parser; that makes no difference to anything else here.
+    /// The fast parser was used. The result is the same either way.
     pub quick: bool,
 }
 
 impl<'s> Document<'s> {
-    /// A document whose bytes are not text: nothing can be read from it.
+    /// An empty document that represents a file with an encoding error.
     #[must_use]
     pub fn undecodable(text: &'s str, fault: TextError) -> Self {
         let at = match fault {
-            // The text up to the first wrong byte is as it was.
+            // Lossy decoding preserves offsets up to the first invalid byte.
             TextError::Utf8 { offset } => Span::at(offset),
             TextError::Utf16 { .. } => Span::at(0),
         };
@@ -90,16 +89,16 @@ impl<'s> Document<'s> {
         }
     }
 
-    /// Whether kubectl sends it: no problem rejects it.
+    /// Whether kubectl would parse and send the document.
     #[must_use]
     pub fn readable(&self) -> bool {
         !self.problems.iter().any(|problem| problem.kind.rejects())
     }
 }
 
-/// Reads all documents of a text as `kubectl apply` does (`docs/gardener/reading.md#documents`):
-/// JSON first when the text begins with `{`, otherwise YAML chunks between separator lines. Unlike
-/// kubectl it goes on after a broken document. Never fails: problems are part of the answer.
+/// Parses all documents as `kubectl apply` does (`docs/gardener/reading.md#documents`): as JSON if
+/// the input starts with `{`, otherwise as YAML. Never fails: problems are recorded in each
+/// document, and parsing continues with the next.
 #[must_use]
 pub fn read(text: &str) -> Vec<Document<'_>> {
     read_with(text, |text, chunk| {
@@ -107,7 +106,7 @@ pub fn read(text: &str) -> Vec<Document<'_>> {
     })
 }
 
-/// Reads with the parser alone: the measure for the reader that needs one pass.
+/// Parses with the general parser only. Tests use it as the reference for the fast parser.
 #[doc(hidden)]
 #[must_use]
 pub fn read_by_parser(text: &str) -> Vec<Document<'_>> {
@@ -147,7 +146,7 @@ fn read_with<'s>(
                 .any(|comment| text[json.span.range().start..].starts_with(comment))
                 && !document.readable()
             {
-                // A comment in JSON is, as YAML, a text that fails for another reason.
+                // For JSON with a comment, the YAML error would be misleading.
                 document.problems.retain(|problem| !problem.kind.rejects());
                 document.problems.push(json);
             }

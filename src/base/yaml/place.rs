@@ -1,5 +1,4 @@
-//! Finds in the source what the parser's events do not locate: dashes, block scalar headers,
-//! colons. Looks only at text between two tokens.
+//! Locates dashes, colons and block scalar headers, for which the parser reports no position.
 
 use crate::base::source::Span;
 
@@ -20,7 +19,7 @@ pub(super) fn next_token(bytes: &[u8], from: usize, end: usize) -> usize {
     at
 }
 
-/// The first dash of a list that hangs under a key without indentation, after the key's end.
+/// The first dash of an unindented sequence below a key.
 pub(super) fn first_dash(bytes: &[u8], from: usize, end: usize) -> Option<usize> {
     find_behind_properties(bytes, from, end, b":?", |byte| byte == b'-')
 }
@@ -30,7 +29,7 @@ pub(super) fn block_header(bytes: &[u8], from: usize, end: usize) -> Option<usiz
     find_behind_properties(bytes, from, end, b":?-", |byte| matches!(byte, b'|' | b'>'))
 }
 
-/// Passes over indicators, anchors and tags.
+/// Skips indicators, anchors and tags.
 fn find_behind_properties(
     bytes: &[u8],
     from: usize,
@@ -80,8 +79,7 @@ pub(super) fn behind_dash(bytes: &[u8], from: usize, at: usize) -> usize {
     }
 }
 
-/// The rest of a text after the end of its document: `...`, maybe several times, and blanks lie
-/// between.
+/// The content after the end of a document, skipping whitespace and `...` markers.
 pub(super) fn behind_document(text: &str, from: usize, end: usize) -> Option<Span> {
     let bytes = text.as_bytes();
     let mut at = next_token(bytes, from, end);

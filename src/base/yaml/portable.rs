@@ -8,8 +8,7 @@ use super::{Problem, ProblemKind, place};
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 
-/// Such faults are shown up to this number a document: the first already keeps kubectl from
-/// reading.
+/// The maximum number of these problems per document. One is enough for kubectl to reject it.
 const SHOWN: usize = 100;
 
 fn unportable(what: &'static str, span: Span) -> Problem {
@@ -20,7 +19,7 @@ fn unportable(what: &'static str, span: Span) -> Problem {
     }
 }
 
-/// Checks one scalar by its source.
+/// Checks the source text of a scalar.
 pub(super) fn scalar(
     raw: &str,
     text: &str,
@@ -30,7 +29,7 @@ pub(super) fn scalar(
     problems: &mut Vec<Problem>,
 ) {
     match style {
-        // A text without escapes or line breaks is as long as its source.
+        // A string without escapes or line breaks is as long as its source.
         Style::DoubleQuoted if raw.len() != text.len() + 2 => {
             escapes(raw, span.start as usize, problems);
         }
@@ -100,7 +99,7 @@ fn escapes(raw: &str, start: usize, problems: &mut Vec<Problem>) {
     }
 }
 
-/// A tag reaches up to the next blank for kubectl, whatever bracket or comma stands there.
+/// For kubectl, a tag extends to the next whitespace, including brackets and commas.
 pub(super) fn tag(bytes: &[u8], span: Span) -> Option<Problem> {
     let end = span.end as usize;
     let blank = bytes.get(end).is_none_or(u8::is_ascii_whitespace);
@@ -121,12 +120,12 @@ pub(super) fn empty_collection_as_key(tree: &Tree<'_>) -> Option<NodeId> {
         Kind::Mapping(pairs) => pairs.is_empty(),
         _ => false,
     };
-    // go-yaml keeps the key in mind in a flow map, or after an anchor or a tag.
+    // go-yaml accepts such a key in a flow map, or after an anchor or tag.
     let first = tree.span(key).start == tree.span(tree.root?).start;
     (empty && first && tree.tag(key).is_none() && tree.anchor(key).is_none()).then_some(key)
 }
 
-/// Characters that kubectl refuses, wherever the parser lets them pass.
+/// Reports characters that kubectl rejects.
 pub(super) fn characters(text: &str, chunk: Span, tree: &Tree<'_>, problems: &mut Vec<Problem>) {
     let (breaks, refused) = unusual(text, chunk);
     if let Some((span, character)) = refused {
@@ -155,7 +154,7 @@ pub(super) fn characters(text: &str, chunk: Span, tree: &Tree<'_>, problems: &mu
     );
 }
 
-/// The characters that end a line in YAML 1.1 and not in YAML 1.2, but for those between quotes.
+/// Finds unquoted characters that are line breaks in YAML 1.1 but not in 1.2.
 pub(super) fn line_ends(text: &str, chunk: Span, tree: &Tree<'_>) -> Vec<Span> {
     if text[chunk.range()].is_ascii() {
         return Vec::new();
@@ -166,11 +165,10 @@ pub(super) fn line_ends(text: &str, chunk: Span, tree: &Tree<'_>) -> Vec<Span> {
         .collect()
 }
 
-/// A character and its place.
+/// A character and its span.
 type Placed = (Span, char);
 
-/// Line ends of YAML 1.1, and the first character that kubectl refuses: its reader stops there for
-/// good.
+/// Finds YAML 1.1 line breaks, and the first forbidden character, at which kubectl stops.
 fn unusual(text: &str, chunk: Span) -> (Vec<Placed>, Option<Placed>) {
     let bytes = &text.as_bytes()[..chunk.end as usize];
     let mut breaks: Vec<Placed> = Vec::new();
@@ -199,8 +197,7 @@ fn unusual(text: &str, chunk: Span) -> (Vec<Placed>, Option<Placed>) {
     (breaks, None)
 }
 
-/// Line ends that are not between quotes, where two of them are kept as they are, and whether each
-/// stands in an unquoted text.
+/// Keeps the line breaks outside quoted scalars, each with whether it is inside a plain scalar.
 fn outside_quotes(mut breaks: Vec<Placed>, tree: &Tree<'_>) -> Vec<(Span, bool)> {
     let mut outside = Vec::new();
     let mut next = 0;
@@ -229,7 +226,7 @@ fn outside_quotes(mut breaks: Vec<Placed>, tree: &Tree<'_>) -> Vec<(Span, bool)>
     outside
 }
 
-/// A tab that only blanks and the indicators of block collections precede on its line.
+/// A tab preceded on its line only by whitespace and block indicators.
 struct Tab {
     at: usize,
     /// Inside quotes, a block scalar or a flow collection, where tabs are content or blanks.

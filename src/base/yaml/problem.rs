@@ -1,14 +1,14 @@
-//! The faults of a text before anyone knows its meaning: plain, typed facts with their bytes.
+//! Syntax problems and their locations.
 
 use super::TextError;
 use crate::base::source::Span;
 
-/// A fact about the text that a person must know.
+/// A problem found while parsing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Problem {
     pub kind: ProblemKind,
     pub span: Span,
-    /// The other place concerned: the first of two equal keys, the anchor that contains itself.
+    /// A related location, such as the first of two duplicate keys.
     pub related: Option<Span>,
 }
 
@@ -18,10 +18,9 @@ pub struct Problem {
 pub enum ProblemKind {
     /// The bytes are not UTF-8.
     Encoding(TextError),
-    /// The text is not YAML from here on; the parser's reason.
+    /// Invalid YAML, with the parser's message.
     Syntax(String),
-    /// kubectl may read on, but cpcap does not: too much of the text would have to be put
-    /// differently for the parser.
+    /// The repair budget is exhausted. kubectl may still accept the document.
     GaveUp,
     /// JSON was tried first (the text begins with `{`) and failed too; the reason of the JSON
     /// reader.
@@ -33,38 +32,38 @@ pub enum ProblemKind {
     /// Text after the end of the first document of a chunk (after `...`): kubectl drops it
     /// silently.
     IgnoredContent,
-    /// A construct that the parser reads and kubectl rejects; what it is, in words.
+    /// Describes a construct that cpcap can parse but kubectl rejects.
     Unportable(&'static str),
     /// A NUL or another control character that YAML forbids.
     ControlCharacter(char),
-    /// A key that stands twice in one mapping, as the server would see it.
+    /// A key that appears twice in a mapping after conversion to a string.
     DuplicateKey {
         key: String,
         /// The two are spelled differently (`1` and `"1"`): which one wins is random.
         random: bool,
     },
-    /// A merge key `<<` that stands after an explicit key which it overrides.
+    /// A merge key `<<` that overrides earlier explicit keys.
     LateMerge { keys: Vec<String> },
     /// A merge key whose value is not a mapping (nor a list of mappings).
     MergeValue,
-    /// A key that cannot be one: null, a collection, or an integer above 2⁶³-1.
+    /// An invalid key: null, a collection, or an integer above 2⁶³-1.
     Key(&'static str),
     /// An alias to an anchor that does not exist (before it).
     UnknownAnchor(String),
     /// A node that contains itself through an alias.
     SelfReference(String),
-    /// Aliases multiply the text beyond kubectl's budget.
+    /// Alias expansion exceeds kubectl's budget.
     AliasBudget,
-    /// An explicit tag that does not fit its value.
+    /// An explicit tag that does not match its value.
     Tag(String),
-    /// `.nan`, `.inf`: no JSON for it.
+    /// `.nan` or `.inf`, which JSON cannot represent.
     NotFinite,
-    /// Deeper than the reader goes.
+    /// The nesting limit is exceeded.
     Depth,
 }
 
 impl ProblemKind {
-    /// Whether kubectl rejects the document for it, so that the server never sees it.
+    /// Whether the problem makes kubectl reject the document.
     #[must_use]
     pub fn rejects(&self) -> bool {
         !matches!(

@@ -1,6 +1,5 @@
-//! Edits that let the parser read texts that only kubectl's reader takes. They are small, keep the
-//! meaning, and map each byte. Each stands where the parser stopped, or met a token that the two
-//! cut differently, so that its context is known.
+//! Rewrites YAML that only kubectl accepts, so that the general parser reads it the same way.
+//! Repairs are made only where the context is known, and every offset maps back to the original.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -13,7 +12,7 @@ use crate::base::source::Span;
 /// Maximum number of bytes parsed again for repairs; after them the text stays as it is.
 const BUDGET: usize = 32 << 20;
 
-/// Other bytes for some bytes of the text.
+/// A replacement of a byte range.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Edit {
     span: Span,
@@ -36,7 +35,7 @@ impl Edit {
     }
 }
 
-/// The edits of a chunk, by place.
+/// The repairs of a chunk, by position.
 #[derive(Debug, Default)]
 pub(super) struct Repairs {
     edits: BTreeMap<u32, Edit>,
@@ -45,7 +44,7 @@ pub(super) struct Repairs {
     pub(super) gave_up: bool,
 }
 
-/// A part of the text as the parser gets it.
+/// The repaired input that is passed to the parser.
 pub(super) struct Repaired<'s> {
     pub(super) text: Cow<'s, str>,
     base: usize,
@@ -54,7 +53,7 @@ pub(super) struct Repaired<'s> {
 }
 
 impl Repairs {
-    /// Takes edits in. Gives back whether parsing once more is worth while.
+    /// Adds repairs, and returns whether to parse again.
     pub(super) fn take(&mut self, edits: Vec<Edit>, bytes: usize) -> bool {
         let before = self.edits.len();
         for edit in edits {
@@ -66,7 +65,7 @@ impl Repairs {
         found && !self.gave_up
     }
 
-    /// A part of the text with the edits in it.
+    /// Returns `range` with the repairs applied.
     pub(super) fn apply<'s>(&self, text: &'s str, range: Span) -> Repaired<'s> {
         let base = range.start as usize;
         if self.edits.is_empty() {
@@ -98,7 +97,7 @@ impl Repairs {
 }
 
 impl Repaired<'_> {
-    /// The offset in the whole text for an offset of the parser.
+    /// Maps a parser offset back to the original file.
     pub(super) fn original(&self, at: usize) -> usize {
         let Some((start, edit)) = self
             .edits
@@ -116,7 +115,7 @@ impl Repaired<'_> {
     }
 }
 
-/// Edits for the text at which the parser stopped. `flow`: whether a bracket is open there.
+/// The repairs for a parse error. `flow` is set inside a flow collection.
 pub(super) fn of_failure(
     text: &str,
     kind: &ErrorKind,
@@ -153,8 +152,8 @@ pub(super) fn of_failure(
     }
 }
 
-/// kubectl lets a tag reach up to the next blank, over brackets and commas. None of the tags that
-/// mean something holds these.
+/// For kubectl, a tag extends over brackets and commas. No meaningful tag contains them, so they
+/// can be replaced.
 fn tag(bytes: &[u8], at: usize) -> Vec<Edit> {
     let known =
         |byte: &u8| byte.is_ascii_alphanumeric() || b"_-;/?:@&=+$,.!~*'()[]%".contains(byte);
@@ -171,7 +170,7 @@ fn tag(bytes: &[u8], at: usize) -> Vec<Edit> {
         .collect()
 }
 
-/// The backslashes before single quotes in double quotes that begin at an offset.
+/// Repairs `\'` in the double-quoted scalar at `at`.
 fn apostrophes(bytes: &[u8], at: usize) -> Vec<Edit> {
     let mut edits = Vec::new();
     let mut next = at + 1;
@@ -191,7 +190,7 @@ fn apostrophes(bytes: &[u8], at: usize) -> Vec<Edit> {
     edits
 }
 
-/// `*name: value`: a blank before the colon.
+/// Inserts a space before the colon of `*name: value`.
 pub(super) fn alias_key(bytes: &[u8], at: usize) -> Vec<Edit> {
     let colon = behind_name(bytes, at + 1);
     let is_key =
@@ -224,8 +223,8 @@ fn behind_name(bytes: &[u8], from: usize) -> usize {
         .count()
 }
 
-/// An unquoted text between brackets that kubectl cuts differently: `?` before it is an indicator,
-/// blank or not, and a colon that no blank follows belongs to it.
+/// Repairs a plain scalar in flow context. For kubectl, a leading `?` is always an indicator, and a
+/// colon without a following space is content.
 pub(super) fn in_flow(bytes: &[u8], span: Span) -> Vec<Edit> {
     let (start, end) = (span.start as usize, span.end as usize);
     if bytes[start] == b'?' {
@@ -266,7 +265,7 @@ pub(super) fn line_ends(places: impl Iterator<Item = Span>) -> Vec<Edit> {
     places.map(|span| Edit { span, with: "\n" }).collect()
 }
 
-/// Whether a byte is a blank or a line end, or the text ends.
+/// Whether this is whitespace or the end of the input.
 fn is_blank(byte: Option<&u8>) -> bool {
     byte.is_none_or(|byte| matches!(byte, b' ' | b'\t' | b'\n' | b'\r'))
 }

@@ -1,19 +1,18 @@
-//! The meaning of a scalar to kubectl: `docs/gardener/reading.md#scalars`, which is go-yaml v2's
-//! table. Pure functions of text and tag.
+//! Resolves scalar types as go-yaml v2 does (`docs/gardener/reading.md#scalars`).
 
 use base64::alphabet;
 use base64::engine::{Engine, GeneralPurpose, GeneralPurposeConfig};
 
 use super::number;
 
-/// The meaning of one scalar.
+/// The resolved type of a scalar.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Scalar {
     /// `null`, `~`, nothing.
     Null,
     /// A boolean, in any of its spellings.
     Bool(bool),
-    /// An integer that 64 bits hold.
+    /// An integer that fits in 64 bits.
     Int(i128),
     /// A float; infinite and NaN only from their YAML words.
     Float(f64),
@@ -27,7 +26,7 @@ pub(super) fn core_type(tag: &str) -> Option<&str> {
     tag.strip_prefix(CORE)
 }
 
-/// Whether a plain scalar could be anything but its text. Quick: most scalars end here.
+/// A quick test for whether a plain scalar could be anything but a string.
 pub(super) fn may_be_typed(text: &str) -> bool {
     match text.as_bytes().first() {
         None => true,
@@ -66,7 +65,7 @@ pub(super) fn plain(text: &str) -> Scalar {
     }
 }
 
-/// `.5`, `.1_0`: here underscores must stand between digits.
+/// `.5`, `.1_0`: underscores are allowed only between digits.
 fn underscored_fraction(text: &str) -> Scalar {
     let bytes = text.as_bytes();
     let digit = |at: Option<usize>| {
@@ -82,8 +81,7 @@ fn underscored_fraction(text: &str) -> Scalar {
     }
 }
 
-/// Numbers that begin with a digit or a sign: all underscores are dropped first, wherever they
-/// stand.
+/// Resolves a scalar that starts with a digit or sign, ignoring all underscores.
 fn numeric(text: &str) -> Scalar {
     let text = without_underscores(text);
     if let Some(value) = number::integer(&text) {
@@ -121,8 +119,8 @@ fn without_underscores(text: &str) -> std::borrow::Cow<'_, str> {
     }
 }
 
-/// A scalar with an explicit tag (`docs/gardener/reading.md#tags`), quoted or not; `Err` is the
-/// type that the tag names when the text does not have it. `!!binary` is text here; see [`binary`].
+/// Resolves a scalar with an explicit tag (`docs/gardener/reading.md#tags`). On a mismatch, the
+/// error is the tag's type. `!!binary` counts as a string; see [`binary`].
 pub(super) fn tagged<'t>(tag: &'t str, text: &str) -> Result<Scalar, &'t str> {
     let Some(name) = core_type(tag) else {
         return Ok(Scalar::Text);
@@ -152,8 +150,7 @@ pub(super) fn tagged<'t>(tag: &'t str, text: &str) -> Result<Scalar, &'t str> {
     }
 }
 
-/// The text that `!!binary` stands for; bytes that are no UTF-8 become U+FFFD each, as in Go's
-/// JSON.
+/// Decodes `!!binary`. Each invalid UTF-8 byte becomes U+FFFD, as in Go's JSON encoder.
 pub(super) fn binary(text: &str) -> Option<String> {
     let bytes = base64(text.bytes().filter(|byte| !matches!(byte, b'\n' | b'\r')))?;
     let mut text = String::with_capacity(bytes.len());

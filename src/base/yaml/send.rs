@@ -1,4 +1,4 @@
-//! The JSON that kubectl would send: as a value, and its size without building it.
+//! Converts a tree to the JSON that kubectl sends, or computes that JSON's size.
 
 use std::collections::BTreeMap;
 
@@ -38,8 +38,8 @@ impl Tree<'_> {
         }
     }
 
-    /// Whether the compact JSON certainly takes at most so many bytes, as far as that shows without
-    /// measuring. No byte of the text becomes more than eight, unless aliases repeat it.
+    /// A cheap test that the compact JSON is at most `bytes` long. Without aliases, one source byte
+    /// expands to at most eight.
     #[must_use]
     pub fn is_surely_within(&self, id: NodeId, bytes: u64) -> bool {
         self.beside().anchors.is_empty() && self.span(id).len() as u64 * 8 + 8 <= bytes
@@ -52,7 +52,7 @@ impl Tree<'_> {
         self.size(id, &mut BTreeMap::new(), &mut |_, _| {})
     }
 
-    /// The same of this node and of the larger values in it.
+    /// The JSON sizes of this node and its large descendants.
     #[must_use]
     pub fn json_sizes(&self, id: NodeId) -> Sizes {
         let mut large = Vec::new();
@@ -65,7 +65,7 @@ impl Tree<'_> {
         Sizes { whole, large }
     }
 
-    /// `met` hears of each list and map.
+    /// Calls `met` for each sequence and mapping.
     fn size(
         &self,
         id: NodeId,
@@ -76,8 +76,7 @@ impl Tree<'_> {
             return string_size(text);
         }
         let target = self.target(id);
-        // Only what can be met again is worth remembering: targets of aliases, and values that a
-        // merge shares.
+        // Cache only nodes that can be visited again: alias targets and merged values.
         let beside = self.beside();
         let repeats = !beside.anchors.is_empty() || !beside.effective.is_empty();
         if repeats && let Some(size) = known.get(&target) {
@@ -132,10 +131,10 @@ impl Tree<'_> {
     }
 }
 
-/// From so many bytes on a value of an object is worth remembering.
+/// The minimum size of a value whose size is cached.
 const LARGE: u64 = 128;
 
-/// The bytes of a value as compact JSON, and those of the larger values in it.
+/// The compact JSON size of a value and its large descendants.
 #[derive(Clone, Debug)]
 pub struct Sizes {
     whole: u64,
@@ -144,13 +143,13 @@ pub struct Sizes {
 }
 
 impl Sizes {
-    /// The bytes of all.
+    /// The total size.
     #[must_use]
     pub fn whole(&self) -> u64 {
         self.whole
     }
 
-    /// The bytes of a value in it.
+    /// The size of a descendant.
     #[must_use]
     pub fn of(&self, tree: &Tree<'_>, id: NodeId) -> u64 {
         let target = tree.target(id);
@@ -179,7 +178,7 @@ const ESCAPED: [bool; 256] = {
 /// The bytes of a JSON string as Go's encoder writes it, quotes included.
 fn string_size(text: &str) -> u64 {
     let mut size = text.len() as u64 + 2;
-    // Most texts need no escape.
+    // Most strings need no escaping.
     if !text.bytes().any(|byte| ESCAPED[usize::from(byte)]) {
         return size;
     }

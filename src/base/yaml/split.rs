@@ -1,19 +1,19 @@
-//! Cuts a text into the chunks that kubectl reads one document from each
-//! (`docs/gardener/reading.md#documents`). Knows lines, not YAML.
+//! Splits a file at `---` lines as kubectl does, without parsing YAML
+//! (`docs/gardener/reading.md#documents`).
 
 use super::{Problem, ProblemKind};
 use crate::base::source::Span;
 
-/// The text that kubectl gives to the YAML reader at once.
+/// The input for one document.
 #[derive(Debug, PartialEq)]
 pub(super) struct Chunk {
     /// Its bytes in the text.
     pub(super) span: Span,
-    /// The separator line that keeps kubectl from reading it.
+    /// An invalid separator line that makes kubectl reject the chunk.
     pub(super) separator: Option<Problem>,
 }
 
-/// The chunks of a text, from an offset on. Empty ones are left out.
+/// Returns the non-empty chunks, starting at `from`.
 pub(super) fn chunks(text: &str, from: usize) -> Vec<Chunk> {
     let bytes = text.as_bytes();
     let mut chunks = Vec::new();
@@ -33,8 +33,7 @@ pub(super) fn chunks(text: &str, from: usize) -> Vec<Chunk> {
                     related: None,
                 };
                 if line > start {
-                    // kubectl meets the line before it passes on the chunk in front of it, and
-                    // drops both.
+                    // kubectl fails on this line before it parses the preceding chunk.
                     chunks.push(Chunk {
                         span: Span::new(start, line),
                         separator: Some(problem),

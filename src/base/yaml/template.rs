@@ -1,11 +1,10 @@
-//! Recognises texts that are no YAML yet, because a template engine has not rendered them. Only
-//! finds markers; what they mean is the caller's.
+//! Finds unrendered template expressions.
 
 use std::fmt;
 
 use crate::base::source::Span;
 
-/// The program that would have rendered a text.
+/// The kind of template.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Engine {
     /// `{{ … }}`: Helm and other Go templates; Jinja writes values like that, too.
@@ -29,18 +28,17 @@ impl fmt::Display for Engine {
     }
 }
 
-/// How far from its beginning a marker may end, so that a long line of braces is not searched again
-/// and again.
+/// The maximum length of a marker, which keeps the search linear on long lines of braces.
 const LONGEST: usize = 1024;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Template {
     pub engine: Engine,
-    /// The marker's bytes, with both of its ends.
+    /// The marker, including its delimiters.
     pub span: Span,
 }
 
-/// Whether a marker of a template may stand in a text, comments included: Helm obeys them there.
+/// A quick test for template markers. Includes comments, because Helm evaluates markers there.
 #[must_use]
 pub fn may_be_template(text: &str) -> bool {
     ["{{", "{%", "${", "<%", ENCRYPTED]
@@ -82,7 +80,7 @@ pub fn template(text: &str) -> Option<Template> {
 
 /// The first marker of each line that has one, in order.
 pub fn templates(text: &str) -> impl Iterator<Item = Template> {
-    // Nearly every text needs no walk over its lines.
+    // Most files need no line-by-line search.
     let lines = may_be_template(text).then(|| text.split_inclusive('\n'));
     let mut start = 0;
     lines.into_iter().flatten().filter_map(move |line| {
@@ -131,7 +129,7 @@ fn marker(line: &str) -> Option<(Engine, usize, usize)> {
             [b'<', b'%', ..] => (Engine::Erb, "%>"),
             _ => return None,
         };
-        // A longer action is hardly a slip.
+        // A longer action is unlikely to be a typo.
         let cut = (2..=LONGEST.min(rest.len()))
             .rev()
             .find(|cut| rest.is_char_boundary(*cut))?;

@@ -1,5 +1,4 @@
-//! The spanned tree: an arena of nodes in which every key, value and collection knows its bytes.
-//! Builders fill it (from YAML events or from JSON); readers see it through resolved views.
+//! The YAML tree: an arena in which every key, value and collection has a source span.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -56,7 +55,7 @@ pub enum Kind<'t> {
     Alias(Option<NodeId>),
 }
 
-/// A node as readers see it.
+/// The public view of a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Node<'t> {
     pub kind: Kind<'t>,
@@ -65,7 +64,7 @@ pub struct Node<'t> {
     pub span: Span,
 }
 
-/// A node as it is kept: what it holds lies elsewhere, since there are very many of them.
+/// The compact storage of a node. Its contents are kept in side tables.
 #[derive(Clone, Copy, Debug)]
 struct Kept {
     start: u32,
@@ -75,18 +74,17 @@ struct Kept {
 /// A landscape has millions of them.
 const _: () = assert!(size_of::<Kept>() == 8);
 
-/// What a node holds: the sort in the upper bits, and in the others a number.
+/// A node's kind in the upper bits, and an index or length in the rest.
 #[derive(Clone, Copy, Debug)]
 struct Holds(u32);
 
 impl Holds {
     const BITS: u32 = 29;
-    /// The largest number. A text with so many nodes of one sort would have to be longer than half
-    /// a gigabyte and its tree larger than six.
+    /// The largest index. Reaching it would take over 0.5 GB of input and 6 GB of tree.
     const MOST: u32 = (1 << Self::BITS) - 1;
-    /// A scalar whose text stands in the source: its style and its length.
+    /// A scalar borrowed from the source: its style and length.
     const SOURCE: u32 = 0;
-    /// A scalar with a text of its own, or a very long one: its position in [`Tree::own`].
+    /// An owned or very long scalar: its index in [`Tree::own`].
     const OWN: u32 = 1;
     /// A sequence or a mapping: its position in [`Tree::ranges`].
     const ITEMS: u32 = 2;
@@ -95,7 +93,7 @@ impl Holds {
     const ALIAS: u32 = 4;
 
     const LENGTH_BITS: u32 = 26;
-    /// The length of a scalar from which on it does not fit beside its style.
+    /// The smallest scalar length that cannot be packed with the style.
     const LONG: u32 = 1 << Self::LENGTH_BITS;
 
     fn new(sort: u32, number: u32) -> Self {
@@ -122,7 +120,7 @@ impl Holds {
         self.0 & Self::MOST
     }
 
-    /// The style of a scalar whose text stands in the source.
+    /// The style of a borrowed scalar.
     fn style(self) -> Style {
         match self.number() >> Self::LENGTH_BITS {
             1 => Style::SingleQuoted,
@@ -139,7 +137,7 @@ impl Holds {
     }
 }
 
-/// The place of the elements of a collection among those of all, and where it ends in the text.
+/// A collection's range in the shared child list, and its end offset in the source.
 #[derive(Clone, Copy, Debug, Default)]
 struct Range {
     first: u32,
@@ -151,12 +149,12 @@ struct Range {
 #[derive(Debug)]
 struct Own {
     style: Style,
-    /// None where the text stands in the source.
+    /// `None` if the value is borrowed from the source.
     text: Option<Box<str>>,
     end: u32,
 }
 
-/// The rest of an alias.
+/// The data of an alias that does not fit in its node.
 #[derive(Debug)]
 struct Alias {
     target: Option<NodeId>,
@@ -164,7 +162,7 @@ struct Alias {
 }
 
 impl Style {
-    /// How many bytes at both ends are not part of the text.
+    /// The length of the quote at each end.
     fn quote(self) -> u32 {
         match self {
             Self::SingleQuoted | Self::DoubleQuoted => 1,
@@ -188,12 +186,12 @@ pub enum Value<'t> {
     Sequence,
     /// A map; read it with [`Tree::entries`].
     Mapping,
-    /// Nothing that kubectl could send (an unknown alias, a tag that does not fit, `.nan`); a
-    /// problem says so.
+    /// A value that kubectl cannot send: an undefined alias, a mismatched tag or `.nan`. It has
+    /// been reported.
     Invalid,
 }
 
-/// An effective entry of a mapping: merge keys applied, of equal keys the one that wins.
+/// A mapping entry after merge keys and duplicates are resolved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub key: NodeId,
@@ -201,7 +199,7 @@ pub struct Entry {
     pub value: NodeId,
 }
 
-/// What few texts have: kept beside the nodes.
+/// Side tables for rarely used YAML features.
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct Beside {
     pub(super) tags: BTreeMap<NodeId, Tag>,
@@ -212,8 +210,7 @@ pub(super) struct Beside {
     pub(super) effective: BTreeMap<NodeId, Vec<Entry>>,
     /// Keys whose text differs from what the server reads (`yes:` is `"true"`).
     pub(super) key_texts: BTreeMap<NodeId, String>,
-    /// The nodes that are open where the text breaks off: collections, and the value of a last key
-    /// without one.
+    /// The nodes left incomplete by truncated input.
     pub(super) open: Vec<NodeId>,
 }
 
@@ -228,10 +225,10 @@ static NOTHING: Beside = Beside {
 
 #[derive(Debug, Default)]
 pub struct Tree<'s> {
-    /// The text that spans count in.
+    /// The source that spans refer to.
     text: &'s str,
     nodes: Vec<Kept>,
-    /// The elements of all sequences, each with its own side by side.
+    /// The items of all sequences, contiguous per sequence.
     items: Vec<NodeId>,
     /// The entries of all mappings in the same way.
     pairs: Vec<(NodeId, NodeId)>,
@@ -242,12 +239,12 @@ pub struct Tree<'s> {
     /// Read as JSON: numbers keep their text, and no plain scalar is typed by YAML's rules.
     pub(crate) json: bool,
     beside: Option<Box<Beside>>,
-    /// The answer of [`Tree::has_null_items`], once it was asked for.
+    /// Caches [`Tree::has_null_items`].
     pub(super) null_items: OnceLock<bool>,
 }
 
-/// Gives back what a list has set aside. A short one moves: the room behind one that stays is too
-/// small for most things, and a landscape has tens of thousands of them.
+/// Releases spare capacity. Short vectors are reallocated, because shrinking thousands of them in
+/// place fragments the heap.
 fn fit<T: Copy>(list: &mut Vec<T>) {
     if list.len() < list.capacity() && size_of_val(list.as_slice()) < 1 << 16 {
         *list = list.as_slice().to_vec();
@@ -262,12 +259,12 @@ fn position<T>(list: &[T]) -> u32 {
 }
 
 impl<'s> Tree<'s> {
-    /// An empty tree of a text. `bytes`: how many of them it will be made of.
+    /// Creates an empty tree with capacity for `bytes` of input.
     pub(super) fn of(text: &'s str, bytes: usize, json: bool) -> Self {
         Self {
             text,
             json,
-            // What people write has a node every eight to twelve bytes, and half of them are keys.
+            // Typical manifests have a node every 8 to 12 bytes, and half of the nodes are keys.
             nodes: Vec::with_capacity(bytes / 8 + 2),
             pairs: Vec::with_capacity(bytes / 16 + 2),
             ranges: Vec::with_capacity(bytes / 40 + 2),
@@ -275,7 +272,7 @@ impl<'s> Tree<'s> {
         }
     }
 
-    /// Whether there is nothing beside the nodes: no tags, no anchors, no merges, nothing open.
+    /// Whether the tree has no tags, anchors, merges or incomplete nodes.
     #[inline]
     pub(super) fn is_plain(&self) -> bool {
         self.beside.is_none()
@@ -290,7 +287,7 @@ impl<'s> Tree<'s> {
         self.beside.get_or_insert_default()
     }
 
-    /// Gives back what was set aside for more nodes.
+    /// Releases spare capacity.
     pub(super) fn trim(&mut self) {
         fit(&mut self.nodes);
         fit(&mut self.items);
@@ -324,7 +321,7 @@ impl<'s> Tree<'s> {
         self.push_own(style, Some(text.into()), span)
     }
 
-    /// A scalar whose text stands at its place in the source.
+    /// Adds a scalar borrowed from the source.
     pub(super) fn push_written(&mut self, style: Style, span: Span) -> NodeId {
         let length = span.end - span.start;
         if length >= Holds::LONG {
@@ -382,14 +379,14 @@ impl<'s> Tree<'s> {
         }
     }
 
-    /// Makes the last node a plain scalar with the text of other bytes.
+    /// Replaces the last node with a plain scalar at `span`.
     pub(super) fn cut_last(&mut self, span: Span) {
         if self.nodes.pop().is_some() {
             self.push_written(Style::Plain, span);
         }
     }
 
-    /// Lets no alias stand for anything.
+    /// Disconnects every alias from its target.
     pub(super) fn cut_aliases(&mut self) {
         for alias in &mut self.aliases {
             alias.target = None;
@@ -449,12 +446,12 @@ impl<'s> Tree<'s> {
         }
     }
 
-    /// The node that an alias stands for.
+    /// The target of an alias.
     fn alias(&self, holds: Holds) -> Option<NodeId> {
         self.aliases.get(holds.number() as usize)?.target
     }
 
-    /// The text and the style of a scalar whose text stands in the source, as nearly all do.
+    /// The value and style of a scalar borrowed from the source, which is the common case.
     #[inline]
     pub(super) fn written(&self, id: NodeId) -> Option<(&'s str, Style)> {
         let Kept { start, holds } = self.nodes[id.0 as usize];
@@ -466,14 +463,14 @@ impl<'s> Tree<'s> {
         Some((self.inside(Span { start, end }, style), style))
     }
 
-    /// The node that an alias stands for; any other node itself, and so an alias without a target.
+    /// Follows an alias. Any other node, or an alias without a target, is returned unchanged.
     ///
     /// # Panics
     /// When the id belongs to another, larger tree.
     #[must_use]
     #[inline]
     pub fn target(&self, id: NodeId) -> NodeId {
-        // An anchor cannot stand on an alias, so one step is enough.
+        // An alias cannot have an anchor, so one step is enough.
         let holds = self.nodes[id.0 as usize].holds;
         if holds.sort() == Holds::ALIAS {
             self.alias(holds).unwrap_or(id)
@@ -482,7 +479,7 @@ impl<'s> Tree<'s> {
         }
     }
 
-    /// The bytes of the node as written at its place; of an alias `*name`.
+    /// The source span of a node. For an alias, this is `*name`.
     ///
     /// # Panics
     /// When the id belongs to another, larger tree.
@@ -503,7 +500,7 @@ impl<'s> Tree<'s> {
         }
     }
 
-    /// Whether a scalar is certainly not this text, as far as its length in the source says.
+    /// Whether the scalar's length alone shows that it differs from `text`.
     #[inline(always)]
     pub(super) fn has_other_length(&self, id: NodeId, text: &str) -> bool {
         let holds = self.nodes[id.0 as usize].holds;
@@ -540,7 +537,7 @@ fn part<T>(list: &[T], range: Option<Range>) -> &[T] {
     list.get(first..first + count as usize).unwrap_or_default()
 }
 
-/// Trees are equal if readers see the same in them, wherever they keep it.
+/// Compares contents, regardless of how they are stored.
 impl PartialEq for Tree<'_> {
     fn eq(&self, other: &Self) -> bool {
         let beside = |tree: &Self| {

@@ -1,4 +1,4 @@
-//! How readers see a tree: aliases followed, merges applied, scalars typed. Nothing here allocates.
+//! Allocation-free access to a tree, with aliases followed, merge keys applied and scalars typed.
 
 use std::slice;
 
@@ -59,7 +59,7 @@ impl Tree<'_> {
         self.beside().anchors.get(&id)
     }
 
-    /// Whether the value is still open where the text breaks off.
+    /// Whether the input is truncated inside this value.
     #[must_use]
     pub fn is_open(&self, id: NodeId) -> bool {
         self.beside().open.contains(&id)
@@ -75,14 +75,14 @@ impl Tree<'_> {
         }
     }
 
-    /// The text of a node that is certainly one, as most are: known without a look at the rest.
+    /// The fast path for nodes that are obviously strings.
     #[inline]
     pub(super) fn sure_text(&self, id: NodeId) -> Option<&str> {
         let (text, style) = self.written(id)?;
         self.is_text(text, style).then_some(text)
     }
 
-    /// Whether a scalar is certainly a text.
+    /// Whether a scalar is obviously a string.
     #[inline]
     fn is_text(&self, text: &str, style: Style) -> bool {
         (style != Style::Plain || !self.json && !resolve::may_be_typed(text))
@@ -117,7 +117,7 @@ impl Tree<'_> {
         }
     }
 
-    /// The meaning of a scalar; none when its tag does not fit.
+    /// Resolves a scalar. Returns `None` if its tag does not match.
     pub(super) fn scalar(&self, id: NodeId, text: &str, style: Style) -> Option<Scalar> {
         if let Some(tag) = self.beside().tags.get(&id) {
             let meaning = resolve::tagged(&tag.name, text).ok()?;
@@ -142,7 +142,7 @@ impl Tree<'_> {
         }
     }
 
-    /// Whether all keys are what stands in the source: others are rare.
+    /// Whether no key needs conversion, which is the common case.
     #[inline]
     fn has_usual_keys(&self) -> bool {
         self.is_plain() || self.beside().key_texts.is_empty() && self.beside().decoded.is_empty()
@@ -176,7 +176,7 @@ impl Tree<'_> {
     /// Whether a list of the document has an element that is null.
     #[must_use]
     pub fn has_null_items(&self) -> bool {
-        // Asked for each object, and a document may be a list of thousands.
+        // Cached, because it is needed for every object of a potentially large List.
         *self.null_items.get_or_init(|| {
             self.all_items()
                 .iter()
@@ -184,8 +184,8 @@ impl Tree<'_> {
         })
     }
 
-    /// The effective entries of a map, aliases followed, merges applied, of equal keys the last;
-    /// nothing for any other node.
+    /// The entries of a map, with aliases, merge keys and duplicates resolved. Empty for other
+    /// nodes.
     #[must_use]
     pub fn entries(&self, id: NodeId) -> Entries<'_> {
         let id = self.target(id);
@@ -200,7 +200,7 @@ impl Tree<'_> {
         }
     }
 
-    /// The entries that a map has as written and that others with the same key replace.
+    /// The entries that are overridden by a duplicate key.
     pub fn replaced(&self, id: NodeId) -> impl Iterator<Item = Entry> {
         let effective = self
             .beside()
@@ -232,8 +232,7 @@ impl Tree<'_> {
     }
 }
 
-/// Whether two texts are equal. Most that are not differ at once, and a call costs more than a look
-/// at their ends.
+/// String equality that compares the ends first, which usually avoids a call to `memcmp`.
 #[inline]
 pub(crate) fn is_same(one: &str, other: &str) -> bool {
     let (one, other) = (one.as_bytes(), other.as_bytes());

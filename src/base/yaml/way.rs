@@ -1,4 +1,4 @@
-//! The steps that lead from the root of a document to one of its bytes.
+//! Finds the path from a document's root to a byte offset.
 
 use crate::base::source::Span;
 
@@ -14,8 +14,7 @@ pub enum Turn {
 }
 
 impl Tree<'_> {
-    /// The steps to a byte. Children stand in the order of the text, so each step is a binary
-    /// search.
+    /// The path to an offset. Children are in source order, so each step is a binary search.
     #[must_use]
     pub fn way_to(&self, at: u32) -> Vec<Turn> {
         let mut way = Vec::new();
@@ -52,8 +51,7 @@ impl Tree<'_> {
         way
     }
 
-    /// Whether the bytes are those of a key, alone or with a scalar behind it: then nothing is
-    /// inside them of which more could be told.
+    /// Whether `span` covers just a key, or a key and its scalar value.
     #[must_use]
     pub fn is_entry(&self, span: Span) -> bool {
         let way = self.way_to(span.start);

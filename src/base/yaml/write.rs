@@ -1,4 +1,4 @@
-//! Writing YAML that kubectl reads back as it was meant. Hides the serializer crate.
+//! Serializes YAML so that kubectl reads back the same value.
 
 use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
 use serde_json::Value as Json;
@@ -7,7 +7,7 @@ use super::{NodeId, Tree, read};
 use crate::base::ordering::Order as _;
 use crate::base::source::is_unseen;
 
-/// A step from a value to one in it.
+/// A step from a collection to one of its values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
     /// The value of a key.
@@ -16,9 +16,8 @@ pub enum Step {
     Item(usize),
 }
 
-/// A value as a YAML document, in blocks, with the keys of objects in the order of the value. Long
-/// texts are not folded. What a terminal would obey or hide is written as an escape, which reads as
-/// the same.
+/// Serializes a value in block style, keeping key order. Long strings are not folded, and control
+/// and invisible characters are escaped.
 ///
 /// # Errors
 /// Never in practice: every JSON value can be written.
@@ -28,7 +27,7 @@ pub fn write(value: &Json) -> std::io::Result<String> {
         return Ok(text);
     }
     let escaped = serialized(&marked(value))?.replace(ESCAPED_MARK, "\\U");
-    // A text that holds the mark itself stays as it is.
+    // Skip escaping if the input itself contains the marker.
     Ok(if whole(&escaped) == whole(&text) {
         escaped
     } else {
@@ -43,8 +42,7 @@ fn serialized(value: &Json) -> std::io::Result<String> {
     Ok(without_separators(text))
 }
 
-/// kubectl parts documents at each line that begins with `---`, also where YAML reads a key or a
-/// text (`---a: b`). Such a line needs quotes, which the serializer leaves out.
+/// Quotes lines that start with `---`, such as `---a: b`, which kubectl would take for separators.
 fn without_separators(text: String) -> String {
     if !text.lines().any(|line| line.starts_with("---")) {
         return text;
@@ -60,11 +58,11 @@ fn without_separators(text: String) -> String {
     text.lines().map(quoted).collect()
 }
 
-/// No character, which makes the serializer quote a text and escape the mark.
+/// A noncharacter that forces the serializer to quote and escape a string.
 const MARK: char = '\u{fffe}';
 const ESCAPED_MARK: &str = "\\uFFFE";
 
-/// The value with a mark and eight digits for each character that a terminal would obey or hide.
+/// Replaces each invisible character with the marker and eight digits.
 fn marked(value: &Json) -> Json {
     let mark = |text: &str| -> String {
         let mut marked = String::with_capacity(text.len());
@@ -92,8 +90,8 @@ fn marked(value: &Json) -> Json {
     }
 }
 
-/// Puts comments at the end of the lines on which values begin: of a list element that of its dash,
-/// of a key that of the key. A text in which the comments would change what is read stays as it is.
+/// Appends each comment to the line of its key or dash. Returns the text unchanged if the comments
+/// would alter its meaning.
 #[must_use]
 pub fn annotate(text: String, comments: &[(Vec<Step>, String)]) -> String {
     let value = whole(&text);

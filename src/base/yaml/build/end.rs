@@ -1,5 +1,4 @@
-//! How a document ends: where the text breaks off, what kubectl drops after the end, and what needs
-//! the whole tree.
+//! Finishes a document: handles truncation, trailing content and checks that need the whole tree.
 
 use std::borrow::Cow;
 
@@ -11,7 +10,7 @@ use crate::base::yaml::tree::{Kind, Node, Style};
 use crate::base::yaml::{Document, ProblemKind, alias, merge, place, portable};
 
 impl<'s> Builder<'s> {
-    /// Ends the reading of the chunk, whether it failed or not.
+    /// Finishes parsing the chunk, successfully or not.
     pub(super) fn conclude(
         mut self,
         result: Result<usize, Failure>,
@@ -45,8 +44,8 @@ impl<'s> Builder<'s> {
         self.finish(incomplete)
     }
 
-    /// Cuts an unquoted text of several lines where the text breaks off after it: the further lines
-    /// are hardly its continuation.
+    /// Shortens a multi-line plain scalar before a syntax error to its first line. The other lines
+    /// are unlikely to belong to it.
     fn cut_last(&mut self, offset: usize) {
         let text = self.text;
         let Some(last) = self.tree.ids().next_back() else {
@@ -70,7 +69,7 @@ impl<'s> Builder<'s> {
         }
     }
 
-    /// Closes what the text left open; a key without a value gets a missing one.
+    /// Closes all open collections. A trailing key gets an empty value.
     fn close_all(&mut self) {
         while let Some(frame) = self.frames.last() {
             self.tree.beside_mut().open.push(frame.id);
@@ -159,7 +158,7 @@ impl<'s> Builder<'s> {
     }
 }
 
-/// Whether kubectl's reader gets over the token at an offset without a word.
+/// Whether kubectl can scan the token at `at` without an error.
 fn token_reads(text: &str, at: usize) -> bool {
     let rest = &text[at..];
     let bytes = text.as_bytes();

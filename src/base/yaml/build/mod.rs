@@ -1,5 +1,5 @@
-//! Builds a tree from the parser's events and repairs their spans. The only file that talks to the
-//! parser. Judges nothing that needs the whole tree; see `merge`, `alias` and `portable`.
+//! Builds a tree from the general parser's events and corrects their spans. Checks that need the
+//! whole tree are in `merge`, `alias` and `portable`.
 
 mod end;
 
@@ -18,7 +18,7 @@ use crate::base::source::Span;
 /// How deep collections may lie in one another.
 pub(super) const MAX_DEPTH: usize = 100;
 
-/// A collection whose end has not come yet.
+/// An open collection.
 struct Frame {
     id: NodeId,
     /// The position of its first child among the pending ones.
@@ -28,7 +28,7 @@ struct Frame {
 }
 
 struct Builder<'s> {
-    /// The whole text: spans are its offsets.
+    /// The whole file, which spans refer to.
     text: &'s str,
     chunk: Span,
     tree: Tree<'s>,
@@ -40,7 +40,7 @@ struct Builder<'s> {
     anchors: Vec<Option<NodeId>>,
     /// The end of the last token seen.
     last_end: usize,
-    /// Maps with merge keys, inner ones first: settled once it is known that aliases are harmless.
+    /// Maps with merge keys, innermost first. They are resolved after the alias budget is checked.
     merging: Vec<NodeId>,
     aliases: bool,
     done: bool,
@@ -77,7 +77,7 @@ pub(super) fn build(text: &str, chunk: Span) -> Document<'_> {
 struct Failure {
     problem: Problem,
     offset: usize,
-    /// Less text may be readable.
+    /// A shorter prefix of the input may parse.
     readable: bool,
     /// Edits that make the parser get further.
     wanted: Vec<Edit>,
@@ -204,7 +204,7 @@ impl<'s> Builder<'s> {
         self.text.as_bytes()
     }
 
-    /// Whether the next node is the key of an open map.
+    /// Whether the next node is a key.
     fn at_key(&self) -> bool {
         self.frames.last().is_some_and(|frame| {
             !frame.sequence && (self.pending.len() - frame.first).is_multiple_of(2)
@@ -298,7 +298,7 @@ impl<'s> Builder<'s> {
         } else {
             let (span, style) = match style {
                 ScalarStyle::Plain => (place, Style::Plain),
-                // The quotes of a repair.
+                // These quotes were inserted by a repair.
                 ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted
                     if !matches!(self.bytes()[start], b'\'' | b'"') =>
                 {
@@ -348,7 +348,7 @@ impl<'s> Builder<'s> {
         }
     }
 
-    /// The place of a missing value: after its key's colon or its dash.
+    /// The offset of an empty value: after its colon or dash.
     fn missing(&self, at: usize) -> usize {
         match self.frames.last() {
             Some(frame) if frame.sequence => place::behind_dash(self.bytes(), self.last_end, at),
@@ -362,7 +362,7 @@ impl<'s> Builder<'s> {
     /// From the header to the last character of the content.
     fn block_scalar(&self, place: Span) -> Span {
         let (bytes, end) = (self.bytes(), place.end as usize);
-        // A repaired line end or `...` may stand between the last token and the header.
+        // A repaired line break or `...` may precede the header.
         let before = &bytes[self.last_end.min(place.start as usize)..place.start as usize];
         let Some(start) = place::block_header(bytes, self.last_end, end).or_else(|| {
             let back = memchr::memrchr2(b'|', b'>', before)?;
@@ -376,7 +376,7 @@ impl<'s> Builder<'s> {
         )
     }
 
-    /// Tags that do not fit, and numbers that JSON does not have.
+    /// Reports mismatched tags and numbers that JSON cannot represent.
     fn check_scalar(&mut self, id: NodeId, key: bool) {
         let Kind::Scalar { text, style } = self.tree.node(id).kind else {
             return;
@@ -404,7 +404,7 @@ impl<'s> Builder<'s> {
         }
     }
 
-    /// A key without `?` must stand on one line with its colon.
+    /// An implicit key must be on the same line as its colon.
     fn check_flow_key(&mut self, key: Span) {
         let bytes = self.bytes();
         let colon = place::behind_colon(bytes, key.end as usize, self.chunk.end as usize);
@@ -491,7 +491,7 @@ impl<'s> Builder<'s> {
         Ok(())
     }
 
-    /// Ends the innermost collection; without a place because the text broke off.
+    /// Closes the innermost collection. `place` is `None` if the input is truncated.
     fn close(&mut self, place: Option<Span>) {
         let Some(frame) = self.frames.pop() else {
             return;
@@ -501,7 +501,7 @@ impl<'s> Builder<'s> {
         for child in [children.first(), children.last()].into_iter().flatten() {
             span = span.to(self.tree.span(*child));
         }
-        // The end of a flow collection is its bracket; that of a pair in a flow list is nowhere.
+        // A flow collection ends at its bracket. A single pair in a flow sequence has none.
         if let Some(place) = place.filter(|place| frame.flow && !place.is_empty()) {
             span = span.to(place);
         } else if span.is_empty() {
@@ -529,7 +529,7 @@ impl<'s> Builder<'s> {
     }
 }
 
-/// An event's bytes in the whole text.
+/// Converts an event's span to offsets in the original file.
 fn absolute(span: &EventSpan, repaired: &Repaired<'_>) -> Span {
     span.byte_range()
         .map_or(Span::at(repaired.original(0)), |range| {

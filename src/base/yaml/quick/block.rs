@@ -1,4 +1,4 @@
-//! Block maps and lists, line by line.
+//! Fast parser: block mappings and sequences.
 
 use std::borrow::Cow;
 
@@ -63,11 +63,10 @@ impl<'s> Reader<'s> {
         self.bytes.get(at..).unwrap_or_default()
     }
 
-    /// The offset behind spaces. A carriage return stands only before a line feed, and means as much
-    /// there as a space.
+    /// Skips spaces. A carriage return can only precede a line feed here, so it counts as a space.
     pub(super) fn behind_spaces(&self, from: usize) -> usize {
         let mut at = from;
-        // Lines are indented far.
+        // Skip deep indentation several bytes at a time.
         while self.bytes.get(at..at + SPACES.len()) == Some(SPACES) {
             at += SPACES.len();
         }
@@ -82,7 +81,7 @@ impl<'s> Reader<'s> {
         memchr::memchr(b'\n', self.rest(from)).map_or(self.bytes.len(), |at| from + at)
     }
 
-    /// Goes to the next line with more than a comment; returns its beginning.
+    /// Skips blank and comment lines, and returns the start of the next line.
     fn next_line(&mut self) -> Option<usize> {
         loop {
             let at = self.behind_spaces(self.at);
@@ -107,7 +106,7 @@ impl<'s> Reader<'s> {
         }
     }
 
-    /// Leaves a line on which nothing but a comment may follow.
+    /// Moves to the next line. Only a comment may remain on this one.
     pub(super) fn end_line(&mut self, from: usize) -> Result<(), Unsure> {
         let at = self.behind_spaces(from);
         if !self.is_end(at) {
@@ -126,7 +125,7 @@ impl<'s> Reader<'s> {
         self.bytes.get(at) == Some(&b'-') && is_blank(self.bytes.get(at + 1))
     }
 
-    /// A value that does not come.
+    /// Completes a pending value that turned out to be empty.
     fn settle(&mut self) -> Result<(), Unsure> {
         match std::mem::replace(&mut self.owed, Owed::Nothing) {
             Owed::Nothing => Ok(()),
@@ -139,7 +138,7 @@ impl<'s> Reader<'s> {
         }
     }
 
-    /// A line: an entry of an open collection, or what the one before it waits for.
+    /// Parses a line: a new entry, or the pending value of the previous line.
     fn line(&mut self, column: usize) -> Result<(), Unsure> {
         let at = self.at;
         let dash = self.is_dash(at);
@@ -168,7 +167,7 @@ impl<'s> Reader<'s> {
                 break;
             }
             if column == frame.column && dash {
-                // A list may hang under its key without indentation.
+                // A sequence may have the same indentation as its key.
                 if !matches!(self.owed, Owed::Value(_)) || self.anchor.is_some() {
                     return Err("a list among keys");
                 }
@@ -187,7 +186,7 @@ impl<'s> Reader<'s> {
         self.pair(text, style, at, end, colon)
     }
 
-    /// One dash or several, and what stands after the last.
+    /// Parses one or more dashes and the item that follows.
     fn dashes(&mut self, dash: usize, column: usize) -> Result<(), Unsure> {
         let (line, mut at) = (dash - column, dash);
         loop {
@@ -227,7 +226,7 @@ impl<'s> Reader<'s> {
         }
     }
 
-    /// A key, and what of its value stands on the line.
+    /// Parses a key, and its value if that starts on the same line.
     fn pair(
         &mut self,
         key: Cow<'s, str>,

@@ -1,11 +1,10 @@
-//! Texts that may stand anywhere in a document for one pass.
+//! Fast parser: checks that a document contains only supported characters.
 
 use super::Unsure;
 
-/// Whether all characters are ordinary ones: no tabs, no line ends but LF and CR LF, nothing that
-/// kubectl refuses or YAML 1.1 takes for a line end.
+/// Rejects tabs, line breaks other than LF and CRLF, and characters that kubectl forbids.
 pub(super) fn check(bytes: &[u8]) -> Result<(), Unsure> {
-    // Blocks without a branch for each byte are checked many bytes at once.
+    // A branch-free loop over a block can be vectorised.
     let blocks = bytes.chunks(64);
     for (index, block) in blocks.enumerate() {
         let usual = block
@@ -22,7 +21,7 @@ const fn is_usual(byte: u8) -> bool {
     (byte >= b' ' && byte < 0x7f) || byte == b'\n'
 }
 
-/// Looks at the first bytes one by one; those after them may belong to the same character.
+/// Checks the first `first` bytes individually. A character may extend beyond them.
 fn others(bytes: &[u8], first: usize) -> Result<(), Unsure> {
     for (at, byte) in bytes.iter().enumerate().take(first) {
         let next = bytes.get(at + 1..).unwrap_or_default();

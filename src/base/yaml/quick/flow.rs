@@ -1,4 +1,4 @@
-//! Collections in brackets.
+//! Fast parser: flow mappings and sequences.
 
 use std::borrow::Cow;
 
@@ -7,8 +7,8 @@ use super::{LONGEST_KEY, Reader, Unsure};
 use crate::base::yaml::tree::Style;
 
 impl<'s> Reader<'s> {
-    /// Reads a collection in brackets whose further lines are indented deeper than a column;
-    /// returns its end.
+    /// Parses a flow collection and returns its end. Continuation lines must be indented beyond
+    /// `column`.
     pub(super) fn flow(&mut self, start: usize, column: usize) -> Result<usize, Unsure> {
         let outside = self.frames.len();
         let mut at = self.open_bracket(start, column)?;

@@ -1,6 +1,5 @@
-//! Reads what people write in one pass over the bytes, into the same tree as the parser
-//! (`docs/reference/yaml.md#fast-parser`). At the first thing that it does not know for sure it gives the
-//! document up, and the parser reads it: so it never has an opinion of its own.
+//! A single-pass parser for common YAML (`docs/reference/yaml.md#fast-parser`). It builds the same
+//! tree as the general parser, and falls back to that parser on any unusual syntax.
 
 mod block;
 mod bytes;
@@ -14,16 +13,16 @@ use super::tree::{Anchor, NodeId, Style, Tree};
 use super::{Document, Problem, alias, merge};
 use crate::base::source::Span;
 
-/// The reason why the reader gives up.
+/// The reason for falling back to the general parser.
 pub(super) type Unsure = &'static str;
 
-/// How deep collections may lie in one another: well below what the parser takes.
+/// The maximum nesting depth, well below the general parser's limit.
 const MAX_DEPTH: usize = 60;
 
-/// The longest text that may be a key: well below what the parser takes.
+/// The maximum key length, well below the general parser's limit.
 const LONGEST_KEY: usize = 500;
 
-/// A collection whose end has not come yet.
+/// An open collection.
 struct Frame {
     id: NodeId,
     /// The position of its first child among the pending ones.
@@ -33,11 +32,11 @@ struct Frame {
     sequence: bool,
 }
 
-/// The node that the innermost collection waits for at the end of a line.
+/// The node that the innermost collection still expects at the end of a line.
 #[derive(Clone, Copy)]
 enum Owed {
     Nothing,
-    /// The value of a key, and where it would be if there is none.
+    /// A key's value, with the offset to use if it is empty.
     Value(usize),
     /// The node after a dash.
     Item,
@@ -63,7 +62,7 @@ struct Reader<'s> {
     aliases: bool,
 }
 
-/// Reads one chunk, or says what of it is not known for sure.
+/// Parses one chunk, or returns the reason for falling back.
 pub(super) fn read(text: &str, chunk: Span) -> Result<Document<'_>, Unsure> {
     bytes::check(&text.as_bytes()[chunk.range()])?;
     let mut reader = Reader {
@@ -96,7 +95,7 @@ impl<'s> Reader<'s> {
     fn push_scalar(&mut self, text: Cow<'s, str>, style: Style, start: usize, end: usize) {
         let span = Span::new(start, end);
         let id = match text {
-            // Only what differs from the source has a text of its own.
+            // Store a string only if it differs from the source.
             Cow::Borrowed(_) => self.tree.push_written(style, span),
             Cow::Owned(_) => self.tree.push_scalar(text, style, span),
         };
@@ -119,7 +118,7 @@ impl<'s> Reader<'s> {
         Ok(())
     }
 
-    /// Ends the innermost collection; `end`: of its bracket, if it has one.
+    /// Closes the innermost collection. `end` is the end of its bracket, if it has one.
     fn close(&mut self, end: Option<usize>) {
         let Some(frame) = self.frames.pop() else {
             return;
@@ -139,7 +138,7 @@ impl<'s> Reader<'s> {
         }
     }
 
-    /// Settles the parts that need the whole tree.
+    /// Runs the steps that need the whole tree.
     fn finish(mut self, chunk: Span) -> Document<'s> {
         if !self.tree.is_empty() {
             self.tree.root = Some(NodeId(0));

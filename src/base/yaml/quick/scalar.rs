@@ -1,4 +1,4 @@
-//! Scalars: unquoted and quoted ones of one line, and block scalars.
+//! Fast parser: plain, single-line quoted and block scalars.
 
 use std::borrow::Cow;
 
@@ -9,7 +9,7 @@ use crate::base::yaml::tree::Style;
 /// A scalar: its text, its style, where it ends, and the colon after it if it is a key.
 pub(super) type Read<'s> = (Cow<'s, str>, Style, usize, Option<usize>);
 
-/// Whether a byte is a blank or a line end, or the text ends.
+/// Whether this is whitespace or the end of the input.
 pub(super) fn is_blank(byte: Option<&u8>) -> bool {
     byte.is_none_or(|byte| matches!(byte, b' ' | b'\r' | b'\n'))
 }
@@ -19,7 +19,7 @@ impl<'s> Reader<'s> {
         self.text.get(start..end).unwrap_or_default()
     }
 
-    /// A scalar outside of brackets.
+    /// Parses a scalar in block context.
     pub(super) fn scalar(&self, at: usize) -> Result<Read<'s>, Unsure> {
         if let Some((text, style, end)) = self.quoted(at)? {
             let colon = self.bytes.get(end) == Some(&b':') && is_blank(self.bytes.get(end + 1));
@@ -30,7 +30,7 @@ impl<'s> Reader<'s> {
         Ok((Cow::Borrowed(text), Style::Plain, end, colon))
     }
 
-    /// The part of an unquoted text that stands on one line.
+    /// Parses one line of a plain scalar.
     fn plain(&self, at: usize) -> (&'s str, usize, Option<usize>) {
         let mut stop = at;
         let mut colon = None;
@@ -54,8 +54,8 @@ impl<'s> Reader<'s> {
         (text, end, colon)
     }
 
-    /// A scalar that is the last on its line and no key. An unquoted one may go on below, on lines
-    /// that are indented deeper than the collection.
+    /// Parses a value that ends its line. A plain scalar may continue on more deeply indented
+    /// lines.
     pub(super) fn last_scalar(
         &mut self,
         mut text: Cow<'s, str>,
@@ -81,8 +81,7 @@ impl<'s> Reader<'s> {
         self.end_line(end)
     }
 
-    /// The next line of an unquoted text that goes on below, and how many blank lines stand before
-    /// it.
+    /// The next continuation line of a plain scalar, and the number of blank lines before it.
     fn more(&self, style: Style, end: usize, column: usize) -> Option<(usize, usize)> {
         let line_end = self.behind_spaces(end);
         if style != Style::Plain || self.bytes.get(line_end) != Some(&b'\n') {
@@ -99,7 +98,7 @@ impl<'s> Reader<'s> {
         goes_on.then_some((next, blank_lines))
     }
 
-    /// An unquoted text without the spaces after it.
+    /// A plain scalar without trailing spaces.
     pub(super) fn trimmed(&self, at: usize, mut end: usize) -> (&'s str, usize) {
         while end > at && matches!(self.bytes.get(end - 1), Some(b' ' | b'\r')) {
             end -= 1;
@@ -107,7 +106,7 @@ impl<'s> Reader<'s> {
         (self.slice(at, end), end)
     }
 
-    /// Whether an unquoted text may begin here.
+    /// Checks that a plain scalar can start here.
     fn check_start(&self, at: usize) -> Result<(), Unsure> {
         match self.bytes.get(at) {
             Some(b'-') if !is_blank(self.bytes.get(at + 1)) => Ok(()),
@@ -120,7 +119,7 @@ impl<'s> Reader<'s> {
         }
     }
 
-    /// A scalar that is no key.
+    /// Parses a scalar in value position.
     pub(super) fn value_scalar(
         &mut self,
         text: Cow<'s, str>,
@@ -138,7 +137,7 @@ impl<'s> Reader<'s> {
         Ok(())
     }
 
-    /// A quoted text of one line, if one begins here.
+    /// Parses a single-line quoted scalar, if one starts here.
     pub(super) fn quoted(&self, at: usize) -> Result<Option<(Cow<'s, str>, Style, usize)>, Unsure> {
         Ok(match self.bytes.get(at) {
             Some(b'"') => {

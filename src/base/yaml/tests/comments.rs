@@ -1,4 +1,4 @@
-//! Comments, and texts that only look like one.
+//! Comments, and strings that look like comments.
 
 use crate::base::yaml::{Comment, all_comments, comments, read};
 

@@ -1,5 +1,4 @@
-//! Texts made to hurt: all are read in linear time, and their trees can be walked. Sizes are a
-//! tenth of what the release build takes in a second.
+//! Adversarial input is parsed in linear time, and the resulting trees can be traversed.
 
 use super::super::*;
 use super::spans::check;
@@ -100,8 +99,7 @@ fn control_characters_and_tabs_end_in_time() {
     assert!(template(&"{{".repeat(20_000)).is_none() && template(&"{{a".repeat(20_000)).is_none());
 }
 
-/// The reader gives up where there is too much to repair for its time, and says that; it does not
-/// say that the text is wrong.
+/// Exhausting the repair budget is reported as such, not as a syntax error.
 #[test]
 fn the_reader_says_where_it_gives_up() {
     let text =

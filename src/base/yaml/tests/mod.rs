@@ -1,4 +1,4 @@
-//! Tests of reading as a whole: spans, problems, broken and hostile texts.
+//! End-to-end parser tests.
 
 mod comments;
 mod hostile;

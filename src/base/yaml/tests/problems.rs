@@ -1,4 +1,4 @@
-//! The problems, their places, and which of them reject a document.
+//! Syntax problems, their locations, and which of them reject a document.
 
 use super::super::*;
 

@@ -1,8 +1,8 @@
-//! Every node knows its bytes: golden documents, and invariants over all texts of these tests.
+//! Source spans: examples and invariants.
 
 use super::super::*;
 
-/// Texts that use everything, also broken ones.
+/// Valid and invalid input that covers every construct.
 pub(super) const TEXTS: &[&str] = &[
     GOLDEN,
     "a: &a\n  b: 1\nc: *a\nd: !!int \"3\"\n",

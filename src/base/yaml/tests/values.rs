@@ -1,4 +1,4 @@
-//! The sent values, as a table (`docs/gardener/reading.md#scalars`).
+//! Scalar conversion to JSON (`docs/gardener/reading.md#scalars`).
 
 use super::super::*;
 
