@@ -335,7 +335,7 @@ impl Source {
     #[must_use]
     pub fn nearness(&self, other: &Self) -> (usize, usize, Reverse<usize>) {
         let common = common_directories(self.path(), other.path());
-        let depth = |of: &Self| directories(of.path()).count();
+        let depth = |source: &Self| directories(source.path()).count();
         (
             common,
             common_directories(self.place(), other.place()),

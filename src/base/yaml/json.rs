@@ -4,9 +4,9 @@
 use std::borrow::Cow;
 
 use super::build::MAX_DEPTH;
-use super::resolve::Scalar;
+use super::resolve::{Scalar, json_literal};
 use super::tree::{NodeId, Style, Tree};
-use super::{Document, Problem, ProblemKind, merge, number};
+use super::{Document, Problem, ProblemKind, merge};
 use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 
@@ -88,20 +88,6 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<Document<'s>>) -> End 
         }
         at = end;
     }
-}
-
-/// A JSON number, `true`, `false` or `null`.
-pub(super) fn number_or_word(text: &str) -> Scalar {
-    match text.as_bytes().first() {
-        Some(b't') => return Scalar::Bool(true),
-        Some(b'f') => return Scalar::Bool(false),
-        None | Some(b'n') => return Scalar::Null,
-        _ => {}
-    }
-    number::integer(text).map_or_else(
-        || Scalar::Float(text.parse().unwrap_or(f64::NAN)),
-        Scalar::Int,
-    )
 }
 
 fn blanks(bytes: &[u8], from: usize) -> usize {
@@ -196,7 +182,7 @@ impl<'s> Reader<'s> {
             Some(b'-' | b'0'..=b'9') => {
                 self.number()?;
                 let text = &self.text[start..self.at];
-                if matches!(number_or_word(text), Scalar::Float(value) if !value.is_finite()) {
+                if matches!(json_literal(text), Scalar::Float(value) if !value.is_finite()) {
                     self.problems.push(Problem {
                         kind: ProblemKind::NotFinite,
                         span: Span::new(start, self.at),

@@ -38,6 +38,20 @@ pub(super) fn may_be_typed(text: &str) -> bool {
     }
 }
 
+/// A JSON number, `true`, `false` or `null`.
+pub(super) fn json_literal(text: &str) -> Scalar {
+    match text.as_bytes().first() {
+        Some(b't') => return Scalar::Bool(true),
+        Some(b'f') => return Scalar::Bool(false),
+        None | Some(b'n') => return Scalar::Null,
+        _ => {}
+    }
+    number::integer(text).map_or_else(
+        || Scalar::Float(text.parse().unwrap_or(f64::NAN)),
+        Scalar::Int,
+    )
+}
+
 /// A plain scalar without a tag.
 pub(super) fn plain(text: &str) -> Scalar {
     if !may_be_typed(text) {

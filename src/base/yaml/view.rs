@@ -125,7 +125,7 @@ impl Tree<'_> {
             return (!binary || self.beside().decoded.contains_key(&id)).then_some(meaning);
         }
         Some(match style {
-            Style::Plain if self.json => super::json::number_or_word(text),
+            Style::Plain if self.json => resolve::json_literal(text),
             Style::Plain => resolve::plain(text),
             _ => Scalar::Text,
         })

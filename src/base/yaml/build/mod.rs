@@ -15,7 +15,7 @@ use super::tree::{Anchor, Kind, NodeId, Style, Tag, Tree};
 use super::{Document, Problem, ProblemKind, merge, place, portable, resolve};
 use crate::base::source::Span;
 
-/// How deep collections may lie in one another.
+/// The maximum nesting depth.
 pub(super) const MAX_DEPTH: usize = 100;
 
 /// An open collection.
