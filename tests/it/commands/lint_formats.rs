@@ -379,7 +379,7 @@ fn several_forms_in_one_run() {
     for (args, expected) in [
         (
             &["-f", "json", "-f", "sarif"][..],
-            "only one form can go to standard output",
+            "only one format can be written to stdout",
         ),
         (
             &["-f", "json=a", "-f", "sarif=a"],
@@ -389,7 +389,7 @@ fn several_forms_in_one_run() {
             &["-f", "json=profile.yaml"],
             "--format would overwrite profile.yaml, which is an input",
         ),
-        (&["-f", "json="], "names no file"),
+        (&["-f", "json="], "is missing a file name"),
         (&["-f", "sarf=a"], "sarif"),
     ] {
         let ran = dir.run(&[&["lint", "profile.yaml"], args].concat());

@@ -115,7 +115,7 @@ fn cpcap(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> String
 }
 
 /// Runs git with a fixed identity and date, so that commit IDs are reproducible.
-fn git(cwd: &Path, args: &[&str]) -> String {
+pub fn git(cwd: &Path, args: &[&str]) -> String {
     let output = Command::new("git")
         .args(["-c", "user.name=test", "-c", "user.email=test@example.com"])
         .args(args)

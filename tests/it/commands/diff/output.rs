@@ -546,7 +546,7 @@ fn long_error_lists_are_truncated() {
     let told = text(&old, &new, &with, &["--max-impacts", "1"]);
     assert_eq!(told.matches("rule: ").count(), 1, "{told}");
     assert!(
-        told.contains("more not shown (use --max-impacts 0 to show all) Risks"),
+        told.contains("more not shown (use --max-impacts 0 to show all) Changes"),
         "{told}"
     );
     assert!(

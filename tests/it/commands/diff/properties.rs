@@ -801,7 +801,7 @@ fn comments_and_the_order_of_maps_are_no_change() {
             let ran = dir.run(&["diff", "old.yaml", "new.yaml"]);
             assert_eq!(
                 (ran.exit.code(), ran.stdout.as_str()),
-                (0, "no change\n"),
+                (0, "✓ No changes\n"),
                 "{text}\n{other}"
             );
         }
@@ -832,7 +832,7 @@ fn public_files_do_not_differ_from_themselves() {
             }
             assert_eq!(
                 (ran.exit.code(), ran.stdout.as_str()),
-                (0, "no change\n"),
+                (0, "✓ No changes\n"),
                 "{name}"
             );
             compared += 1;
@@ -852,7 +852,7 @@ fn public_files_do_not_differ_from_themselves() {
                 dir.write("y.yaml", &other);
                 assert_eq!(
                     dir.run(&["diff", "x.yaml", "y.yaml"]).stdout,
-                    "no change\n",
+                    "✓ No changes\n",
                     "{name}"
                 );
             }
@@ -863,7 +863,7 @@ fn public_files_do_not_differ_from_themselves() {
     // Those that cannot be read are named; they are the same on both sides, so they decide nothing.
     assert_eq!(
         (ran.exit.code(), ran.stdout.as_str()),
-        (0, "no change\n"),
+        (0, "✓ No changes\n"),
         "{}",
         ran.stderr
     );

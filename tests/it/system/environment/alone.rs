@@ -80,7 +80,12 @@ fn commands_that_read_do_nothing_else() {
         watched(&root(), "diff --git HEAD", &library),
         (Some(99), true)
     );
-    let mut bash = shell(&root(), "exec bash -c 'exec 3<>/dev/tcp/127.0.0.1/1'");
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let port = listener.local_addr().unwrap().port();
+    let mut bash = shell(
+        &root(),
+        &format!("exec bash -c 'exec 3<>/dev/tcp/127.0.0.1/{port}'"),
+    );
     let ran = said(bash.env("LD_PRELOAD", &library));
     assert!(ran.stderr.contains("watched: "), "{ran:?}");
 }

@@ -71,8 +71,8 @@ const READERS: [&str; 16] = [
     "diff in in",
     "verbs in",
     "report in -o site",
-    "add kubernetes 1.32.0 --like 1.31.1 -p in",
-    "retire kubernetes 1.30.5 -p in",
+    "add kubernetes 1.34.0 --like 1.33.1 -p in",
+    "retire kubernetes 1.32.5 -p in",
 ];
 
 /// Profiles, each with a child and a Shoot; gives back how much text they are.
@@ -97,7 +97,7 @@ metadata: {{name: s{n}, namespace: garden-p}}
 spec:
   cloudProfile: {{kind: CloudProfile, name: a{n}}}
   region: north
-  kubernetes: {{version: 1.30.5}}
+  kubernetes: {{version: 1.32.5}}
   credentialsBindingName: cloud
   networking:
     type: calico
@@ -232,11 +232,11 @@ fn a_small_stack_is_enough() {
         ("diff deep.yaml other.yaml", "1 changed"),
         ("table deep.yaml", "gardenlinux"),
         (
-            "add kubernetes 1.32.0 --like 1.31.1 -p deep.yaml --diff",
-            "+    - version: 1.32.0",
+            "add kubernetes 1.34.0 --like 1.33.1 -p deep.yaml --diff",
+            "+    - version: 1.34.0",
         ),
         (
-            "retire kubernetes 1.30.5 -p deep.yaml --diff",
+            "retire kubernetes 1.32.5 -p deep.yaml --diff",
             "expirationDate",
         ),
     ] {

@@ -15,6 +15,7 @@ use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
 use crate::commands::quiet::MORE;
+use crate::common::cases::git;
 use crate::common::{Dir, Ran, formats};
 use crate::output::widths::COMMANDS;
 
@@ -50,8 +51,8 @@ spec:
   type: local
   kubernetes:
     versions:
-    - version: 1.31.1
-    - version: 1.30.5
+    - version: 1.33.1
+    - version: 1.32.5
   machineImages:
   - name: gardenlinux
     updateStrategy: Major
@@ -109,8 +110,8 @@ const fn makes(args: &'static str, file: &'static str) -> Writer {
 const WRITERS: &[Writer] = &[
     changes("lint --fix a.yaml"),
     changes("migrate --write --force a.yaml"),
-    changes("add kubernetes 1.32.0 --like 1.31.1 --write -p a.yaml"),
-    changes("retire kubernetes 1.30.5 --write -p a.yaml"),
+    changes("add kubernetes 1.34.0 --like 1.33.1 --write -p a.yaml"),
+    changes("retire kubernetes 1.32.5 --write -p a.yaml"),
     makes("lint a.yaml --write-baseline --baseline b.json", "b.json"),
     makes("lint a.yaml -o findings.txt", "findings.txt"),
     makes(
@@ -118,6 +119,7 @@ const WRITERS: &[Writer] = &[
         "findings.sarif",
     ),
     makes("report a.yaml -o site", "site/a.html"),
+    makes("check --base main -o verdict.txt", "verdict.txt"),
     makes("init", ".cpcap.yaml"),
 ];
 
@@ -127,6 +129,15 @@ impl Writer {
         let dir = Dir::new();
         let fixes = self.args.starts_with("lint");
         dir.write("a.yaml", if fixes { faulty() } else { healthy() });
+        if self.args.starts_with("check") {
+            for args in [
+                "init -q -b main --template=",
+                "add a.yaml",
+                "commit -q -m Initial",
+            ] {
+                git(dir.path(), &words(args));
+            }
+        }
         dir
     }
 }
@@ -172,6 +183,11 @@ fn user(dir: &Path, script: &str) -> Command {
         .args(["sh", "-c", script]);
     quiet_world(&mut command);
     command.env("CPCAP", for_everybody());
+    // Test repositories belong to root, so git would otherwise not open them for this user.
+    command
+        .env("GIT_CONFIG_COUNT", "1")
+        .env("GIT_CONFIG_KEY_0", "safe.directory")
+        .env("GIT_CONFIG_VALUE_0", dir);
     command
 }
 

@@ -67,6 +67,7 @@ set -e
 mkdir disk
 mount -t tmpfs -o size=64k none disk
 cp a.yaml disk
+test ! -d .git || cp -R .git disk
 cd disk
 test -z \"$BEFORE\" || yes before | head -n 1000 > \"$BEFORE\"
 cat /dev/zero > rest 2> ../full || true
