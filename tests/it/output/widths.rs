@@ -135,8 +135,7 @@ fn no_word_is_broken_that_fits() {
             let words: BTreeSet<&str> = narrow.split_whitespace().collect();
             let is_lost = |word: &&str| {
                 // The stacked layout omits these headings.
-                let is_heading =
-                    ["Pool", "Artifact", "Object", "Date", "Field", "Rule"].contains(word);
+                let is_heading = ["Pool", "ID", "Object", "Date", "Field", "Rule"].contains(word);
                 let is_word = !is_heading && word.starts_with(|c: char| c.is_alphanumeric());
                 is_word && word.width() <= width / 3 && !words.contains(word)
             };

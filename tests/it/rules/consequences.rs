@@ -267,6 +267,14 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
         &["shoot/malformed-name", "shoot/unfit-image-version"],
         "a pool without a name is a new one, which cannot have what only stored pools keep",
     ),
+    (
+        &["shoot/conflicting-settings", "shoot/missing-value"],
+        "without `networks`, both the VPC and the zones must be added",
+    ),
+    (
+        &["shoot/missing-value", "shoot/workerless-setting"],
+        "without `provider`, both the type and the workers must be added",
+    ),
 ];
 
 /// Rules that say one damage more than once, and why each time is a fact of its own.
