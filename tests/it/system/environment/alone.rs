@@ -62,11 +62,12 @@ fn watched(dir: &Path, args: &str, library: &Path) -> (Option<i32>, bool) {
 fn commands_that_read_do_nothing_else() {
     let here = Dir::new();
     let library = watch(&here);
-    let mut lines = readers();
-    lines.push("lsp --check".to_owned());
-    for line in &lines {
-        let usual = said(&mut cpcap(&root(), line));
-        let (code, is_told) = watched(&root(), line, &library);
+    let mut lines: Vec<_> = readers().into_iter().map(|line| (root(), line)).collect();
+    // Not at the root: a search that skips ignored paths asks git whether they are tracked.
+    lines.push((root().join("testdata/examples"), "lsp --check".to_owned()));
+    for (dir, line) in &lines {
+        let usual = said(&mut cpcap(dir, line));
+        let (code, is_told) = watched(dir, line, &library);
         assert!(code == usual.code && !is_told, "{line}: {code:?} {usual:?}");
     }
     println!("{} command lines", lines.len());
