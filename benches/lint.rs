@@ -4,10 +4,10 @@
 
 use cpcap::config::Settings;
 use cpcap::diff::{Revisions, diff};
-use cpcap::landscape::{Input, Landscape, read};
-use cpcap::lint::{lint, lint_read};
+use cpcap::landscape::{InputFile, Landscape, parse_files};
+use cpcap::lint::{lint, lint_parsed};
 use cpcap::model::time::Time;
-use cpcap::report::{self, Format, Look};
+use cpcap::report::{self, FindingDisplayOptions, FindingFormat};
 use cpcap::source::{Source, Sources};
 use cpcap::yaml;
 
@@ -98,9 +98,9 @@ fn landscape(shoots: usize) -> Vec<String> {
     texts
 }
 
-fn sources(texts: Vec<String>) -> (Sources, Vec<Input>) {
+fn sources(texts: Vec<String>) -> (Sources, Vec<InputFile>) {
     let mut sources = Sources::default();
-    let mut add = |(at, text)| Input {
+    let mut add = |(at, text)| InputFile {
         file: sources.add(Source::new(format!("{at}.yaml"), text)),
         fault: None,
     };
@@ -147,8 +147,8 @@ fn diff_of_two_profiles(bencher: divan::Bencher<'_, '_>) {
     bencher.bench(|| {
         let revisions = Revisions {
             sources: &sources,
-            old: read(&sources, &inputs[..1]),
-            new: read(&sources, &inputs[1..]),
+            old: parse_files(&sources, &inputs[..1]),
+            new: parse_files(&sources, &inputs[1..]),
             context: Vec::new(),
             are_files: true,
             asked: None,
@@ -223,26 +223,26 @@ fn serde_json_on_the_same(bencher: divan::Bencher<'_, '_>) {
 #[divan::bench]
 fn tree_to_model(bencher: divan::Bencher<'_, '_>) {
     let mut sources = Sources::default();
-    let input = [Input {
+    let input = [InputFile {
         file: sources.add(Source::new("large.yaml", profile())),
         fault: None,
     }];
-    let files = read(&sources, &input);
+    let files = parse_files(&sources, &input);
     bencher.bench(|| Landscape::new(&files).items.len());
 }
 
 #[divan::bench]
 fn tree_to_findings(bencher: divan::Bencher<'_, '_>) {
     let mut sources = Sources::default();
-    let input = [Input {
+    let input = [InputFile {
         file: sources.add(Source::new("large.yaml", profile())),
         fault: None,
     }];
-    let files = read(&sources, &input);
+    let files = parse_files(&sources, &input);
     let files: Vec<_> = files.iter().collect();
     let settings = Settings::at(Time::from_unix(1_795_000_000));
     bencher.bench(|| {
-        lint_read(&sources, [&files, &[], &[]], &settings, &mut |_, _| {})
+        lint_parsed(&sources, [&files, &[], &[]], &settings, &mut |_, _| {})
             .findings
             .len()
     });
@@ -251,7 +251,7 @@ fn tree_to_findings(bencher: divan::Bencher<'_, '_>) {
 #[divan::bench]
 fn findings_to_print(bencher: divan::Bencher<'_, '_>) {
     let mut sources = Sources::default();
-    let input = [Input {
+    let input = [InputFile {
         file: sources.add(Source::new("large.yaml", profile())),
         fault: None,
     }];
@@ -259,8 +259,8 @@ fn findings_to_print(bencher: divan::Bencher<'_, '_>) {
     let outcome = lint(&sources, &input, &[], &settings);
     bencher.bench(|| {
         let mut out = Vec::new();
-        let look = Look::default();
-        report::write(Format::Human, &outcome, &sources, look, &mut out).unwrap();
+        let look = FindingDisplayOptions::default();
+        report::write(FindingFormat::Human, &outcome, &sources, look, &mut out).unwrap();
         out.len()
     });
 }
@@ -269,7 +269,7 @@ fn findings_to_print(bencher: divan::Bencher<'_, '_>) {
 #[divan::bench]
 fn text_to_findings(bencher: divan::Bencher<'_, '_>) {
     let mut sources = Sources::default();
-    let input = [Input {
+    let input = [InputFile {
         file: sources.add(Source::new("large.yaml", profile())),
         fault: None,
     }];

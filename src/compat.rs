@@ -14,6 +14,12 @@ pub use crate::{
 #[doc(hidden)]
 pub mod yaml {
     pub use crate::base::yaml::*;
+    pub use crate::base::yaml::{
+        AnnotationStep as Step, JsonSizes as Sizes, MappingEntries as Entries,
+        MappingEntry as Entry, NodeKind as Kind, NodeValue as Value, SyntaxProblem as Problem,
+        TemplateEngine as Engine, TemplateMarker as Template, TreeStep as Turn,
+        YamlDocument as Document,
+    };
     pub use crate::edit::fill;
 }
 
@@ -22,6 +28,13 @@ pub mod table {
     pub use crate::output::views::{config as settings, match_ as matching, *};
 
     pub mod matrix {
+        pub use self::{
+            ArtifactAvailability as Found, CellValue as Mark, EmptyTable as Empty,
+            ProfileTable as Sheet, RegionRowDetails as Listed, RegionalArtifact as Placed,
+            TableColumn as Column, TableDisplayOptions as Look, TableFilters as Filters,
+            TableKind as Kind, TableOptions as Options, TableRow as Row, TableSubject as Subject,
+            build_core_table as sheet, build_table as of_profile, unmatched_patterns as unmatched,
+        };
         pub use crate::{ops::table::*, output::views::table::*};
     }
 }
@@ -31,7 +44,10 @@ pub mod landscape {
     pub use crate::analysis::landscape::*;
     #[doc(hidden)]
     pub use crate::{
-        analysis::resolution::{parents, provided, referred, rendered, usable},
+        analysis::resolution::{
+            effective_profile as usable, extension as provided, parents, rendered,
+            shoot_profiles as referred,
+        },
         analysis::uses::{self, dependents, in_use},
         gardener::effective,
     };

@@ -19,6 +19,8 @@
 //! documentation exist for the binary and the tests. `docs/development/architecture.md` describes
 //! the layers.
 
+#![cfg_attr(not(test), warn(clippy::too_many_lines))]
+
 pub mod analysis;
 pub mod base;
 pub mod check;

@@ -3,16 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cpcap::config::baseline::{Baseline, accept, read as read_baseline};
-use cpcap::config::file::{self, Words};
+use cpcap::config::file::{self, ValueParsers};
 use cpcap::config::{ProviderRules, Settings};
-use cpcap::diff::{Revisions, State};
+use cpcap::diff::{ChangeState, Revisions};
 use cpcap::finding::{ErrorType, Finding, Severity};
-use cpcap::fix::{Job, fix};
-use cpcap::impact::{Impact, Kind};
-use cpcap::landscape::{Input, read};
-use cpcap::lint::{Outcome, lint_among};
-use cpcap::lsp::{Encoding, Positions, edited};
-use cpcap::report::{self, Format, Look};
+use cpcap::fix::{FixJob, fix};
+use cpcap::impact::{Impact, ImpactKind};
+use cpcap::landscape::{InputFile, parse_files};
+use cpcap::lint::{LintOutcome, lint_with_context};
+use cpcap::lsp::{PositionConverter, PositionEncoding, apply_changes};
+use cpcap::report::{self, FindingDisplayOptions, FindingFormat};
 use cpcap::source::{FileId, Source, Sources, Span};
 use cpcap::yaml;
 use lsp_types::TextDocumentContentChangeEvent;
@@ -21,24 +21,30 @@ use serde_json::Value;
 use super::tape::Tape;
 use super::{generated, input, landscape, objects, settings, text, texts};
 
-const FORMATS: [Format; 6] = [
-    Format::Human,
-    Format::Compact,
-    Format::Json,
-    Format::Github,
-    Format::Gitlab,
-    Format::Junit,
+const FORMATS: [FindingFormat; 6] = [
+    FindingFormat::Human,
+    FindingFormat::Compact,
+    FindingFormat::Json,
+    FindingFormat::Github,
+    FindingFormat::Gitlab,
+    FindingFormat::Junit,
 ];
 
-fn print(format: Format, outcome: &Outcome, sources: &Sources) -> Vec<u8> {
+fn print(format: FindingFormat, outcome: &LintOutcome, sources: &Sources) -> Vec<u8> {
     let mut out = Vec::new();
     // Writing into memory does not fail.
-    let _ = report::write(format, outcome, sources, Look::default(), &mut out);
+    let _ = report::write(
+        format,
+        outcome,
+        sources,
+        FindingDisplayOptions::default(),
+        &mut out,
+    );
     out
 }
 
-fn lint(sources: &Sources, judged: &[Input], settings: &Settings) -> Outcome {
-    lint_among(sources, judged, &[], &[], settings)
+fn lint(sources: &Sources, judged: &[InputFile], settings: &Settings) -> LintOutcome {
+    lint_with_context(sources, judged, &[], &[], settings)
 }
 
 /// What a finding says, wherever it stands.
@@ -114,7 +120,7 @@ pub fn judging(bytes: &[u8]) -> Result<(), String> {
     }
     let [a, b] = inputs;
     let backwards = lint(&sources, &[b, a], &settings);
-    let sorted = |outcome: &Outcome| {
+    let sorted = |outcome: &LintOutcome| {
         let mut all: Vec<String> = outcome
             .findings
             .iter()
@@ -132,7 +138,7 @@ pub fn judging(bytes: &[u8]) -> Result<(), String> {
 }
 
 /// How many errors of each rule there are.
-fn errors(outcome: &Outcome) -> BTreeMap<&'static str, usize> {
+fn errors(outcome: &LintOutcome) -> BTreeMap<&'static str, usize> {
     let mut all = BTreeMap::new();
     for finding in outcome
         .findings
@@ -161,7 +167,7 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
         if !with_unsafe && !has_unsafe {
             break;
         }
-        let job = Job {
+        let job = FixJob {
             judged: &judged,
             context: &[],
             old: &[],
@@ -263,7 +269,7 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
 /// A configuration file is read or refused with places in its text, and says the same as JSON.
 pub fn configuration(bytes: &[u8]) -> Result<(), String> {
     let text = text(bytes, settings_file);
-    let words = Words {
+    let words = ValueParsers {
         selector: |word| {
             if word.is_empty() || word.contains(' ') {
                 Err("no rule".to_owned())
@@ -301,14 +307,14 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
     };
     // Binary bytes that are no text are sent as nothing.
     if !document.problems.is_empty()
-        || document.tree.value(root) != yaml::Value::Mapping
+        || document.tree.value(root) != yaml::NodeValue::Mapping
         || document.tree.json_size(root) > 100_000
     {
         return Ok(());
     }
     // A text may be written without quotes: `1.30` is the text `1.30` then, and 1.3 in JSON.
     let is_respelled = |id| {
-        use yaml::Value::{Bool, Float, Int};
+        use yaml::NodeValue::{Bool, Float, Int};
         matches!(document.tree.value(id), Bool(_) | Int(_) | Float(_))
             && text.get(document.tree.span(id).range())
                 != Some(&*document.tree.to_json(id).to_string())
@@ -319,7 +325,7 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
     let sent = document.tree.to_json(root).to_string();
     let (other, others) = file::read(&yaml::read(&sent), &sent, words);
     // Without places, and maps in the order of JSON.
-    let said = |config: &file::ConfigFile, problems: &[file::Problem]| {
+    let said = |config: &file::ConfigFile, problems: &[file::ConfigProblem]| {
         let texts = |all: &[cpcap::model::cursor::Spanned<String>]| {
             all.iter()
                 .map(|text| text.value.clone())
@@ -403,11 +409,11 @@ fn settings_file(tape: &mut Tape<'_>) -> String {
 #[derive(Debug)]
 struct Told {
     /// Each object with its state.
-    objects: BTreeSet<(String, State)>,
+    objects: BTreeSet<(String, ChangeState)>,
     /// How many objects are not the same or have an impact, of whatever kind.
     changed: usize,
     /// Entries that come and go, and pairs that start and stop to fit, of each object.
-    entries: BTreeSet<(String, Kind, String)>,
+    entries: BTreeSet<(String, ImpactKind, String)>,
 }
 
 fn told(old: &str, new: &str) -> Option<Told> {
@@ -416,8 +422,8 @@ fn told(old: &str, new: &str) -> Option<Told> {
         [("old.yaml", old), ("new.yaml", new)].map(|(name, text)| input(&mut sources, name, text));
     let revisions = Revisions {
         sources: &sources,
-        old: read(&sources, &[old]),
-        new: read(&sources, &[new]),
+        old: parse_files(&sources, &[old]),
+        new: parse_files(&sources, &[new]),
         context: Vec::new(),
         are_files: true,
         asked: None,
@@ -434,14 +440,17 @@ fn told(old: &str, new: &str) -> Option<Told> {
             entries: BTreeSet::new(),
         };
         for object in &diff.objects {
-            let is_changed = object.state != State::Same || !object.impacts.is_empty();
+            let is_changed = object.state != ChangeState::Same || !object.impacts.is_empty();
             told.changed += usize::from(is_changed);
             let kind = object.item.object.kind.as_str();
             // Of a child that does not change itself, only those pairs are told that a pool uses,
             // and which version a pool has depends on the side.
             let is_through_parent = |impact: &Impact<'_>| {
-                let is_pair = matches!(impact.kind(), Kind::Compatible | Kind::Incompatible);
-                object.state == State::Same && is_pair
+                let is_pair = matches!(
+                    impact.kind(),
+                    ImpactKind::Compatible | ImpactKind::Incompatible
+                );
+                object.state == ChangeState::Same && is_pair
             };
             // Not all of the rest is told in both directions: a profile that loses its vocabulary
             // loses flavors, which the server makes anew where one gets it.
@@ -449,32 +458,32 @@ fn told(old: &str, new: &str) -> Option<Told> {
                 !is_through_parent(impact)
                     && matches!(
                         impact.kind(),
-                        Kind::Added
-                            | Kind::Removed
-                            | Kind::Compatible
-                            | Kind::Incompatible
-                            | Kind::Artifact
-                            | Kind::NoArtifact
+                        ImpactKind::Added
+                            | ImpactKind::Removed
+                            | ImpactKind::Compatible
+                            | ImpactKind::Incompatible
+                            | ImpactKind::Artifact
+                            | ImpactKind::NoArtifact
                     )
             };
-            if object.state != State::Same || object.impacts.iter().any(is_mirrored) {
+            if object.state != ChangeState::Same || object.impacts.iter().any(is_mirrored) {
                 told.objects.insert((kind.to_owned(), object.state));
             }
             for impact in object.impacts.iter().filter(|of| !is_through_parent(of)) {
                 // An entry that goes while somebody needs it is told as what becomes impossible.
                 let is = if impact.is_gone() {
-                    Kind::Removed
+                    ImpactKind::Removed
                 } else {
                     impact.kind()
                 };
                 match (is, &impact.entry) {
                     // Without an entry, the profile itself is gone although somebody uses it.
-                    (Kind::Added | Kind::Removed, Some(entry)) => {
+                    (ImpactKind::Added | ImpactKind::Removed, Some(entry)) => {
                         let entry = format!("{:?} {entry}", entry.list);
                         told.entries.insert((kind.to_owned(), is, entry));
                     }
                     // Of a Shoot that changes, the other direction may say that it is impossible.
-                    (Kind::Compatible | Kind::Incompatible, _) if kind != "Shoot" => {
+                    (ImpactKind::Compatible | ImpactKind::Incompatible, _) if kind != "Shoot" => {
                         for machine in &impact.machine_types {
                             for (image, version) in &impact.images {
                                 told.entries.insert((
@@ -515,16 +524,16 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
     let (Some(forth), Some(back)) = (told(&one, &other), told(&other, &one)) else {
         return Ok(());
     };
-    let state = |state: State| match state {
-        State::Added => State::Removed,
-        State::Removed => State::Added,
+    let state = |state: ChangeState| match state {
+        ChangeState::Added => ChangeState::Removed,
+        ChangeState::Removed => ChangeState::Added,
         same => same,
     };
-    let kind = |kind: Kind| match kind {
-        Kind::Added => Kind::Removed,
-        Kind::Removed => Kind::Added,
-        Kind::Compatible => Kind::Incompatible,
-        Kind::Incompatible => Kind::Compatible,
+    let kind = |kind: ImpactKind| match kind {
+        ImpactKind::Added => ImpactKind::Removed,
+        ImpactKind::Removed => ImpactKind::Added,
+        ImpactKind::Compatible => ImpactKind::Incompatible,
+        ImpactKind::Incompatible => ImpactKind::Compatible,
         same => same,
     };
     let mirrored = Told {
@@ -557,8 +566,8 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
     let mut sources = Sources::default();
     let one = input(&mut sources, "x.yaml", &text);
     let source = sources.get(one.file);
-    for encoding in [Encoding::Utf8, Encoding::Utf16] {
-        let positions = Positions::new(source, encoding);
+    for encoding in [PositionEncoding::Utf8, PositionEncoding::Utf16] {
+        let positions = PositionConverter::new(source, encoding);
         // All places of a short text, some of a long one.
         for (at, _) in text.char_indices().step_by(text.len() / 300 + 1) {
             let at = Span::at(at).start;
@@ -584,7 +593,7 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
         };
         let mut expected = text.clone();
         expected.replace_range(start as usize..end as usize, put);
-        let got = edited(source, vec![change], encoding);
+        let got = apply_changes(source, vec![change], encoding);
         ensure!(
             got.text() == expected,
             "{:?}, not {expected:?}: {text:?}",
@@ -598,11 +607,11 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
     }
     let settings = settings();
     let step = text.len() / 8 + 1;
-    cpcap::lsp::view(
+    cpcap::lsp::analyze_document(
         &sources,
         [&[one], &[]],
         one.file,
-        Encoding::Utf16,
+        PositionEncoding::Utf16,
         &settings,
         |view| {
             for at in (0..=text.len()).step_by(step) {

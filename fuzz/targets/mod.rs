@@ -24,7 +24,7 @@ pub mod trees;
 pub mod values;
 
 use cpcap::config::{Gates, Settings};
-use cpcap::landscape::Input;
+use cpcap::landscape::InputFile;
 use cpcap::model::time::Time;
 use cpcap::source::{Source, Sources};
 use cpcap::yaml;
@@ -115,8 +115,8 @@ fn landscape(tape: &mut Tape<'_>) -> String {
     generated::text(&objects, tape)
 }
 
-fn input(sources: &mut Sources, name: &str, text: &str) -> Input {
-    Input {
+fn input(sources: &mut Sources, name: &str, text: &str) -> InputFile {
+    InputFile {
         file: sources.add(Source::new(name, text)),
         fault: None,
     }

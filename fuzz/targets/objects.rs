@@ -1,8 +1,8 @@
 //! A NamespacedCloudProfile with its parent, and a Shoot in maintenance.
 
 use cpcap::effective;
-use cpcap::landscape::{Item, Landscape, read};
-use cpcap::maintenance::{Cluster, How, Maintenance, Outcome, just_after};
+use cpcap::landscape::{DecodedObject, Landscape, parse_files};
+use cpcap::maintenance::{Cluster, Maintenance, Outcome, UpdateMethod, just_after};
 use cpcap::matching::Matcher;
 use cpcap::merge;
 use cpcap::model::cloudprofile::{CloudProfile, ExpirableVersion};
@@ -10,7 +10,7 @@ use cpcap::model::cursor::Cursor;
 use cpcap::model::shoot::Shoot;
 use cpcap::model::time::Time;
 use cpcap::model::version::Version;
-use cpcap::resolution::parents::{Parent, Prepared, namespaced};
+use cpcap::resolution::parents::{DefaultedChild, ParentProfile, as_namespaced};
 use cpcap::source::Sources;
 use cpcap::yaml;
 use serde_json::{Value, json};
@@ -30,24 +30,28 @@ spec:
 pub fn with_both<T>(
     parent: &str,
     child: &str,
-    act: impl FnOnce(&Parent<'_>, &Item<'_>) -> T,
+    act: impl FnOnce(&ParentProfile<'_>, &DecodedObject<'_>) -> T,
 ) -> Option<T> {
     let mut sources = Sources::default();
     let inputs = [("parent.yaml", parent), ("child.yaml", child)]
         .map(|(name, text)| input(&mut sources, name, text));
-    let files = inputs.map(|input| read(&sources, &[input]));
+    let files = inputs.map(|input| parse_files(&sources, &[input]));
     let [parents, children] = files.each_ref().map(|files| Landscape::new(files));
     let child = children.items.first()?;
-    namespaced(child)?;
-    Some(act(&Parent::new(parents.items.first()?)?, child))
+    as_namespaced(child)?;
+    Some(act(&ParentProfile::new(parents.items.first()?)?, child))
 }
 
 /// The `spec` of the merged result.
-pub fn render(parent: &Parent<'_>, item: &Item<'_>) -> Value {
-    let Some(child) = namespaced(item) else {
+pub fn render(parent: &ParentProfile<'_>, item: &DecodedObject<'_>) -> Value {
+    let Some(child) = as_namespaced(item) else {
         return Value::Null;
     };
-    let prepared = Prepared::new(child.spec.clone(), merge::Before::Nothing, settings().now);
+    let prepared = DefaultedChild::new(
+        child.spec.clone(),
+        merge::PreviousState::Nothing,
+        settings().now,
+    );
     let together = prepared.merge(parent);
     Value::Object(merge::render(
         &together.merged,
@@ -102,7 +106,7 @@ pub fn merging(bytes: &[u8]) -> Result<(), String> {
         objects.map(|object| generated::text(&[object], tape))
     });
     // What cannot be decoded is never stored, so nothing is merged.
-    let decoded = |parent: &Parent<'_>, child: &Item<'_>| {
+    let decoded = |parent: &ParentProfile<'_>, child: &DecodedObject<'_>| {
         (parent.item.is_decoded() && child.is_decoded()).then(|| render(parent, child))
     };
     let Some(Some(once)) = with_both(&parent, &child, decoded) else {
@@ -127,8 +131,8 @@ fn rises(from: &str, outcome: &Outcome<'_>) -> bool {
         return true;
     };
     match (Version::parse(from), Version::parse(to.to)) {
-        (Some(from), Some(to_version)) => to.how == How::Capped || to_version > from,
-        _ => to.how == How::Capped,
+        (Some(from), Some(to_version)) => to.how == UpdateMethod::Capped || to_version > from,
+        _ => to.how == UpdateMethod::Capped,
     }
 }
 

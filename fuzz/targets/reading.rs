@@ -1,7 +1,7 @@
 //! Texts as trees, and trees as objects.
 
-use cpcap::landscape::{Input, Landscape, read};
-use cpcap::model::canonical::{self, Purpose};
+use cpcap::landscape::{InputFile, Landscape, parse_files};
+use cpcap::model::canonical::{self, SerializationPurpose};
 use cpcap::model::schema;
 use cpcap::source::Sources;
 use cpcap::yaml;
@@ -101,10 +101,10 @@ struct Seen {
     stored: Map<String, Value>,
 }
 
-fn seen(sources: &Sources, input: Input) -> Vec<Seen> {
-    let files = read(sources, &[input]);
+fn seen(sources: &Sources, input: InputFile) -> Vec<Seen> {
+    let files = parse_files(sources, &[input]);
     let landscape = Landscape::new(&files);
-    let of = |item: &cpcap::landscape::Item<'_>| {
+    let of = |item: &cpcap::landscape::DecodedObject<'_>| {
         let kind = item.object.kind.as_str();
         let mut refused: Vec<String> = item
             .shape
@@ -113,7 +113,12 @@ fn seen(sources: &Sources, input: Input) -> Vec<Seen> {
             .collect();
         refused.sort();
         let stored = schema::root(kind).map(|root| {
-            canonical::object(&item.document.tree, item.object.node, root, Purpose::Print)
+            canonical::object_to_json(
+                &item.document.tree,
+                item.object.node,
+                root,
+                SerializationPurpose::Print,
+            )
         });
         Seen {
             name: format!("{kind} {}", item.object.qualified()),
@@ -137,7 +142,7 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
     let text = text(bytes, landscape);
     let mut sources = Sources::default();
     let whole = input(&mut sources, "x.yaml", &text);
-    let files = read(&sources, &[whole]);
+    let files = parse_files(&sources, &[whole]);
     for document in &files[0].documents {
         for problem in &Landscape::new(&files).items {
             for problem in &problem.shape {

@@ -1,6 +1,8 @@
 //! Compatibility and selection: the rows of bits against a naive walk of the lists.
 
-use cpcap::capability::{Layout, Row, Selected, Vocabulary, choose, select};
+use cpcap::capability::{
+    BitLayout, CapabilityRow, SelectionOutcome, Vocabulary, choose_flavor, select,
+};
 use cpcap::model::cloudprofile::CloudProfile;
 use cpcap::model::cursor::Cursor;
 use cpcap::yaml;
@@ -102,7 +104,10 @@ pub fn naive_select(vocabulary: &Naive, machine: &Naive, flavors: &[Naive]) -> O
 }
 
 /// The rows of the machine type and of the flavors.
-pub fn rows<'t>(profile: &CloudProfile<'t>, layout: &Layout<'t>) -> (Row<'t>, Vec<Row<'t>>) {
+pub fn rows<'t>(
+    profile: &CloudProfile<'t>,
+    layout: &BitLayout<'t>,
+) -> (CapabilityRow<'t>, Vec<CapabilityRow<'t>>) {
     let flavors = &profile.machine_images[0].versions[0].capability_flavors;
     (
         layout.row(&profile.machine_types[0].capabilities),
@@ -170,14 +175,14 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
     let fits = |machine: &Value, flavors: &[Value]| {
         with_profile(&vocabulary, machine, &json!(flavors), |profile| {
             let words = Vocabulary::new(&profile.machine_capabilities);
-            let layout = Layout::new(&words);
+            let layout = BitLayout::new(&words);
             let (machine, rows) = rows(profile, &layout);
-            choose(&layout, &machine, &rows) != Selected::Nothing
+            choose_flavor(&layout, &machine, &rows) != SelectionOutcome::Nothing
         })
     };
     let fit = with_profile(&vocabulary, &machine, &json!(flavors), |profile| {
         let words = Vocabulary::new(&profile.machine_capabilities);
-        let layout = Layout::new(&words);
+        let layout = BitLayout::new(&words);
         let (machine, rows) = rows(profile, &layout);
         for (row, naive) in rows.iter().zip(&naive_flavors) {
             let compatible = layout.compatible(&machine, row);
@@ -194,13 +199,13 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
                 "clashes although compatible, or none: {what}"
             );
         }
-        let selected = choose(&layout, &machine, &rows);
+        let selected = choose_flavor(&layout, &machine, &rows);
         let long = select(&layout, &machine, &rows).selected;
         ensure!(
             selected == long,
             "{selected:?}, and {long:?} step by step: {what}"
         );
-        let index = if let Selected::One(index) = selected {
+        let index = if let SelectionOutcome::One(index) = selected {
             Some(index)
         } else {
             None
@@ -210,21 +215,21 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
             index == by_lists,
             "{index:?}, and {by_lists:?} by the lists: {what}"
         );
-        let reversed: Vec<Row<'_>> = rows.iter().rev().cloned().collect();
-        let backwards = match choose(&layout, &machine, &reversed) {
-            Selected::One(index) => Selected::One(rows.len() - 1 - index),
-            Selected::Ambiguous(mut ties) => {
+        let reversed: Vec<CapabilityRow<'_>> = rows.iter().rev().cloned().collect();
+        let backwards = match choose_flavor(&layout, &machine, &reversed) {
+            SelectionOutcome::One(index) => SelectionOutcome::One(rows.len() - 1 - index),
+            SelectionOutcome::Ambiguous(mut ties) => {
                 ties.iter_mut().for_each(|tie| *tie = rows.len() - 1 - *tie);
                 ties.sort_unstable();
-                Selected::Ambiguous(ties)
+                SelectionOutcome::Ambiguous(ties)
             }
-            none @ Selected::Nothing => none,
+            none @ SelectionOutcome::Nothing => none,
         };
         ensure!(
             selected == backwards,
             "{selected:?}, and {backwards:?} backwards: {what}"
         );
-        Ok(selected != Selected::Nothing)
+        Ok(selected != SelectionOutcome::Nothing)
     })?;
     ensure!(
         !fit || fits(&wider, &flavors),

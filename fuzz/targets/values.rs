@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use cpcap::model::constraint::{Constraint, Operator};
 use cpcap::model::duration::Duration;
-use cpcap::model::natural::natural;
+use cpcap::model::natural::compare_naturally;
 use cpcap::model::normalised::{cmp_normalised, normalised};
 use cpcap::model::quantity::Quantity;
 use cpcap::model::time::Time;
@@ -132,7 +132,7 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
         .filter_map(|line| Version::parse(line))
         .collect();
     is_order(&versions, Version::cmp_precedence)?;
-    is_order(&lines, |a, b| natural(a, b))?;
+    is_order(&lines, |a, b| compare_naturally(a, b))?;
     for version in &versions {
         let printed = version.to_string();
         let again = Version::parse(&printed);

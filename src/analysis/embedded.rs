@@ -7,10 +7,10 @@ use std::sync::Arc;
 use memchr::memmem;
 use serde_json::{Value as Json, json};
 
-use crate::analysis::landscape::Input;
-use crate::base::model::object::{self, API_VERSION, GROUP, ObjectKind, Unit};
+use crate::analysis::landscape::InputFile;
+use crate::base::model::object::{self, API_VERSION, DocumentContent, GROUP, ObjectKind};
 use crate::base::source::{Embedding, Place, Source, Sources, Span};
-use crate::base::yaml::{self, Document, NodeId, Tree, Value};
+use crate::base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
 
 pub(crate) const MANAGED_PROFILE: &str = "ManagedCloudProfile";
 /// Stands in for the images that a ManagedCloudProfile's controller adds. Like any template
@@ -22,7 +22,7 @@ pub(crate) const WITHHELD: &str = "{{ withheld }}";
 const MAX_DEPTH: usize = 3;
 
 /// Returns a source for each manifest that is embedded in `wrapper`.
-pub(crate) fn extract_manifests(wrapper: Input, sources: &mut Sources) -> Vec<Source> {
+pub(crate) fn extract_manifests(wrapper: InputFile, sources: &mut Sources) -> Vec<Source> {
     let source = sources.get(wrapper.file);
     if wrapper.fault.is_some() || source.is_patch_of().is_some() || !may_embed(source.text()) {
         return Vec::new();
@@ -88,15 +88,17 @@ impl ManifestExtractor {
                 continue;
             };
             let items = tree.get(root, "items").map(|entry| tree.items(entry.value));
-            let may_be_manifest = |unit: &Unit<'_>| match unit {
-                Unit::Object(_) => true,
-                Unit::Unknown(unknown) => unknown.may_be_ours(),
-                Unit::Foreign(_) | Unit::List(_) => false,
+            let may_be_manifest = |unit: &DocumentContent<'_>| match unit {
+                DocumentContent::Object(_) => true,
+                DocumentContent::Unknown(unknown) => unknown.may_be_ours(),
+                DocumentContent::Foreign(_) | DocumentContent::List(_) => false,
             };
             if self.depth > 0
                 && items.is_none()
                 && tree.get(root, "metadata").is_some()
-                && object::units(tree, text).iter().any(may_be_manifest)
+                && object::classify_document(tree, text)
+                    .iter()
+                    .any(may_be_manifest)
             {
                 let (label, text) = (object_label(tree, root), quotable_text(&document, text));
                 self.manifests.push(EmbeddedManifest {
@@ -125,12 +127,12 @@ impl ManifestExtractor {
             return;
         }
         match tree.value(node) {
-            Value::String(text) => self.visit_string(text),
-            Value::Sequence => tree
+            NodeValue::String(text) => self.visit_string(text),
+            NodeValue::Sequence => tree
                 .items(node)
                 .iter()
                 .for_each(|item| self.visit_node(tree, *item)),
-            Value::Mapping => self.visit_map(tree, node),
+            NodeValue::Mapping => self.visit_map(tree, node),
             _ => {}
         }
     }
@@ -191,8 +193,8 @@ impl ManifestExtractor {
     }
 }
 
-fn decode_base64(value: Value<'_>) -> Option<String> {
-    let Value::String(encoded) = value else {
+fn decode_base64(value: NodeValue<'_>) -> Option<String> {
+    let NodeValue::String(encoded) = value else {
         return None;
     };
     String::from_utf8(yaml::base64(
@@ -203,7 +205,7 @@ fn decode_base64(value: Value<'_>) -> Option<String> {
 
 /// The text of an embedded document. If a `---` is missing, the other manifest may be a Secret, so
 /// only the lines that show the mistake are kept.
-fn quotable_text(document: &Document<'_>, text: &str) -> String {
+fn quotable_text(document: &YamlDocument<'_>, text: &str) -> String {
     let text = text.get(document.span.range()).unwrap_or_default();
     let headers: Vec<&str> = text
         .split_inclusive('\n')
@@ -276,7 +278,7 @@ fn object_label(tree: &Tree<'_>, node: NodeId) -> String {
 
 pub(crate) fn string_field<'t>(tree: &'t Tree<'_>, map: NodeId, name: &str) -> Option<&'t str> {
     match tree.value(tree.get(map, name)?.value) {
-        Value::String(text) => Some(text),
+        NodeValue::String(text) => Some(text),
         _ => None,
     }
 }

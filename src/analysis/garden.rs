@@ -1,6 +1,6 @@
 //! Reads the API server's feature gates from the `Garden` resources of gardener-operator.
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::gate_names;
 use crate::base::model::cursor::Cursor;
 use crate::base::source::{Place, Sources};
@@ -30,7 +30,7 @@ pub(crate) fn may_contain_garden(text: &str) -> bool {
 }
 
 /// Returns one entry for each Garden and known gate.
-pub(crate) fn read_garden_gates(sources: &Sources, inputs: &[Input]) -> Vec<GardenGate> {
+pub(crate) fn read_garden_gates(sources: &Sources, inputs: &[InputFile]) -> Vec<GardenGate> {
     let mut gates = Vec::new();
     for input in inputs {
         let text = sources.get(input.file).text();

@@ -3,12 +3,12 @@
 use std::collections::HashMap;
 use std::sync::{Arc, OnceLock};
 
-use crate::analysis::landscape::{Item, Landscape, ReadFile};
-use crate::analysis::resolution::parents::{Parent, Parents, namespaced};
-use crate::analysis::resolution::references::{Profiles, has_shoots};
-use crate::analysis::resolution::referred::{Referred, SharedProfile};
-use crate::analysis::resolution::tied::Ties;
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
+use crate::analysis::resolution::references::{ProfileIndex, has_shoots};
+use crate::analysis::resolution::shoot_profiles::{SharedProfile, ShootProfiles};
 use crate::analysis::uncertainty::Uncertainty;
 use crate::base::config::{Preview, ProviderRules};
 use crate::base::model::object::ObjectKind;
@@ -27,15 +27,15 @@ pub struct Manifests<'t> {
 impl<'t> Manifests<'t> {
     /// Decodes the objects in parsed files.
     #[must_use]
-    pub fn new(input: &'t [ReadFile<'t>], context: &'t [ReadFile<'t>]) -> Self {
+    pub fn new(input: &'t [ParsedFile<'t>], context: &'t [ParsedFile<'t>]) -> Self {
         Self::with_preview(input, context, Preview::default())
     }
 
     /// Decodes the objects in parsed files, including the fields of enabled preview features.
     #[must_use]
     pub fn with_preview(
-        input: impl IntoIterator<Item = &'t ReadFile<'t>>,
-        context: impl IntoIterator<Item = &'t ReadFile<'t>>,
+        input: impl IntoIterator<Item = &'t ParsedFile<'t>>,
+        context: impl IntoIterator<Item = &'t ParsedFile<'t>>,
         preview: Preview,
     ) -> Self {
         Self {
@@ -67,15 +67,15 @@ pub struct Snapshot<'a> {
     pub sources: &'a Sources,
     rules: ProviderRules,
     preview: Preview,
-    objects: Vec<&'a Item<'a>>,
-    index: Profiles<'a>,
-    parents: OnceLock<Parents<'a>>,
-    ties: OnceLock<Ties<'a>>,
-    referred: OnceLock<Referred<'a>>,
+    objects: Vec<&'a DecodedObject<'a>>,
+    index: ProfileIndex<'a>,
+    parents: OnceLock<ParentIndex<'a>>,
+    ties: OnceLock<ProfileAmbiguities<'a>>,
+    referred: OnceLock<ShootProfiles<'a>>,
     /// Effective profiles, keyed by the address of their object.
     effective: HashMap<usize, OnceLock<Option<SharedProfile<'a>>>>,
     /// The few objects with unreadable fields, which `uses` checks against every changed profile.
-    pub(super) partly_readable: OnceLock<Vec<&'a Item<'a>>>,
+    pub(super) partly_readable: OnceLock<Vec<&'a DecodedObject<'a>>>,
 }
 
 impl<'a> Snapshot<'a> {
@@ -87,7 +87,7 @@ impl<'a> Snapshot<'a> {
         sources: &'a Sources,
         rules: &ProviderRules,
     ) -> Self {
-        let objects: Vec<&Item<'_>> = input.items.iter().chain(&context.items).collect();
+        let objects: Vec<&DecodedObject<'_>> = input.items.iter().chain(&context.items).collect();
         let all = input.all().into_iter().chain(context.all());
         let profiles = all.filter(|object| object.body.profile().is_some());
         Self {
@@ -96,7 +96,7 @@ impl<'a> Snapshot<'a> {
             sources,
             rules: rules.clone(),
             preview: Preview::default(),
-            index: Profiles::new(objects.iter().copied(), sources),
+            index: ProfileIndex::new(objects.iter().copied(), sources),
             objects,
             parents: OnceLock::new(),
             ties: OnceLock::new(),
@@ -115,38 +115,38 @@ impl<'a> Snapshot<'a> {
     }
 
     /// All objects: the input, then the context.
-    pub fn objects(&self) -> &[&'a Item<'a>] {
+    pub fn objects(&self) -> &[&'a DecodedObject<'a>] {
         &self.objects
     }
 
     /// The profiles by name. Lookups return positions in [`Self::objects`].
-    pub fn index(&self) -> &Profiles<'a> {
+    pub fn index(&self) -> &ProfileIndex<'a> {
         &self.index
     }
 
     /// The CloudProfiles that are the parent of a NamespacedCloudProfile.
-    pub fn parents(&self) -> &Parents<'a> {
+    pub fn parents(&self) -> &ParentIndex<'a> {
         self.parents
-            .get_or_init(|| Parents::new(self.input, self.context, &self.rules))
+            .get_or_init(|| ParentIndex::new(self.input, self.context, &self.rules))
     }
 
     /// The references that match several different profiles.
-    pub fn ties(&self) -> &Ties<'a> {
+    pub fn ties(&self) -> &ProfileAmbiguities<'a> {
         self.ties
-            .get_or_init(|| Ties::among(&self.objects, &self.index))
+            .get_or_init(|| ProfileAmbiguities::among(&self.objects, &self.index))
     }
 
     /// The effective profiles of the Shoots in the input.
-    pub fn referred(&self) -> &Referred<'a> {
+    pub fn referred(&self) -> &ShootProfiles<'a> {
         self.referred.get_or_init(|| self.referred_including(&[]))
     }
 
     /// The effective profiles of the Shoots in the input and of the `stored` Shoots they replace.
-    pub fn referred_including(&self, stored: &'a [Item<'a>]) -> Referred<'a> {
+    pub fn referred_including(&self, stored: &'a [DecodedObject<'a>]) -> ShootProfiles<'a> {
         let mut shoots = self.input.all();
         shoots.extend(stored);
-        let effective = |profile: &'a Item<'a>| self.effective(profile).cloned();
-        Referred::build(
+        let effective = |profile: &'a DecodedObject<'a>| self.effective(profile).cloned();
+        ShootProfiles::build(
             self.objects.clone(),
             self.index.clone(),
             &shoots,
@@ -155,7 +155,7 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The nearest profiles that match an object's reference. Several can be equally near.
-    pub fn candidates(&self, object: &Item<'_>) -> Vec<&'a Item<'a>> {
+    pub fn candidates(&self, object: &DecodedObject<'_>) -> Vec<&'a DecodedObject<'a>> {
         let positions = self.index.all_nearest(object).into_iter();
         positions
             .filter_map(|position| self.objects.get(position).copied())
@@ -167,7 +167,10 @@ impl<'a> Snapshot<'a> {
     ///
     /// # Errors
     /// Fails if the profile or its parent is missing or ambiguous.
-    pub fn profile_for(&self, object: &'a Item<'a>) -> Result<&Usable<'a>, Uncertainty<'_>> {
+    pub fn profile_for(
+        &self,
+        object: &'a DecodedObject<'a>,
+    ) -> Result<&EffectiveProfile<'a>, Uncertainty<'_>> {
         self.require_unambiguous(object)?;
         let profile = if object.object.kind == ObjectKind::Shoot {
             self.candidates(object).first().copied()
@@ -188,9 +191,12 @@ impl<'a> Snapshot<'a> {
     ///
     /// # Errors
     /// Fails if the parent is missing or ambiguous.
-    pub fn parent_of(&self, child: &'a Item<'a>) -> Result<&Parent<'a>, Uncertainty<'_>> {
+    pub fn parent_of(
+        &self,
+        child: &'a DecodedObject<'a>,
+    ) -> Result<&ParentProfile<'a>, Uncertainty<'_>> {
         self.require_unambiguous(child)?;
-        namespaced(child)
+        as_namespaced(child)
             .and_then(|spec| self.parents().find(child, spec, self.sources))
             .map(|found| found.parent)
             .ok_or(Uncertainty::MissingProfile(child))
@@ -200,7 +206,7 @@ impl<'a> Snapshot<'a> {
     ///
     /// # Errors
     /// Fails if several equally near profiles match and their specs differ.
-    pub fn require_unambiguous(&self, object: &Item<'_>) -> Result<(), Uncertainty<'_>> {
+    pub fn require_unambiguous(&self, object: &DecodedObject<'_>) -> Result<(), Uncertainty<'_>> {
         match self.ties().of_user(object) {
             Some(tie) => Err(Uncertainty::AmbiguousProfile(tie)),
             None => Ok(()),
@@ -208,7 +214,7 @@ impl<'a> Snapshot<'a> {
     }
 
     /// Whether the revision has any Shoot from the landscape of `profile`.
-    pub fn has_shoots(&self, profile: &Item<'_>) -> bool {
+    pub fn has_shoots(&self, profile: &DecodedObject<'_>) -> bool {
         has_shoots(profile, &self.objects, &self.index, self.sources)
     }
 
@@ -219,9 +225,9 @@ impl<'a> Snapshot<'a> {
         problems
     }
 
-    fn effective(&self, profile: &'a Item<'a>) -> Option<&SharedProfile<'a>> {
+    fn effective(&self, profile: &'a DecodedObject<'a>) -> Option<&SharedProfile<'a>> {
         let compute = || {
-            let mut effective = Usable::new(profile, self.parents(), self.sources)?;
+            let mut effective = EffectiveProfile::new(profile, self.parents(), self.sources)?;
             if let Ok(effective) = &mut effective {
                 effective.add(self.preview);
             }
@@ -234,6 +240,6 @@ impl<'a> Snapshot<'a> {
     }
 }
 
-fn address(object: &Item<'_>) -> usize {
+fn address(object: &DecodedObject<'_>) -> usize {
     std::ptr::from_ref(object).addr()
 }

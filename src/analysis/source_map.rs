@@ -8,7 +8,7 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::embedded::{MANAGED_PROFILE, string_field};
 use crate::base::finding::{Finding, Label};
 use crate::base::source::{Embedding, FileId, Place, Sources, Span};
-use crate::base::yaml::{self, Document, NodeId, Tree, Turn, Value};
+use crate::base::yaml::{self, NodeId, NodeValue, Tree, TreeStep, YamlDocument};
 
 /// A value that occurs more often than this is not traced, which keeps the search linear.
 const MAX_CANDIDATES: usize = 256;
@@ -18,11 +18,11 @@ const MIN_DISTINCTIVE_LENGTH: usize = 6;
 pub(crate) struct SourceMap<'s> {
     sources: &'s Sources,
     /// The most recently parsed rendered file. Findings are ordered by file.
-    rendered: Option<(FileId, Vec<Document<'s>>)>,
+    rendered: Option<(FileId, Vec<YamlDocument<'s>>)>,
     /// One index for each input list, identified by its address, and each kind of object.
     indexes: HashMap<(usize, String), ScalarIndex<'s>>,
     /// The parsed files that contain inline manifests.
-    wrappers: HashMap<FileId, Vec<Document<'s>>>,
+    wrappers: HashMap<FileId, Vec<YamlDocument<'s>>>,
 }
 
 impl<'s> SourceMap<'s> {
@@ -103,7 +103,7 @@ impl<'s> SourceMap<'s> {
 fn locate_in_wrapper(
     extracted: &Tree<'_>,
     span: Span,
-    wrapper: &[Document<'_>],
+    wrapper: &[YamlDocument<'_>],
     object: Span,
 ) -> Option<Span> {
     let following = wrapper.partition_point(|document| document.span.start <= object.start);
@@ -114,16 +114,16 @@ fn locate_in_wrapper(
             break;
         }
         node = match turn {
-            Turn::Key(key) => tree.get(node, tree.key(key))?.value,
-            Turn::Item(_, item) => item,
+            TreeStep::Key(key) => tree.get(node, tree.key(key))?.value,
+            TreeStep::Item(_, item) => item,
         };
     }
     let is_managed = string_field(tree, node, "kind") == Some(MANAGED_PROFILE);
     let mut nearest_key = tree.span(tree.get(node, "kind")?.key);
     for (depth, turn) in extracted.way_to(span.start).into_iter().enumerate() {
         let next = match turn {
-            Turn::Item(index, _) => tree.items(node).get(index).copied(),
-            Turn::Key(key) => {
+            TreeStep::Item(index, _) => tree.items(node).get(index).copied(),
+            TreeStep::Key(key) => {
                 let mut entry = tree.get(node, extracted.key(key));
                 if is_managed && depth == 0 && extracted.key(key) == "spec" {
                     entry = tree.get(entry?.value, "cloudProfile");
@@ -172,14 +172,14 @@ impl<'t> ScalarContext<'t> {
         let mut node = tree.root()?;
         for turn in tree.way_to(offset) {
             match turn {
-                Turn::Key(key) if offset < tree.span(key).end => {
-                    (node, context.is_key) = (key, true)
+                TreeStep::Key(key) if offset < tree.span(key).end => {
+                    (node, context.is_key) = (key, true);
                 }
-                Turn::Key(key) => {
+                TreeStep::Key(key) => {
                     context.parent_key = tree.key(key);
                     node = tree.get(node, context.parent_key)?.value;
                 }
-                Turn::Item(_, item) => {
+                TreeStep::Item(_, item) => {
                     node = item;
                     let identity = tree.get(item, "name").or_else(|| tree.get(item, "version"));
                     context
@@ -195,7 +195,7 @@ impl<'t> ScalarContext<'t> {
 
 fn scalar_text<'t>(tree: &'t Tree<'_>, node: NodeId) -> Option<&'t str> {
     match tree.value(node) {
-        Value::String(text) if tree.target(node) == node => Some(text),
+        NodeValue::String(text) if tree.target(node) == node => Some(text),
         _ => None,
     }
 }
@@ -203,7 +203,7 @@ fn scalar_text<'t>(tree: &'t Tree<'_>, node: NodeId) -> Option<&'t str> {
 /// The strings in a renderer's inputs that can end up in objects of one kind.
 #[derive(Default)]
 struct ScalarIndex<'s> {
-    documents: Vec<(FileId, Document<'s>)>,
+    documents: Vec<(FileId, YamlDocument<'s>)>,
     /// Document numbers and spans by object name and text. The name is empty outside manifests.
     occurrences: HashMap<(String, String), Vec<(usize, Span)>>,
     /// The words in templates and inline patches, whose structure is unknown.
@@ -240,7 +240,7 @@ impl<'s> ScalarIndex<'s> {
             .extend(words.map(|word| word.trim_end_matches(':').to_owned()));
     }
 
-    fn add_document(&mut self, file: FileId, document: Document<'s>, kind: &str) {
+    fn add_document(&mut self, file: FileId, document: YamlDocument<'s>, kind: &str) {
         let tree = &document.tree;
         let (own_kind, name) = object_identity(tree).unwrap_or((kind, ""));
         for node in tree.ids() {

@@ -1,9 +1,9 @@
 //! The reasons why cpcap cannot determine an answer from its input.
 
-use crate::analysis::landscape::copies::Copies;
-use crate::analysis::landscape::{Item, Landscape, OtherKind, ReadFile};
-use crate::analysis::resolution::prepared::Unanswered;
-use crate::analysis::resolution::tied::Tie;
+use crate::analysis::landscape::duplicates::DuplicateObjects;
+use crate::analysis::landscape::{DecodedObject, Landscape, OtherKind, ParsedFile};
+use crate::analysis::resolution::ambiguity::Tie;
+use crate::analysis::resolution::prepared::UnresolvedShoot;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Place;
 
@@ -23,17 +23,17 @@ pub enum Uncertainty<'a> {
     /// A document may be a Shoot or a profile with a mistake in `apiVersion` or `kind`.
     UnknownKind(Place),
     /// A field that the answer depends on is malformed, templated or missing.
-    UnreadableField(&'a Item<'a>, FieldPath),
+    UnreadableField(&'a DecodedObject<'a>, FieldPath),
     /// A file defines an object several times, and any of the definitions may take effect.
-    DuplicateObject(Copies),
+    DuplicateObject(DuplicateObjects),
     /// The profile of this Shoot, or the parent of this NamespacedCloudProfile, is not in the input.
-    MissingProfile(&'a Item<'a>),
+    MissingProfile(&'a DecodedObject<'a>),
     /// A reference matches several different profiles equally well.
     AmbiguousProfile(&'a Tie<'a>),
     /// This Shoot omits a version or gives only a prefix, so the stored version is unknown.
-    PartialVersion(&'a Item<'a>),
+    PartialVersion(&'a DecodedObject<'a>),
     /// The input has no Shoots from this profile's landscape, so any entry may be in use.
-    NoShoots(&'a Item<'a>),
+    NoShoots(&'a DecodedObject<'a>),
 }
 
 impl Uncertainty<'_> {
@@ -63,13 +63,13 @@ impl Uncertainty<'_> {
     }
 }
 
-impl<'a> From<Unanswered<'a>> for Uncertainty<'a> {
-    fn from(reason: Unanswered<'a>) -> Self {
+impl<'a> From<UnresolvedShoot<'a>> for Uncertainty<'a> {
+    fn from(reason: UnresolvedShoot<'a>) -> Self {
         match reason {
-            Unanswered::Unread(object, path) => Self::UnreadableField(object, path),
-            Unanswered::NoParent(orphan) => Self::MissingProfile(orphan.item),
-            Unanswered::NoProfile(shoot) => Self::MissingProfile(shoot),
-            Unanswered::Tied(tie) => Self::AmbiguousProfile(tie),
+            UnresolvedShoot::Unread(object, path) => Self::UnreadableField(object, path),
+            UnresolvedShoot::NoParent(orphan) => Self::MissingProfile(orphan.item),
+            UnresolvedShoot::NoProfile(shoot) => Self::MissingProfile(shoot),
+            UnresolvedShoot::Tied(tie) => Self::AmbiguousProfile(tie),
         }
     }
 }
@@ -98,7 +98,7 @@ impl Landscape<'_> {
     }
 }
 
-impl ReadFile<'_> {
+impl ParsedFile<'_> {
     /// The unparsable documents and missing separators in this file.
     #[must_use]
     pub fn syntax_problems(&self) -> Vec<Uncertainty<'static>> {

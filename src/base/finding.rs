@@ -8,7 +8,7 @@ use std::sync::Arc;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::base::model::object::qualified;
+use crate::base::model::object::qualified_name;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Span};
 
@@ -142,7 +142,7 @@ impl Subject {
     /// `garden-x/name`, or `name` without a namespace.
     #[must_use]
     pub fn qualified(&self) -> String {
-        qualified(
+        qualified_name(
             self.namespace.as_deref().unwrap_or_default(),
             self.name.as_deref().unwrap_or_default(),
         )
@@ -151,7 +151,7 @@ impl Subject {
 
 /// The finding that probably causes another finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Follows {
+pub struct FindingCause {
     /// The object of the cause, if it is a different object.
     pub subject: Option<Arc<Subject>>,
     /// The rule of the other finding.
@@ -207,7 +207,7 @@ pub struct Finding {
     /// The finding concerns a merged profile and is caused only by the parent.
     pub inherited: bool,
     /// The probable cause, in the same object or its parent. Set once all findings are known.
-    pub cause: Option<Follows>,
+    pub cause: Option<FindingCause>,
     /// The API server reports this error only once the errors of earlier stages are fixed.
     pub afterwards: bool,
 }
@@ -372,3 +372,7 @@ impl Serialize for ErrorType {
         serializer.serialize_str(self.as_str())
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::FindingCause as Follows;

@@ -2,37 +2,37 @@
 
 use std::borrow::Cow;
 
-use crate::base::source::is_unseen;
+use crate::base::source::is_invisible_or_control;
 
 /// Escapes unsafe characters, keeping line breaks and tabs.
-pub(crate) fn text(text: &str) -> Cow<'_, str> {
-    escaped(text, is_unseen)
+pub(crate) fn escape_text(text: &str) -> Cow<'_, str> {
+    escaped(text, is_invisible_or_control)
 }
 
 /// Escapes unsafe characters, including line breaks and tabs.
-pub(crate) fn line(text: &str) -> Cow<'_, str> {
+pub(crate) fn escape_line(text: &str) -> Cow<'_, str> {
     escaped(text, |character| {
-        matches!(character, '\n' | '\t') || is_unseen(character)
+        matches!(character, '\n' | '\t') || is_invisible_or_control(character)
     })
 }
 
 /// Escapes unsafe characters and replaces line breaks and tabs with spaces.
-pub(crate) fn prose(text: &str) -> Cow<'_, str> {
+pub(crate) fn escape_prose(text: &str) -> Cow<'_, str> {
     if text.contains(['\n', '\t', '\r']) {
-        self::text(&text.split_whitespace().collect::<Vec<_>>().join(" "))
+        self::escape_text(&text.split_whitespace().collect::<Vec<_>>().join(" "))
             .into_owned()
             .into()
     } else {
-        self::text(text)
+        self::escape_text(text)
     }
 }
 
 /// Escapes a name. An empty name is shown as `""`.
-pub(crate) fn named(name: &str) -> Cow<'_, str> {
+pub(crate) fn escape_name(name: &str) -> Cow<'_, str> {
     if name.is_empty() {
         Cow::Borrowed("\"\"")
     } else {
-        line(name)
+        escape_line(name)
     }
 }
 
@@ -53,7 +53,7 @@ fn escaped(text: &str, hides: impl Fn(char) -> bool) -> Cow<'_, str> {
 
 /// Finds characters other than printable ASCII and line breaks. They are rare, so the input is
 /// scanned in blocks.
-fn unusual(text: &str) -> impl Iterator<Item = (usize, char)> {
+fn non_printable_characters(text: &str) -> impl Iterator<Item = (usize, char)> {
     const BLOCK: usize = 64;
     let is_usual = |byte: u8| matches!(byte, b' '..=b'~' | b'\n');
     let blocks = text.as_bytes().chunks(BLOCK).enumerate();
@@ -69,14 +69,14 @@ fn unusual(text: &str) -> impl Iterator<Item = (usize, char)> {
 
 /// Replaces each unsafe character with a placeholder of the same byte length, so that spans stay
 /// valid.
-pub(crate) fn masked(text: &str) -> Cow<'_, str> {
+pub(crate) fn mask_unsafe_characters(text: &str) -> Cow<'_, str> {
     // Keep the CR of a CRLF, and a leading byte order mark.
     let masks = |(at, character): (usize, char)| {
-        is_unseen(character)
+        is_invisible_or_control(character)
             && !text[at..].starts_with("\r\n")
             && (at, character) != (0, '\u{feff}')
     };
-    if !unusual(text).any(masks) {
+    if !non_printable_characters(text).any(masks) {
         return Cow::Borrowed(text);
     }
     let stand_in = |(at, character): (usize, char)| -> &str {
@@ -95,18 +95,21 @@ pub(crate) fn masked(text: &str) -> Cow<'_, str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{line, masked, named, prose, text};
+    use super::{escape_line, escape_name, escape_prose, escape_text, mask_unsafe_characters};
 
     #[test]
     fn nothing_reaches_a_terminal_that_it_would_obey() {
-        assert_eq!(text("plain ü\n"), "plain ü\n");
-        assert_eq!(text("a\u{1b}[31m\u{202e}b"), "a\\u{1b}[31m\\u{202e}b");
+        assert_eq!(escape_text("plain ü\n"), "plain ü\n");
         assert_eq!(
-            line("a\u{1b}[1m\n\tb\u{200b}"),
+            escape_text("a\u{1b}[31m\u{202e}b"),
+            "a\\u{1b}[31m\\u{202e}b"
+        );
+        assert_eq!(
+            escape_line("a\u{1b}[1m\n\tb\u{200b}"),
             "a\\u{1b}[1m\\n\\tb\\u{200b}"
         );
-        assert_eq!(prose("a\n  b\u{7}"), "a b\\u{7}");
-        assert_eq!([named("a"), named("")], ["a", "\"\""]);
+        assert_eq!(escape_prose("a\n  b\u{7}"), "a b\\u{7}");
+        assert_eq!([escape_name("a"), escape_name("")], ["a", "\"\""]);
         for text in [
             "a\u{1b}[31mb",
             "\u{9b}31m\r\nx\ry",
@@ -114,7 +117,7 @@ mod tests {
             "tags \u{e0041}",
             "plain\r\n",
         ] {
-            let shown = masked(text);
+            let shown = mask_unsafe_characters(text);
             assert_eq!(shown.len(), text.len());
             assert!(
                 !shown.contains(['\u{1b}', '\u{9b}', '\u{202e}', '\0', '\u{e0041}']),

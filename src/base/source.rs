@@ -135,7 +135,7 @@ pub struct Source {
 }
 
 /// Returns `path` relative to `root`.
-fn below<'p>(path: &'p str, root: &str) -> Option<&'p str> {
+fn relative_to<'p>(path: &'p str, root: &str) -> Option<&'p str> {
     match root {
         "" | "." if path.starts_with("../") || path.starts_with('/') => None,
         "" | "." => Some(path),
@@ -318,7 +318,7 @@ impl Source {
     pub fn place(&self) -> &str {
         self.root
             .as_deref()
-            .and_then(|root| below(self.path(), root))
+            .and_then(|root| relative_to(self.path(), root))
             .unwrap_or(&self.name)
     }
 
@@ -327,7 +327,7 @@ impl Source {
     pub fn is_searched_with(&self, other: &Self) -> bool {
         self.root
             .as_deref()
-            .is_some_and(|root| below(other.path(), root).is_some())
+            .is_some_and(|root| relative_to(other.path(), root).is_some())
     }
 
     /// A sort key that is greater for nearer files: shared leading directories, then shared
@@ -409,7 +409,7 @@ impl Source {
         }
         // The character index is worth building only for very long lines.
         let before = match self.text.as_bytes().get(start..end) {
-            Some(bytes) if bytes.len() <= BLOCK => characters(bytes),
+            Some(bytes) if bytes.len() <= BLOCK => count_characters(bytes),
             _ => self.characters_before(end) - self.characters_before(start),
         };
         let column = before + 1;
@@ -428,23 +428,23 @@ impl Source {
                 .chunks(BLOCK)
                 .map(|block| {
                     let here = before;
-                    before += characters(block);
+                    before += count_characters(block);
                     here
                 })
                 .collect()
         });
         let block = offset / BLOCK;
         match blocks.get(block) {
-            Some(before) => before + characters(&bytes[block * BLOCK..offset]),
+            Some(before) => before + count_characters(&bytes[block * BLOCK..offset]),
             None => blocks.last().map_or(0, |before| {
-                before + characters(&bytes[(blocks.len() - 1) * BLOCK..])
+                before + count_characters(&bytes[(blocks.len() - 1) * BLOCK..])
             }),
         }
     }
 }
 
 /// Counts the UTF-8 characters that start in `bytes`.
-fn characters(bytes: &[u8]) -> u32 {
+fn count_characters(bytes: &[u8]) -> u32 {
     Span::at(bytes.iter().filter(|byte| **byte & 0xC0 != 0x80).count()).start
 }
 
@@ -565,7 +565,7 @@ impl Sources {
 
 /// Whether a character is a control, bidirectional or invisible character, or looks like a space
 /// without being one.
-pub(crate) fn is_unseen(character: char) -> bool {
+pub(crate) fn is_invisible_or_control(character: char) -> bool {
     match character {
         ' '..='~' | '\n' | '\t' => false,
         // Spaces that YAML does not treat as whitespace.

@@ -7,7 +7,7 @@ pub const MOST: usize = 4;
 
 /// Maps `items` on up to `threads` threads, which take `batch` items at a time. After each of its
 /// own batches, the calling thread reports overall progress to `watch`.
-pub fn each<'i, T: Sync, R: Send>(
+pub fn parallel_map<'i, T: Sync, R: Send>(
     items: &'i [T],
     threads: usize,
     batch: usize,
@@ -55,14 +55,14 @@ pub fn each<'i, T: Sync, R: Send>(
 
 #[cfg(test)]
 mod tests {
-    use super::each;
+    use super::parallel_map;
 
     #[test]
     fn answers_come_in_order_and_progress_never_goes_back() {
         let items: Vec<usize> = (0..130).collect();
         for threads in 0..=4 {
             let mut seen = Vec::new();
-            let answers = each(&items, threads, 64, <[usize]>::to_vec, &mut |done, all| {
+            let answers = parallel_map(&items, threads, 64, <[usize]>::to_vec, &mut |done, all| {
                 seen.push((done, all));
             });
             assert_eq!(answers.concat(), items, "{threads}");
@@ -75,7 +75,7 @@ mod tests {
             );
         }
         let mut last = 0;
-        each(&items, 1, 64, |_| (), &mut |done, _| last = done);
+        parallel_map(&items, 1, 64, |_| (), &mut |done, _| last = done);
         assert_eq!(last, 130);
     }
 }

@@ -41,7 +41,7 @@ const STYLES: Styles = Styles::styled()
 #[command(after_help = EXAMPLES)]
 pub struct Cli {
     #[command(subcommand)]
-    pub(super) command: Command,
+    pub(super) command: CliCommand,
 }
 
 const EXAMPLES: &str = "\
@@ -55,7 +55,7 @@ Examples:
   cpcap lint --help                           # Show all options of a command";
 
 #[derive(Debug, Subcommand)]
-pub(super) enum Command {
+pub(super) enum CliCommand {
     Lint(Box<LintArgs>),
     Match(Box<MatchArgs>),
     Table(Box<TableArgs>),

@@ -3,23 +3,27 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::{Baseline, accept, read};
 use crate::base::finding::Finding;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::yaml;
-use crate::cli::paths::normal;
+use crate::cli::paths::normalize_path;
 use crate::cli::settings::args::SettingsArgs;
-use crate::cli::settings::{Found, relative};
+use crate::cli::settings::{LoadedConfig, relative_path};
 use crate::cli::{CliError, CliResult, Io, disk, inputs};
-use crate::output::findings::{self, Look};
+use crate::output::findings::{self, FindingDisplayOptions};
 
 /// Returns the baseline path from the flags or the configuration, relative to `cwd`.
-pub(super) fn path(args: &SettingsArgs, config: Option<&Found>, cwd: &Path) -> Option<PathBuf> {
+pub(super) fn configured_path(
+    args: &SettingsArgs,
+    config: Option<&LoadedConfig>,
+    cwd: &Path,
+) -> Option<PathBuf> {
     let configured = || {
         config.and_then(|config| {
-            Some(relative(
+            Some(relative_path(
                 cwd,
                 &config.dir.join(&config.file.baseline.as_ref()?.value),
             ))
@@ -31,7 +35,7 @@ pub(super) fn path(args: &SettingsArgs, config: Option<&Found>, cwd: &Path) -> O
 /// Reads a baseline. If it is invalid, also prints a source excerpt to stderr.
 pub(super) fn load(
     path: &Path,
-    inputs: &[Input],
+    inputs: &[InputFile],
     limit: u64,
     sources: &mut Sources,
     io: &mut Io<'_>,
@@ -48,7 +52,7 @@ pub(super) fn load(
             path.display()
         ))
     })?;
-    let names = names(path, inputs, sources, &io.cwd);
+    let names = relative_input_names(path, inputs, sources, &io.cwd);
     match read(&yaml::read(sources.get(input.file).text())) {
         Ok(accepted) => Ok(Baseline {
             file: input.file,
@@ -56,12 +60,12 @@ pub(super) fn load(
             names,
         }),
         Err((span, message)) => {
-            let look = Look {
+            let look = FindingDisplayOptions {
                 color: io.color(io.stderr_terminal, None),
                 width: io.columns(),
-                ..Look::default()
+                ..FindingDisplayOptions::default()
             };
-            drop(findings::failure(
+            drop(findings::write_fatal_error(
                 "error",
                 &message,
                 None,
@@ -85,26 +89,26 @@ pub(super) fn load(
 pub(super) fn save(
     path: &Path,
     findings: &[Finding],
-    inputs: &[Input],
+    inputs: &[InputFile],
     sources: &Sources,
     cwd: &Path,
 ) -> std::io::Result<()> {
-    let written = accept(findings, &names(path, inputs, sources, cwd));
+    let written = accept(findings, &relative_input_names(path, inputs, sources, cwd));
     let text = serde_json::to_string_pretty(&written)? + "\n";
-    disk::write(&cwd.join(path), text.as_bytes())
+    disk::write_output(&cwd.join(path), text.as_bytes())
 }
 
 /// Returns the input paths relative to the baseline, with forward slashes on all platforms.
-fn names(
+fn relative_input_names(
     baseline: &Path,
-    inputs: &[Input],
+    inputs: &[InputFile],
     sources: &Sources,
     cwd: &Path,
 ) -> BTreeMap<FileId, String> {
-    let absolute = normal(&cwd.join(baseline));
+    let absolute = normalize_path(&cwd.join(baseline));
     let dir = absolute.parent().unwrap_or(cwd);
-    let name = |input: &Input| {
-        let path = relative(dir, &cwd.join(sources.get(input.file).name()))
+    let name = |input: &InputFile| {
+        let path = relative_path(dir, &cwd.join(sources.get(input.file).name()))
             .display()
             .to_string();
         (input.file, path.replace(std::path::MAIN_SEPARATOR, "/"))

@@ -8,20 +8,20 @@ use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{Arg, Command, Error, ValueEnum};
 
-use crate::cli::paths::normal;
+use crate::cli::paths::normalize_path;
 use crate::cli::{CliError, CliResult, Io, inputs};
-use crate::output::findings::{Checkout, Format};
+use crate::output::findings::{Checkout, FindingFormat};
 
 /// An output format and its file, or `None` for stdout.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Destination<F = Format> {
+pub(super) struct Destination<F = FindingFormat> {
     pub format: F,
     pub file: Option<PathBuf>,
 }
 
-/// Parses `FORMAT[=FILE]`, reusing the help and suggestions of [`Format`].
+/// Parses `FORMAT[=FILE]`, reusing the help and suggestions of [`FindingFormat`].
 #[derive(Clone, Debug, Default)]
-pub(super) struct DestinationParser<F = Format>(PhantomData<F>);
+pub(super) struct DestinationParser<F = FindingFormat>(PhantomData<F>);
 
 impl<F: ValueEnum + Send + Sync + 'static> TypedValueParser for DestinationParser<F> {
     type Value = Destination<F>;
@@ -62,7 +62,7 @@ impl<F: ValueEnum + Send + Sync + 'static> TypedValueParser for DestinationParse
 }
 
 /// Assigns `output` to the format that has no file. Fails if two formats share a destination.
-pub(super) fn destinations<F: ValueEnum + Default>(
+pub(super) fn resolve_destinations<F: ValueEnum + Default>(
     formats: &[Destination<F>],
     output: Option<PathBuf>,
     io: &mut Io<'_>,
@@ -124,7 +124,7 @@ pub(super) fn destinations<F: ValueEnum + Default>(
 
 /// Compares two paths lexically, since the files may not exist yet.
 fn is_same_path(cwd: &Path, a: &Path, b: &Path) -> bool {
-    let absolute = |path: &Path| normal(&cwd.join(path));
+    let absolute = |path: &Path| normalize_path(&cwd.join(path));
     absolute(a) == absolute(b)
 }
 

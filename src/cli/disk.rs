@@ -12,12 +12,12 @@ use std::sync::{Arc, OnceLock};
 
 use signal_hook::{consts, flag, low_level};
 
-pub(super) const DENIED: &str = "permission denied for the current user";
+pub(super) const PERMISSION_DENIED: &str = "permission denied for the current user";
 
 /// Formats an I/O error in lower case and without the error number.
-pub(super) fn reason(error: &io::Error) -> String {
+pub(super) fn describe_io_error(error: &io::Error) -> String {
     if error.get_ref().is_none() && error.kind() == ErrorKind::PermissionDenied {
-        return DENIED.to_owned();
+        return PERMISSION_DENIED.to_owned();
     }
     let text = error.to_string();
     let text = text.split(" (os error").next().unwrap_or(&text);
@@ -28,12 +28,12 @@ pub(super) fn reason(error: &io::Error) -> String {
 }
 
 /// Formats the message for a failed write. `name` is the path as the user specified it.
-pub(super) fn unwritable(name: &str, path: &Path, error: &io::Error) -> String {
+pub(super) fn describe_write_error(name: &str, path: &Path, error: &io::Error) -> String {
     let cause = match path.parent() {
         Some(dir) if error.kind() == ErrorKind::NotFound && !dir.exists() => {
             "its directory does not exist".to_owned()
         }
-        _ => reason(error),
+        _ => describe_io_error(error),
     };
     format!("cannot write {name}: {cause}")
 }
@@ -42,7 +42,7 @@ pub(super) fn unwritable(name: &str, path: &Path, error: &io::Error) -> String {
 ///
 /// # Errors
 /// Fails if the file no longer contains `old`, or is not writable.
-pub(super) fn replace(path: &Path, old: &[u8], new: &[u8]) -> io::Result<()> {
+pub(super) fn replace_input(path: &Path, old: &[u8], new: &[u8]) -> io::Result<()> {
     // Modify the target of a symlink rather than the link.
     let path = path.canonicalize().map_err(explain_deleted)?;
     let metadata = fs::metadata(&path).map_err(explain_deleted)?;
@@ -66,7 +66,7 @@ pub(super) fn replace(path: &Path, old: &[u8], new: &[u8]) -> io::Result<()> {
             "the file was modified after cpcap read it",
         ));
     }
-    put(&path, new, Some(&metadata))
+    write_atomically(&path, new, Some(&metadata))
 }
 
 /// Explains a "not found" error for a file that was read earlier.
@@ -78,7 +78,7 @@ fn explain_deleted(error: io::Error) -> io::Error {
 }
 
 /// Creates or replaces an output file. On error, an existing file is left unchanged.
-pub(super) fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
+pub(super) fn write_output(path: &Path, bytes: &[u8]) -> io::Result<()> {
     if let Some(mut stream) = open_inherited_stream(path)? {
         return stream.write_all(bytes);
     }
@@ -87,7 +87,7 @@ pub(super) fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
         Err(error) if error.kind() == ErrorKind::NotFound => {
             // For a broken symlink, create the target and keep the link.
             let target = symlink_chain(path).last();
-            return put(target.as_deref().unwrap_or(path), bytes, None);
+            return write_atomically(target.as_deref().unwrap_or(path), bytes, None);
         }
         Err(error) => return Err(error),
     };
@@ -97,7 +97,7 @@ pub(super) fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
         return file.write_all(bytes);
     }
     let path = path.canonicalize()?;
-    match put(&path, bytes, Some(&metadata)) {
+    match write_atomically(&path, bytes, Some(&metadata)) {
         // The directory is not writable, or the file is a bind mount.
         Err(error)
             if matches!(
@@ -191,7 +191,7 @@ fn overwrite_in_place(path: &Path, file: &mut File, bytes: &[u8]) -> io::Result<
 }
 
 /// Creates a file, and fails if it already exists.
-pub(super) fn create(path: &Path, bytes: &[u8]) -> io::Result<()> {
+pub(super) fn create_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
     if path.symlink_metadata().is_ok() {
         return Err(ErrorKind::AlreadyExists.into());
     }
@@ -215,7 +215,11 @@ pub(super) fn create(path: &Path, bytes: &[u8]) -> io::Result<()> {
 
 /// Writes a temporary file and renames it to `path`, replacing a symlink rather than its target.
 /// With `original`, copies its owner and mode, and syncs to disk before the rename.
-pub(super) fn put(path: &Path, bytes: &[u8], original: Option<&Metadata>) -> io::Result<()> {
+pub(super) fn write_atomically(
+    path: &Path,
+    bytes: &[u8],
+    original: Option<&Metadata>,
+) -> io::Result<()> {
     with_signals_deferred(|| {
         let (pending, mut file) = create_temporary(path, original.is_some())?;
         file.write_all(bytes)?;
@@ -283,7 +287,7 @@ fn create_temporary(path: &Path, is_private: bool) -> io::Result<(PendingFile, F
         match options.open(&name) {
             Ok(file) => return Ok((PendingFile(Some(name)), file)),
             Err(error) if error.kind() == ErrorKind::AlreadyExists && number < MAX_ATTEMPTS => {
-                number += 1
+                number += 1;
             }
             Err(error) if error.kind() == ErrorKind::PermissionDenied => {
                 return Err(io::Error::new(
@@ -297,7 +301,7 @@ fn create_temporary(path: &Path, is_private: bool) -> io::Result<(PendingFile, F
 }
 
 /// Whether `name` is the name of one of cpcap's temporary files.
-pub(super) fn is_half(name: &OsStr) -> bool {
+pub(super) fn is_temporary_file(name: &OsStr) -> bool {
     let middle = name
         .to_str()
         .and_then(|name| name.strip_prefix(TEMP_PREFIX)?.strip_suffix(TEMP_SUFFIX));
@@ -309,7 +313,7 @@ pub(super) fn is_half(name: &OsStr) -> bool {
 
 /// Handles SIGXFSZ, so that exceeding the file size limit is a write error. This must run at
 /// startup, because stdout may be a file.
-pub(super) fn limits_are_errors() {
+pub(super) fn handle_file_size_limit() {
     #[cfg(unix)]
     drop(flag::register(
         consts::SIGXFSZ,
@@ -397,18 +401,18 @@ mod tests {
     use std::ffi::OsStr;
     use std::io;
 
-    use super::{TERMINATION_SIGNALS, can_defer, consts, is_half, reason};
+    use super::{TERMINATION_SIGNALS, can_defer, consts, describe_io_error, is_temporary_file};
 
     #[test]
     fn messages_omit_the_error_number() {
         for number in 1..200 {
-            let reason = reason(&io::Error::from_raw_os_error(number));
+            let reason = describe_io_error(&io::Error::from_raw_os_error(number));
             assert!(
                 !reason.is_empty() && !reason.contains("os error"),
                 "{reason}"
             );
         }
-        assert_eq!(reason(&io::Error::other("It is so")), "it is so");
+        assert_eq!(describe_io_error(&io::Error::other("It is so")), "it is so");
     }
 
     /// The temporary copy of a private file must never be readable by others.
@@ -439,14 +443,14 @@ mod tests {
 
     #[test]
     fn temporary_files_are_recognised_by_name() {
-        assert!(is_half(OsStr::new(".cpcap.4711.0.tmp")));
+        assert!(is_temporary_file(OsStr::new(".cpcap.4711.0.tmp")));
         for other in [
             ".cpcap.yaml",
             ".cpcap.x.0.tmp",
             ".cpcap.1.tmp",
             "cpcap.1.0.tmp",
         ] {
-            assert!(!is_half(OsStr::new(other)), "{other}");
+            assert!(!is_temporary_file(OsStr::new(other)), "{other}");
         }
     }
 }

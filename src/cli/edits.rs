@@ -6,13 +6,13 @@ use std::path::Path;
 
 use owo_colors::{OwoColorize, Style};
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::model::time::Time;
-use crate::base::sanitize::{line as on_one_line, text as escaped};
+use crate::base::sanitize::{escape_line as on_one_line, escape_text as escaped};
 use crate::base::source::{FileId, Source, Sources};
-use crate::cli::disk::replace;
+use crate::cli::disk::replace_input;
 use crate::cli::flags::{DisplayArgs, EditArgs};
-use crate::cli::values::When;
+use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Io};
 use crate::edit::unified_diff;
 use crate::ops::editing::EditTarget;
@@ -22,8 +22,8 @@ use crate::ops::retire::next_midnight;
 const LAST_MIDNIGHT: i64 = 253_402_214_400;
 
 /// Converts `--notice` to an expiration date.
-pub(super) fn expiration_date(notice: When, now: Time) -> CliResult<Time> {
-    let date = notice.from(now);
+pub(super) fn expiration_date(notice: TimeArg, now: Time) -> CliResult<Time> {
+    let date = notice.resolve(now);
     let problem = if date < now {
         "is in the past"
     } else if date > Time::from_unix(LAST_MIDNIGHT) {
@@ -39,10 +39,10 @@ pub(super) fn expiration_date(notice: When, now: Time) -> CliResult<Time> {
 
 /// Returns the inputs and the number of primary ones. With a `target`, only its file is primary.
 pub(super) fn focus_inputs(
-    mut inputs: Vec<Input>,
+    mut inputs: Vec<InputFile>,
     primary: usize,
     target: Option<&EditTarget>,
-) -> (Vec<Input>, usize) {
+) -> (Vec<InputFile>, usize) {
     match target.and_then(|target| inputs.iter().position(|input| input.file == target.file)) {
         Some(index) => {
             inputs[..=index].rotate_right(1);
@@ -181,7 +181,7 @@ pub(super) fn write_source(source: &Source, new: &str, cwd: &Path) -> io::Result
         return Err(io::Error::other("its name is not UTF-8; rename it first"));
     }
     let encoding = source.encoding();
-    replace(
+    replace_input(
         &cwd.join(source.name()),
         &encoding.encode(source.text()),
         &encoding.encode(new),

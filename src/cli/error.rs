@@ -66,10 +66,18 @@ impl fmt::Display for CliError {
             | Self::Input(message)
             | Self::Ambiguous { message, .. } => f.write_str(message),
             Self::Write { name, source } => {
-                write!(f, "cannot write {name}: {}", disk::reason(source))
+                write!(
+                    f,
+                    "cannot write {name}: {}",
+                    disk::describe_io_error(source)
+                )
             }
             Self::Operation(error) => write!(f, "{error}"),
-            Self::Output(error) => write!(f, "cannot write the output: {}", disk::reason(error)),
+            Self::Output(error) => write!(
+                f,
+                "cannot write the output: {}",
+                disk::describe_io_error(error)
+            ),
         }
     }
 }

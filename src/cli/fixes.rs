@@ -4,20 +4,20 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::PathBuf;
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::source::{FileId, Sources};
-use crate::check::fix::{Fixed, Job, fix_applied};
-use crate::check::lint::{FixCounts, Outcome};
+use crate::check::fix::{FixJob, FixResult, fix_applied};
+use crate::check::lint::{FixCounts, LintOutcome};
 use crate::cli::Io;
-use crate::cli::disk::reason;
+use crate::cli::disk::describe_io_error;
 use crate::cli::edits::{print_diff, write_source};
-use crate::cli::inputs::Failure;
+use crate::cli::inputs::UnreadablePath;
 
 /// Returns the file that was read from stdin, which is always the first input.
-pub(super) fn standard_input(
+pub(super) fn stdin_file(
     paths: &[PathBuf],
-    judged: &[Input],
-    failures: &[Failure],
+    judged: &[InputFile],
+    failures: &[UnreadablePath],
 ) -> Option<FileId> {
     let asked = paths.iter().any(|path| path.as_os_str() == "-");
     let failed = failures
@@ -30,7 +30,11 @@ pub(super) fn standard_input(
 }
 
 /// Returns the files that may be fixed. Excludes rendered files and those also passed to `--old`.
-pub(super) fn changeable(judged: &[Input], old: &[Input], sources: &Sources) -> BTreeSet<FileId> {
+pub(super) fn fixable_files(
+    judged: &[InputFile],
+    old: &[InputFile],
+    sources: &Sources,
+) -> BTreeSet<FileId> {
     let stored: BTreeSet<&str> = old
         .iter()
         .map(|input| sources.get(input.file).name())
@@ -44,7 +48,7 @@ pub(super) fn changeable(judged: &[Input], old: &[Input], sources: &Sources) -> 
 }
 
 /// Applies fixes in memory, and counts the unsafe fixes that remain.
-pub(super) fn run(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
+pub(super) fn run(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
     let mut done = fix_applied(sources, outcome, job);
     let more = if job.with_unsafe {
         0
@@ -52,7 +56,7 @@ pub(super) fn run(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
         fix_applied(
             &done.sources,
             done.outcome.clone(),
-            Job {
+            FixJob {
                 with_unsafe: true,
                 ..job
             },
@@ -68,9 +72,9 @@ pub(super) fn run(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
 }
 
 /// Prints the fixes as a unified diff. Returns whether there are any.
-pub(super) fn diff(
+pub(super) fn print_fix_diffs(
     before: &Sources,
-    done: &Fixed,
+    done: &FixResult,
     color: bool,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
@@ -84,11 +88,11 @@ pub(super) fn diff(
 
 /// Writes the fixed files, or prints fixed stdin. Returns `false` if a file could not be written;
 /// its findings are then reported as unfixed.
-pub(super) fn write(
+pub(super) fn write_fixed_files(
     before: &Sources,
-    done: &mut Fixed,
+    done: &mut FixResult,
     stdin: Option<FileId>,
-    job: Job<'_>,
+    job: FixJob<'_>,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
     let mut failed = BTreeSet::new();
@@ -98,7 +102,7 @@ pub(super) fn write(
             io.complain(&format!(
                 "cannot write {}: {}; nothing in it is fixed",
                 source.name(),
-                reason(&error)
+                describe_io_error(&error)
             ));
             failed.insert(*file);
         }

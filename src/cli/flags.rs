@@ -8,7 +8,7 @@ use clap::{Args, ValueEnum};
 use crate::base::config::{Operation, Preview, ProviderRules};
 use crate::base::deployment::ApplyMode;
 use crate::cli::io::ColorChoice;
-use crate::cli::values::{self, When};
+use crate::cli::values::{self, TimeArg};
 
 /// The default file name for stdin.
 pub(super) const STDIN: &str = "<stdin>";
@@ -23,12 +23,12 @@ pub(super) struct InputArgs {
     #[arg(long, help_heading = "Input")]
     pub no_ignore: bool,
     /// Reject files larger than SIZE.
-    #[arg(long, value_name = "SIZE", default_value = "64MiB", value_parser = values::size, help_heading = "Input")]
+    #[arg(long, value_name = "SIZE", default_value = "64MiB", value_parser = values::parse_size, help_heading = "Input")]
     pub max_file_size: u64,
     /// Selects the configuration file.
     #[command(flatten)]
-    pub file: FileArgs,
-    /// Skip named files that a search would skip.
+    pub file: ConfigFileArgs,
+    /// Skip file arguments that are excluded or unrelated.
     ///
     /// Applies `exclude` to files named on the command line, and ignores syntax errors in those that
     /// contain no Gardener objects. Intended for pre-commit hooks.
@@ -46,7 +46,7 @@ pub(super) struct LandscapeArgs {
     pub landscape: Option<String>,
     /// Build kustomizations before reading them.
     ///
-    /// Builds each kustomization that no other includes. Configured landscapes are always rendered.
+    /// Builds each top-level kustomization. Configured landscapes are always rendered.
     #[arg(long, help_heading = "Input")]
     pub render: bool,
     /// Let Kustomize download remote bases.
@@ -66,7 +66,7 @@ impl LandscapeArgs {
 
 /// Selects the configuration file.
 #[derive(Clone, Debug, Default, Args)]
-pub(super) struct FileArgs {
+pub(super) struct ConfigFileArgs {
     /// Configuration file to use.
     ///
     /// Defaults to the nearest .cpcap.yaml in the current directory or its parents.
@@ -88,13 +88,13 @@ pub(super) struct ProviderArgs {
     /// Validate providerConfig as this provider type.
     ///
     /// Defaults to the profile's `spec.type`. `off` disables provider validation.
-    #[arg(long, value_name = "off|TYPE", value_parser = values::provider_rules, help_heading = "Server")]
+    #[arg(long, value_name = "off|TYPE", value_parser = values::parse_provider_rules, help_heading = "Server")]
     provider_rules: Option<ProviderRules>,
 }
 
 impl ProviderArgs {
     /// Returns the value of `--provider-rules`, if given.
-    pub fn chosen(&self) -> Option<ProviderRules> {
+    pub fn rules(&self) -> Option<ProviderRules> {
         self.provider_rules.clone()
     }
 }
@@ -122,7 +122,7 @@ pub(super) enum PreviewName {
 
 impl PreviewArgs {
     /// Returns the enabled previews.
-    pub fn chosen(&self) -> Preview {
+    pub fn enabled(&self) -> Preview {
         Preview {
             worker_capabilities: self.preview.contains(&PreviewName::WorkerCapabilities),
         }
@@ -150,7 +150,7 @@ impl From<OperationArg> for Operation {
 
 /// Accepts `--quiet` in commands that have no optional output.
 #[derive(Debug, Args)]
-pub(super) struct SilentArgs {
+pub(super) struct IgnoredQuietArgs {
     /// No effect; accepted for consistency.
     #[arg(long, short = 'q')]
     quiet: bool,
@@ -189,8 +189,8 @@ pub(super) struct ClockArgs {
     /// Evaluate expiration dates as of this time.
     ///
     /// Takes a date (2027-01-31), an RFC 3339 timestamp, or a duration from now (90d, 2w, 12h).
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Server")]
-    pub now: Option<When>,
+    #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Server")]
+    pub now: Option<TimeArg>,
 }
 
 /// Controls colours and verbosity. Each command describes `--quiet` with `mut_arg`.

@@ -2,30 +2,30 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::pairing::Rivals;
-use crate::analysis::landscape::{Item, Landscape, ReadFile};
-use crate::analysis::resolution::usable::{DECISIVE, Usable};
+use crate::analysis::landscape::pairing::AmbiguousPairing;
+use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::{Reading, UnreadUser, describe_uncertainty};
+use crate::check::lint::{DecodingCheck, UnreadableUser, describe_uncertainty};
 use crate::cli::Io;
 use crate::cli::flags::STDIN;
-use crate::cli::inputs::Failure;
+use crate::cli::inputs::UnreadablePath;
 
 /// The number of errors printed per file. `cpcap lint` shows them all.
 const MAX_ERRORS_PER_FILE: usize = 3;
 
 /// Prints the paths that could not be read.
-pub(super) fn of_failures(failures: &[Failure], io: &mut Io<'_>) {
+pub(super) fn of_failures(failures: &[UnreadablePath], io: &mut Io<'_>) {
     for failure in failures {
         io.complain(&of_failure(failure));
     }
 }
 
-pub(super) fn of_failure(failure: &Failure) -> String {
+pub(super) fn of_failure(failure: &UnreadablePath) -> String {
     format!("cannot read {}: {}", failure.path, failure.reason)
 }
 
@@ -36,7 +36,7 @@ fn lint_hint(file_name: &str) -> String {
 
 /// Prints unparsable documents and missing separators. Returns whether a separator is missing.
 pub(super) fn print_syntax_problems(
-    files: &[&ReadFile<'_>],
+    files: &[&ParsedFile<'_>],
     sources: &Sources,
     io: &mut Io<'_>,
 ) -> bool {
@@ -67,19 +67,19 @@ pub(super) fn of_nothing(landscape: &Landscape<'_>, io: &mut Io<'_>) {
             .filter(|item| item.object.kind == kind)
             .count();
         if count > 0 {
-            others.push(messages::count(count, kind.as_str()));
+            others.push(messages::pluralize(count, kind.as_str()));
         }
     }
     let instead = if others.is_empty() {
         String::new()
     } else {
-        format!(", only {}", messages::and(&others))
+        format!(", only {}", messages::join_with_and(&others))
     };
     io.complain(&format!("the input has no NamespacedCloudProfile{instead}"));
 }
 
 /// Prints the objects that may use an entry that an update removes.
-pub(super) fn of_unread_users(users: &[UnreadUser], sources: &Sources, io: &mut Io<'_>) {
+pub(super) fn of_unread_users(users: &[UnreadableUser], sources: &Sources, io: &mut Io<'_>) {
     for user in users {
         io.complain(&format!(
             "{}: the update of {} may affect this object: {}",
@@ -91,15 +91,15 @@ pub(super) fn of_unread_users(users: &[UnreadUser], sources: &Sources, io: &mut 
 }
 
 /// Prints the objects that match several stored objects. Returns whether there are any.
-pub(super) fn of_rivals(groups: &[Rivals], sources: &Sources, io: &mut Io<'_>) -> bool {
+pub(super) fn of_rivals(groups: &[AmbiguousPairing], sources: &Sources, io: &mut Io<'_>) -> bool {
     for group in groups {
-        io.complain(&messages::rivals(group, sources));
+        io.complain(&messages::describe_ambiguous_pairing(group, sources));
     }
     !groups.is_empty()
 }
 
 /// Prints an object's first decoding error, if it has any.
-pub(super) fn of_shape(item: &Item<'_>, sources: &Sources, io: &mut Io<'_>) {
+pub(super) fn of_shape(item: &DecodedObject<'_>, sources: &Sources, io: &mut Io<'_>) {
     let Some((first, rest)) = item.shape.split_first() else {
         return;
     };
@@ -122,7 +122,10 @@ pub(super) fn of_shape(item: &Item<'_>, sources: &Sources, io: &mut Io<'_>) {
 }
 
 /// Explains why a profile cannot be shown as a table: it or its parent is undecodable or unreadable.
-pub(super) fn explain_unusable(profile: &Usable<'_>, sources: &Sources) -> Option<String> {
+pub(super) fn explain_unusable(
+    profile: &EffectiveProfile<'_>,
+    sources: &Sources,
+) -> Option<String> {
     for (item, whose) in [(Some(profile.item), ""), (profile.parent, " of its parent")] {
         if let Some(item) = item
             && let Some(first) = item.shape.iter().min_by_key(|problem| problem.span)
@@ -131,12 +134,12 @@ pub(super) fn explain_unusable(profile: &Usable<'_>, sources: &Sources) -> Optio
                 "{}: cannot show {}: the API server cannot decode {}{whose}; run `cpcap lint` for \
                  details",
                 item.source.place_of(first.span.start),
-                messages::object(profile.item),
+                messages::describe_object(profile.item),
                 first.field
             ));
         }
     }
-    let (item, path) = profile.unread(DECISIVE)?;
+    let (item, path) = profile.unread(SHOOT_RELEVANT_FIELDS)?;
     Some(describe_uncertainty(
         &Uncertainty::UnreadableField(item, path),
         sources,
@@ -154,7 +157,7 @@ pub(super) fn print_decoding_errors(
 ) -> BTreeSet<FileId> {
     let sources = snapshot.sources;
     let landscapes = [snapshot.input, snapshot.context, stored];
-    let check = Reading {
+    let check = DecodingCheck {
         files: &landscapes.map(Landscape::files).concat(),
         landscapes: &landscapes,
         parents: snapshot.parents(),
@@ -173,7 +176,7 @@ pub(super) fn print_decoding_errors(
         }
         let more = match errors.len().saturating_sub(MAX_ERRORS_PER_FILE) {
             0 => String::new(),
-            count => format!("{}; ", messages::count(count, "more error")),
+            count => format!("{}; ", messages::pluralize(count, "more error")),
         };
         let partial = if has_result {
             "using only the readable fields; "

@@ -11,43 +11,43 @@ use ignore::WalkBuilder;
 use ignore::gitignore::Gitignore;
 
 use crate::analysis::embedded::extract_manifests;
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Source, Sources};
 use crate::base::yaml;
 use crate::cli::Io;
-use crate::cli::disk::{DENIED, reason};
+use crate::cli::disk::{PERMISSION_DENIED, describe_io_error};
 use crate::cli::flags::InputArgs;
 use crate::cli::memory;
 use crate::cli::patches;
-use crate::cli::paths::{is_matched, normal};
+use crate::cli::paths::{matches_patterns, normalize_path};
 use crate::cli::repository::skipped_tracked_files;
 use crate::cli::values;
 
 /// A path that could not be read.
 #[derive(Clone, Debug)]
-pub(super) struct Failure {
+pub(super) struct UnreadablePath {
     pub path: String,
     pub reason: String,
 }
 
 /// Reads each file in `paths` once, sorted by name. Directory searches skip paths that match
 /// `exclude`.
-pub(super) fn collect(
+pub(super) fn collect_inputs(
     paths: &[PathBuf],
     options: &InputArgs,
     exclude: &Gitignore,
     sources: &mut Sources,
     io: &mut Io<'_>,
-) -> (Vec<Input>, Vec<Failure>) {
+) -> (Vec<InputFile>, Vec<UnreadablePath>) {
     let mut failures = Vec::new();
     let mut files: DiscoveredFiles = BTreeMap::new();
     let mut stdin = false;
     for path in paths {
         if path.as_os_str() == "-" {
             stdin = true;
-        } else if !(options.skip_unrelated && is_matched(exclude, &io.cwd.join(path))) {
+        } else if !(options.skip_unrelated && matches_patterns(exclude, &io.cwd.join(path))) {
             discover_files(
                 path,
                 SearchOptions {
@@ -73,18 +73,18 @@ pub(super) fn collect(
         match stdin {
             // Empty input usually means that the previous command in the pipeline failed.
             Ok(bytes) if bytes.trim_ascii().is_empty() => {
-                failures.push(Failure {
+                failures.push(UnreadablePath {
                     path: "standard input".to_owned(),
                     reason: "the input is empty".to_owned(),
                 });
             }
             Ok(bytes) => {
                 let name = &options.stdin_filename;
-                let at = full_name(&io.cwd.join(name));
+                let at = absolute_name(&io.cwd.join(name));
                 let source = |text| Source::new(name.clone(), text).at(at);
                 inputs.push(add_source(bytes, source, sources));
             }
-            Err(reason) => failures.push(Failure {
+            Err(reason) => failures.push(UnreadablePath {
                 path: "standard input".to_owned(),
                 reason: reason.to_string(),
             }),
@@ -93,7 +93,7 @@ pub(super) fn collect(
     read_files(files, options, sources, &mut inputs, &mut failures);
     for wrapper in inputs.clone() {
         for manifest in extract_manifests(wrapper, sources) {
-            inputs.push(Input {
+            inputs.push(InputFile {
                 file: sources.add(manifest),
                 fault: None,
             });
@@ -109,8 +109,8 @@ fn read_files(
     files: DiscoveredFiles,
     options: &InputArgs,
     sources: &mut Sources,
-    inputs: &mut Vec<Input>,
-    failures: &mut Vec<Failure>,
+    inputs: &mut Vec<InputFile>,
+    failures: &mut Vec<UnreadablePath>,
 ) {
     let canonical = |path: &PathBuf| path.canonicalize().unwrap_or_else(|_| path.clone());
     let mut seen: BTreeSet<PathBuf> = BTreeSet::new();
@@ -137,7 +137,7 @@ fn read_files(
             .is_some_and(|extension| extension == "tf" || extension == "tofu")
         {
             if !options.skip_unrelated {
-                failures.push(Failure {
+                failures.push(UnreadablePath {
                     path: name,
                     reason: TERRAFORM_HINT.to_owned(),
                 });
@@ -146,25 +146,25 @@ fn read_files(
         }
         let source = |text: String| {
             let source = Source::new(name.clone(), text)
-                .at(full_name(&path))
+                .at(absolute_name(&path))
                 .found(searched || options.skip_unrelated)
                 .escaped(is_escaped)
                 .below(root);
             source.patch_of(if searched {
                 None
             } else {
-                patches::listing(&path)
+                patches::find_kustomization(&path)
             })
         };
         match read_path(&path, options.max_file_size) {
             Ok(bytes) => inputs.push(add_source(bytes, source, sources)),
             Err(_) if path.is_symlink() && !path.exists() => {
-                failures.push(Failure {
+                failures.push(UnreadablePath {
                     path: name,
                     reason: "broken symlink".to_owned(),
                 });
             }
-            Err(reason) => failures.push(Failure {
+            Err(reason) => failures.push(UnreadablePath {
                 path: name,
                 reason: reason.to_string(),
             }),
@@ -191,7 +191,11 @@ struct SearchOptions<'a> {
 }
 
 /// Returns a failure if the files and `stdin_size` further bytes would not fit in memory.
-fn check_memory(files: &DiscoveredFiles, stdin_size: Option<u64>, limit: u64) -> Option<Failure> {
+fn check_memory(
+    files: &DiscoveredFiles,
+    stdin_size: Option<u64>,
+    limit: u64,
+) -> Option<UnreadablePath> {
     let size =
         |file: &DiscoveredFile| std::fs::metadata(&file.path).map_or(0, |metadata| metadata.len());
     let total: u64 = files
@@ -204,9 +208,9 @@ fn check_memory(files: &DiscoveredFiles, stdin_size: Option<u64>, limit: u64) ->
     let path = if files.is_empty() {
         "standard input".to_owned()
     } else {
-        messages::count(count, "file")
+        messages::pluralize(count, "file")
     };
-    Some(Failure {
+    Some(UnreadablePath {
         path,
         reason: error.to_string(),
     })
@@ -222,11 +226,11 @@ pub(super) enum FileReadError {
 impl fmt::Display for FileReadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Io(error) => f.write_str(&reason(error)),
+            Self::Io(error) => f.write_str(&describe_io_error(error)),
             Self::TooLarge { limit } => write!(
                 f,
                 "larger than {}; raise the limit with --max-file-size",
-                values::sized(*limit)
+                values::format_size(*limit)
             ),
         }
     }
@@ -240,7 +244,7 @@ pub(super) fn read_file(
     display_path: &Path,
     limit: u64,
     sources: &mut Sources,
-) -> Result<Input, FileReadError> {
+) -> Result<InputFile, FileReadError> {
     Ok(add(
         name(display_path),
         read_path(path, limit)?,
@@ -258,7 +262,12 @@ pub(super) fn read_path(path: &Path, limit: u64) -> Result<Vec<u8>, FileReadErro
 }
 
 /// Adds a file to `sources`. `searched` marks files that were found by a directory search.
-pub(super) fn add(name: String, bytes: Vec<u8>, searched: bool, sources: &mut Sources) -> Input {
+pub(super) fn add(
+    name: String,
+    bytes: Vec<u8>,
+    searched: bool,
+    sources: &mut Sources,
+) -> InputFile {
     add_source(
         bytes,
         |text| Source::new(name, text).found(searched),
@@ -271,13 +280,13 @@ pub(super) fn add_source(
     bytes: Vec<u8>,
     source: impl FnOnce(String) -> Source,
     sources: &mut Sources,
-) -> Input {
+) -> InputFile {
     match yaml::decode_with_encoding(bytes) {
-        Ok((text, encoding)) => Input {
+        Ok((text, encoding)) => InputFile {
             file: sources.add(source(text).with_encoding(encoding)),
             fault: None,
         },
-        Err((fault, text)) => Input {
+        Err((fault, text)) => InputFile {
             file: sources.add(source(text)),
             fault: Some(fault),
         },
@@ -290,14 +299,14 @@ fn discover_files(
     search: SearchOptions<'_>,
     cwd: &Path,
     files: &mut DiscoveredFiles,
-    failures: &mut Vec<Failure>,
+    failures: &mut Vec<UnreadablePath>,
 ) {
     let absolute = cwd.join(path);
     let display_path = path.display().to_string();
     if absolute.is_dir() {
         let failed = failures.len();
         if !search_directory(&absolute, path, search, files, failures) && failures.len() == failed {
-            failures.push(Failure {
+            failures.push(UnreadablePath {
                 path: display_path,
                 reason: explain_empty_directory(&absolute, search).to_owned(),
             });
@@ -316,7 +325,7 @@ fn discover_files(
         return;
     }
     if !is_glob(&display_path) {
-        failures.push(Failure {
+        failures.push(UnreadablePath {
             reason: explain_missing_file(&display_path),
             path: display_path,
         });
@@ -325,7 +334,7 @@ fn discover_files(
     let matches = match expand_glob(path, cwd) {
         Ok(matches) => matches,
         Err(error) => {
-            failures.push(Failure {
+            failures.push(UnreadablePath {
                 path: display_path,
                 reason: format!("invalid glob: {}", error.msg),
             });
@@ -337,7 +346,7 @@ fn discover_files(
         .components()
         .take_while(|part| !is_glob(&part.as_os_str().to_string_lossy()))
         .collect::<PathBuf>();
-    let literal_prefix = full_name(&cwd.join(literal_prefix));
+    let literal_prefix = absolute_name(&cwd.join(literal_prefix));
     for found in matches {
         match found {
             Ok(found) => {
@@ -363,7 +372,7 @@ fn discover_files(
         }
     }
     if !any {
-        failures.push(Failure {
+        failures.push(UnreadablePath {
             path: display_path,
             reason: "no file matches this glob".to_owned(),
         });
@@ -411,15 +420,15 @@ fn is_glob(text: &str) -> bool {
 fn expand_glob(
     glob: &Path,
     cwd: &Path,
-) -> Result<Vec<Result<PathBuf, Failure>>, glob::PatternError> {
+) -> Result<Vec<Result<PathBuf, UnreadablePath>>, glob::PatternError> {
     // The working directory is literal text, even if its name contains `[` or `*`.
     let base = PathBuf::from(glob::Pattern::escape(&cwd.to_string_lossy()));
     let pattern = base.join(glob).display().to_string();
     if !glob.components().any(|part| part.as_os_str() == "**") {
         let found = glob::glob(&pattern)?;
-        let failure = |error: &glob::GlobError| Failure {
+        let failure = |error: &glob::GlobError| UnreadablePath {
             path: error.path().display().to_string(),
-            reason: reason(error.error()),
+            reason: describe_io_error(error.error()),
         };
         return Ok(found
             .map(|found| found.map_err(|error| failure(&error)))
@@ -469,15 +478,15 @@ fn search_directory(
     display_path: &Path,
     search: SearchOptions<'_>,
     files: &mut DiscoveredFiles,
-    failures: &mut Vec<Failure>,
+    failures: &mut Vec<UnreadablePath>,
 ) -> bool {
     let mut any = false;
     let exclude = search.exclude.clone();
-    let root = full_name(absolute);
+    let root = absolute_name(absolute);
     let mut walker = WalkBuilder::new(absolute);
     walker.standard_filters(!search.hidden).follow_links(false);
     let walker = walker
-        .filter_entry(move |entry| !is_matched(&exclude, entry.path()))
+        .filter_entry(move |entry| !matches_patterns(&exclude, entry.path()))
         .build();
     let mut add_file = |path: &Path| {
         if has_manifest_extension(path) && is_file_or_broken_link(path) {
@@ -507,7 +516,7 @@ fn search_directory(
     }
     // git does not apply `.gitignore` to tracked files.
     for path in skipped_tracked_files(absolute, &directories, &visited) {
-        if !is_matched(search.exclude, &path) {
+        if !matches_patterns(search.exclude, &path) {
             add_file(&path);
         }
     }
@@ -531,13 +540,13 @@ fn is_file_or_broken_link(path: &Path) -> bool {
         .map_or_else(|_| path.is_symlink(), |metadata| metadata.is_file())
 }
 
-fn search_failure(error: &ignore::Error, absolute: &Path, display_path: &Path) -> Failure {
+fn search_failure(error: &ignore::Error, absolute: &Path, display_path: &Path) -> UnreadablePath {
     match error {
         ignore::Error::WithPath { path, err } => {
             let path = path
                 .strip_prefix(absolute)
                 .map_or_else(|_| path.clone(), |below| display_path.join(below));
-            Failure {
+            UnreadablePath {
                 path: name(&path),
                 reason: err
                     .io_error()
@@ -545,7 +554,7 @@ fn search_failure(error: &ignore::Error, absolute: &Path, display_path: &Path) -
             }
         }
         ignore::Error::WithDepth { err, .. } => search_failure(err, absolute, display_path),
-        other => Failure {
+        other => UnreadablePath {
             path: name(display_path),
             reason: other.to_string(),
         },
@@ -556,8 +565,8 @@ fn search_failure(error: &ignore::Error, absolute: &Path, display_path: &Path) -
 fn describe_search_error(error: &std::io::Error) -> String {
     match error.kind() {
         std::io::ErrorKind::NotFound => "no such file or directory".to_owned(),
-        std::io::ErrorKind::PermissionDenied => DENIED.to_owned(),
-        _ => reason(error),
+        std::io::ErrorKind::PermissionDenied => PERMISSION_DENIED.to_owned(),
+        _ => describe_io_error(error),
     }
 }
 
@@ -585,8 +594,8 @@ fn is_escaped(path: &Path) -> bool {
 }
 
 /// Normalises an absolute path, so that it identifies the file regardless of how it was spelled.
-pub(super) fn full_name(path: &Path) -> String {
-    name(&normal(path))
+pub(super) fn absolute_name(path: &Path) -> String {
+    name(&normalize_path(path))
 }
 
 /// Reads at most `limit` bytes. `size` is the expected length.

@@ -11,7 +11,7 @@ use crate::base::model::time::Time;
 use crate::base::sanitize;
 use crate::cli::progress::{ProcessStderr, ProcessStdin, ProcessStdout};
 use crate::output::runner_commands::escape_runner_commands;
-use crate::output::{Document, Look, json};
+use crate::output::{Document, TerminalOptions, json};
 
 /// When to use colours.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
@@ -92,8 +92,8 @@ impl Io<'_> {
     }
 
     /// Returns the rendering options for stdout.
-    pub(super) fn look(&self, color: bool) -> Look {
-        Look {
+    pub(super) fn render_options(&self, color: bool) -> TerminalOptions {
+        TerminalOptions {
             width: self.columns(),
             color,
         }
@@ -106,18 +106,18 @@ impl Io<'_> {
     }
 
     /// Renders a document for stdout.
-    pub(super) fn page(
+    pub(super) fn render(
         &self,
         document: Document,
         quiet: bool,
         color: Option<ColorChoice>,
     ) -> String {
         let color = self.color(self.stdout_terminal, color);
-        document.quiet(quiet).text(self.look(color))
+        document.quiet(quiet).text(self.render_options(color))
     }
 
     /// Prints `value` to stdout as JSON.
-    pub(super) fn json(&mut self, value: &impl Serialize) -> io::Result<()> {
+    pub(super) fn print_json(&mut self, value: &impl Serialize) -> io::Result<()> {
         json::write(value, self.stdout)
     }
 
@@ -126,7 +126,7 @@ impl Io<'_> {
         drop(writeln!(
             self.stderr,
             "  {}",
-            escape_runner_commands(sanitize::line(text).into_owned())
+            escape_runner_commands(sanitize::escape_line(text).into_owned())
         ));
     }
 
@@ -136,13 +136,13 @@ impl Io<'_> {
         drop(writeln!(
             self.stderr,
             "cpcap: {}",
-            escape_runner_commands(sanitize::line(text).into_owned())
+            escape_runner_commands(sanitize::escape_line(text).into_owned())
         ));
     }
 }
 
 /// Returns the current system time.
-pub(super) fn clock() -> Time {
+pub(super) fn system_time() -> Time {
     let seconds = SystemTime::now()
         .duration_since(UNIX_EPOCH)
         .map_or(0, |since| since.as_secs());
@@ -150,7 +150,7 @@ pub(super) fn clock() -> Time {
 }
 
 /// Runs with the process's own streams, clock and environment.
-pub(super) fn with_process(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
+pub(super) fn with_process_io(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
     // Not locked: the language server reads on a thread of its own.
     let mut stdout = std::io::BufWriter::new(ProcessStdout);
     let stdout_terminal = std::io::stdout().is_terminal();
@@ -165,7 +165,7 @@ pub(super) fn with_process(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
         stderr: &mut ProcessStderr,
         env: &|name| std::env::var(name).ok(),
         cwd: std::env::current_dir().unwrap_or_default(),
-        now: clock(),
+        now: system_time(),
         stdout_terminal,
         stderr_terminal: std::io::stderr().is_terminal(),
         width,

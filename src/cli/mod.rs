@@ -44,7 +44,7 @@ use clap::{CommandFactory, FromArgMatches};
 pub use args::Cli;
 pub use io::{Exit, Io};
 
-use args::Command;
+use args::CliCommand;
 use commands::{
     add, check, completions, config, diff, explain, init, lint, maintain, man, match_, migrate,
     render, report, resolve, retire, rules, schema, table, uses, verbs,
@@ -54,8 +54,8 @@ use error::{CliError, CliResult};
 /// Runs cpcap with the arguments, streams, clock and environment of the process.
 #[must_use]
 pub fn main() -> ExitCode {
-    disk::limits_are_errors();
-    io::with_process(|io| run(std::env::args_os(), io)).into()
+    disk::handle_file_size_limit();
+    io::with_process_io(|io| run(std::env::args_os(), io)).into()
 }
 
 /// Runs a command line with the streams, clock and environment in `io`.
@@ -64,7 +64,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
     if !plugin::is_plugin(&args) {
         return execute(&args, io, false);
     }
-    let mut stderr = plugin::Complaints::new(&mut *io.stderr);
+    let mut stderr = plugin::PluginStderr::new(&mut *io.stderr);
     let (stdin, stdout, cwd) = (&mut *io.stdin, &mut *io.stdout, io.cwd.clone());
     execute(
         &args,
@@ -80,13 +80,13 @@ pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
 }
 
 fn execute(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit {
-    if let Some(result) = completions::answer(args, Cli::command, io) {
+    if let Some(result) = completions::handle_completion_request(args, Cli::command, io) {
         // An error message would garble the line that the shell is completing.
         return result.unwrap_or(Exit::Failure);
     }
 
     let command = || match plugin {
-        true => plugin::named(Cli::command()),
+        true => plugin::with_plugin_name(Cli::command()),
         false => Cli::command(),
     };
     // Laying out the help takes longer than parsing, so it is only done if parsing fails.
@@ -102,7 +102,7 @@ fn execute(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit {
         };
     if let Some((name, options)) = matches.subcommand()
         && io.stderr_terminal
-        && !matches!(cli.command, Command::Lsp(_))
+        && !matches!(cli.command, CliCommand::Lsp(_))
         && !matches!(options.try_get_one::<bool>("quiet"), Ok(Some(true)))
     {
         progress::start(name.to_owned(), io.env);
@@ -126,7 +126,11 @@ fn print_help_or_usage_error(error: &clap::Error, io: &mut Io<'_>, plugin: bool)
         styled.to_string()
     };
     if !error.use_stderr() {
-        let text = if plugin { plugin::renamed(&text) } else { text };
+        let text = if plugin {
+            plugin::rename_commands(&text)
+        } else {
+            text
+        };
         let printed = io.stdout.write_all(text.as_bytes());
         return finish(printed.map(|()| Exit::Success).map_err(CliError::from), io);
     }
@@ -151,28 +155,28 @@ pub fn run_parsed(cli: &Cli, io: &mut Io<'_>) -> Exit {
 
 fn dispatch(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
     let result = match &cli.command {
-        Command::Lint(args) => lint::run(args, io),
-        Command::Match(args) => match_::run(args, io),
-        Command::Table(args) => table::run(args, io),
-        Command::Report(args) => report::run(args, io),
-        Command::Render(args) => render::run(args, io),
-        Command::Verbs(args) => verbs::run(args, io),
-        Command::Uses(args) => uses::run(args, io),
-        Command::Check(args) => check::run(args, io),
-        Command::Diff(args) => diff::run(args, io),
-        Command::Resolve(args) => resolve::run(args, io),
-        Command::Migrate(args) => migrate::run(args, io),
-        Command::Add(args) => add::run(args, io),
-        Command::Retire(args) => retire::run(args, io),
-        Command::Maintain(args) => maintain::run(args, io),
-        Command::Rules(args) => rules::run(args, io),
-        Command::Config(args) => config::run(args, io),
-        Command::Init(args) => init::run(args, io),
-        Command::Completions(args) => completions::run(args, plugin, io),
-        Command::Lsp(args) => lsp::run(args, io).map_err(CliError::from),
-        Command::Man(args) => man::run(args, Cli::command(), io),
-        Command::Explain(args) => explain::run(args, io),
-        Command::Schema(args) => schema::run(args, io),
+        CliCommand::Lint(args) => lint::run(args, io),
+        CliCommand::Match(args) => match_::run(args, io),
+        CliCommand::Table(args) => table::run(args, io),
+        CliCommand::Report(args) => report::run(args, io),
+        CliCommand::Render(args) => render::run(args, io),
+        CliCommand::Verbs(args) => verbs::run(args, io),
+        CliCommand::Uses(args) => uses::run(args, io),
+        CliCommand::Check(args) => check::run(args, io),
+        CliCommand::Diff(args) => diff::run(args, io),
+        CliCommand::Resolve(args) => resolve::run(args, io),
+        CliCommand::Migrate(args) => migrate::run(args, io),
+        CliCommand::Add(args) => add::run(args, io),
+        CliCommand::Retire(args) => retire::run(args, io),
+        CliCommand::Maintain(args) => maintain::run(args, io),
+        CliCommand::Rules(args) => rules::run(args, io),
+        CliCommand::Config(args) => config::run(args, io),
+        CliCommand::Init(args) => init::run(args, io),
+        CliCommand::Completions(args) => completions::run(args, plugin, io),
+        CliCommand::Lsp(args) => lsp::run(args, io).map_err(CliError::from),
+        CliCommand::Man(args) => man::run(args, Cli::command(), io),
+        CliCommand::Explain(args) => explain::run(args, io),
+        CliCommand::Schema(args) => schema::run(args, io),
     };
     finish(result, io)
 }

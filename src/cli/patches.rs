@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::kustomize::{NAMES, listed};
+use crate::analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, listed_patches};
 use crate::base::yaml;
 
 /// The maximum size of a kustomization file.
@@ -13,10 +13,11 @@ const MAX_FILE_SIZE: u64 = 1 << 20;
 const MAX_ANCESTORS: usize = 8;
 
 /// Finds the nearest kustomization that lists `path` as a patch.
-pub(super) fn listing(path: &Path) -> Option<String> {
+pub(super) fn find_kustomization(path: &Path) -> Option<String> {
     let canonical = path.canonicalize().ok()?;
     let directories = canonical.ancestors().skip(1).take(MAX_ANCESTORS);
-    let files = directories.flat_map(|directory| NAMES.map(|name| directory.join(name)));
+    let files =
+        directories.flat_map(|directory| KUSTOMIZATION_FILE_NAMES.map(|name| directory.join(name)));
     files
         .filter(|file| file.is_file())
         .find(|file| references_patch(file, &canonical))
@@ -29,7 +30,7 @@ fn references_patch(file: &Path, path: &Path) -> bool {
     let (Ok(_), Some(name), Some(path)) = (read, file.to_str(), path.to_str()) else {
         return false;
     };
-    listed(name, &text, &yaml::read(&text)).contains(path)
+    listed_patches(name, &text, &yaml::read(&text)).contains(path)
 }
 
 /// Returns the path of the kustomization relative to the patch.

@@ -5,8 +5,8 @@ use std::path::{Component, Path, PathBuf};
 use ignore::gitignore::Gitignore;
 
 /// Whether `patterns` match `path` or one of its parent directories.
-pub(super) fn is_matched(patterns: &Gitignore, path: &Path) -> bool {
-    let path = normal(path);
+pub(super) fn matches_patterns(patterns: &Gitignore, path: &Path) -> bool {
+    let path = normalize_path(path);
     !patterns.is_empty()
         && path.starts_with(patterns.path())
         && patterns
@@ -15,7 +15,7 @@ pub(super) fn is_matched(patterns: &Gitignore, path: &Path) -> bool {
 }
 
 /// Removes `.` and `..` components without resolving symlinks.
-pub(super) fn normal(path: &Path) -> PathBuf {
+pub(super) fn normalize_path(path: &Path) -> PathBuf {
     let mut out = PathBuf::new();
     for part in path.components() {
         match part {

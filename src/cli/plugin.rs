@@ -19,12 +19,12 @@ pub(super) fn is_plugin(args: &[OsString]) -> bool {
 }
 
 /// Sets the plugin name in usage and version output.
-pub(super) fn named(command: Command) -> Command {
+pub(super) fn with_plugin_name(command: Command) -> Command {
     command.bin_name(NAME).display_name(NAME)
 }
 
 /// Rewrites the commands in `text`: at the start of a line, after a pipe, and in backticks.
-pub(super) fn renamed(text: &str) -> String {
+pub(super) fn rename_commands(text: &str) -> String {
     let name = format!("{NAME} ");
     let line = |line: &str| {
         let line = line
@@ -43,12 +43,12 @@ pub(super) fn renamed(text: &str) -> String {
 }
 
 /// Wraps stderr and rewrites the `cpcap:` prefix and any commands.
-pub(super) struct Complaints<'a> {
+pub(super) struct PluginStderr<'a> {
     inner: &'a mut dyn Write,
     line: Vec<u8>,
 }
 
-impl<'a> Complaints<'a> {
+impl<'a> PluginStderr<'a> {
     pub fn new(inner: &'a mut dyn Write) -> Self {
         Self {
             inner,
@@ -57,7 +57,7 @@ impl<'a> Complaints<'a> {
     }
 }
 
-impl Write for Complaints<'_> {
+impl Write for PluginStderr<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         for piece in bytes.split_inclusive(|byte| *byte == b'\n') {
             self.line.extend_from_slice(piece);
@@ -74,13 +74,14 @@ impl Write for Complaints<'_> {
         let line = line
             .strip_prefix("cpcap: ")
             .map_or_else(|| line.to_string(), |rest| format!("{NAME}: {rest}"));
-        self.inner
-            .write_all(renamed(&line.replace(": cpcap ", &format!(": {NAME} "))).as_bytes())?;
+        self.inner.write_all(
+            rename_commands(&line.replace(": cpcap ", &format!(": {NAME} "))).as_bytes(),
+        )?;
         self.inner.flush()
     }
 }
 
-impl Drop for Complaints<'_> {
+impl Drop for PluginStderr<'_> {
     fn drop(&mut self) {
         // There is nowhere to report a failure to write to stderr.
         drop(self.flush());
@@ -89,7 +90,7 @@ impl Drop for Complaints<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{is_plugin, renamed};
+    use super::{is_plugin, rename_commands};
 
     #[test]
     fn the_program_name_selects_plugin_mode() {
@@ -101,13 +102,13 @@ mod tests {
     #[test]
     fn renames_commands_but_not_prose() {
         assert_eq!(
-            renamed("  cpcap lint p.yaml\ncpcap says\n"),
+            rename_commands("  cpcap lint p.yaml\ncpcap says\n"),
             "  kubectl cpcap lint p.yaml\nkubectl cpcap says\n"
         );
         assert_eq!(
-            renamed("x | cpcap lint -, see `cpcap rules`"),
+            rename_commands("x | cpcap lint -, see `cpcap rules`"),
             "x | kubectl cpcap lint -, see `kubectl cpcap rules`"
         );
-        assert_eq!(renamed("what cpcap does"), "what cpcap does");
+        assert_eq!(rename_commands("what cpcap does"), "what cpcap does");
     }
 }

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::analysis::landscape::read;
-use crate::analysis::uses::hidden;
+use crate::analysis::landscape::parse_files;
+use crate::analysis::uses::required_fields;
 use crate::analysis::{Manifests, Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::source::{FileId, Sources};
@@ -86,7 +86,7 @@ impl ProblemReporter<'_> {
             .iter()
             .filter(|object| object.document.readable())
         {
-            if let Some(path) = hidden::no_reference(object) {
+            if let Some(path) = required_fields::invalid_reference(object) {
                 self.report(&Uncertainty::UnreadableField(object, path));
             }
         }
@@ -138,8 +138,8 @@ pub(super) fn with_snapshot(
 ) -> CliResult {
     let sources = &loaded.sources;
     let (input, context) = (
-        read(sources, &loaded.primary),
-        read(sources, &loaded.context),
+        parse_files(sources, &loaded.primary),
+        parse_files(sources, &loaded.context),
     );
     let manifests = Manifests::with_preview(&input, &context, preview);
     let snapshot = manifests.snapshot(sources, &loaded.settings.provider_rules);

@@ -6,9 +6,9 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::{Body, Input, Item, Landscape, read};
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
 use crate::base::source::Sources;
-use crate::cli::reader::Reader;
+use crate::cli::reader::InputReader;
 use crate::cli::{CliError, CliResult, Io, inputs, values};
 
 /// The profiles that `--profile` selects.
@@ -48,7 +48,7 @@ impl ProfileSelection {
     }
 
     /// Whether a profile in the primary files is selected. Without names, all of them are.
-    pub fn includes(&self, item: &Item<'_>) -> bool {
+    pub fn includes(&self, item: &DecodedObject<'_>) -> bool {
         let file = Path::new(item.source.path());
         let contains_file = |path: &PathBuf| {
             file.starts_with(path)
@@ -92,7 +92,7 @@ impl ProfileSelection {
         &mut self,
         paths: &mut Vec<PathBuf>,
         with: &mut Vec<PathBuf>,
-        reader: &Reader<'_>,
+        reader: &InputReader<'_>,
         io: &mut Io<'_>,
     ) -> CliResult<()> {
         let (mut files, names): (Vec<PathBuf>, Vec<PathBuf>) = self
@@ -106,7 +106,7 @@ impl ProfileSelection {
             .collect();
         self.paths = files
             .iter()
-            .map(|path| inputs::full_name(&io.cwd.join(path)).into())
+            .map(|path| inputs::absolute_name(&io.cwd.join(path)).into())
             .collect();
         if !names.is_empty() && (self.is_context || paths.is_empty()) {
             let mut sources = Sources::default();
@@ -115,14 +115,15 @@ impl ProfileSelection {
                 .filter(|path| path.as_os_str() != "-")
                 .cloned()
                 .collect();
-            let (mut found, context, _) = reader.read_with(&[".".into()], &scope, &mut sources, io);
+            let (mut found, context, _) =
+                reader.read_with_context(&[".".into()], &scope, &mut sources, io);
             found.extend(context);
-            let parsed = read(&sources, &found);
+            let parsed = parse_files(&sources, &found);
             let landscape = Landscape::new(&parsed);
             for name in &names {
                 let profile = find_by_name(&landscape.items, name)?;
                 files.push(profile.source.name().into());
-                if let Body::NamespacedCloudProfile(child) = &profile.body {
+                if let ObjectSpec::NamespacedCloudProfile(child) = &profile.body {
                     let parents = landscape
                         .items
                         .iter()
@@ -143,15 +144,15 @@ impl ProfileSelection {
     /// Turns the primary files that contain no selected profile into context.
     pub fn narrow(
         &mut self,
-        primary: &mut Vec<Input>,
-        context: &mut Vec<Input>,
+        primary: &mut Vec<InputFile>,
+        context: &mut Vec<InputFile>,
         sources: &Sources,
     ) -> CliResult<()> {
         if self.names.is_empty() || primary.is_empty() {
             return Ok(());
         }
         let all = std::mem::take(primary);
-        let parsed = read(sources, &all);
+        let parsed = parse_files(sources, &all);
         let landscape = Landscape::new(&parsed);
         for name in &self.names {
             find_by_name(&landscape.items, name)?;
@@ -187,7 +188,7 @@ pub(super) fn is_path(value: &Path, cwd: &Path) -> bool {
 }
 
 /// Whether `item` is a profile called `NAME` or `NAMESPACE/NAME`.
-fn has_name(item: &Item<'_>, name: &str) -> bool {
+fn has_name(item: &DecodedObject<'_>, name: &str) -> bool {
     let object = &item.object;
     item.body.profile().is_some()
         && match name.split_once('/') {
@@ -199,11 +200,14 @@ fn has_name(item: &Item<'_>, name: &str) -> bool {
 }
 
 /// Finds the profile called `name`. Fails unless exactly one file defines it.
-fn find_by_name<'a>(items: &'a [Item<'a>], name: &str) -> CliResult<&'a Item<'a>> {
-    let found: Vec<&Item<'_>> = items.iter().filter(|item| has_name(item, name)).collect();
+fn find_by_name<'a>(
+    items: &'a [DecodedObject<'a>],
+    name: &str,
+) -> CliResult<&'a DecodedObject<'a>> {
+    let found: Vec<&DecodedObject<'_>> = items.iter().filter(|item| has_name(item, name)).collect();
     let Some(first) = found.first().copied() else {
         let profiles = items.iter().filter(|item| item.body.profile().is_some());
-        let hint = values::suggestion(name, profiles.map(|item| *item.object.meta.name));
+        let hint = values::format_suggestion(name, profiles.map(|item| *item.object.meta.name));
         return Err(CliError::input(format!(
             "no file or profile named `{name}`{hint}"
         )));

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use ignore::gitignore::Gitignore;
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::file::{Configuration, LandscapeConfig};
 use crate::base::config::{ProviderRules, Settings};
 use crate::base::model::cursor::Spanned;
@@ -15,27 +15,27 @@ use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Sources;
 use crate::cli::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
-use crate::cli::inputs::{self, Failure};
+use crate::cli::inputs::{self, UnreadablePath};
 use crate::cli::settings::args::GateArgs;
 use crate::cli::settings::server::configure_server;
-use crate::cli::settings::{self, Found};
+use crate::cli::settings::{self, LoadedConfig};
 use crate::cli::{CliError, CliResult, Io};
 
 /// Reads input files according to the flags and the configuration file.
 #[derive(Clone)]
-pub(super) struct Reader<'a> {
+pub(super) struct InputReader<'a> {
     options: &'a InputArgs,
-    found: Option<Found>,
+    found: Option<LoadedConfig>,
     exclude: Gitignore,
     /// The warnings printed so far. Shared, so that landscapes do not repeat them.
     warned: Rc<RefCell<HashSet<String>>>,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> InputReader<'a> {
     /// Loads the configuration file, if there is one.
     pub fn new(options: &'a InputArgs, io: &mut Io<'_>) -> CliResult<Self> {
-        let found = settings::find(&options.file, io)?;
-        let exclude = settings::exclude(found.as_ref());
+        let found = settings::load_config(&options.file, io)?;
+        let exclude = settings::exclude_patterns(found.as_ref());
         Ok(Self {
             options,
             found,
@@ -49,7 +49,7 @@ impl<'a> Reader<'a> {
     }
 
     pub fn landscapes(&self) -> &[LandscapeConfig] {
-        self.found()
+        self.config()
             .map_or(&[], |config| config.file.landscapes.as_slice())
     }
 
@@ -87,12 +87,12 @@ impl<'a> Reader<'a> {
         reader
     }
 
-    pub fn found(&self) -> Option<&Found> {
+    pub fn config(&self) -> Option<&LoadedConfig> {
         self.found.as_ref()
     }
 
     /// Returns the configuration file, consuming the reader.
-    pub fn into_found(self) -> Option<Found> {
+    pub fn into_config(self) -> Option<LoadedConfig> {
         self.found
     }
 
@@ -102,8 +102,8 @@ impl<'a> Reader<'a> {
     }
 
     /// Returns the `with` paths of the configuration file, relative to `cwd`.
-    pub fn with_of_file(&self, cwd: &Path) -> Vec<PathBuf> {
-        settings::context(self.found(), cwd)
+    pub fn configured_context_paths(&self, cwd: &Path) -> Vec<PathBuf> {
+        settings::context(self.config(), cwd)
     }
 
     /// Reads primary input files.
@@ -112,21 +112,21 @@ impl<'a> Reader<'a> {
         paths: &[PathBuf],
         sources: &mut Sources,
         io: &mut Io<'_>,
-    ) -> (Vec<Input>, Vec<Failure>) {
-        inputs::collect(paths, self.options, &self.exclude, sources, io)
+    ) -> (Vec<InputFile>, Vec<UnreadablePath>) {
+        inputs::collect_inputs(paths, self.options, &self.exclude, sources, io)
     }
 
     /// Reads context files, to which `exclude` does not apply.
-    pub fn context(
+    pub fn read_context(
         &self,
         paths: &[PathBuf],
         sources: &mut Sources,
         io: &mut Io<'_>,
-    ) -> (Vec<Input>, Vec<Failure>) {
+    ) -> (Vec<InputFile>, Vec<UnreadablePath>) {
         let (inputs, mut failures) =
-            inputs::collect(paths, self.options, &Gitignore::empty(), sources, io);
+            inputs::collect_inputs(paths, self.options, &Gitignore::empty(), sources, io);
         // Point to the configuration file, since the path is not on the command line.
-        for (path, at) in settings::context_at(self.found(), &io.cwd) {
+        for (path, at) in settings::context_paths_with_locations(self.config(), &io.cwd) {
             let path = path.display().to_string();
             for failure in failures.iter_mut().filter(|failure| failure.path == path) {
                 failure.reason += &format!("; listed under `with` at {at}");
@@ -136,20 +136,20 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads the primary files and the context files. A file that is in both sets is primary.
-    pub fn read_with(
+    pub fn read_with_context(
         &self,
         primary: &[PathBuf],
         with: &[PathBuf],
         sources: &mut Sources,
         io: &mut Io<'_>,
-    ) -> (Vec<Input>, Vec<Input>, Vec<Failure>) {
+    ) -> (Vec<InputFile>, Vec<InputFile>, Vec<UnreadablePath>) {
         let (primary, mut failures) = self.read(primary, sources, io);
-        let mut context_paths = self.with_of_file(&io.cwd);
+        let mut context_paths = self.configured_context_paths(&io.cwd);
         context_paths.extend(with.iter().cloned());
-        let (mut context, context_failures) = self.context(&context_paths, sources, io);
+        let (mut context, context_failures) = self.read_context(&context_paths, sources, io);
         failures.extend(context_failures);
         let cwd = &io.cwd;
-        let canonical = |input: &Input| {
+        let canonical = |input: &InputFile| {
             let path = cwd.join(sources.get(input.file).name());
             path.canonicalize().unwrap_or(path)
         };
@@ -162,19 +162,19 @@ impl<'a> Reader<'a> {
 
     /// Returns the provider validation to apply.
     pub fn provider_rules(&self, args: &ProviderArgs) -> ProviderRules {
-        settings::provider_rules(args, self.found())
+        settings::provider_rules(args, self.config())
     }
 
     /// Combines the API server settings of the flags, the configuration file and any Garden.
-    pub fn server(
+    pub fn server_settings(
         &self,
         flags: &GateArgs,
         provider: &ProviderArgs,
         now: Time,
-        (inputs, sources): (&[Input], &mut Sources),
+        (inputs, sources): (&[InputFile], &mut Sources),
         io: &mut Io<'_>,
     ) -> CliResult<Settings> {
-        let (gates, warnings) = configure_server(flags, self.found(), inputs, sources)?;
+        let (gates, warnings) = configure_server(flags, self.config(), inputs, sources)?;
         for warning in warnings {
             if self.warned.borrow_mut().insert(warning.clone()) {
                 io.complain(&format!("warning: {warning}"));
@@ -195,9 +195,9 @@ impl<'a> Reader<'a> {
         stored: &[PathBuf],
         sources: &mut Sources,
         io: &mut Io<'_>,
-    ) -> CliResult<Vec<Input>> {
-        let configured = self.found().and_then(|found| found.file.apply_mode);
-        let (exports, failures) = self.context(stored, sources, io);
+    ) -> CliResult<Vec<InputFile>> {
+        let configured = self.config().and_then(|found| found.file.apply_mode);
+        let (exports, failures) = self.read_context(stored, sources, io);
         if let Some(failure) = failures.first() {
             return Err(CliError::input(format!(
                 "cannot read {}: {}",

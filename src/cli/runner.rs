@@ -4,19 +4,19 @@
 use std::collections::HashSet;
 use std::path::PathBuf;
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
 use crate::base::source::{FileId, Sources};
 use crate::cli::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
-use crate::cli::inputs::Failure;
+use crate::cli::inputs::UnreadablePath;
 use crate::cli::landscapes::{
     LandscapeManifests, for_each_landscape, require_one_landscape, select_landscapes,
 };
 use crate::cli::profile_selection::{ProfileSelection, is_path};
-use crate::cli::reader::Reader;
+use crate::cli::reader::InputReader;
 use crate::cli::settings::args::{GateArgs, SettingsArgs};
-use crate::cli::values::When;
+use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, fixes, input_errors, memory, settings};
 
 /// The files and settings that a command needs.
@@ -38,7 +38,7 @@ pub(super) struct InputRequest<'a> {
     pub target_kubernetes: Option<u64>,
     pub gates: Option<&'a GateArgs>,
     pub provider: Option<&'a ProviderArgs>,
-    pub now: Option<When>,
+    pub now: Option<TimeArg>,
     /// Set by commands that report findings. Enables rule selection, suppressions and the baseline.
     pub rules: Option<&'a SettingsArgs>,
     pub skip_baseline: bool,
@@ -88,20 +88,20 @@ impl<'a> InputRequest<'a> {
 pub(super) struct LoadedInputs<'a> {
     landscape: Option<String>,
     /// Gives access to the configuration file.
-    pub reader: Reader<'a>,
+    pub reader: InputReader<'a>,
     pub sources: Sources,
     /// The files that the command operates on.
-    pub primary: Vec<Input>,
+    pub primary: Vec<InputFile>,
     /// The files that are only used to resolve references.
-    pub context: Vec<Input>,
+    pub context: Vec<InputFile>,
     /// The currently deployed objects, from `--old`.
-    pub old: Vec<Input>,
+    pub old: Vec<InputFile>,
     /// The primary file that was read from stdin, if any.
     pub stdin: Option<FileId>,
     /// The profiles that `--profile` selects by name.
     pub selection: ProfileSelection,
     /// The paths that could not be read. [`run`] reports them.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<UnreadablePath>,
     pub settings: Settings,
 }
 
@@ -124,10 +124,10 @@ impl LoadedInputs<'_> {
     }
 
     fn configure(&mut self, request: &InputRequest<'_>, io: &mut Io<'_>) -> CliResult<()> {
-        self.settings = self.reader.server(
+        self.settings = self.reader.server_settings(
             request.gates.unwrap_or(&GateArgs::default()),
             request.provider.unwrap_or(&ProviderArgs::default()),
-            When::or_now(request.now, io.now),
+            TimeArg::or_now(request.now, io.now),
             (
                 &[&self.primary[..], &self.context[..]].concat(),
                 &mut self.sources,
@@ -138,7 +138,7 @@ impl LoadedInputs<'_> {
     }
 
     /// Returns the primary, context and old files, in that order.
-    pub fn all(&self) -> Vec<Input> {
+    pub fn all(&self) -> Vec<InputFile> {
         [&self.primary[..], &self.context[..], &self.old[..]].concat()
     }
 
@@ -151,12 +151,13 @@ impl LoadedInputs<'_> {
         self.primary.retain(|input| {
             Some(input.file) == self.stdin || !is_baseline(self.sources.get(input.file).text())
         });
-        let (all, config) = (self.all(), self.reader.found());
-        self.settings.choice = settings::choice(rules, config, &all, &self.sources, &io.cwd);
-        self.settings.level = settings::level(rules, config);
+        let (all, config) = (self.all(), self.reader.config());
+        self.settings.choice =
+            settings::build_rule_selection(rules, config, &all, &self.sources, &io.cwd);
+        self.settings.level = settings::minimum_severity(rules, config);
         self.settings.silences = true;
         if let Some(path) =
-            baseline::path(rules, config, &io.cwd).filter(|_| !request.skip_baseline)
+            baseline::configured_path(rules, config, &io.cwd).filter(|_| !request.skip_baseline)
         {
             let limit = request.options.max_file_size;
             self.settings.baseline =
@@ -216,7 +217,7 @@ pub(super) fn run_all(
 
 /// Reads the configuration file and the requested files of each landscape.
 fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
-    let reader = Reader::new(request.options, io)?;
+    let reader = InputReader::new(request.options, io)?;
     let mut landscapes = match load_landscapes(request, &reader, io)? {
         Some(landscapes) => landscapes,
         None => {
@@ -272,7 +273,7 @@ fn load<'a>(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Vec<Loaded
 /// Renders the landscapes that the request refers to, if any.
 fn load_landscapes<'a>(
     request: &InputRequest<'a>,
-    reader: &Reader<'a>,
+    reader: &InputReader<'a>,
     io: &mut Io<'_>,
 ) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
     let (files, names): (Vec<PathBuf>, Vec<PathBuf>) = request
@@ -310,14 +311,15 @@ fn load_landscapes<'a>(
 /// Reads plain files into `sources`.
 fn load_files<'a>(
     request: &InputRequest<'a>,
-    reader: Reader<'a>,
+    reader: InputReader<'a>,
     (paths, with): (&[PathBuf], &[PathBuf]),
     selection: ProfileSelection,
     mut sources: Sources,
     io: &mut Io<'_>,
 ) -> CliResult<LoadedInputs<'a>> {
-    let (primary, mut context, mut failures) = reader.read_with(paths, with, &mut sources, io);
-    let stdin = fixes::standard_input(paths, &primary, &failures);
+    let (primary, mut context, mut failures) =
+        reader.read_with_context(paths, with, &mut sources, io);
+    let stdin = fixes::stdin_file(paths, &primary, &failures);
     let (old, old_failures) = reader.read(request.old, &mut sources, io);
     failures.extend(old_failures);
     context.extend(reader.configure_apply(request.apply, request.stored, &mut sources, io)?);

@@ -2,14 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::source::Sources;
 use crate::cli::{Exit, Io, input_errors};
-use crate::gardener::shoot::Fault;
+use crate::gardener::shoot::ShootError;
 
 /// Prints the decoding errors of `profiles` and their parents, once per object.
-pub(super) fn complain_of_shapes(profiles: &[&Usable<'_>], sources: &Sources, io: &mut Io<'_>) {
+pub(super) fn print_profile_decoding_errors(
+    profiles: &[&EffectiveProfile<'_>],
+    sources: &Sources,
+    io: &mut Io<'_>,
+) {
     let mut reported = BTreeSet::new();
     for item in profiles
         .iter()
@@ -22,9 +26,9 @@ pub(super) fn complain_of_shapes(profiles: &[&Usable<'_>], sources: &Sources, io
 }
 
 /// Warns about a Shoot field that the API server cannot default.
-pub(super) fn complain_of_fault(
-    item: &Item<'_>,
-    fault: &Fault<'_>,
+pub(super) fn warn_about_defaulting_error(
+    item: &DecodedObject<'_>,
+    fault: &ShootError<'_>,
     sources: &Sources,
     io: &mut Io<'_>,
 ) {
@@ -37,7 +41,7 @@ pub(super) fn complain_of_fault(
 }
 
 /// Returns the exit code. An incomplete result takes precedence over findings.
-pub(super) fn exit(is_complete: bool, has_findings: bool) -> Exit {
+pub(super) fn exit_code(is_complete: bool, has_findings: bool) -> Exit {
     match (is_complete, has_findings) {
         (false, _) => Exit::Failure,
         (true, true) => Exit::Findings,

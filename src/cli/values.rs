@@ -4,19 +4,19 @@ use std::collections::HashSet;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::uses::{Key, What};
+use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::config::{self, ProviderRules};
 use crate::base::finding::Severity;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::source::LONGEST;
 use crate::check::rules;
-use crate::check::rules::meant::{did_you_mean, selectors};
+use crate::check::rules::suggestions::{did_you_mean, selectors};
 use crate::cli::{CliError, CliResult};
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::gardener::provider;
 use crate::gardener::shoot::validation::NEWEST_KUBERNETES_MINOR;
-use crate::output::views::verbs::Subject;
+use crate::output::views::verbs::RbacSubject;
 
 /// An invalid option value.
 #[derive(Debug)]
@@ -58,7 +58,7 @@ impl ValueError {
         known: impl IntoIterator<Item = &'a str>,
     ) -> Self {
         let known: Vec<&str> = known.into_iter().collect();
-        let hint = match near(name, known.iter().copied()) {
+        let hint = match closest_name(name, known.iter().copied()) {
             Some(closest) => format!("; did you mean `{closest}`?"),
             None => format!(" (available: {})", known.join(", ")),
         };
@@ -87,14 +87,14 @@ impl std::error::Error for ValueError {}
 
 /// An absolute time, or a duration from now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum When {
+pub(super) enum TimeArg {
     At(Time),
     /// This number of seconds from now.
     In(i64),
 }
 
-impl When {
-    pub fn from(self, now: Time) -> Time {
+impl TimeArg {
+    pub fn resolve(self, now: Time) -> Time {
         match self {
             Self::At(time) => time,
             Self::In(seconds) => Time::from_unix(now.unix().saturating_add(seconds)),
@@ -103,7 +103,7 @@ impl When {
 
     /// Resolves `when`, defaulting to `now`.
     pub fn or_now(when: Option<Self>, now: Time) -> Time {
-        when.map_or(now, |when| when.from(now))
+        when.map_or(now, |when| when.resolve(now))
     }
 }
 
@@ -111,9 +111,9 @@ impl When {
 const MAX_HOURS: i64 = 1000 * 366 * 24;
 
 /// Parses an RFC 3339 timestamp, a date (midnight UTC), or a duration such as `90d`, `2w` or `12h`.
-pub(super) fn time(text: &str) -> Result<When, ValueError> {
+pub(super) fn parse_time(text: &str) -> Result<TimeArg, ValueError> {
     if let (10, Ok(midnight)) = (text.len(), Time::parse_now(&format!("{text}T00:00:00Z"))) {
-        return Ok(When::At(midnight));
+        return Ok(TimeArg::At(midnight));
     }
     let expected = "a date (2027-01-31), an RFC 3339 timestamp (2027-01-31T00:00:00Z) or a \
                     duration from now (90d, 2w, 12h)";
@@ -126,7 +126,7 @@ pub(super) fn time(text: &str) -> Result<When, ValueError> {
     }
     if number.is_empty() || unit.len() != 1 || !unit.starts_with(is_letter) {
         return Time::parse_now(text)
-            .map(When::At)
+            .map(TimeArg::At)
             .map_err(|error| ValueError::syntax(error, expected));
     }
     let hours = match unit {
@@ -145,14 +145,14 @@ pub(super) fn time(text: &str) -> Result<When, ValueError> {
         .ok()
         .and_then(|number| number.checked_mul(hours))
         .filter(|hours| *hours <= MAX_HOURS)
-        .map(|hours| When::In(hours * 3600))
+        .map(|hours| TimeArg::In(hours * 3600))
         .ok_or_else(|| {
             ValueError::syntax(format!("{text} is more than a thousand years"), expected)
         })
 }
 
 /// Parses `RULE=LEVEL`.
-pub(super) fn severity(text: &str) -> Result<(String, Severity), ValueError> {
+pub(super) fn parse_severity_override(text: &str) -> Result<(String, Severity), ValueError> {
     let expected = "RULE=LEVEL such as lifecycle/dropped-on-create=error";
     let (rule, level) = text.split_once('=').ok_or(ValueError::expected(expected))?;
     let level = Severity::ALL
@@ -161,12 +161,13 @@ pub(super) fn severity(text: &str) -> Result<(String, Severity), ValueError> {
         .ok_or_else(|| {
             ValueError::unknown("severity", level, Severity::ALL.map(Severity::as_str))
         })?;
-    Ok((selector(rule)?, level))
+    Ok((parse_rule_selector(rule)?, level))
 }
 
 /// Parses a rule name, a group name or `all`.
-pub(super) fn selector(text: &str) -> Result<String, ValueError> {
-    if rules::all().any(|rule| crate::base::config::matches(text, rule.name).is_some()) {
+pub(super) fn parse_rule_selector(text: &str) -> Result<String, ValueError> {
+    if rules::all().any(|rule| crate::base::config::selector_specificity(text, rule.name).is_some())
+    {
         return Ok(text.to_owned());
     }
     let hint = did_you_mean(text, selectors())
@@ -179,7 +180,7 @@ pub(super) fn selector(text: &str) -> Result<String, ValueError> {
 }
 
 /// Parses a provider type or `off`.
-pub(super) fn provider_rules(text: &str) -> Result<ProviderRules, ValueError> {
+pub(super) fn parse_provider_rules(text: &str) -> Result<ProviderRules, ValueError> {
     if text == "off" {
         return Ok(ProviderRules::Off);
     }
@@ -191,7 +192,7 @@ pub(super) fn provider_rules(text: &str) -> Result<ProviderRules, ValueError> {
 }
 
 /// Parses a feature gate setting, `NAME=BOOL`.
-pub(super) fn gate(text: &str) -> Result<(String, bool), ValueError> {
+pub(super) fn parse_feature_gate(text: &str) -> Result<(String, bool), ValueError> {
     let expected = "NAME=true or NAME=false, such as VersionClassificationLifecycle=true";
     let (name, value) = text.split_once('=').ok_or(ValueError::expected(expected))?;
     let value = match value {
@@ -208,7 +209,7 @@ pub(super) fn gate(text: &str) -> Result<(String, bool), ValueError> {
 }
 
 /// Validates a `.gitignore` pattern.
-pub(super) fn path_pattern(text: &str) -> Result<String, ValueError> {
+pub(super) fn parse_path_pattern(text: &str) -> Result<String, ValueError> {
     let mut builder = ignore::gitignore::GitignoreBuilder::new("");
     match builder.add_line(None, text) {
         Ok(_) if text.starts_with('#') => Err(ValueError::syntax(
@@ -223,18 +224,21 @@ pub(super) fn path_pattern(text: &str) -> Result<String, ValueError> {
     }
 }
 
-pub(super) fn classification(text: &str) -> Result<Classification, ValueError> {
+pub(super) fn parse_classification(text: &str) -> Result<Classification, ValueError> {
     let known = Classification::ALL.map(Classification::as_str);
     Classification::parse(text).ok_or_else(|| ValueError::unknown("classification", text, known))
 }
 
 /// Returns the name that `text` is most likely a misspelling of.
-pub(super) fn near<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    crate::base::model::near::near(text, names)
+pub(super) fn closest_name<'a>(
+    text: &str,
+    names: impl Iterator<Item = &'a str>,
+) -> Option<&'a str> {
+    crate::base::model::spelling::near(text, names)
 }
 
 /// Parses a size such as `1048576` or `64MiB` into bytes.
-pub(super) fn size(text: &str) -> Result<u64, ValueError> {
+pub(super) fn parse_size(text: &str) -> Result<u64, ValueError> {
     let expected = || {
         ValueError::syntax(
             format!("`{text}` is not a size"),
@@ -265,7 +269,7 @@ pub(super) fn size(text: &str) -> Result<u64, ValueError> {
 }
 
 /// Formats a size in the largest exact unit, such as `64 MiB`.
-pub(super) fn sized(bytes: u64) -> String {
+pub(super) fn format_size(bytes: u64) -> String {
     [("GiB", 1 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10)]
         .into_iter()
         .find(|(_, factor)| bytes > 0 && bytes.is_multiple_of(*factor))
@@ -277,16 +281,16 @@ pub(super) fn sized(bytes: u64) -> String {
 
 /// Splits the positional arguments of `add` and `retire` into the profile entry and the input paths.
 /// `usage` shows the syntax for an image version.
-pub(super) fn entry<'a>(
-    what: What,
+pub(super) fn parse_entry<'a>(
+    what: EntryKind,
     words: &'a [String],
     usage: &str,
     cwd: &Path,
-) -> CliResult<(Key<'a>, Vec<PathBuf>)> {
+) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
     let mut words = words.iter().map(String::as_str);
     let first = words.next().unwrap_or_default();
     let (image, name) = match what {
-        What::ImageVersion => first
+        EntryKind::ImageVersion => first
             .split_once(':')
             .or_else(|| Some((first, words.next()?)))
             .ok_or_else(|| {
@@ -309,17 +313,17 @@ pub(super) fn entry<'a>(
         )));
     }
     Ok((
-        Key { what, image, name },
+        EntryKey { what, image, name },
         words.map(PathBuf::from).collect(),
     ))
 }
 
 /// Returns the end of an "unknown name" message: the closest of `names`, or a short list of them.
-pub(super) fn suggestion<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> String {
+pub(super) fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> String {
     const MAX_LISTED: usize = 6;
     let mut seen = HashSet::new();
     let names: Vec<&str> = names.filter(|name| seen.insert(*name)).collect();
-    match near(text, names.iter().copied()) {
+    match closest_name(text, names.iter().copied()) {
         Some(name) => format!("; did you mean `{name}`?"),
         None if names.is_empty() => String::new(),
         None if names.len() <= MAX_LISTED => format!(" (available: {})", names.join(", ")),
@@ -335,13 +339,13 @@ pub(super) fn suggestion<'a>(text: &str, names: impl Iterator<Item = &'a str>) -
 }
 
 /// Parses an RBAC user name.
-pub(super) fn user(text: &str) -> Result<Subject, ValueError> {
-    parse_name(text).map(Subject::User)
+pub(super) fn parse_user(text: &str) -> Result<RbacSubject, ValueError> {
+    parse_name(text).map(RbacSubject::User)
 }
 
 /// Parses an RBAC group name.
-pub(super) fn group(text: &str) -> Result<Subject, ValueError> {
-    parse_name(text).map(Subject::Group)
+pub(super) fn parse_group(text: &str) -> Result<RbacSubject, ValueError> {
+    parse_name(text).map(RbacSubject::Group)
 }
 
 fn parse_name(text: &str) -> Result<String, ValueError> {
@@ -353,13 +357,13 @@ fn parse_name(text: &str) -> Result<String, ValueError> {
 }
 
 /// Parses a service account, `NAMESPACE:NAME`.
-pub(super) fn service_account(text: &str) -> Result<Subject, ValueError> {
+pub(super) fn parse_service_account(text: &str) -> Result<RbacSubject, ValueError> {
     let name = text.strip_prefix("system:serviceaccount:").unwrap_or(text);
     match name.split_once(':') {
         Some((namespace, name))
             if !namespace.is_empty() && !name.is_empty() && !name.contains(':') =>
         {
-            Ok(Subject::ServiceAccount {
+            Ok(RbacSubject::ServiceAccount {
                 namespace: namespace.to_owned(),
                 name: name.to_owned(),
             })

@@ -3,14 +3,14 @@
 
 use serde_json::Value as Json;
 
-use super::fragment::{Fragment, FragmentEntry, list};
+use super::fragment::{Fragment, FragmentEntry, block_list};
 use super::layout::{LINE_BREAKS, SourceLayout};
 use super::object::{ObjectEditor, merge_adjacent};
-use super::scalar::in_quotes_of;
+use super::scalar::quote_like;
 use crate::base::finding::Edit;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
-use crate::base::yaml::{self, Kind, NodeId};
+use crate::base::yaml::{self, NodeId, NodeKind};
 use crate::edit::patch::Patch;
 
 /// A list item to copy, with its modifications.
@@ -25,7 +25,7 @@ pub(crate) struct ItemCopy {
 
 impl ObjectEditor<'_> {
     /// Inserts copies at `position` in the list at path `at`.
-    pub fn insert(
+    pub fn insert_copies(
         &mut self,
         at: &FieldPath,
         list: NodeId,
@@ -66,13 +66,13 @@ impl ObjectEditor<'_> {
             if lead.trim() != "-" {
                 return None;
             }
-            if layout.is_shared(copy.item) {
+            if layout.uses_aliases(copy.item) {
                 let fragment = layout.expand(copy.item, &copy.expected);
                 text.extend([lead, &layout.block(&fragment, lead.len()), "\n"]);
                 continue;
             }
             let end = layout.after_line(layout.line_end(layout.end(copy.item)));
-            let copied = self.copied(copy, line, end)?;
+            let copied = self.copy_text(copy, line, end)?;
             text.push_str(copied.trim_end());
             text.push('\n');
         }
@@ -97,10 +97,10 @@ impl ObjectEditor<'_> {
         let separator = layout.flow_separator(layout.start(*items.first()?));
         let mut parts = Vec::new();
         for copy in copies {
-            parts.push(if layout.is_shared(copy.item) {
+            parts.push(if layout.uses_aliases(copy.item) {
                 layout.flow(&Fragment::Flow(copy.expected.clone()))
             } else {
-                self.copied(copy, layout.start(copy.item), layout.end(copy.item))?
+                self.copy_text(copy, layout.start(copy.item), layout.end(copy.item))?
             });
         }
         let text = parts.join(&separator);
@@ -112,7 +112,7 @@ impl ObjectEditor<'_> {
     }
 
     /// Copies a range of the text with the copy's edits applied.
-    fn copied(&self, copy: &ItemCopy, from: usize, to: usize) -> Option<String> {
+    fn copy_text(&self, copy: &ItemCopy, from: usize, to: usize) -> Option<String> {
         let layout = self.layout;
         let is_inside =
             |span: Span| from <= span.start as usize && span.end as usize <= to && !span.is_empty();
@@ -176,9 +176,9 @@ impl SourceLayout<'_> {
         let node = self.tree.target(node);
         let raw = self.tree.raw(node, self.text);
         match (self.tree.node(node).kind, value) {
-            (Kind::Mapping(_), Json::Object(map)) if !self.is_flow(node) => {
+            (NodeKind::Mapping(_), Json::Object(map)) if !self.is_flow(node) => {
                 let mut pairs = Vec::new();
-                self.in_order(node, &mut pairs);
+                self.collect_entries(node, &mut pairs);
                 let existing = pairs.iter().filter_map(|&(name, node)| {
                     Some(FragmentEntry::Named(
                         name.to_owned(),
@@ -193,34 +193,34 @@ impl SourceLayout<'_> {
                     });
                 Fragment::Map(existing.chain(added).collect())
             }
-            (Kind::Sequence(items), Json::Array(values))
+            (NodeKind::Sequence(items), Json::Array(values))
                 if !self.is_flow(node) && items.len() == values.len() =>
             {
-                list(
+                block_list(
                     items
                         .iter()
                         .zip(values)
                         .map(|(item, value)| self.expand(*item, value)),
                 )
             }
-            (Kind::Scalar { .. }, _)
+            (NodeKind::Scalar { .. }, _)
                 if self.tree.to_json(node) == *value && !raw.contains(LINE_BREAKS) =>
             {
                 Fragment::Raw(raw.to_owned())
             }
-            (Kind::Scalar { .. }, Json::String(text)) => {
-                Fragment::Raw(in_quotes_of(raw, self.json, text))
+            (NodeKind::Scalar { .. }, Json::String(text)) => {
+                Fragment::Raw(quote_like(raw, self.json, text))
             }
             _ => Fragment::Flow(value.clone()),
         }
     }
 
     /// Collects the entries of a map in source order, expanding merge keys.
-    fn in_order<'p>(&'p self, node: NodeId, pairs: &mut Vec<(&'p str, NodeId)>) {
+    fn collect_entries<'p>(&'p self, node: NodeId, pairs: &mut Vec<(&'p str, NodeId)>) {
         let node = self.tree.target(node);
-        let Kind::Mapping(all) = &self.tree.node(node).kind else {
+        let NodeKind::Mapping(all) = &self.tree.node(node).kind else {
             for item in self.tree.items(node) {
-                self.in_order(*item, pairs);
+                self.collect_entries(*item, pairs);
             }
             return;
         };
@@ -228,7 +228,7 @@ impl SourceLayout<'_> {
             let name = self.tree.key(*key);
             let known = pairs.iter().position(|(known, _)| *known == name);
             match known {
-                _ if name == "<<" => self.in_order(*value, pairs),
+                _ if name == "<<" => self.collect_entries(*value, pairs),
                 // A later entry overrides the value but keeps the position.
                 Some(at) => pairs[at].1 = *value,
                 None => pairs.push((name, *value)),
@@ -237,13 +237,13 @@ impl SourceLayout<'_> {
     }
 
     /// Whether a node contains an alias or a merge key.
-    pub fn is_shared(&self, node: NodeId) -> bool {
+    pub fn uses_aliases(&self, node: NodeId) -> bool {
         match &self.tree.node(node).kind {
-            Kind::Alias(_) => true,
-            Kind::Scalar { .. } => false,
-            Kind::Sequence(items) => items.iter().any(|item| self.is_shared(*item)),
-            Kind::Mapping(pairs) => pairs.iter().any(|(key, value)| {
-                self.tree.key(*key) == "<<" || self.is_shared(*key) || self.is_shared(*value)
+            NodeKind::Alias(_) => true,
+            NodeKind::Scalar { .. } => false,
+            NodeKind::Sequence(items) => items.iter().any(|item| self.uses_aliases(*item)),
+            NodeKind::Mapping(pairs) => pairs.iter().any(|(key, value)| {
+                self.tree.key(*key) == "<<" || self.uses_aliases(*key) || self.uses_aliases(*value)
             }),
         }
     }

@@ -10,14 +10,14 @@ use super::layout::SourceLayout;
 use super::object::merge_adjacent;
 use super::patch::Patch;
 use crate::base::finding::Edit;
-use crate::base::yaml::{Kind, NodeId, Step, Tree, Value, read};
+use crate::base::yaml::{AnnotationStep, NodeId, NodeKind, NodeValue, Tree, read};
 
 /// Sets values in a single-document text. Existing scalars are replaced, and missing keys are
 /// appended to their maps.
 ///
 /// Returns `None` if any other value would change, for example through an alias.
 #[must_use]
-pub fn fill(text: &str, values: &[(Vec<Step>, Json)]) -> Option<String> {
+pub fn fill(text: &str, values: &[(Vec<AnnotationStep>, Json)]) -> Option<String> {
     let documents = read(text);
     let [document] = &documents[..] else {
         return None;
@@ -29,7 +29,7 @@ pub fn fill(text: &str, values: &[(Vec<Step>, Json)]) -> Option<String> {
     let mut filled: BTreeMap<NodeId, PendingValues> = BTreeMap::new();
     for (path, value) in values {
         set_at_path(&mut expected, path, value)?;
-        let (node, rest) = deepest(tree, root, path)?;
+        let (node, rest) = deepest_existing_node(tree, root, path)?;
         // An anchored node is edited once. The final comparison checks its aliases.
         filled
             .entry(tree.target(node))
@@ -44,7 +44,7 @@ pub fn fill(text: &str, values: &[(Vec<Step>, Json)]) -> Option<String> {
     };
     let mut filled: Vec<_> = filled.into_iter().collect();
     // If nested maps end at the same offset, the innermost one is extended first.
-    filled.sort_by_key(|(node, _)| Reverse(layout.inner(*node)));
+    filled.sort_by_key(|(node, _)| Reverse(layout.content_start(*node)));
     let edits: Vec<Edit> = filled
         .into_iter()
         .map(|(node, missing)| fill_node(layout, node, &missing.into_fragment()))
@@ -61,12 +61,12 @@ enum PendingValues {
 }
 
 impl PendingValues {
-    fn add(&mut self, path: &[Step], value: &Json) -> Option<()> {
+    fn add(&mut self, path: &[AnnotationStep], value: &Json) -> Option<()> {
         let Some((step, rest)) = path.split_first() else {
             *self = Self::Value(value.clone());
             return Some(());
         };
-        let (Self::Map(entries), Step::Key(name)) = (self, step) else {
+        let (Self::Map(entries), AnnotationStep::Key(name)) = (self, step) else {
             return None;
         };
         if let Some((_, missing)) = entries.iter_mut().find(|(known, _)| known == name) {
@@ -99,14 +99,14 @@ fn parse_document(text: &str) -> Option<Json> {
     Some(document.tree.to_json(document.tree.root()?))
 }
 
-fn set_at_path(json: &mut Json, path: &[Step], value: &Json) -> Option<()> {
+fn set_at_path(json: &mut Json, path: &[AnnotationStep], value: &Json) -> Option<()> {
     let Some((step, rest)) = path.split_first() else {
         json.clone_from(value);
         return Some(());
     };
     match step {
-        Step::Item(index) => set_at_path(json.get_mut(*index)?, rest, value),
-        Step::Key(name) => {
+        AnnotationStep::Item(index) => set_at_path(json.get_mut(*index)?, rest, value),
+        AnnotationStep::Key(name) => {
             if json.is_null() {
                 *json = Json::Object(Map::new());
             }
@@ -122,12 +122,16 @@ fn set_at_path(json: &mut Json, path: &[Step], value: &Json) -> Option<()> {
 }
 
 /// Returns the deepest existing node on a path, and the remaining steps.
-fn deepest<'p>(tree: &Tree<'_>, root: NodeId, path: &'p [Step]) -> Option<(NodeId, &'p [Step])> {
+fn deepest_existing_node<'p>(
+    tree: &Tree<'_>,
+    root: NodeId,
+    path: &'p [AnnotationStep],
+) -> Option<(NodeId, &'p [AnnotationStep])> {
     let (mut node, mut rest) = (root, path);
     while let Some((step, after)) = rest.split_first() {
         let next = match step {
-            Step::Key(name) => tree.get(node, name).map(|entry| entry.value),
-            Step::Item(index) => Some(*tree.items(node).get(*index)?),
+            AnnotationStep::Key(name) => tree.get(node, name).map(|entry| entry.value),
+            AnnotationStep::Item(index) => Some(*tree.items(node).get(*index)?),
         };
         let Some(next) = next else { break };
         (node, rest) = (next, after);
@@ -137,8 +141,9 @@ fn deepest<'p>(tree: &Tree<'_>, root: NodeId, path: &'p [Step]) -> Option<(NodeI
 
 fn fill_node(layout: SourceLayout<'_>, node: NodeId, fragment: &Fragment) -> Option<Edit> {
     match (layout.tree.node(node).kind, fragment) {
-        (Kind::Scalar { .. }, _)
-            if matches!(fragment, Fragment::Flow(_)) || layout.tree.value(node) == Value::Null =>
+        (NodeKind::Scalar { .. }, _)
+            if matches!(fragment, Fragment::Flow(_))
+                || layout.tree.value(node) == NodeValue::Null =>
         {
             let space = if layout.tree.span(node).is_empty() {
                 " "
@@ -146,12 +151,12 @@ fn fill_node(layout: SourceLayout<'_>, node: NodeId, fragment: &Fragment) -> Opt
                 ""
             };
             Some(layout.replace(
-                layout.inner(node),
+                layout.content_start(node),
                 layout.end(node),
                 &format!("{space}{}", layout.flow(fragment)),
             ))
         }
-        (Kind::Mapping(_), Fragment::Map(entries)) => layout.append_entries(node, entries),
+        (NodeKind::Mapping(_), Fragment::Map(entries)) => layout.append_entries(node, entries),
         // The existing value would be lost.
         _ => None,
     }
@@ -164,17 +169,19 @@ mod tests {
 
     use super::*;
 
-    fn path(path: &str) -> Vec<Step> {
+    fn path(path: &str) -> Vec<AnnotationStep> {
         path.split('.')
             .map(|step| {
-                step.parse()
-                    .map_or_else(|_| Step::Key(step.to_owned()), Step::Item)
+                step.parse().map_or_else(
+                    |_| AnnotationStep::Key(step.to_owned()),
+                    AnnotationStep::Item,
+                )
             })
             .collect()
     }
 
     fn filled(text: &str, values: &[(&str, Json)]) -> Option<String> {
-        let values: Vec<(Vec<Step>, Json)> = values
+        let values: Vec<(Vec<AnnotationStep>, Json)> = values
             .iter()
             .map(|(at, value)| (path(at), value.clone()))
             .collect();

@@ -3,7 +3,7 @@
 use serde_json::Value as Json;
 
 use super::layout::{SourceLayout, break_to};
-use super::scalar::in_quotes_of;
+use super::scalar::quote_like;
 use crate::base::yaml::NodeId;
 
 /// A value to write into a document.
@@ -48,7 +48,7 @@ impl Fragment {
 }
 
 /// Creates a block list of new items.
-pub(crate) fn list(items: impl IntoIterator<Item = Fragment>) -> Fragment {
+pub(crate) fn block_list(items: impl IntoIterator<Item = Fragment>) -> Fragment {
     Fragment::List(
         items
             .into_iter()
@@ -88,7 +88,7 @@ impl SourceLayout<'_> {
 
     /// Renders a key or a string value.
     pub(super) fn string(&self, text: &str) -> String {
-        in_quotes_of("", self.json, text)
+        quote_like("", self.json, text)
     }
 
     /// Renders a fragment in flow style.

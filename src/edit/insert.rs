@@ -5,7 +5,7 @@ use serde_json::Value as Json;
 use super::fragment::{Fragment, FragmentEntry};
 use super::layout::{LINE_BREAKS, SourceLayout, break_to, next_line, strip_newline};
 use crate::base::finding::Edit;
-use crate::base::yaml::{Kind, NodeId, Tree};
+use crate::base::yaml::{NodeId, NodeKind, Tree};
 
 impl SourceLayout<'_> {
     /// Inserts entries after `previous` and its trailing comment.
@@ -49,12 +49,12 @@ impl SourceLayout<'_> {
 
     /// Appends entries to a map, which may be empty.
     pub(super) fn append_entries(&self, map: NodeId, entries: &[FragmentEntry]) -> Option<Edit> {
-        let Kind::Mapping(pairs) = self.tree.node(map).kind else {
+        let NodeKind::Mapping(pairs) = self.tree.node(map).kind else {
             return None;
         };
         Some(match pairs.last() {
             Some(last) => self.insert_after(map, *last, entries),
-            None => self.insert(self.inner(map) + 1, &self.flow_pairs(entries)),
+            None => self.insert(self.content_start(map) + 1, &self.flow_pairs(entries)),
         })
     }
 

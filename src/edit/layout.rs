@@ -1,9 +1,9 @@
 //! Detects the layout of existing text: line endings, indentation, flow style and comments.
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::source::Span;
-use crate::base::yaml::{self, Kind, NodeId, Tree};
+use crate::base::yaml::{self, NodeId, NodeKind, Tree};
 
 /// YAML accepts LF, CRLF and CR line endings.
 pub(super) const LINE_BREAKS: [char; 2] = ['\n', '\r'];
@@ -52,7 +52,7 @@ pub(crate) struct SourceLayout<'a> {
 
 impl<'a> SourceLayout<'a> {
     /// Detects the style of an object from the lists in its `spec`.
-    pub fn for_object(item: &'a Item<'_>) -> Self {
+    pub fn for_object(item: &'a DecodedObject<'_>) -> Self {
         let tree = &item.document.tree;
         let layout = Self {
             text: item.text,
@@ -97,7 +97,7 @@ impl<'a> SourceLayout<'a> {
     /// Returns a map's own entries, without resolving aliases or merge keys.
     pub(super) fn pairs(&self, map: NodeId) -> &'a [(NodeId, NodeId)] {
         match self.tree.node(map).kind {
-            Kind::Mapping(pairs) => pairs,
+            NodeKind::Mapping(pairs) => pairs,
             _ => &[],
         }
     }
@@ -174,7 +174,7 @@ impl<'a> SourceLayout<'a> {
 
     /// Returns the start of a block list item, including its leading comments.
     pub(super) fn before_item(&self, items: &[NodeId], index: usize) -> Option<usize> {
-        let start = self.lead_start(*items.get(index)?, true);
+        let start = self.comments_start(*items.get(index)?, true);
         Some(
             items[..index]
                 .last()
@@ -205,7 +205,7 @@ impl<'a> SourceLayout<'a> {
     }
 
     /// Returns the start of a node's content.
-    pub fn inner(&self, node: NodeId) -> usize {
+    pub fn content_start(&self, node: NodeId) -> usize {
         self.tree.span(node).start as usize
     }
 
@@ -214,12 +214,12 @@ impl<'a> SourceLayout<'a> {
         let node = self.tree.target(node);
         let collection = matches!(
             self.tree.node(node).kind,
-            Kind::Mapping(_) | Kind::Sequence(_)
+            NodeKind::Mapping(_) | NodeKind::Sequence(_)
         );
         !collection
             || self
                 .text
-                .get(self.inner(node)..)
+                .get(self.content_start(node)..)
                 .is_some_and(|rest| rest.starts_with(['{', '[']))
     }
 
@@ -252,7 +252,7 @@ impl<'a> SourceLayout<'a> {
 
     /// Returns the start of the comment lines above a node. The node must begin its line or, if
     /// `dash` is set, follow a list dash.
-    pub fn lead_start(&self, node: NodeId, dash: bool) -> usize {
+    pub fn comments_start(&self, node: NodeId, dash: bool) -> usize {
         let at = self.start(node);
         let mut from = self.line_start(at);
         let before = self.slice(from, at).trim();
@@ -271,7 +271,7 @@ impl<'a> SourceLayout<'a> {
 
     pub(super) fn leading_comments(&self, node: NodeId, dash: bool) -> Vec<&str> {
         let (from, to) = (
-            self.lead_start(node, dash),
+            self.comments_start(node, dash),
             self.line_start(self.start(node)),
         );
         if from >= to {

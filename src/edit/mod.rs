@@ -22,14 +22,14 @@ pub(crate) mod verify;
 pub(crate) use comments::lost_comments;
 pub(crate) use copies::ItemCopy;
 pub use fill::fill;
-pub(crate) use fragment::{Fragment, FragmentEntry, FragmentItem, list};
+pub(crate) use fragment::{Fragment, FragmentEntry, FragmentItem, block_list};
 pub(crate) use insert::{insert_entry_after, prepend_entries};
 pub(crate) use layout::SourceLayout;
-pub(crate) use object::{ObjectEditor, finish};
+pub(crate) use object::{ObjectEditor, finish_all};
 pub(crate) use remove::{remove_duplicate_item, remove_entry, remove_entry_at, remove_list_item};
 pub(crate) use restructure::{
     map_to_definitions, names_to_objects, nest_entries, nest_scalar, rename_key,
     scalar_to_reference, unnest_entry,
 };
-pub(crate) use scalar::{content_span, in_quotes_of, is_simple_name, replace_name, replace_scalar};
+pub(crate) use scalar::{content_span, is_simple_name, quote_like, replace_name, replace_scalar};
 pub(crate) use unified_diff::unified_diff;

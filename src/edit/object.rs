@@ -8,12 +8,12 @@ use serde_json::{Map, Value as Json};
 use super::fragment::{Fragment, FragmentEntry};
 use super::layout::{SourceLayout, break_to};
 use super::remove::with_comma;
-use super::scalar::in_quotes_of;
-use crate::analysis::landscape::Item;
+use super::scalar::quote_like;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::source::Span;
-use crate::base::yaml::{self, Kind, NodeId, Tree};
+use crate::base::yaml::{self, NodeId, NodeKind, Tree};
 use crate::edit::patch::Patch;
 
 /// The pending edits of an object, and the value that they should produce.
@@ -31,16 +31,16 @@ pub(crate) struct ObjectEditor<'a> {
 
 impl<'a> ObjectEditor<'a> {
     /// Returns `None` if the object has no `spec`.
-    pub fn new(item: &'a Item<'_>) -> Option<Self> {
+    pub fn new(item: &'a DecodedObject<'_>) -> Option<Self> {
         let (tree, root) = (&item.document.tree, item.object.node);
         tree.get(root, "spec")?;
         Some(Self {
             layout: SourceLayout::for_object(item),
             edits: Vec::new(),
             known: BTreeSet::new(),
-            expected: object(tree, root),
+            expected: object_to_json(tree, root),
             document: item.document.index,
-            place: place(tree, root)?,
+            place: list_position(tree, root)?,
         })
     }
 }
@@ -62,7 +62,7 @@ impl ObjectEditor<'_> {
     /// Replaces the string at `path`, keeping its quoting style.
     pub fn set_string(&mut self, path: &FieldPath, node: NodeId, value: &str) -> Option<()> {
         let layout = self.layout;
-        let text = in_quotes_of(layout.tree.raw(node, layout.text), layout.json, value);
+        let text = quote_like(layout.tree.raw(node, layout.text), layout.json, value);
         self.push(Edit {
             span: layout.tree.span(node),
             text,
@@ -80,9 +80,9 @@ impl ObjectEditor<'_> {
         })
     }
 
-    fn own(&self, map: NodeId, name: &str) -> Option<(NodeId, NodeId)> {
+    fn own_entry(&self, map: NodeId, name: &str) -> Option<(NodeId, NodeId)> {
         match self.layout.tree.node(self.layout.tree.target(map)).kind {
-            Kind::Mapping(pairs) => pairs
+            NodeKind::Mapping(pairs) => pairs
                 .iter()
                 .find(|(key, _)| self.layout.tree.key(*key) == name)
                 .copied(),
@@ -110,8 +110,8 @@ impl ObjectEditor<'_> {
             object.remove(beside);
         }
         let replaced = self
-            .own(map, name)
-            .or_else(|| self.own(map, beside).filter(|_| instead));
+            .own_entry(map, name)
+            .or_else(|| self.own_entry(map, beside).filter(|_| instead));
         let edit = if let Some(old) = replaced {
             let start = layout.start(old.0);
             let text = if layout.is_flow(map) {
@@ -120,7 +120,7 @@ impl ObjectEditor<'_> {
                 layout.block_pairs(&[pair], layout.column(start))
             };
             layout.replace(start, layout.entry_end(old), &text)
-        } else if let Some(previous) = self.own(map, beside) {
+        } else if let Some(previous) = self.own_entry(map, beside) {
             layout.insert_after(map, previous, &[pair])
         } else {
             layout.append_entries(map, &[pair])?
@@ -141,9 +141,9 @@ impl ObjectEditor<'_> {
         let layout = self.layout;
         let found = before
             .iter()
-            .filter_map(|name| self.own(map, name))
+            .filter_map(|name| self.own_entry(map, name))
             .min_by_key(|(key, _)| layout.start(*key));
-        let Some((key, _)) = found.filter(|_| self.own(map, name).is_none()) else {
+        let Some((key, _)) = found.filter(|_| self.own_entry(map, name).is_none()) else {
             return self.set(at, map, name, value, ("", false));
         };
         self.expected_at(at)?
@@ -152,7 +152,7 @@ impl ObjectEditor<'_> {
         let pair = FragmentEntry::New(name, value);
         self.push(match layout.indentation(layout.start(key)) {
             Some(indent) if !layout.is_flow(map) => layout.insert(
-                layout.lead_start(key, false),
+                layout.comments_start(key, false),
                 &format!("{indent}{}\n", layout.block_pairs(&[pair], indent.len())),
             ),
             _ => layout.insert_before(map, key, &[pair]),
@@ -168,26 +168,27 @@ impl ObjectEditor<'_> {
             return Some(());
         }
         self.expected_at(at)?.as_object_mut()?.remove(name);
-        self.delete(layout.entry_removal_span(map, self.own(map, name)?.0)?);
+        self.delete(layout.entry_removal_span(map, self.own_entry(map, name)?.0)?);
         Some(())
     }
 
     /// Replaces a list item. The caller updates the expected value.
-    pub fn replace_element(&mut self, item: NodeId, value: &Fragment) {
+    pub fn replace_item(&mut self, item: NodeId, value: &Fragment) {
         let layout = self.layout;
-        let (start, end) = (layout.inner(item), layout.end(item));
+        let (start, end) = (layout.content_start(item), layout.end(item));
         let text = if matches!(value, Fragment::FlowMap(_)) {
             layout.flow(value)
         } else {
             layout.block(value, layout.column(start))
         };
         // The replacement for a block map already includes its trailing comment.
-        let own = matches!(layout.tree.node(item).kind, Kind::Mapping(_)) && !layout.is_flow(item);
+        let own =
+            matches!(layout.tree.node(item).kind, NodeKind::Mapping(_)) && !layout.is_flow(item);
         self.push(layout.replace(start, if own { layout.line_end(end) } else { end }, &text));
     }
 
     /// Removes a list item and its comments. The caller updates the expected value.
-    pub fn remove_element(&mut self, list: NodeId, item: NodeId) -> Option<()> {
+    pub fn remove_item(&mut self, list: NodeId, item: NodeId) -> Option<()> {
         let layout = self.layout;
         let items = layout.tree.items(list);
         let index = items.partition_point(|other| layout.end(*other) < layout.end(item));
@@ -206,7 +207,7 @@ impl ObjectEditor<'_> {
 
     /// Applies and verifies the edits.
     pub fn finish(&self) -> Option<String> {
-        finish(std::slice::from_ref(self))
+        finish_all(std::slice::from_ref(self))
     }
 
     /// Replaces the object in `document` with its expected value.
@@ -222,7 +223,7 @@ impl ObjectEditor<'_> {
     /// Serializes an entry from scratch, discarding its formatting and pending edits.
     pub fn reserialize(&mut self, map: NodeId, name: &str, value: &Json) -> Option<()> {
         let layout = self.layout;
-        let (key, old) = self.own(map, name)?;
+        let (key, old) = self.own_entry(map, name)?;
         let (start, end) = (layout.end(key), layout.end(old));
         let last = layout.line_end(end);
         let stays = |span: Span| (span.start as usize) < start || span.start as usize > last;
@@ -249,7 +250,7 @@ impl ObjectEditor<'_> {
 
 /// Applies the edits of several objects in one file. Returns `None` unless each has its expected
 /// value and everything else is unchanged.
-pub(crate) fn finish(editors: &[ObjectEditor<'_>]) -> Option<String> {
+pub(crate) fn finish_all(editors: &[ObjectEditor<'_>]) -> Option<String> {
     let text = editors.first()?.layout.text;
     let edits: Vec<Edit> = editors
         .iter()
@@ -299,7 +300,7 @@ pub(super) fn merge_adjacent(edits: &[Edit]) -> Vec<Edit> {
 }
 
 /// Converts a node to a JSON object.
-fn object(tree: &Tree<'_>, node: NodeId) -> Json {
+fn object_to_json(tree: &Tree<'_>, node: NodeId) -> Json {
     let json = tree.to_json(node);
     if json.is_object() {
         json
@@ -309,7 +310,7 @@ fn object(tree: &Tree<'_>, node: NodeId) -> Json {
 }
 
 /// Returns an object's index in its `List`, or an empty path if it is the document root.
-fn place(tree: &Tree<'_>, object: NodeId) -> Option<Vec<usize>> {
+fn list_position(tree: &Tree<'_>, object: NodeId) -> Option<Vec<usize>> {
     let root = tree.root()?;
     if root == object {
         return Some(Vec::new());

@@ -20,7 +20,7 @@ impl<'e> Patch<'e> {
         edits.dedup();
         let apart = edits
             .windows(2)
-            .all(|pair| !meet(pair[0].span, pair[1].span));
+            .all(|pair| !spans_conflict(pair[0].span, pair[1].span));
         let mut shift = 0;
         let shifts = edits.iter().map(|edit| {
             shift += length(edit.text.len()) - length(edit.span.len());
@@ -117,7 +117,7 @@ impl<'e> Patch<'e> {
 }
 
 /// Whether two edits conflict. Adjacent edits only conflict if one is an insertion.
-pub(crate) fn meet(a: Span, b: Span) -> bool {
+pub(crate) fn spans_conflict(a: Span, b: Span) -> bool {
     if a.is_empty() || b.is_empty() {
         a.start <= b.end && b.start <= a.end
     } else {

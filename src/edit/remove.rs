@@ -1,11 +1,11 @@
 //! Removes list items and map entries.
 
 use super::layout::{LINE_BREAKS, SourceLayout, next_line, strip_newline};
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::source::Span;
-use crate::base::yaml::{Kind, NodeId, Tree};
+use crate::base::yaml::{NodeId, NodeKind, Tree};
 
 /// Removes a list item, given the spans of all items. Declines for the only item, for unusual
 /// layouts, and if an anchor or a comment would be lost.
@@ -116,7 +116,11 @@ const MAX_COMPARISONS: usize = 1000;
 
 /// Removes the innermost list item on `path` if it is identical to an earlier one. The item must
 /// contain `at`, because the path may refer to a defaulted or merged object.
-pub(crate) fn remove_duplicate_item(item: &Item<'_>, path: &FieldPath, at: Span) -> Option<Edit> {
+pub(crate) fn remove_duplicate_item(
+    item: &DecodedObject<'_>,
+    path: &FieldPath,
+    at: Span,
+) -> Option<Edit> {
     let tree = &item.document.tree;
     let mut node = item.object.node;
     let mut found = None;
@@ -156,11 +160,11 @@ pub(crate) fn remove_duplicate_item(item: &Item<'_>, path: &FieldPath, at: Span)
 /// Whether two nodes are equal. Aliases never are, because their targets may change.
 fn is_same(tree: &Tree<'_>, a: NodeId, b: NodeId) -> bool {
     match (tree.node(a).kind, tree.node(b).kind) {
-        (Kind::Scalar { .. }, Kind::Scalar { .. }) => tree.value(a) == tree.value(b),
-        (Kind::Sequence(a), Kind::Sequence(b)) => {
+        (NodeKind::Scalar { .. }, NodeKind::Scalar { .. }) => tree.value(a) == tree.value(b),
+        (NodeKind::Sequence(a), NodeKind::Sequence(b)) => {
             a.len() == b.len() && a.iter().zip(b).all(|(a, b)| is_same(tree, *a, *b))
         }
-        (Kind::Mapping(left), Kind::Mapping(right)) => {
+        (NodeKind::Mapping(left), NodeKind::Mapping(right)) => {
             let entry = |(key, value): &(NodeId, NodeId)| {
                 tree.get(b, tree.key(*key))
                     .is_some_and(|entry| is_same(tree, *value, entry.value))
@@ -194,8 +198,8 @@ pub(crate) fn remove_entry_at(tree: &Tree<'_>, text: &str, key_span: Span) -> Op
     let mut node = tree.root()?;
     loop {
         node = match tree.node(node).kind {
-            Kind::Sequence(items) => *items[..items.partition_point(starts_before)].last()?,
-            Kind::Mapping(pairs) => {
+            NodeKind::Sequence(items) => *items[..items.partition_point(starts_before)].last()?,
+            NodeKind::Mapping(pairs) => {
                 let (key, value) =
                     *pairs[..pairs.partition_point(|(key, _)| starts_before(key))].last()?;
                 if tree.span(key) == key_span && tree.target(value) == value {
@@ -203,7 +207,7 @@ pub(crate) fn remove_entry_at(tree: &Tree<'_>, text: &str, key_span: Span) -> Op
                 }
                 value
             }
-            Kind::Scalar { .. } | Kind::Alias(_) => return None,
+            NodeKind::Scalar { .. } | NodeKind::Alias(_) => return None,
         };
     }
 }

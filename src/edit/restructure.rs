@@ -4,12 +4,12 @@
 use super::fragment::{Fragment, FragmentEntry};
 use super::insert::string_entries;
 use super::layout::{LINE_BREAKS, SourceLayout, break_to, next_line};
-use super::scalar::in_quotes_of;
+use super::scalar::quote_like;
 use crate::base::finding::Edit;
-use crate::base::yaml::{Kind, NodeId, Tree, Value};
+use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
 fn is_scalar(tree: &Tree<'_>, node: NodeId) -> bool {
-    matches!(tree.node(node).kind, Kind::Scalar { .. })
+    matches!(tree.node(node).kind, NodeKind::Scalar { .. })
 }
 
 /// Returns the line starts after `start` and before `end`.
@@ -24,7 +24,7 @@ fn line_starts(text: &str, start: usize, end: usize) -> impl Iterator<Item = usi
 pub(crate) fn rename_key(tree: &Tree<'_>, text: &str, key: NodeId, name: &str) -> Option<Edit> {
     is_scalar(tree, key).then(|| Edit {
         span: tree.span(key),
-        text: in_quotes_of(tree.raw(key, text), false, name),
+        text: quote_like(tree.raw(key, text), false, name),
     })
 }
 
@@ -35,21 +35,21 @@ pub(crate) fn map_to_definitions(tree: &Tree<'_>, text: &str, map: NodeId) -> Op
     let last = pairs.last()?.1;
     if pairs
         .iter()
-        .any(|(_, value)| tree.value(*value) != Value::Sequence)
+        .any(|(_, value)| tree.value(*value) != NodeValue::Sequence)
     {
         return None;
     }
     if !layout.is_flow(map) {
         let convert = |&(key, value): &(NodeId, NodeId)| {
-            let column = layout.column(layout.inner(key)) + 2;
+            let column = layout.column(layout.content_start(key)) + 2;
             let new = format!("- name: {}{}values", tree.raw(key, text), break_to(column));
             // A block list must remain nested under `values`, which is indented further.
-            (layout.is_flow(value) || layout.column(layout.inner(value)) >= column)
-                .then(|| layout.replace(layout.inner(key), layout.end(key), &new))
+            (layout.is_flow(value) || layout.column(layout.content_start(value)) >= column)
+                .then(|| layout.replace(layout.content_start(key), layout.end(key), &new))
         };
         return pairs.iter().map(convert).collect();
     }
-    let (open, close) = (layout.inner(map), layout.end(map) - 1);
+    let (open, close) = (layout.content_start(map), layout.end(map) - 1);
     let mut edits = vec![layout.replace(open, open + 1, "[")];
     for &(key, value) in pairs {
         let new = format!(
@@ -58,7 +58,7 @@ pub(crate) fn map_to_definitions(tree: &Tree<'_>, text: &str, map: NodeId) -> Op
             tree.raw(key, text),
             layout.string("values")
         );
-        edits.push(layout.replace(layout.inner(key), layout.end(key), &new));
+        edits.push(layout.replace(layout.content_start(key), layout.end(key), &new));
         // An insertion next to the closing brace would conflict with its replacement.
         if layout.end(value) != close {
             edits.push(layout.insert(layout.end(value), "}"));
@@ -79,7 +79,7 @@ pub(crate) fn names_to_objects(
     list: NodeId,
     field: &str,
 ) -> Option<Vec<Edit>> {
-    let Kind::Sequence(items) = tree.node(list).kind else {
+    let NodeKind::Sequence(items) = tree.node(list).kind else {
         return None;
     };
     let layout = SourceLayout::for_collection(tree, text, list);
@@ -107,7 +107,7 @@ pub(crate) fn scalar_to_reference(
     value: NodeId,
     fields: &[(&str, &str)],
 ) -> Option<Edit> {
-    let Value::String(name) = tree.value(value) else {
+    let NodeValue::String(name) = tree.value(value) else {
         return None;
     };
     let layout = SourceLayout::for_collection(tree, text, map);
@@ -115,7 +115,7 @@ pub(crate) fn scalar_to_reference(
     entries.push(FragmentEntry::New("name", Fragment::Flow(name.into())));
     (!name.is_empty() && tree.raw(value, text).trim_matches(['"', '\'']) == name).then(|| {
         layout.replace(
-            layout.inner(value),
+            layout.content_start(value),
             layout.end(value),
             &layout.flow(&Fragment::FlowMap(entries)),
         )
@@ -132,7 +132,7 @@ pub(crate) fn nest_scalar(
     name: &str,
 ) -> Option<Edit> {
     let layout = SourceLayout::for_collection(tree, text, map);
-    let start = layout.inner(key);
+    let start = layout.content_start(key);
     let is_one_line = is_scalar(tree, value) && !tree.raw(value, text).contains(LINE_BREAKS);
     (is_one_line && !layout.is_flow(map) && layout.begins_line(start)).then(|| {
         layout.replace(
@@ -183,7 +183,7 @@ pub(crate) fn unnest_entry(
 ) -> Option<Vec<Edit>> {
     let layout = SourceLayout::for_collection(tree, text, map);
     let gap = text
-        .get(layout.end(key)..layout.inner(inner))?
+        .get(layout.end(key)..layout.content_start(inner))?
         .strip_prefix(':')?;
     let has_comments = !gap.trim().is_empty();
     let is_comment = |line: &str| line.is_empty() || line.starts_with('#');
@@ -196,8 +196,8 @@ pub(crate) fn unnest_entry(
     {
         return None;
     }
-    let start = layout.inner(if layout.is_flow(map) { map } else { key });
-    let kept = layout.inner(inner)
+    let start = layout.content_start(if layout.is_flow(map) { map } else { key });
+    let kept = layout.content_start(inner)
         - if has_comments {
             gap.trim_start_matches(' ').len()
         } else {
@@ -206,8 +206,8 @@ pub(crate) fn unnest_entry(
     let mut edits = vec![layout.replace(start, kept, "")];
     if !layout.is_flow(inner) {
         let depth = layout
-            .column(layout.inner(inner))
-            .checked_sub(layout.column(layout.inner(key)))?;
+            .column(layout.content_start(inner))
+            .checked_sub(layout.column(layout.content_start(key)))?;
         for line in line_starts(text, kept, layout.end(inner)) {
             let spaces = text[line..]
                 .bytes()
@@ -229,7 +229,7 @@ pub(crate) fn unnest_entry(
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::base::yaml::Document;
+    use crate::base::yaml::YamlDocument;
 
     /// Applies edits that a function makes for the entry `a` of the root map; none when it makes
     /// none.
@@ -237,7 +237,7 @@ mod tests {
         text: &str,
         edits: impl Fn(&Tree<'_>, NodeId, (NodeId, NodeId)) -> Option<Vec<Edit>>,
     ) -> Option<String> {
-        let documents: Vec<Document<'_>> = crate::base::yaml::read(text);
+        let documents: Vec<YamlDocument<'_>> = crate::base::yaml::read(text);
         let tree = &documents[0].tree;
         let entry = tree.get(tree.root().unwrap(), "a").unwrap();
         let mut out = text.to_owned();

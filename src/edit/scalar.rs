@@ -3,7 +3,7 @@
 use crate::base::finding::Edit;
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
-use crate::base::yaml::{self, Value};
+use crate::base::yaml::{self, NodeValue};
 
 /// Words that YAML 1.1 parsers read as a boolean or null.
 const TYPED_WORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
@@ -22,12 +22,12 @@ fn needs_quotes(text: &str) -> bool {
     !yaml::read(text).first().is_some_and(|document| {
         let tree = &document.tree;
         tree.root()
-            .is_some_and(|root| tree.value(root) == Value::String(text))
+            .is_some_and(|root| tree.value(root) == NodeValue::String(text))
     })
 }
 
 /// Renders a string in the quoting style of the scalar `existing`, adding quotes if required.
-pub(crate) fn in_quotes_of(existing: &str, json: bool, text: &str) -> String {
+pub(crate) fn quote_like(existing: &str, json: bool, text: &str) -> String {
     if existing.starts_with('\'') && text.chars().all(|c| c.is_ascii_graphic() && c != '\'') {
         format!("'{text}'")
     } else if json || existing.starts_with('"') || needs_quotes(text) {
@@ -67,7 +67,7 @@ pub(crate) fn content_span(text: &str, value: Spanned<&str>) -> Option<Span> {
 pub(crate) fn replace_scalar(text: &str, value: Spanned<&str>, new: &str) -> Option<Edit> {
     let content = content_span(text, value)?;
     let old = text.get(value.span.range())?;
-    let rendered = in_quotes_of(old, false, new);
+    let rendered = quote_like(old, false, new);
     Some(
         if content != value.span && rendered.get(..1) == old.get(..1) {
             Edit {

@@ -5,13 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::patch::Patch;
 use crate::base::source::Span;
-use crate::base::yaml::{self, Document, Kind, NodeId, Tree, Value};
+use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Tree, YamlDocument};
 
 /// Whether the new text differs from the old one only where the edits are.
 #[must_use]
-pub fn is_kept(old_text: &str, old: &[Document<'_>], patch: &Patch<'_>, new_text: &str) -> bool {
+pub fn is_kept(
+    old_text: &str,
+    old: &[YamlDocument<'_>],
+    patch: &Patch<'_>,
+    new_text: &str,
+) -> bool {
     let new = yaml::read(new_text);
-    let count_unparsable = |documents: &[Document<'_>]| {
+    let count_unparsable = |documents: &[YamlDocument<'_>]| {
         documents
             .iter()
             .filter(|document| document.incomplete || !document.readable())
@@ -41,7 +46,7 @@ pub fn is_kept(old_text: &str, old: &[Document<'_>], patch: &Patch<'_>, new_text
             old: &a.tree,
             new: &b.tree,
             patch,
-            at: index(&b.tree),
+            at: index_nodes(&b.tree),
             changed: edited_collections(a, old_text, patch),
         };
         a.json == b.json
@@ -59,18 +64,21 @@ fn leaf_spans(tree: &Tree<'_>) -> impl Iterator<Item = Span> {
 }
 
 fn is_leaf(tree: &Tree<'_>, id: NodeId) -> bool {
-    matches!(tree.node(id).kind, Kind::Scalar { .. } | Kind::Alias(_)) && !tree.span(id).is_empty()
+    matches!(
+        tree.node(id).kind,
+        NodeKind::Scalar { .. } | NodeKind::Alias(_)
+    ) && !tree.span(id).is_empty()
 }
 
 /// Whether all untouched scalars survive. If the old text parsed completely, new scalars must also
 /// originate from an edit.
 fn leaves_are_preserved(
-    old: &[Document<'_>],
+    old: &[YamlDocument<'_>],
     patch: &Patch<'_>,
-    new: &[Document<'_>],
+    new: &[YamlDocument<'_>],
     is_complete: bool,
 ) -> bool {
-    let leaves = |document: &'_ Document<'_>| {
+    let leaves = |document: &'_ YamlDocument<'_>| {
         document
             .tree
             .ids()
@@ -131,13 +139,13 @@ fn is_indentation(edit: Span, leaf: Span, text: &str) -> bool {
 
 fn leaves_equal((old, a): (&Tree<'_>, NodeId), (new, b): (&Tree<'_>, NodeId)) -> bool {
     let kind = match (old.node(a).kind, new.node(b).kind) {
-        (Kind::Alias(a), Kind::Alias(b)) => return a.is_some() == b.is_some(),
+        (NodeKind::Alias(a), NodeKind::Alias(b)) => return a.is_some() == b.is_some(),
         (
-            Kind::Scalar {
+            NodeKind::Scalar {
                 text: a,
                 style: left,
             },
-            Kind::Scalar {
+            NodeKind::Scalar {
                 text: b,
                 style: right,
             },
@@ -148,7 +156,11 @@ fn leaves_equal((old, a): (&Tree<'_>, NodeId), (new, b): (&Tree<'_>, NodeId)) ->
 }
 
 /// Returns the innermost collection around each edit in a document.
-fn edited_collections(document: &Document<'_>, text: &str, patch: &Patch<'_>) -> BTreeSet<NodeId> {
+fn edited_collections(
+    document: &YamlDocument<'_>,
+    text: &str,
+    patch: &Patch<'_>,
+) -> BTreeSet<NodeId> {
     let tree = &document.tree;
     let mut leaf_ends: Vec<u32> = leaf_spans(tree).map(|leaf| leaf.end).collect();
     leaf_ends.sort_unstable();
@@ -193,36 +205,39 @@ fn child_around(tree: &Tree<'_>, text: &str, node: NodeId, span: Span) -> Option
         (at.start <= span.start
             && span.end <= at.end
             && !closed
-            && matches!(tree.node(id).kind, Kind::Sequence(_) | Kind::Mapping(_)))
+            && matches!(
+                tree.node(id).kind,
+                NodeKind::Sequence(_) | NodeKind::Mapping(_)
+            ))
         .then_some(id)
     };
     match tree.node(node).kind {
-        Kind::Sequence(items) => {
+        NodeKind::Sequence(items) => {
             let behind = items.partition_point(|item| tree.span(*item).start <= span.start);
             around(*items.get(behind.checked_sub(1)?)?)
         }
-        Kind::Mapping(pairs) => {
+        NodeKind::Mapping(pairs) => {
             let behind = pairs.partition_point(|(key, _)| tree.span(*key).start <= span.start);
             let (key, value) = *pairs.get(behind.checked_sub(1)?)?;
             around(value).or_else(|| around(key))
         }
-        Kind::Scalar { .. } | Kind::Alias(_) => None,
+        NodeKind::Scalar { .. } | NodeKind::Alias(_) => None,
     }
 }
 
-fn index(tree: &Tree<'_>) -> BTreeMap<(u32, u8), NodeId> {
+fn index_nodes(tree: &Tree<'_>) -> BTreeMap<(u32, u8), NodeId> {
     tree.ids()
         .filter(|id| !tree.span(*id).is_empty())
-        .map(|id| ((tree.span(id).start, shape(tree, id)), id))
+        .map(|id| ((tree.span(id).start, kind_tag(tree, id)), id))
         .collect()
 }
 
-fn shape(tree: &Tree<'_>, id: NodeId) -> u8 {
+fn kind_tag(tree: &Tree<'_>, id: NodeId) -> u8 {
     match tree.node(id).kind {
-        Kind::Scalar { .. } => 0,
-        Kind::Sequence(_) => 1,
-        Kind::Mapping(_) => 2,
-        Kind::Alias(_) => 3,
+        NodeKind::Scalar { .. } => 0,
+        NodeKind::Sequence(_) => 1,
+        NodeKind::Mapping(_) => 2,
+        NodeKind::Alias(_) => 3,
     }
 }
 
@@ -251,21 +266,25 @@ impl TreeComparison<'_, '_, '_, '_> {
             return false;
         }
         let same = match (old.node(a).kind, new.node(b).kind) {
-            (Kind::Sequence(left), Kind::Sequence(right)) => {
+            (NodeKind::Sequence(left), NodeKind::Sequence(right)) => {
                 left.len() == right.len() && left.iter().zip(right).all(|(a, b)| self.same(*a, *b))
             }
-            (Kind::Mapping(left), Kind::Mapping(right)) => {
+            (NodeKind::Mapping(left), NodeKind::Mapping(right)) => {
                 left.len() == right.len()
                     && left
                         .iter()
                         .zip(right)
                         .all(|(a, b)| self.same(a.0, b.0) && self.same(a.1, b.1))
             }
-            (Kind::Alias(Some(a)), Kind::Alias(Some(b))) => {
+            (NodeKind::Alias(Some(a)), NodeKind::Alias(Some(b))) => {
                 self.patch.moved(old.span(a).start) == new.span(b).start
             }
-            (Kind::Scalar { .. }, Kind::Scalar { .. }) if leaves_equal((old, a), (new, b)) => true,
-            (Kind::Scalar { .. } | Kind::Alias(_), _) => return edited(a),
+            (NodeKind::Scalar { .. }, NodeKind::Scalar { .. })
+                if leaves_equal((old, a), (new, b)) =>
+            {
+                true
+            }
+            (NodeKind::Scalar { .. } | NodeKind::Alias(_), _) => return edited(a),
             _ => false,
         };
         same || (self.changed.contains(&a)
@@ -277,12 +296,12 @@ impl TreeComparison<'_, '_, '_, '_> {
 
     fn parts(&self, id: NodeId) -> Vec<NodeId> {
         match self.old.node(id).kind {
-            Kind::Sequence(items) => items.to_vec(),
-            Kind::Mapping(pairs) => pairs
+            NodeKind::Sequence(items) => items.to_vec(),
+            NodeKind::Mapping(pairs) => pairs
                 .iter()
                 .flat_map(|(key, value)| [*key, *value])
                 .collect(),
-            Kind::Scalar { .. } | Kind::Alias(_) => Vec::new(),
+            NodeKind::Scalar { .. } | NodeKind::Alias(_) => Vec::new(),
         }
     }
 
@@ -290,7 +309,7 @@ impl TreeComparison<'_, '_, '_, '_> {
     fn is_preserved(&self, id: NodeId) -> bool {
         let span = self.old.span(id);
         if span.is_empty() {
-            return self.old.value(id) == Value::Null;
+            return self.old.value(id) == NodeValue::Null;
         }
         if self.patch.inside(span).next().is_some() {
             let is_blank = |text: &str| text.trim().is_empty();
@@ -308,7 +327,7 @@ impl TreeComparison<'_, '_, '_, '_> {
         }
         let found = self
             .at
-            .get(&(self.patch.moved(span.start), shape(self.old, id)));
+            .get(&(self.patch.moved(span.start), kind_tag(self.old, id)));
         found.is_some_and(|found| self.same(id, *found))
     }
 }

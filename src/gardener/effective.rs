@@ -10,7 +10,7 @@ use crate::gardener::merge::{self, DEFAULT_ARCHITECTURE, architecture_only};
 
 /// Fills in what the server's defaulting fills in.
 pub fn default(profile: &mut CloudProfile<'_>) {
-    merge::default(profile);
+    merge::apply_defaults(profile);
     let legacy = profile.machine_capabilities.is_empty();
     for image in &mut profile.machine_images.value {
         if image.update_strategy.is_none() {
@@ -137,7 +137,7 @@ fn remove_capabilities(profile: &mut CloudProfile<'_>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::landscape::{Body, Input, Landscape, read};
+    use crate::analysis::landscape::{InputFile, Landscape, ObjectSpec, parse_files};
     use crate::base::model::cloudprofile::Capability;
     use crate::base::model::time::Time;
     use crate::base::source::{Source, Sources};
@@ -150,13 +150,14 @@ mod tests {
             "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
              x}}\nspec:\n{spec}"
         );
-        let input = [Input {
+        let input = [InputFile {
             file: sources.add(Source::new("x.yaml", text)),
             fault: None,
         }];
-        let files = read(&sources, &input);
+        let files = parse_files(&sources, &input);
         let landscape = Landscape::new(&files);
-        let Some(Body::CloudProfile(profile)) = landscape.items.first().map(|item| &item.body)
+        let Some(ObjectSpec::CloudProfile(profile)) =
+            landscape.items.first().map(|item| &item.body)
         else {
             return "no profile".to_owned();
         };
@@ -275,9 +276,9 @@ mod tests {
         let spec = "  kubernetes: {versions: [{version: 1.30.0, classification: unavailable}, {version: 1.31.0}]}
   machineImages: [{name: i, versions: [{version: 1.0.0, classification: unavailable}, {version: 2.0.0, expirationDate: \"2020-01-01T00:00:00Z\"}]}]\n";
         let now = Time::from_unix(1_800_000_000);
-        let mut dropped = merge::Dropped::default();
+        let mut dropped = merge::DroppedVersions::default();
         let left = after(spec, |profile| {
-            dropped = merge::Dropped::on_create(profile, now);
+            dropped = merge::DroppedVersions::on_create(profile, now);
             dropped.take_from(profile);
             assert_eq!(profile.kubernetes_versions.len(), 1);
         });

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::analysis::Manifests;
-use crate::analysis::landscape::{Body, Input, Item, ReadFile, read};
-use crate::analysis::uses::{Key, What, may_list, versions};
+use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, ParsedFile, parse_files};
+use crate::analysis::uses::{EntryKey, EntryKind, may_list, sibling_versions};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::model::version::Version;
@@ -24,14 +24,14 @@ pub(crate) struct EditTarget {
 
 impl EditTarget {
     /// Returns `entry` if the profile lists it, and otherwise the versions that it is a prefix of.
-    pub fn matching(&self, entry: Key<'_>) -> Vec<&str> {
+    pub fn matching(&self, entry: EntryKey<'_>) -> Vec<&str> {
         let names = self.entries.iter().map(String::as_str);
         if let Some(exact) = names.clone().find(|name| *name == entry.name) {
             return vec![exact];
         }
         // A Kubernetes major version would match everything.
-        let is_prefix = entry.what == What::ImageVersion
-            || (entry.what == What::KubernetesVersion && entry.name.contains('.'));
+        let is_prefix = entry.what == EntryKind::ImageVersion
+            || (entry.what == EntryKind::KubernetesVersion && entry.name.contains('.'));
         let prefix = format!("{}.", entry.name);
         names
             .filter(|name| is_prefix && name.starts_with(&prefix))
@@ -42,11 +42,11 @@ impl EditTarget {
 /// Lists the selected CloudProfiles in `inputs`, with their entries of the same kind as `entry`.
 pub(crate) fn edit_targets(
     sources: &Sources,
-    inputs: &[Input],
-    entry: Key<'_>,
-    is_selected: &dyn Fn(&Item<'_>) -> bool,
+    inputs: &[InputFile],
+    entry: EntryKey<'_>,
+    is_selected: &dyn Fn(&DecodedObject<'_>) -> bool,
 ) -> Vec<EditTarget> {
-    let files = read(sources, inputs);
+    let files = parse_files(sources, inputs);
     let manifests = Manifests::new(&files, &[]);
     let mut targets = Vec::new();
     for item in manifests
@@ -55,16 +55,16 @@ pub(crate) fn edit_targets(
         .iter()
         .filter(|item| is_selected(item))
     {
-        let Body::CloudProfile(spec) = &item.body else {
+        let ObjectSpec::CloudProfile(spec) = &item.body else {
             continue;
         };
         let mut names: Vec<&str> = match entry.what {
-            What::MachineType => spec
+            EntryKind::MachineType => spec
                 .machine_types
                 .iter()
                 .map(|machine| *machine.name)
                 .collect(),
-            _ => versions(spec, entry)
+            _ => sibling_versions(spec, entry)
                 .map(|version| *version.version)
                 .collect(),
         };
@@ -83,7 +83,7 @@ pub(crate) fn edit_targets(
 pub(super) struct EditedFiles {
     pub sources: Sources,
     /// The edited copies, by the ID of their original.
-    pub copies: BTreeMap<FileId, Input>,
+    pub copies: BTreeMap<FileId, InputFile>,
 }
 
 impl EditedFiles {
@@ -91,21 +91,21 @@ impl EditedFiles {
         let (mut sources, mut copies) = (original.clone(), BTreeMap::new());
         for (id, text) in texts {
             let file = sources.add(original.get(id).with_text(text));
-            copies.insert(id, Input { file, fault: None });
+            copies.insert(id, InputFile { file, fault: None });
         }
         Self { sources, copies }
     }
 
     /// Parses the edited copies.
-    pub fn parse(&self) -> Vec<ReadFile<'_>> {
-        read(
+    pub fn parse(&self) -> Vec<ParsedFile<'_>> {
+        parse_files(
             &self.sources,
             &self.copies.values().copied().collect::<Vec<_>>(),
         )
     }
 
     /// Returns the errors that applying the edit to the deployed `files` causes, in any object.
-    pub fn new_errors(&self, files: &[ReadFile<'_>], settings: &Settings) -> Vec<Finding> {
+    pub fn new_errors(&self, files: &[ParsedFile<'_>], settings: &Settings) -> Vec<Finding> {
         let edited = self.parse();
         rejections_caused_by(
             &self.sources,
@@ -133,15 +133,15 @@ impl EditedFiles {
     }
 
     /// Returns the two sides to pass to `diff`.
-    pub fn revisions(&self, inputs: &[Input]) -> Revisions<'_> {
-        let (old, context): (Vec<Input>, Vec<Input>) = inputs
+    pub fn revisions(&self, inputs: &[InputFile]) -> Revisions<'_> {
+        let (old, context): (Vec<InputFile>, Vec<InputFile>) = inputs
             .iter()
             .partition(|input| self.copies.contains_key(&input.file));
         Revisions {
             sources: &self.sources,
-            old: read(&self.sources, &old),
+            old: parse_files(&self.sources, &old),
             new: self.parse(),
-            context: read(&self.sources, &context),
+            context: parse_files(&self.sources, &context),
             are_files: false,
             asked: None,
         }

@@ -4,7 +4,10 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::impact::{Cause, Impact, Kind, List, Moved, PoolUse, Refusal, What};
+use crate::analysis::impact::{
+    AffectedPool, ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ImpactEntryKind,
+    ImpactKind, RejectionScope,
+};
 use crate::analysis::messages::codes::codes;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::object::ObjectKind;
@@ -101,7 +104,7 @@ type PoolId<'a> = (Place, &'a str);
 /// A pool with an image name and a version that it runs. The image is empty for Kubernetes.
 type RunningVersion<'a> = (PoolId<'a>, &'a str, &'a str);
 
-fn pool_id<'a>(pool: &PoolUse<'a>) -> PoolId<'a> {
+fn pool_id<'a>(pool: &AffectedPool<'a>) -> PoolId<'a> {
     (pool.at, pool.pool)
 }
 
@@ -139,19 +142,25 @@ impl<'a> RiskClassifier<'a> {
         {
             let pools = impact.pools.iter().map(pool_id);
             match (impact.kind(), impact.list()) {
-                (Kind::Impossible, None) => classifier.incompatible.extend(pools),
-                (Kind::Impossible | Kind::Removed, _) => {
+                (ImpactKind::Impossible, None) => classifier.incompatible.extend(pools),
+                (ImpactKind::Impossible | ImpactKind::Removed, _) => {
                     classifier.withdrawn.extend(running_versions(impact));
                 }
-                (Kind::Classification, _) if earlier_expiration(impact) == Some(Time::MIN) => {
+                (ImpactKind::Classification, _)
+                    if earlier_expiration(impact) == Some(Time::MIN) =>
+                {
                     classifier.withdrawn.extend(running_versions(impact));
                 }
-                (Kind::Maintenance, _) if impact.after.is_some() => {
+                (ImpactKind::Maintenance, _) if impact.after.is_some() => {
                     classifier.maintained.extend(running_versions(impact));
                 }
                 (
-                    Kind::Changed,
-                    Some(List::MachineType | List::ImageVersion | List::Architecture),
+                    ImpactKind::Changed,
+                    Some(
+                        ImpactEntryKind::MachineType
+                        | ImpactEntryKind::ImageVersion
+                        | ImpactEntryKind::Architecture,
+                    ),
                 ) if object.item.object.kind == ObjectKind::Shoot => {
                     classifier.reconfigured.extend(pools);
                 }
@@ -164,38 +173,46 @@ impl<'a> RiskClassifier<'a> {
     fn classify(&self, impact: &'a Impact<'a>) -> Option<Risk> {
         let first_pool = pool_id(impact.pools.first()?);
         let kind = match &impact.what {
-            What::Impossible { refusal, .. } => match refusal {
+            ImpactDetail::Impossible { refusal, .. } => match refusal {
                 // The Shoot's own update is rejected, so the running Shoot is unaffected.
-                Some(Refusal::Change) => return None,
-                Some(Refusal::EveryUpdate) => RiskKind::UpdatesBlocked,
+                Some(RejectionScope::Change) => return None,
+                Some(RejectionScope::EveryUpdate) => RiskKind::UpdatesBlocked,
                 _ => RiskKind::Unavailable,
             },
-            What::NoArtifact(missing, _) if missing.webhook.is_some() => RiskKind::UpdatesBlocked,
-            What::NoArtifact(..) | What::Maintenance(Some(_)) => RiskKind::NoArtifact,
-            What::Removed if impact.list() == Some(List::WorkerPool) => return None,
-            What::Removed | What::Incompatible => RiskKind::Unavailable,
-            What::Changed if disables_entry(impact) => RiskKind::Unavailable,
-            What::Flavor | What::Artifact(_) if self.reconfigured.contains(&first_pool) => {
+            ImpactDetail::NoArtifact(missing, _) if missing.webhook.is_some() => {
+                RiskKind::UpdatesBlocked
+            }
+            ImpactDetail::NoArtifact(..) | ImpactDetail::Maintenance(Some(_)) => {
+                RiskKind::NoArtifact
+            }
+            ImpactDetail::Removed if impact.list() == Some(ImpactEntryKind::WorkerPool) => {
                 return None;
             }
-            What::Flavor => RiskKind::FlavorChanged,
-            What::Artifact(moves) if replaces_artifact(moves, &impact.pools) => {
+            ImpactDetail::Removed | ImpactDetail::Incompatible => RiskKind::Unavailable,
+            ImpactDetail::Changed if disables_entry(impact) => RiskKind::Unavailable,
+            ImpactDetail::Flavor | ImpactDetail::Artifact(_)
+                if self.reconfigured.contains(&first_pool) =>
+            {
+                return None;
+            }
+            ImpactDetail::Flavor => RiskKind::FlavorChanged,
+            ImpactDetail::Artifact(moves) if replaces_artifact(moves, &impact.pools) => {
                 RiskKind::ArtifactChanged
             }
-            What::Maintenance(None) if impact.after.as_deref() == Some("fails") => {
+            ImpactDetail::Maintenance(None) if impact.after.as_deref() == Some("fails") => {
                 RiskKind::MaintenanceFails
             }
-            What::Maintenance(None) if self.is_forced(impact) => RiskKind::ForcedUpgrade,
-            What::Stuck(_) => return Self::missing_upgrade_path(impact),
-            What::Classification => return self.forced_by_expiration(impact),
-            What::Artifact(_)
-            | What::Maintenance(None)
-            | What::Changed
-            | What::Default
-            | What::Format
-            | What::Vocabulary
-            | What::Compatible
-            | What::Added => return None,
+            ImpactDetail::Maintenance(None) if self.is_forced(impact) => RiskKind::ForcedUpgrade,
+            ImpactDetail::Stuck(_) => return Self::missing_upgrade_path(impact),
+            ImpactDetail::Classification => return self.forced_by_expiration(impact),
+            ImpactDetail::Artifact(_)
+            | ImpactDetail::Maintenance(None)
+            | ImpactDetail::Changed
+            | ImpactDetail::Default
+            | ImpactDetail::Format
+            | ImpactDetail::Vocabulary
+            | ImpactDetail::Compatible
+            | ImpactDetail::Added => return None,
         };
         Some(Risk { kind, date: None })
     }
@@ -247,12 +264,13 @@ fn expiration(stages: &str) -> Option<Time> {
 
 /// Returns whether a type becomes unusable or a setting is turned off.
 fn disables_entry(impact: &Impact<'_>) -> bool {
-    impact.causes.contains(&Cause::NotUsable)
-        || impact.list() == Some(List::Setting) && impact.after.as_deref() == Some("false")
+    impact.causes.contains(&ImpactCause::NotUsable)
+        || impact.list() == Some(ImpactEntryKind::Setting)
+            && impact.after.as_deref() == Some("false")
 }
 
 /// Returns whether a pool had an artifact before. Adding a missing one does no harm.
-fn replaces_artifact(moves: &[Moved<'_>], pools: &[PoolUse<'_>]) -> bool {
+fn replaces_artifact(moves: &[ArtifactReplacement<'_>], pools: &[AffectedPool<'_>]) -> bool {
     let regions: HashSet<&str> = pools.iter().map(|pool| pool.region).collect();
     moves.iter().any(|moved| {
         moved.before.is_some() && (moved.region.is_empty() || regions.contains(moved.region))

@@ -2,7 +2,7 @@
 
 /// Appends a field, quoted if necessary. A value that a spreadsheet would evaluate as a formula gets
 /// a leading apostrophe.
-pub(crate) fn field(out: &mut String, value: &str) {
+pub(crate) fn write_field(out: &mut String, value: &str) {
     let guard = if is_formula(value) { "'" } else { "" };
     if value.contains([',', '"', '\n', '\r']) {
         out.extend(["\"", guard, &value.replace('"', "\"\""), "\""]);
@@ -16,21 +16,21 @@ fn is_formula(value: &str) -> bool {
 }
 
 /// Appends comma-separated fields.
-pub(crate) fn fields(out: &mut String, fields: &[&str]) {
+pub(crate) fn write_fields(out: &mut String, fields: &[&str]) {
     for (at, value) in fields.iter().enumerate() {
         if at > 0 {
             out.push(',');
         }
-        field(out, value);
+        write_field(out, value);
     }
 }
 
 /// Appends a record.
-pub(crate) fn line(out: &mut String, line: &[&str]) {
-    fields(out, line);
+pub(crate) fn write_record(out: &mut String, line: &[&str]) {
+    write_fields(out, line);
     out.push('\n');
 }
 
-pub(crate) fn yes_or_no(yes: bool) -> &'static str {
+pub(crate) fn format_bool(yes: bool) -> &'static str {
     if yes { "true" } else { "false" }
 }

@@ -15,9 +15,9 @@ use textwrap::{WordSeparator, WordSplitter};
 use crate::base::finding::Severity;
 use crate::base::sanitize;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
-use crate::output::Look;
+use crate::output::TerminalOptions;
 use crate::output::runner_commands::escape_runner_commands;
-use crate::output::wrap::{Long, width, wrap};
+use crate::output::wrap::{LongWordPolicy, width, wrap};
 
 /// Lines of context around a label.
 const CONTEXT_LINES: usize = 1;
@@ -28,7 +28,7 @@ const GUTTER: usize = 8;
 /// The width of the gutter and the connector before a label.
 const LABEL_GUTTER: usize = 12;
 /// The minimum wrapping width for labels.
-const NARROWEST: usize = 12;
+const MIN_LABEL_WIDTH: usize = 12;
 /// The minimum width of an excerpt, in columns.
 const MIN_WIDTH: usize = 60;
 
@@ -37,7 +37,7 @@ const MIN_WIDTH: usize = 60;
 pub(crate) struct Excerpt<'e> {
     pub message: &'e str,
     /// A title, such as the path to a value.
-    pub title: Option<Title<'e>>,
+    pub title: Option<ExcerptTitle<'e>>,
     pub severity: Severity,
     pub help: Option<&'e str>,
     pub place: Place,
@@ -47,7 +47,7 @@ pub(crate) struct Excerpt<'e> {
 
 /// An excerpt title, with a trusted prefix that may contain a hyperlink.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Title<'e> {
+pub(crate) struct ExcerptTitle<'e> {
     pub own: &'e str,
     /// The display width of `own`.
     pub own_width: usize,
@@ -55,10 +55,10 @@ pub(crate) struct Title<'e> {
     pub of_input: &'e str,
 }
 
-impl Title<'_> {
+impl ExcerptTitle<'_> {
     /// Formats the title, wrapping it if necessary.
     fn text(self, limit: usize) -> String {
-        let of_input = sanitize::line(self.of_input);
+        let of_input = sanitize::escape_line(self.of_input);
         if self.own.is_empty() || of_input.is_empty() {
             return format!("{}{of_input}", self.own);
         }
@@ -66,12 +66,12 @@ impl Title<'_> {
             return format!("{} {of_input}", self.own);
         }
         let available = limit.saturating_sub(2);
-        let lines = wrap(&of_input, available, available, Long::RunsOver);
+        let lines = wrap(&of_input, available, available, LongWordPolicy::RunsOver);
         format!("{}\n  {}", self.own, lines.join("\n  "))
     }
 }
 
-pub(crate) struct Artist<'a> {
+pub(crate) struct ExcerptRenderer<'a> {
     sources: &'a Sources,
     handler: GraphicalReportHandler,
     width: usize,
@@ -79,8 +79,8 @@ pub(crate) struct Artist<'a> {
     texts: BTreeMap<FileId, Cow<'a, str>>,
 }
 
-impl<'a> Artist<'a> {
-    pub fn new(sources: &'a Sources, look: Look) -> Self {
+impl<'a> ExcerptRenderer<'a> {
+    pub fn new(sources: &'a Sources, look: TerminalOptions) -> Self {
         let theme = GraphicalTheme {
             characters: ThemeCharacters::unicode(),
             styles: if look.color {
@@ -112,28 +112,36 @@ impl<'a> Artist<'a> {
         let text = self
             .texts
             .entry(excerpt.place.file)
-            .or_insert_with(|| sanitize::masked(source.text()));
+            .or_insert_with(|| sanitize::mask_unsafe_characters(source.text()));
         let window = self.width.max(MIN_WIDTH).saturating_sub(GUTTER);
         let label = |(span, text): &(Span, &str)| {
-            let hook = span.start as usize + span_of(source, *span).len() / 2;
+            let hook = span.start as usize + first_line_span(source, *span).len() / 2;
             let line = source.line_span(source.line_index(span.start)).range();
             // In a cropped line, columns count from the start of the visible part.
-            let cut = window_of(source, excerpt.place.span, window)
+            let cut = crop_start(source, excerpt.place.span, window)
                 .filter(|start| line.contains(start))
                 .unwrap_or(line.start);
             let column = source.text().get(cut..hook).map_or(0, width);
             let available = self.width.saturating_sub(LABEL_GUTTER + column);
-            let available = available.max(NARROWEST);
-            let lines = wrap(&sanitize::text(text), available, available, Long::RunsOver);
-            LabeledSpan::new_with_span(Some(lines.join("\n")), span_of(source, *span))
+            let available = available.max(MIN_LABEL_WIDTH);
+            let lines = wrap(
+                &sanitize::escape_text(text),
+                available,
+                available,
+                LongWordPolicy::RunsOver,
+            );
+            LabeledSpan::new_with_span(Some(lines.join("\n")), first_line_span(source, *span))
         };
-        let first = LabeledSpan::new_primary_with_span(None, span_of(source, excerpt.place.span));
-        let picture = Picture {
-            message: sanitize::text(excerpt.message).into_owned(),
+        let first =
+            LabeledSpan::new_primary_with_span(None, first_line_span(source, excerpt.place.span));
+        let picture = ExcerptDiagnostic {
+            message: sanitize::escape_text(excerpt.message).into_owned(),
             code: excerpt.title.map(|title| title.text(self.width)),
             severity: excerpt.severity,
-            help: excerpt.help.map(|help| sanitize::text(help).into_owned()),
-            source: Lines {
+            help: excerpt
+                .help
+                .map(|help| sanitize::escape_text(help).into_owned()),
+            source: IndexedSource {
                 source,
                 text,
                 window,
@@ -159,7 +167,7 @@ impl<'a> Artist<'a> {
     }
 }
 
-impl Artist<'_> {
+impl ExcerptRenderer<'_> {
     /// Renders only the location and source lines. Returns `None` if rendering fails.
     pub fn lines(&mut self, place: Place, labels: &[(Span, &str)]) -> Option<String> {
         let excerpt = Excerpt {
@@ -180,31 +188,31 @@ impl Artist<'_> {
 }
 
 /// Clips a span to its first line.
-fn span_of(source: &Source, span: Span) -> SourceSpan {
+fn first_line_span(source: &Source, span: Span) -> SourceSpan {
     let line_end = source.line_span(source.line_index(span.start)).end;
     let end = span.end.min(line_end).max(span.start);
     (span.start as usize, (end - span.start) as usize).into()
 }
 
 #[derive(Debug)]
-struct Picture<'a> {
+struct ExcerptDiagnostic<'a> {
     message: String,
     code: Option<String>,
     severity: Severity,
     help: Option<String>,
-    source: Lines<'a>,
+    source: IndexedSource<'a>,
     labels: Vec<LabeledSpan>,
 }
 
-impl fmt::Display for Picture<'_> {
+impl fmt::Display for ExcerptDiagnostic<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.message)
     }
 }
 
-impl std::error::Error for Picture<'_> {}
+impl std::error::Error for ExcerptDiagnostic<'_> {}
 
-impl Diagnostic for Picture<'_> {
+impl Diagnostic for ExcerptDiagnostic<'_> {
     fn code<'a>(&'a self) -> Option<Box<dyn fmt::Display + 'a>> {
         self.code
             .as_ref()
@@ -236,7 +244,7 @@ impl Diagnostic for Picture<'_> {
 
 /// A miette source that uses the line table. The built-in sources rescan the file for every span.
 #[derive(Debug)]
-struct Lines<'a> {
+struct IndexedSource<'a> {
     source: &'a Source,
     /// The sanitized text, with the same byte offsets as the source.
     text: &'a str,
@@ -244,7 +252,7 @@ struct Lines<'a> {
     window: usize,
 }
 
-impl SourceCode for Lines<'_> {
+impl SourceCode for IndexedSource<'_> {
     fn read_span<'a>(
         &'a self,
         span: &SourceSpan,
@@ -279,13 +287,13 @@ impl SourceCode for Lines<'_> {
         let mut end = bounds(below.unwrap_or(last)).end;
         // A line that is too long is shown as a window around the span.
         if let Some(cut) =
-            window_of(source, Span::new(from, to), self.window).filter(|_| before > 0)
+            crop_start(source, Span::new(from, to), self.window).filter(|_| before > 0)
         {
             start = cut;
             line = first;
         }
         if bounds(last).len() > LONG_LINE {
-            end = boundary(
+            end = floor_char_boundary(
                 text,
                 (start.max(bounds(last).start) + self.window)
                     .max(to)
@@ -297,7 +305,7 @@ impl SourceCode for Lines<'_> {
         // miette uses the line count to merge overlapping excerpts.
         let lines = below.unwrap_or(last) + 1 - line;
         Ok(Box::new(MietteSpanContents::new_named(
-            sanitize::line(source.name()).into_owned(),
+            sanitize::escape_line(source.name()).into_owned(),
             data,
             (start, end - start).into(),
             line,
@@ -308,17 +316,17 @@ impl SourceCode for Lines<'_> {
 }
 
 /// Returns where to crop a line so that the span is visible, or `None` if no cropping is needed.
-fn window_of(source: &Source, span: Span, window: usize) -> Option<usize> {
+fn crop_start(source: &Source, span: Span, window: usize) -> Option<usize> {
     let line = source.line_span(source.line_index(span.start)).range();
     let end = (span.end as usize).min(line.end);
     if line.len() <= window || end.saturating_sub(line.start) <= window {
         return None;
     }
     let start = (span.start as usize).saturating_sub(window / 3);
-    Some(boundary(source.text(), start.max(line.start)))
+    Some(floor_char_boundary(source.text(), start.max(line.start)))
 }
 
-fn boundary(text: &str, mut offset: usize) -> usize {
+fn floor_char_boundary(text: &str, mut offset: usize) -> usize {
     while !text.is_char_boundary(offset) {
         offset -= 1;
     }

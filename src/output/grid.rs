@@ -1,14 +1,14 @@
 //! A terminal table that can have notes between its rows.
 
-use super::terminal::{self, painted};
-use super::wrap::{Long, narrowest, width, wrap};
-use super::{Block, Look, Paragraph, Span};
+use super::terminal::{self, apply_style};
+use super::wrap::{LongWordPolicy, min_wrap_width, width, wrap};
+use super::{DocumentBlock, Paragraph, StyledText, TerminalOptions};
 
 const GAP: &str = "  ";
 /// Columns never shrink below this width.
-const NARROWEST: usize = 8;
+const MIN_COLUMN_WIDTH: usize = 8;
 /// The label width in the stacked layout.
-const LABEL: usize = 14;
+const LABEL_WIDTH: usize = 14;
 
 /// Rows of cells, interleaved with other blocks.
 #[derive(Clone, Debug)]
@@ -23,25 +23,25 @@ pub(crate) struct Grid {
     /// not enough.
     pub folds: bool,
     pub indent: usize,
-    pub rows: Vec<Row>,
+    pub rows: Vec<GridRow>,
 }
 
 /// A row of a grid.
 #[derive(Clone, Debug)]
-pub(crate) enum Row {
-    Cells(Vec<Span>),
-    Between(Block),
+pub(crate) enum GridRow {
+    Cells(Vec<StyledText>),
+    Between(DocumentBlock),
 }
 
 /// The computed column widths. Zero hides a column.
-struct Columns {
+struct GridLayout {
     widths: Vec<usize>,
     /// Whether the table fits without splitting short words.
     fits: bool,
 }
 
 impl Grid {
-    pub(super) fn write(&self, look: Look, out: &mut String) {
+    pub(super) fn write(&self, look: TerminalOptions, out: &mut String) {
         let has_content = |column: usize| self.cells().any(|cells| !cells[column].text.is_empty());
         let shown: Vec<bool> = (0..self.heading.len())
             .map(|at| !self.optional.contains(&at) || has_content(at))
@@ -58,7 +58,7 @@ impl Grid {
                 &self
                     .heading
                     .iter()
-                    .map(|text| Span::from(*text))
+                    .map(|text| StyledText::from(*text))
                     .collect::<Vec<_>>(),
                 look,
                 out,
@@ -66,23 +66,23 @@ impl Grid {
         }
         for row in &self.rows {
             match (row, &columns) {
-                (Row::Between(block), _) => terminal::block(block, look, out),
-                (Row::Cells(cells), Some(columns)) => {
+                (GridRow::Between(block), _) => terminal::write_block(block, look, out),
+                (GridRow::Cells(cells), Some(columns)) => {
                     self.line(columns, cells, look, out);
                     if columns.widths[self.names] == 0 && !cells[self.names].text.is_empty() {
                         let text =
                             format!("{}: {}", self.heading[self.names], cells[self.names].text);
-                        below(2 * self.indent, text, look, out);
+                        write_paragraph(2 * self.indent, text, look, out);
                     }
                 }
-                (Row::Cells(cells), None) => self.stacked(cells, &shown, look, out),
+                (GridRow::Cells(cells), None) => self.stacked(cells, &shown, look, out),
             }
         }
     }
 
-    pub(super) fn cells(&self) -> impl Iterator<Item = &Vec<Span>> {
+    pub(super) fn cells(&self) -> impl Iterator<Item = &Vec<StyledText>> {
         self.rows.iter().filter_map(|row| {
-            if let Row::Cells(cells) = row {
+            if let GridRow::Cells(cells) = row {
                 Some(cells)
             } else {
                 None
@@ -92,17 +92,17 @@ impl Grid {
 
     /// Starts from the content widths and shrinks the widest columns, splitting short words only as
     /// a last resort.
-    fn columns(&self, shown: &[bool], limit: usize) -> Columns {
+    fn columns(&self, shown: &[bool], limit: usize) -> GridLayout {
         let mut widths: Vec<usize> = self.heading.iter().map(|text| width(text)).collect();
         let mut minimums: Vec<usize> = self
             .heading
             .iter()
-            .map(|text| narrowest(text, false))
+            .map(|text| min_wrap_width(text, false))
             .collect();
         for cells in self.cells() {
             for (at, cell) in cells.iter().enumerate() {
                 widths[at] = widths[at].max(width(&cell.text));
-                minimums[at] = minimums[at].max(narrowest(&cell.text, at == self.names));
+                minimums[at] = minimums[at].max(min_wrap_width(&cell.text, at == self.names));
             }
         }
         for (width, shown) in widths.iter_mut().zip(shown) {
@@ -115,19 +115,25 @@ impl Grid {
                 .count()
                 .saturating_sub(1);
         let available = limit.saturating_sub(self.indent + gaps);
-        narrow(&mut widths, &minimums, available);
+        shrink_columns(&mut widths, &minimums, available);
         let fits = widths.iter().sum::<usize>() <= available;
-        let mut broken = vec![NARROWEST; widths.len()];
+        let mut broken = vec![MIN_COLUMN_WIDTH; widths.len()];
         broken[self.names] = minimums[self.names];
-        narrow(&mut widths, &broken, available);
-        Columns { widths, fits }
+        shrink_columns(&mut widths, &broken, available);
+        GridLayout { widths, fits }
     }
 
     /// Writes a row, wrapping wide cells.
-    fn line(&self, columns: &Columns, cells: &[Span], look: Look, out: &mut String) {
-        let shown = |(cell, limit): (&Span, &usize)| {
+    fn line(
+        &self,
+        columns: &GridLayout,
+        cells: &[StyledText],
+        look: TerminalOptions,
+        out: &mut String,
+    ) {
+        let shown = |(cell, limit): (&StyledText, &usize)| {
             if *limit > 0 {
-                wrap(&cell.text, *limit, *limit, Long::Breaks)
+                wrap(&cell.text, *limit, *limit, LongWordPolicy::Breaks)
             } else {
                 Vec::new()
             }
@@ -142,7 +148,7 @@ impl Grid {
                 .filter(|(_, limit)| **limit > 0)
             {
                 let text = lines.get(at).map_or("", String::as_str);
-                line.push_str(&painted(text, cell.style, look));
+                line.push_str(&apply_style(text, cell.style, look));
                 line.extend(std::iter::repeat_n(
                     ' ',
                     limit.saturating_sub(width(text)) + GAP.len(),
@@ -154,7 +160,13 @@ impl Grid {
     }
 
     /// Writes a row as `heading  value` lines.
-    fn stacked(&self, cells: &[Span], shown: &[bool], look: Look, out: &mut String) {
+    fn stacked(
+        &self,
+        cells: &[StyledText],
+        shown: &[bool],
+        look: TerminalOptions,
+        out: &mut String,
+    ) {
         let lines = self.heading.iter().zip(cells).zip(shown).enumerate();
         for (at, ((heading, cell), _)) in
             lines.filter(|(_, ((_, cell), shown))| **shown && !cell.text.is_empty())
@@ -162,14 +174,14 @@ impl Grid {
             let (first, label_width) = if at == 0 {
                 (self.indent, 0)
             } else {
-                (2 * self.indent, LABEL)
+                (2 * self.indent, LABEL_WIDTH)
             };
             let available = look.width.saturating_sub(first + label_width);
             if at == self.names && width(&cell.text) > available {
-                below(first, format!("{heading}: {}", cell.text), look, out);
+                write_paragraph(first, format!("{heading}: {}", cell.text), look, out);
                 continue;
             }
-            for (n, line) in wrap(&cell.text, available, available, Long::Breaks)
+            for (n, line) in wrap(&cell.text, available, available, LongWordPolicy::Breaks)
                 .iter()
                 .enumerate()
             {
@@ -177,14 +189,14 @@ impl Grid {
                 out.push_str(&format!(
                     "{:first$}{label:label_width$}{}\n",
                     "",
-                    painted(line, cell.style, look)
+                    apply_style(line, cell.style, look)
                 ));
             }
         }
     }
 }
 
-fn below(indent: usize, text: String, look: Look, out: &mut String) {
+fn write_paragraph(indent: usize, text: String, look: TerminalOptions, out: &mut String) {
     let paragraph = Paragraph {
         text: text.into(),
         first: indent,
@@ -192,10 +204,10 @@ fn below(indent: usize, text: String, look: Look, out: &mut String) {
         breaks: true,
         ..Paragraph::default()
     };
-    terminal::block(&Block::Paragraph(paragraph), look, out);
+    terminal::write_block(&DocumentBlock::Paragraph(paragraph), look, out);
 }
 
-fn narrow(widths: &mut [usize], minimums: &[usize], available: usize) {
+fn shrink_columns(widths: &mut [usize], minimums: &[usize], available: usize) {
     while widths.iter().sum::<usize>() > available {
         let shrinkable = widths
             .iter_mut()

@@ -8,10 +8,13 @@ use serde::Serialize;
 
 use crate::base::model::time::Time;
 
-use super::{Block, Cell, Color, Document, Entry, Grid, Paragraph, Row, Span, Style, Table};
+use super::{
+    Color, DefinitionEntry, Document, DocumentBlock, DocumentTable, Grid, GridRow, Paragraph,
+    StyledText, TableCell, TextStyle,
+};
 
 /// The deepest indentation level with a CSS class.
-const DEEPEST: usize = 4;
+const MAX_INDENT_LEVEL: usize = 4;
 
 impl Document {
     /// Renders the document as the body of a page section.
@@ -20,30 +23,32 @@ impl Document {
     }
 }
 
-fn blocks(content: &[Block]) -> Markup {
+fn blocks(content: &[DocumentBlock]) -> Markup {
     html! { @for block in content { (self::block(block)) } }
 }
 
-fn block(content: &Block) -> Markup {
+fn block(content: &DocumentBlock) -> Markup {
     match content {
-        Block::Heading(text) => html! { h3 { (prose(text)) } },
-        Block::Line(spans) => html! { p.line { @for span in spans { (self::span(span)) } } },
-        Block::Flow(spans) => html! { p { @for span in spans { (self::span(span)) } } },
-        Block::Paragraph(content) => paragraph(content),
-        Block::List(entries) => html! {
+        DocumentBlock::Heading(text) => html! { h3 { (prose(text)) } },
+        DocumentBlock::Line(spans) => {
+            html! { p.line { @for span in spans { (self::span(span)) } } }
+        }
+        DocumentBlock::Flow(spans) => html! { p { @for span in spans { (self::span(span)) } } },
+        DocumentBlock::Paragraph(content) => paragraph(content),
+        DocumentBlock::List(entries) => html! {
             dl.list { @for entry in entries { (self::entry(entry)) } }
         },
-        Block::Table(content) => table(content),
-        Block::Item(_, content) => self::block(content),
-        Block::Grid(content) => grid(content),
-        Block::Remark(content) => html! { div.remark { (blocks(content)) } },
-        Block::Blank => html! {},
+        DocumentBlock::Table(content) => table(content),
+        DocumentBlock::Item(_, content) => self::block(content),
+        DocumentBlock::Grid(content) => grid(content),
+        DocumentBlock::Remark(content) => html! { div.remark { (blocks(content)) } },
+        DocumentBlock::Blank => html! {},
     }
 }
 
 fn paragraph(paragraph: &Paragraph) -> Markup {
     html! {
-        p class=[margin(paragraph.first)] {
+        p class=[indent_class(paragraph.first)] {
             @for span in &paragraph.lead { (self::span(span)) }
             (span(&paragraph.text))
         }
@@ -51,19 +56,19 @@ fn paragraph(paragraph: &Paragraph) -> Markup {
 }
 
 /// Returns the CSS class for an indentation, if there is any.
-fn margin(blanks: usize) -> Option<String> {
-    let deep = (blanks / 2).min(DEEPEST);
+fn indent_class(blanks: usize) -> Option<String> {
+    let deep = (blanks / 2).min(MAX_INDENT_LEVEL);
     (deep > 0).then(|| format!("in{deep}"))
 }
 
-fn entry(entry: &Entry) -> Markup {
+fn entry(entry: &DefinitionEntry) -> Markup {
     html! {
         dt { @if entry.sign { b.sign { (entry.term) } } @else { (entry.term) } }
         dd { (prose(&entry.text)) }
     }
 }
 
-fn table(source: &Table) -> Markup {
+fn table(source: &DocumentTable) -> Markup {
     html! {
         div.scroll tabindex="0" {
             table.plain {
@@ -74,7 +79,7 @@ fn table(source: &Table) -> Markup {
     }
 }
 
-fn row(cells: &[Cell]) -> Markup {
+fn row(cells: &[TableCell]) -> Markup {
     html! {
         tr {
             @for (at, cell) in cells.iter().enumerate() {
@@ -88,17 +93,17 @@ fn row(cells: &[Cell]) -> Markup {
     }
 }
 
-fn lines(cell: &Cell) -> Markup {
+fn lines(cell: &TableCell) -> Markup {
     html! {
         @for (at, line) in cell.lines.lines().enumerate() {
             @if at > 0 { br; }
-            (timed(line))
+            (render_with_timestamps(line))
         }
     }
 }
 
 /// Renders text without line breaks inside timestamps.
-fn timed(text: &str) -> Markup {
+fn render_with_timestamps(text: &str) -> Markup {
     let is_time = |word: &str| Time::parse(word.trim_matches([',', ';', '.'])).is_ok();
     if text.contains('`') || !text.split(' ').any(is_time) {
         return prose(text);
@@ -123,10 +128,10 @@ fn grid(grid: &Grid) -> Markup {
                 tbody {
                     @for row in &grid.rows {
                         @match row {
-                            Row::Cells(cells) => tr {
+                            GridRow::Cells(cells) => tr {
                                 @for at in &shown { td { (span(&cells[*at])) } }
                             },
-                            Row::Between(between) => tr.between {
+                            GridRow::Between(between) => tr.between {
                                 td colspan=(shown.len()) { (block(between)) }
                             },
                         }
@@ -137,7 +142,7 @@ fn grid(grid: &Grid) -> Markup {
     }
 }
 
-fn span(styled: &Span) -> Markup {
+fn span(styled: &StyledText) -> Markup {
     match class(styled.style) {
         Some(class) => html! { span class=(class) { (prose(&styled.text)) } },
         None => prose(&styled.text),
@@ -146,7 +151,7 @@ fn span(styled: &Span) -> Markup {
 
 /// Renders text, turning backtick spans into `<code>`.
 pub(crate) fn prose(text: &str) -> Markup {
-    let code = super::markdown::code(text);
+    let code = super::markdown::find_code_spans(text);
     let starts = std::iter::once(0).chain(code.iter().map(|code| code.end));
     let plain = starts.zip(code.iter().map(|code| code.start));
     html! {
@@ -158,7 +163,7 @@ pub(crate) fn prose(text: &str) -> Markup {
 }
 
 /// Returns the CSS classes for a style, or `None` for plain text.
-fn class(style: Style) -> Option<String> {
+fn class(style: TextStyle) -> Option<String> {
     let color = style.color.map(|color| match color {
         Color::Red => "red",
         Color::Green => "green",
@@ -178,24 +183,24 @@ fn class(style: Style) -> Option<String> {
 
 /// Interns the strings, table rows and blocks of many documents, to keep embedded data small.
 #[derive(Debug, Default)]
-pub(crate) struct Shared {
-    texts: Once<Text>,
-    lines: Once<Vec<usize>>,
-    blocks: Once<Part>,
-    documents: Once<Vec<usize>>,
+pub(crate) struct DocumentInterner {
+    texts: ValueInterner<InternedText>,
+    lines: ValueInterner<Vec<usize>>,
+    blocks: ValueInterner<InternedBlock>,
+    documents: ValueInterner<Vec<usize>>,
 }
 
 /// A string with optional CSS classes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(untagged)]
-enum Text {
+enum InternedText {
     Plain(String),
     Styled(String, String),
 }
 
 /// A block that refers to interned strings and rows by index.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-enum Part {
+enum InternedBlock {
     /// The indentation level and the strings.
     #[serde(rename = "p")]
     Paragraph(usize, Vec<usize>),
@@ -206,12 +211,12 @@ enum Part {
 
 /// Assigns an index to each distinct value.
 #[derive(Debug)]
-struct Once<T> {
+struct ValueInterner<T> {
     all: Vec<T>,
     known: BTreeMap<T, usize>,
 }
 
-impl<T> Default for Once<T> {
+impl<T> Default for ValueInterner<T> {
     fn default() -> Self {
         Self {
             all: Vec::new(),
@@ -220,7 +225,7 @@ impl<T> Default for Once<T> {
     }
 }
 
-impl<T: Clone + Ord> Once<T> {
+impl<T: Clone + Ord> ValueInterner<T> {
     fn add(&mut self, value: T) -> usize {
         if let Some(at) = self.known.get(&value) {
             return *at;
@@ -231,16 +236,16 @@ impl<T: Clone + Ord> Once<T> {
     }
 }
 
-/// The serializable contents of [`Shared`].
+/// The serializable contents of [`DocumentInterner`].
 #[derive(Debug, Default, Serialize)]
-pub(crate) struct SharedData {
-    texts: Vec<Text>,
+pub(crate) struct InternedDocuments {
+    texts: Vec<InternedText>,
     lines: Vec<Vec<usize>>,
-    blocks: Vec<Part>,
+    blocks: Vec<InternedBlock>,
     documents: Vec<Vec<usize>>,
 }
 
-impl Shared {
+impl DocumentInterner {
     /// Interns a document and returns its index.
     pub fn add(&mut self, document: &Document) -> usize {
         let parts = self.parts(&document.blocks);
@@ -248,12 +253,12 @@ impl Shared {
     }
 
     /// Interns a span and returns its index.
-    pub fn span(&mut self, span: &Span) -> usize {
+    pub fn span(&mut self, span: &StyledText) -> usize {
         self.text(&span.text, span.style)
     }
 
-    pub fn data(self) -> SharedData {
-        SharedData {
+    pub fn data(self) -> InternedDocuments {
+        InternedDocuments {
             texts: self.texts.all,
             lines: self.lines.all,
             blocks: self.blocks.all,
@@ -261,49 +266,51 @@ impl Shared {
         }
     }
 
-    fn parts(&mut self, blocks: &[Block]) -> Vec<usize> {
+    fn parts(&mut self, blocks: &[DocumentBlock]) -> Vec<usize> {
         blocks.iter().flat_map(|block| self.part(block)).collect()
     }
 
-    fn part(&mut self, block: &Block) -> Vec<usize> {
+    fn part(&mut self, block: &DocumentBlock) -> Vec<usize> {
         let part = match block {
-            Block::Paragraph(content) => {
+            DocumentBlock::Paragraph(content) => {
                 let spans = content.lead.iter().chain([&content.text]);
                 let spans = spans.map(|span| self.text(&span.text, span.style));
-                Part::Paragraph((content.first / 2).min(DEEPEST), spans.collect())
+                InternedBlock::Paragraph((content.first / 2).min(MAX_INDENT_LEVEL), spans.collect())
             }
-            Block::Line(spans) | Block::Flow(spans) => {
+            DocumentBlock::Line(spans) | DocumentBlock::Flow(spans) => {
                 let spans = spans.iter().map(|span| self.text(&span.text, span.style));
-                Part::Paragraph(0, spans.collect())
+                InternedBlock::Paragraph(0, spans.collect())
             }
-            Block::Heading(text) => Part::Paragraph(0, vec![self.text(text, Style::BOLD)]),
-            Block::Table(content) => {
+            DocumentBlock::Heading(text) => {
+                InternedBlock::Paragraph(0, vec![self.text(text, TextStyle::BOLD)])
+            }
+            DocumentBlock::Table(content) => {
                 let rows = std::iter::once(&content.header).chain(&content.rows);
                 let rows = rows.map(|row| {
                     let cells = row.iter().map(|cell| self.text(&cell.lines, cell.style));
                     let cells = cells.collect();
                     self.lines.add(cells)
                 });
-                Part::Table(rows.collect())
+                InternedBlock::Table(rows.collect())
             }
-            Block::Item(_, content) => return self.part(content),
-            Block::List(entries) => {
+            DocumentBlock::Item(_, content) => return self.part(content),
+            DocumentBlock::List(entries) => {
                 let entries = entries.iter().map(|entry| {
-                    let term = self.text(&entry.term, Style::BOLD);
+                    let term = self.text(&entry.term, TextStyle::BOLD);
                     vec![
                         term,
-                        self.text(&format!(" {}", entry.text), Style::default()),
+                        self.text(&format!(" {}", entry.text), TextStyle::default()),
                     ]
                 });
                 let rows: Vec<Vec<usize>> = entries.collect();
                 let parts = rows
                     .into_iter()
-                    .map(|row| self.blocks.add(Part::Paragraph(0, row)));
+                    .map(|row| self.blocks.add(InternedBlock::Paragraph(0, row)));
                 return parts.collect();
             }
-            Block::Grid(content) => return self.grid(content),
-            Block::Remark(content) => return self.parts(content),
-            Block::Blank => return Vec::new(),
+            DocumentBlock::Grid(content) => return self.grid(content),
+            DocumentBlock::Remark(content) => return self.parts(content),
+            DocumentBlock::Blank => return Vec::new(),
         };
         vec![self.blocks.add(part)]
     }
@@ -313,37 +320,37 @@ impl Shared {
         let heading: Vec<usize> = grid
             .heading
             .iter()
-            .map(|text| self.text(text, Style::default()))
+            .map(|text| self.text(text, TextStyle::default()))
             .collect();
         let heading = self.lines.add(heading);
         let (mut parts, mut rows) = (Vec::new(), vec![heading]);
         for row in &grid.rows {
             match row {
-                Row::Cells(cells) => {
+                GridRow::Cells(cells) => {
                     let cells = cells.iter().map(|cell| self.text(&cell.text, cell.style));
                     let cells = cells.collect();
                     rows.push(self.lines.add(cells));
                 }
-                Row::Between(between) => {
+                GridRow::Between(between) => {
                     if rows.len() > 1 {
                         let rows = std::mem::replace(&mut rows, vec![heading]);
-                        parts.push(self.blocks.add(Part::Table(rows)));
+                        parts.push(self.blocks.add(InternedBlock::Table(rows)));
                     }
                     parts.extend(self.part(between));
                 }
             }
         }
         if rows.len() > 1 {
-            parts.push(self.blocks.add(Part::Table(rows)));
+            parts.push(self.blocks.add(InternedBlock::Table(rows)));
         }
         parts
     }
 
-    fn text(&mut self, text: &str, style: Style) -> usize {
+    fn text(&mut self, text: &str, style: TextStyle) -> usize {
         let text = text.to_owned();
         self.texts.add(match class(style) {
-            Some(class) => Text::Styled(text, class),
-            None => Text::Plain(text),
+            Some(class) => InternedText::Styled(text, class),
+            None => InternedText::Plain(text),
         })
     }
 }
@@ -355,28 +362,29 @@ mod tests {
     #[test]
     fn every_block_is_shared_with_all_its_texts() {
         let mut document = Document::default();
-        document.list([Entry::name("term", "meaning")]);
-        document.blocks.push(Block::Heading("heading".into()));
+        document.list([DefinitionEntry::name("term", "meaning")]);
         document
             .blocks
-            .push(Block::Remark(vec![Block::Flow(vec![Span::new(
-                "remark",
-                Style::default(),
-            )])]));
-        let cell = |text: &str| Span::new(text, Style::default());
-        document.blocks.push(Block::Grid(Grid {
+            .push(DocumentBlock::Heading("heading".into()));
+        document
+            .blocks
+            .push(DocumentBlock::Remark(vec![DocumentBlock::Flow(vec![
+                StyledText::new("remark", TextStyle::default()),
+            ])]));
+        let cell = |text: &str| StyledText::new(text, TextStyle::default());
+        document.blocks.push(DocumentBlock::Grid(Grid {
             heading: &["column"],
             optional: &[],
             names: 0,
             folds: false,
             indent: 0,
             rows: vec![
-                Row::Cells(vec![cell("first")]),
-                Row::Between(Block::Line(vec![cell("between")])),
-                Row::Cells(vec![cell("second")]),
+                GridRow::Cells(vec![cell("first")]),
+                GridRow::Between(DocumentBlock::Line(vec![cell("between")])),
+                GridRow::Cells(vec![cell("second")]),
             ],
         }));
-        let mut shared = Shared::default();
+        let mut shared = DocumentInterner::default();
         shared.add(&document);
         let data = serde_json::to_value(shared.data()).unwrap();
         let texts = data["texts"].to_string();

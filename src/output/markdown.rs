@@ -5,42 +5,42 @@ use std::ops::Range;
 use comfy_table::ContentArrangement;
 use comfy_table::presets::ASCII_MARKDOWN;
 
-use super::{Block, Cell, Mark, Table};
+use super::{DocumentBlock, DocumentTable, ListMarker, TableCell};
 use crate::base::sanitize;
 
 /// The maximum size of a pull request comment in bytes, safely below GitHub's limit.
 pub(crate) const COMMENT_LIMIT: usize = 60_000;
 
 /// Renders blocks, separated by blank lines.
-pub(super) fn text(blocks: &[Block]) -> String {
+pub(super) fn render_blocks(blocks: &[DocumentBlock]) -> String {
     let (mut out, mut in_list, mut margin) = (String::new(), false, 0);
     for (at, block) in blocks.iter().enumerate() {
         // The next block adds its own blank line.
-        if matches!(block, Block::Blank) && at + 1 < blocks.len() {
+        if matches!(block, DocumentBlock::Blank) && at + 1 < blocks.len() {
             continue;
         }
-        let is_item = matches!(block, Block::Item(..));
+        let is_item = matches!(block, DocumentBlock::Item(..));
         if at > 0 && !(in_list && is_item) {
             out.push('\n');
         }
         in_list = is_item;
         match block {
-            Block::Item(mark, content) => {
+            DocumentBlock::Item(mark, content) => {
                 let mark = match mark {
-                    Mark::Bullet => "- ".to_owned(),
-                    Mark::Number(number) => format!("{number}. "),
-                    Mark::Below => " ".repeat(margin),
+                    ListMarker::Bullet => "- ".to_owned(),
+                    ListMarker::Number(number) => format!("{number}. "),
+                    ListMarker::Below => " ".repeat(margin),
                 };
                 margin = mark.len();
-                out.extend([mark, self::text(std::slice::from_ref(&**content))]);
+                out.extend([mark, self::render_blocks(std::slice::from_ref(&**content))]);
             }
-            Block::Heading(text) => out.extend(["## ", &escape(text), "\n"]),
-            Block::Line(spans) | Block::Flow(spans) => {
+            DocumentBlock::Heading(text) => out.extend(["## ", &escape(text), "\n"]),
+            DocumentBlock::Line(spans) | DocumentBlock::Flow(spans) => {
                 let text: String = spans.iter().map(|span| span.text.as_str()).collect();
                 out.extend([&escape(&text), "\n"]);
             }
-            Block::Paragraph(content) => out.extend([&escape(&content.text.text), "\n"]),
-            Block::List(entries) => entries.iter().for_each(|entry| {
+            DocumentBlock::Paragraph(content) => out.extend([&escape(&content.text.text), "\n"]),
+            DocumentBlock::List(entries) => entries.iter().for_each(|entry| {
                 let text = if entry.sign {
                     format!("`{}`: {}", entry.term, escape(&entry.text))
                 } else {
@@ -48,17 +48,17 @@ pub(super) fn text(blocks: &[Block]) -> String {
                 };
                 out.extend(["- ", &text, "\n"]);
             }),
-            Block::Table(content) => table(content, &mut out),
-            Block::Remark(blocks) => out.push_str(&self::text(blocks)),
+            DocumentBlock::Table(content) => write_table(content, &mut out),
+            DocumentBlock::Remark(blocks) => out.push_str(&self::render_blocks(blocks)),
             // Grids are terminal-only, and a trailing blank line was written above.
-            Block::Grid(_) | Block::Blank => {}
+            DocumentBlock::Grid(_) | DocumentBlock::Blank => {}
         }
     }
     out
 }
 
-fn table(source: &Table, out: &mut String) {
-    let cells = |cells: &[Cell]| {
+fn write_table(source: &DocumentTable, out: &mut String) {
+    let cells = |cells: &[TableCell]| {
         cells
             .iter()
             .map(|cell| escape_cell(&cell.lines.replace('\n', " ")))
@@ -82,24 +82,24 @@ fn table(source: &Table, out: &mut String) {
 
 /// Escapes all markup except single-backtick code spans.
 pub(crate) fn escape(text: &str) -> String {
-    let text = sanitize::line(text);
+    let text = sanitize::escape_line(text);
     let text = text.trim();
-    escaped(text, &code(text), false)
+    escape_markup(text, &find_code_spans(text), false)
 }
 
 /// Escapes all markup in a table cell.
 fn escape_cell(text: &str) -> String {
-    escaped(sanitize::line(text).trim(), &[], true)
+    escape_markup(sanitize::escape_line(text).trim(), &[], true)
 }
 
 /// Escapes only the characters that would act as markup, so that the source stays readable.
-fn escaped(text: &str, code: &[Range<usize>], cell: bool) -> String {
+fn escape_markup(text: &str, code: &[Range<usize>], cell: bool) -> String {
     let (text, code) = quote_references(text, code);
     let text = text.as_str();
     let mut plain = vec![true; text.len()];
     code.iter()
         .for_each(|range| plain[range.clone()].fill(false));
-    let flanks = flanks(text);
+    let flanks = emphasis_delimiters(text);
     let count = |c: char| {
         text.char_indices()
             .filter(|(at, other)| *other == c && plain[*at] && flanks[*at])
@@ -108,7 +108,11 @@ fn escaped(text: &str, code: &[Range<usize>], cell: bool) -> String {
     // Emphasis needs at least two delimiters.
     let pairs = ['*', '_', '~'].map(|c| (c, count(c).is_some()));
     let backticks = !code.is_empty() || text.matches('`').nth(1).is_some();
-    let first = if cell { None } else { opener(text) };
+    let first = if cell {
+        None
+    } else {
+        block_marker_offset(text)
+    };
     let mut out = String::with_capacity(text.len());
     for (at, c) in text.char_indices() {
         let next = text[at + c.len_utf8()..].chars().next();
@@ -133,7 +137,7 @@ fn escaped(text: &str, code: &[Range<usize>], cell: bool) -> String {
 
 /// Marks the offsets of `*`, `_` and `~` runs that could open or close emphasis. Runs between
 /// spaces cannot, nor can `_` inside a word.
-fn flanks(text: &str) -> Vec<bool> {
+fn emphasis_delimiters(text: &str) -> Vec<bool> {
     let is_word = |c: Option<char>| c.is_some_and(char::is_alphanumeric);
     let is_blank = |c: Option<char>| c.is_none_or(char::is_whitespace);
     let mut flanks = vec![false; text.len()];
@@ -152,7 +156,7 @@ fn flanks(text: &str) -> Vec<bool> {
 }
 
 /// Returns the offset of a character that would start a heading, quote, list item or rule.
-fn opener(text: &str) -> Option<usize> {
+fn block_marker_offset(text: &str) -> Option<usize> {
     let behind = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let digits = text.len() - behind.len();
     let is_end = |rest: &str| rest.is_empty() || rest.starts_with(' ');
@@ -177,16 +181,16 @@ fn opener(text: &str) -> Option<usize> {
 /// Escapes text for a pull request comment. Code spans are kept, because escapes do not work inside
 /// them.
 pub(crate) fn escape_comment(text: &str) -> String {
-    let text = sanitize::prose(text);
-    let (text, spans) = quote_references(&text, &code(&text));
+    let text = sanitize::escape_prose(text);
+    let (text, spans) = quote_references(&text, &find_code_spans(&text));
     let mut escaped = String::with_capacity(text.len());
     let mut at = 0;
     for code in spans {
-        plain(&text[at..code.start], &mut escaped);
+        escape_plain(&text[at..code.start], &mut escaped);
         escaped.push_str(&text[code.clone()]);
         at = code.end;
     }
-    plain(&text[at..], &mut escaped);
+    escape_plain(&text[at..], &mut escaped);
     escaped
 }
 
@@ -244,7 +248,7 @@ fn is_reference(word: &str) -> bool {
 }
 
 /// Returns the ranges of single-backtick code spans, including their delimiters.
-pub(super) fn code(text: &str) -> Vec<Range<usize>> {
+pub(super) fn find_code_spans(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut at = 0;
     while let Some(start) = text[at..].find('`').map(|start| at + start) {
@@ -271,7 +275,7 @@ fn lone_backtick(text: &str) -> Option<usize> {
         .find(|at| is_backtick(*at) && !is_backtick(at + 1) && !(*at > 0 && is_backtick(at - 1)))
 }
 
-fn plain(text: &str, escaped: &mut String) {
+fn escape_plain(text: &str, escaped: &mut String) {
     for c in text.chars() {
         match c {
             '<' => escaped.push_str("&lt;"),
@@ -285,7 +289,7 @@ fn plain(text: &str, escaped: &mut String) {
 
 /// Escapes text inside an HTML element, where Markdown is not parsed.
 pub(crate) fn escape_html(text: &str) -> String {
-    sanitize::line(text)
+    sanitize::escape_line(text)
         .replace('&', "&amp;")
         .replace('<', "&lt;")
         .replace('>', "&gt;")

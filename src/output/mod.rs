@@ -27,11 +27,11 @@ use std::borrow::Cow;
 use crate::base::finding::Severity;
 use crate::base::sanitize;
 
-pub(crate) use grid::{Grid, Row};
+pub(crate) use grid::{Grid, GridRow};
 
 /// Terminal display options, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
-pub struct Look {
+pub struct TerminalOptions {
     /// Width to wrap at, in columns.
     pub width: usize,
     pub color: bool,
@@ -49,14 +49,14 @@ pub(crate) enum Color {
 
 /// Text colour and emphasis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Style {
+pub(crate) struct TextStyle {
     color: Option<Color>,
     bold: bool,
     dimmed: bool,
     underlined: bool,
 }
 
-impl Style {
+impl TextStyle {
     pub const PLAIN: Self = Self {
         color: None,
         bold: false,
@@ -88,7 +88,7 @@ impl Style {
     }
 
     /// The colour of a severity.
-    pub const fn of(severity: Severity) -> Self {
+    pub const fn for_severity(severity: Severity) -> Self {
         match severity {
             Severity::Error => Self::new(Color::Red),
             Severity::Warning => Self::new(Color::Yellow),
@@ -99,15 +99,15 @@ impl Style {
 
 /// Sanitized, styled text without line breaks.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Span {
+pub(crate) struct StyledText {
     text: String,
-    style: Style,
+    style: TextStyle,
 }
 
-impl Span {
-    pub fn new(text: impl AsRef<str>, style: Style) -> Self {
+impl StyledText {
+    pub fn new(text: impl AsRef<str>, style: TextStyle) -> Self {
         Self {
-            text: sanitize::line(text.as_ref()).into_owned(),
+            text: sanitize::escape_line(text.as_ref()).into_owned(),
             style,
         }
     }
@@ -120,28 +120,28 @@ impl Span {
     /// Creates a plain span, replacing line breaks with spaces.
     pub fn prose(text: &str) -> Self {
         Self {
-            text: sanitize::prose(text).into_owned(),
-            style: Style::PLAIN,
+            text: sanitize::escape_prose(text).into_owned(),
+            style: TextStyle::PLAIN,
         }
     }
 }
 
-impl From<&str> for Span {
+impl From<&str> for StyledText {
     fn from(text: &str) -> Self {
-        Self::new(text, Style::PLAIN)
+        Self::new(text, TextStyle::PLAIN)
     }
 }
 
-impl From<String> for Span {
+impl From<String> for StyledText {
     fn from(text: String) -> Self {
-        match sanitize::line(&text) {
+        match sanitize::escape_line(&text) {
             Cow::Borrowed(_) => Self {
                 text,
-                style: Style::PLAIN,
+                style: TextStyle::PLAIN,
             },
             Cow::Owned(text) => Self {
                 text,
-                style: Style::PLAIN,
+                style: TextStyle::PLAIN,
             },
         }
     }
@@ -151,8 +151,8 @@ impl From<String> for Span {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Paragraph {
     /// A prefix for the first line, which is never wrapped.
-    pub lead: Vec<Span>,
-    pub text: Span,
+    pub lead: Vec<StyledText>,
+    pub text: StyledText,
     /// The indentation of the first line.
     pub first: usize,
     /// The indentation of continuation lines.
@@ -164,10 +164,10 @@ pub(crate) struct Paragraph {
 
 /// A table that the writer lays out.
 #[derive(Clone, Debug)]
-pub(crate) struct Table {
-    pub header: Vec<Cell>,
-    pub rows: Vec<Vec<Cell>>,
-    pub widths: Widths,
+pub(crate) struct DocumentTable {
+    pub header: Vec<TableCell>,
+    pub rows: Vec<Vec<TableCell>>,
+    pub widths: ColumnWidths,
     pub indent: usize,
     /// The character for the line below the header, if any.
     pub rule: Option<char>,
@@ -177,12 +177,12 @@ pub(crate) struct Table {
     pub aligned: bool,
 }
 
-impl Default for Table {
+impl Default for DocumentTable {
     fn default() -> Self {
         Self {
             header: Vec::new(),
             rows: Vec::new(),
-            widths: Widths::Natural,
+            widths: ColumnWidths::Natural,
             indent: 0,
             rule: None,
             padding: (1, 1),
@@ -191,9 +191,12 @@ impl Default for Table {
     }
 }
 
-impl Table {
+impl DocumentTable {
     /// Creates an empty table.
-    pub fn new<T: Into<Cell>>(header: impl IntoIterator<Item = T>, widths: Widths) -> Self {
+    pub fn new<T: Into<TableCell>>(
+        header: impl IntoIterator<Item = T>,
+        widths: ColumnWidths,
+    ) -> Self {
         Self {
             header: header.into_iter().map(Into::into).collect(),
             widths,
@@ -201,14 +204,14 @@ impl Table {
         }
     }
 
-    pub fn row<T: Into<Cell>>(&mut self, cells: impl IntoIterator<Item = T>) {
+    pub fn row<T: Into<TableCell>>(&mut self, cells: impl IntoIterator<Item = T>) {
         self.rows.push(cells.into_iter().map(Into::into).collect());
     }
 }
 
 /// The strategy for column widths.
 #[derive(Clone, Debug, Default)]
-pub(crate) enum Widths {
+pub(crate) enum ColumnWidths {
     /// As wide as their cells.
     #[default]
     Natural,
@@ -220,24 +223,24 @@ pub(crate) enum Widths {
 
 /// A table cell with one or more sanitized lines.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Cell {
+pub(crate) struct TableCell {
     lines: String,
-    style: Style,
+    style: TextStyle,
 }
 
-impl Cell {
-    pub fn new(text: impl AsRef<str>, style: Style) -> Self {
+impl TableCell {
+    pub fn new(text: impl AsRef<str>, style: TextStyle) -> Self {
         Self {
-            lines: sanitize::line(text.as_ref()).into_owned(),
+            lines: sanitize::escape_line(text.as_ref()).into_owned(),
             style,
         }
     }
 
     /// Creates a multi-line cell.
-    pub fn lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>, style: Style) -> Self {
+    pub fn lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>, style: TextStyle) -> Self {
         let lines: Vec<String> = lines
             .into_iter()
-            .map(|line| sanitize::line(line.as_ref()).into_owned())
+            .map(|line| sanitize::escape_line(line.as_ref()).into_owned())
             .collect();
         Self {
             lines: lines.join("\n"),
@@ -246,25 +249,25 @@ impl Cell {
     }
 }
 
-impl<T: AsRef<str>> From<T> for Cell {
+impl<T: AsRef<str>> From<T> for TableCell {
     fn from(text: T) -> Self {
-        Self::new(text, Style::PLAIN)
+        Self::new(text, TextStyle::PLAIN)
     }
 }
 
 /// An entry of a definition list.
 #[derive(Clone, Debug)]
-pub(crate) struct Entry {
+pub(crate) struct DefinitionEntry {
     term: String,
     text: String,
     /// Whether the term is a legend symbol rather than a name from a manifest.
     sign: bool,
 }
 
-impl Entry {
+impl DefinitionEntry {
     pub fn name(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
         let [term, text] =
-            [term.as_ref(), text.as_ref()].map(|text| sanitize::line(text).into_owned());
+            [term.as_ref(), text.as_ref()].map(|text| sanitize::escape_line(text).into_owned());
         Self {
             term,
             text,
@@ -272,7 +275,7 @@ impl Entry {
         }
     }
 
-    pub fn sign(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
+    pub fn symbol(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
         Self {
             sign: true,
             ..Self::name(term, text)
@@ -282,7 +285,7 @@ impl Entry {
 
 /// The marker of a list item.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Mark {
+pub(crate) enum ListMarker {
     Bullet,
     /// A one-based number.
     Number(usize),
@@ -292,34 +295,34 @@ pub(crate) enum Mark {
 
 /// A part of a document.
 #[derive(Clone, Debug)]
-pub(crate) enum Block {
+pub(crate) enum DocumentBlock {
     Heading(String),
     /// A line that wraps with a hanging indent.
-    Line(Vec<Span>),
+    Line(Vec<StyledText>),
     /// Wrapped text with mixed styles.
-    Flow(Vec<Span>),
+    Flow(Vec<StyledText>),
     /// Word-wrapped text.
     Paragraph(Paragraph),
     /// A definition list.
-    List(Vec<Entry>),
-    Table(Table),
+    List(Vec<DefinitionEntry>),
+    Table(DocumentTable),
     /// A list item. The terminal writer ignores the marker and uses the block's own prefix and
     /// indentation.
-    Item(Mark, Box<Block>),
+    Item(ListMarker, Box<DocumentBlock>),
     /// A table with notes between its rows.
     Grid(Grid),
     /// Explanatory text that `--quiet` omits.
-    Remark(Vec<Block>),
+    Remark(Vec<DocumentBlock>),
     Blank,
 }
 
-impl Block {
+impl DocumentBlock {
     /// Removes nested remarks, and returns whether `--quiet` keeps the block.
-    fn is_answer(&mut self) -> bool {
+    fn retain_when_quiet(&mut self) -> bool {
         if let Self::Grid(grid) = self {
             grid.rows.retain_mut(|row| match row {
-                Row::Cells(_) => true,
-                Row::Between(block) => block.is_answer(),
+                GridRow::Cells(_) => true,
+                GridRow::Between(block) => block.retain_when_quiet(),
             });
         }
         !matches!(self, Self::Remark(_))
@@ -329,18 +332,18 @@ impl Block {
 /// Human-readable output, independent of its format.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Document {
-    blocks: Vec<Block>,
+    blocks: Vec<DocumentBlock>,
 }
 
 impl Document {
     /// Creates a single-line document.
-    pub fn of_line(spans: impl IntoIterator<Item = impl Into<Span>>) -> Self {
+    pub fn from_line(spans: impl IntoIterator<Item = impl Into<StyledText>>) -> Self {
         let mut document = Self::default();
         document.line(spans);
         document
     }
 
-    pub fn push(&mut self, block: Block) {
+    pub fn push(&mut self, block: DocumentBlock) {
         self.blocks.push(block);
     }
 
@@ -354,39 +357,43 @@ impl Document {
         let mut remark = Self::default();
         write(&mut remark);
         if !remark.blocks.is_empty() {
-            self.push(Block::Remark(remark.blocks));
+            self.push(DocumentBlock::Remark(remark.blocks));
         }
     }
 
     /// Removes all remarks if `quiet` is set.
     pub fn quiet(mut self, quiet: bool) -> Self {
         if quiet {
-            self.blocks.retain_mut(Block::is_answer);
+            self.blocks.retain_mut(DocumentBlock::retain_when_quiet);
         }
         self
     }
 
     pub fn blank(&mut self) {
-        self.push(Block::Blank);
+        self.push(DocumentBlock::Blank);
     }
 
     pub fn heading(&mut self, text: impl AsRef<str>) {
-        self.push(Block::Heading(sanitize::line(text.as_ref()).into_owned()));
+        self.push(DocumentBlock::Heading(
+            sanitize::escape_line(text.as_ref()).into_owned(),
+        ));
     }
 
     /// Adds a line that wraps with a hanging indent.
-    pub fn line(&mut self, spans: impl IntoIterator<Item = impl Into<Span>>) {
-        self.push(Block::Line(spans.into_iter().map(Into::into).collect()));
+    pub fn line(&mut self, spans: impl IntoIterator<Item = impl Into<StyledText>>) {
+        self.push(DocumentBlock::Line(
+            spans.into_iter().map(Into::into).collect(),
+        ));
     }
 
     /// Adds wrapped text with mixed styles.
-    pub fn flow(&mut self, spans: Vec<Span>) {
-        self.push(Block::Flow(spans));
+    pub fn flow(&mut self, spans: Vec<StyledText>) {
+        self.push(DocumentBlock::Flow(spans));
     }
 
     /// Adds an indented paragraph. Long words overflow.
-    pub fn paragraph(&mut self, indent: usize, text: impl Into<Span>) {
-        self.push(Block::Paragraph(Paragraph {
+    pub fn paragraph(&mut self, indent: usize, text: impl Into<StyledText>) {
+        self.push(DocumentBlock::Paragraph(Paragraph {
             text: text.into(),
             first: indent,
             rest: indent,
@@ -395,8 +402,8 @@ impl Document {
     }
 
     /// Adds an indented paragraph. Long words are split.
-    pub fn wrapped(&mut self, indent: usize, text: impl Into<Span>) {
-        self.push(Block::Paragraph(Paragraph {
+    pub fn wrapped(&mut self, indent: usize, text: impl Into<StyledText>) {
+        self.push(DocumentBlock::Paragraph(Paragraph {
             text: text.into(),
             first: indent,
             rest: indent,
@@ -406,30 +413,34 @@ impl Document {
     }
 
     /// Adds the blocks that the closure writes as one list item.
-    pub fn item(&mut self, mark: Mark, write: impl FnOnce(&mut Self)) {
+    pub fn item(&mut self, mark: ListMarker, write: impl FnOnce(&mut Self)) {
         let mut item = Self::default();
         write(&mut item);
         let blocks = item.blocks.into_iter();
         self.blocks.extend(blocks.enumerate().map(|(at, block)| {
-            let mark = if at == 0 { mark } else { Mark::Below };
-            Block::Item(mark, Box::new(block))
+            let mark = if at == 0 { mark } else { ListMarker::Below };
+            DocumentBlock::Item(mark, Box::new(block))
         }));
     }
 
     /// Adds a definition list, unless it is empty.
-    pub fn list(&mut self, entries: impl IntoIterator<Item = Entry>) {
-        let entries: Vec<Entry> = entries.into_iter().collect();
+    pub fn list(&mut self, entries: impl IntoIterator<Item = DefinitionEntry>) {
+        let entries: Vec<DefinitionEntry> = entries.into_iter().collect();
         if !entries.is_empty() {
-            self.push(Block::List(entries));
+            self.push(DocumentBlock::List(entries));
         }
     }
 
     /// Renders the document for a terminal.
-    pub fn text(&self, look: Look) -> String {
+    pub fn text(&self, look: TerminalOptions) -> String {
         runner_commands::escape_runner_commands(terminal::text(&self.blocks, look))
     }
 
     pub fn markdown(&self) -> String {
-        markdown::text(&self.blocks)
+        markdown::render_blocks(&self.blocks)
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::TerminalOptions as Look;

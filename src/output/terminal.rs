@@ -6,47 +6,50 @@ use comfy_table::{
 };
 use owo_colors::OwoColorize;
 
-use super::wrap::{Long, padded, width, wrap};
-use super::{Block, Cell, Color, Entry, Look, Paragraph, Span, Style, Table, Widths};
+use super::wrap::{LongWordPolicy, padded, width, wrap};
+use super::{
+    Color, ColumnWidths, DefinitionEntry, DocumentBlock, DocumentTable, Paragraph, StyledText,
+    TableCell, TerminalOptions, TextStyle,
+};
 
 /// Renders blocks as text.
-pub(super) fn text(blocks: &[Block], look: Look) -> String {
+pub(super) fn text(blocks: &[DocumentBlock], look: TerminalOptions) -> String {
     let mut out = String::new();
     blocks
         .iter()
-        .for_each(|block| self::block(block, look, &mut out));
+        .for_each(|block| self::write_block(block, look, &mut out));
     out
 }
 
-pub(super) fn block(block: &Block, look: Look, out: &mut String) {
+pub(super) fn write_block(block: &DocumentBlock, look: TerminalOptions, out: &mut String) {
     match block {
-        Block::Heading(text) => {
-            for line in wrap(text, look.width, look.width, Long::Breaks) {
-                push(0, &painted(&line, Style::BOLD, look), out);
+        DocumentBlock::Heading(text) => {
+            for line in wrap(text, look.width, look.width, LongWordPolicy::Breaks) {
+                write_line(0, &apply_style(&line, TextStyle::BOLD, look), out);
             }
         }
-        Block::Line(spans) => lines(spans, HANGING, look, out),
-        Block::Flow(spans) => lines(spans, 0, look, out),
-        Block::Paragraph(content) => paragraph(content, look, out),
-        Block::List(entries) => list(entries, look.width, out),
-        Block::Table(content) => table(content, look, out),
-        Block::Item(_, content) => self::block(content, look, out),
-        Block::Grid(content) => content.write(look, out),
-        Block::Remark(blocks) => {
+        DocumentBlock::Line(spans) => write_wrapped(spans, HANGING, look, out),
+        DocumentBlock::Flow(spans) => write_wrapped(spans, 0, look, out),
+        DocumentBlock::Paragraph(content) => write_paragraph(content, look, out),
+        DocumentBlock::List(entries) => write_list(entries, look.width, out),
+        DocumentBlock::Table(content) => write_table(content, look, out),
+        DocumentBlock::Item(_, content) => self::write_block(content, look, out),
+        DocumentBlock::Grid(content) => content.write(look, out),
+        DocumentBlock::Remark(blocks) => {
             for block in blocks {
-                self::block(block, look, out);
+                self::write_block(block, look, out);
             }
         }
-        Block::Blank => out.push('\n'),
+        DocumentBlock::Blank => out.push('\n'),
     }
 }
 
-fn paragraph(paragraph: &Paragraph, look: Look, out: &mut String) {
+fn write_paragraph(paragraph: &Paragraph, look: TerminalOptions, out: &mut String) {
     let lead: usize = paragraph.lead.iter().map(|span| width(&span.text)).sum();
     let long = if paragraph.breaks {
-        Long::Breaks
+        LongWordPolicy::Breaks
     } else {
-        Long::RunsOver
+        LongWordPolicy::RunsOver
     };
     let (first, rest) = (
         look.width.saturating_sub(paragraph.first + lead),
@@ -56,17 +59,21 @@ fn paragraph(paragraph: &Paragraph, look: Look, out: &mut String) {
         .into_iter()
         .enumerate()
     {
-        let text = painted(&text, paragraph.text.style, look);
+        let text = apply_style(&text, paragraph.text.style, look);
         if at == 0 {
-            push(paragraph.first, &(line(&paragraph.lead, look) + &text), out);
+            write_line(
+                paragraph.first,
+                &(render_spans(&paragraph.lead, look) + &text),
+                out,
+            );
         } else {
-            push(paragraph.rest, &text, out);
+            write_line(paragraph.rest, &text, out);
         }
     }
 }
 
 /// Writes an indented line without trailing whitespace.
-fn push(indent: usize, line: &str, out: &mut String) {
+fn write_line(indent: usize, line: &str, out: &mut String) {
     let line = line.trim_end();
     if !line.is_empty() {
         out.extend(std::iter::repeat_n(' ', indent));
@@ -76,24 +83,24 @@ fn push(indent: usize, line: &str, out: &mut String) {
 }
 
 /// Wraps spans, indenting continuation lines by `hanging` more columns.
-fn lines(spans: &[Span], hanging: usize, look: Look, out: &mut String) {
-    if spans.iter().map(Span::width).sum::<usize>() <= look.width {
-        return push(0, &line(spans, look), out);
+fn write_wrapped(spans: &[StyledText], hanging: usize, look: TerminalOptions, out: &mut String) {
+    if spans.iter().map(StyledText::width).sum::<usize>() <= look.width {
+        return write_line(0, &render_spans(spans, look), out);
     }
     let text: String = spans.iter().map(|span| span.text.as_str()).collect();
     let indent = text.len() - text.trim_start().len() + hanging;
     let rest = look.width.saturating_sub(indent);
     let mut at = 0;
-    for (n, part) in wrap(&text, look.width, rest, Long::RunsOver)
+    for (n, part) in wrap(&text, look.width, rest, LongWordPolicy::RunsOver)
         .iter()
         .enumerate()
     {
         // Wrapping only removes whitespace, so each part occurs in the text.
         at += text[at..].find(part.as_str()).unwrap_or(0);
         let end = at + part.len();
-        push(
+        write_line(
             if n > 0 { indent } else { 0 },
-            &cut(spans, at, end, look),
+            &render_range(spans, at, end, look),
             out,
         );
         at = end;
@@ -104,7 +111,7 @@ fn lines(spans: &[Span], hanging: usize, look: Look, out: &mut String) {
 const HANGING: usize = 2;
 
 /// Renders a byte range of the concatenated spans.
-fn cut(spans: &[Span], from: usize, to: usize, look: Look) -> String {
+fn render_range(spans: &[StyledText], from: usize, to: usize, look: TerminalOptions) -> String {
     let mut start = 0;
     let mut out = String::new();
     for span in spans {
@@ -113,29 +120,29 @@ fn cut(spans: &[Span], from: usize, to: usize, look: Look) -> String {
             .text
             .get(range.start.saturating_sub(start)..range.end.saturating_sub(start))
         {
-            out.push_str(&painted(text, span.style, look));
+            out.push_str(&apply_style(text, span.style, look));
         }
         start += span.text.len();
     }
     out
 }
 
-fn line(spans: &[Span], look: Look) -> String {
+fn render_spans(spans: &[StyledText], look: TerminalOptions) -> String {
     spans
         .iter()
-        .map(|span| painted(&span.text, span.style, look))
+        .map(|span| apply_style(&span.text, span.style, look))
         .collect()
 }
 
 /// Applies a style to text that is already sanitized.
-pub(super) fn painted(text: &str, style: Style, look: Look) -> String {
-    if !look.color || style == Style::PLAIN || text.is_empty() {
+pub(super) fn apply_style(text: &str, style: TextStyle, look: TerminalOptions) -> String {
+    if !look.color || style == TextStyle::PLAIN || text.is_empty() {
         return text.to_owned();
     }
-    text.style(escapes(style)).to_string()
+    text.style(ansi_style(style)).to_string()
 }
 
-fn escapes(style: Style) -> owo_colors::Style {
+fn ansi_style(style: TextStyle) -> owo_colors::Style {
     let mut escapes = owo_colors::Style::new();
     escapes = match style.color {
         None => escapes,
@@ -159,7 +166,7 @@ fn escapes(style: Style) -> owo_colors::Style {
 }
 
 /// Writes a definition list in two columns.
-fn list(entries: &[Entry], limit: usize, out: &mut String) {
+fn write_list(entries: &[DefinitionEntry], limit: usize, out: &mut String) {
     let longest = entries
         .iter()
         .map(|entry| width(&entry.term))
@@ -168,21 +175,21 @@ fn list(entries: &[Entry], limit: usize, out: &mut String) {
         .min(limit / 2);
     let available = limit.saturating_sub(longest + 3);
     for entry in entries {
-        let mut terms = wrap(&entry.term, longest, longest, Long::Breaks).into_iter();
-        let mut texts = wrap(&entry.text, available, available, Long::Breaks).into_iter();
+        let mut terms = wrap(&entry.term, longest, longest, LongWordPolicy::Breaks).into_iter();
+        let mut texts = wrap(&entry.text, available, available, LongWordPolicy::Breaks).into_iter();
         loop {
             let (term, text) = match (terms.next(), texts.next()) {
                 (None, None) => break,
                 (term, text) => (term.unwrap_or_default(), text.unwrap_or_default()),
             };
             let blank = " ".repeat(longest.saturating_sub(width(&term)));
-            push(1, &format!("{term}{blank}  {text}"), out);
+            write_line(1, &format!("{term}{blank}  {text}"), out);
         }
     }
 }
 
 /// Returns each column's width including padding, measuring cell lines with `text`.
-fn needs(table: &Table, text: impl Fn(&str) -> usize) -> Vec<usize> {
+fn measure_columns(table: &DocumentTable, text: impl Fn(&str) -> usize) -> Vec<usize> {
     let padding = usize::from(table.padding.0 + table.padding.1);
     let rows = || std::iter::once(&table.header).chain(&table.rows);
     let needed = |at: usize| {
@@ -198,7 +205,7 @@ fn needs(table: &Table, text: impl Fn(&str) -> usize) -> Vec<usize> {
 }
 
 /// Writes each row as `heading  value` lines, for terminals that are too narrow for the table.
-fn stacked(table: &Table, look: Look, out: &mut String) {
+fn write_stacked(table: &DocumentTable, look: TerminalOptions, out: &mut String) {
     let indent = table.indent + usize::from(table.padding.0);
     let labels = table
         .header
@@ -208,11 +215,11 @@ fn stacked(table: &Table, look: Look, out: &mut String) {
         .max();
     let (first, rest) = (indent + HANGING, labels.unwrap_or(0) + HANGING);
     for row in &table.rows {
-        let texts = |cell: &Cell, available: usize| -> Vec<String> {
+        let texts = |cell: &TableCell, available: usize| -> Vec<String> {
             cell.lines
                 .lines()
-                .flat_map(|line| wrap(line, available, available, Long::RunsOver))
-                .map(|line| painted(&line, cell.style, look))
+                .flat_map(|line| wrap(line, available, available, LongWordPolicy::RunsOver))
+                .map(|line| apply_style(&line, cell.style, look))
                 .collect()
         };
         for (at, cell) in row.iter().enumerate() {
@@ -224,24 +231,25 @@ fn stacked(table: &Table, look: Look, out: &mut String) {
                 match table.header.get(at).filter(|_| at > 0) {
                     Some(heading) => {
                         let label = if n == 0 { heading.lines.as_str() } else { "" };
-                        push(first, &(padded(label, rest) + text), out);
+                        write_line(first, &(padded(label, rest) + text), out);
                     }
-                    None => push(offset, text, out),
+                    None => write_line(offset, text, out),
                 }
             }
         }
     }
 }
 
-fn table(source: &Table, look: Look, out: &mut String) {
-    let fixed = matches!(source.widths, Widths::Fixed(_));
+fn write_table(source: &DocumentTable, look: TerminalOptions, out: &mut String) {
+    let fixed = matches!(source.widths, ColumnWidths::Fixed(_));
     let available = look.width.saturating_sub(source.indent);
     let fits = |needs: &[usize]| fixed || needs.iter().sum::<usize>() <= available;
-    let words = needs(source, |line| line.split(' ').map(width).max().unwrap_or(0));
+    let words = measure_columns(source, |line| line.split(' ').map(width).max().unwrap_or(0));
     if !fits(&words) {
-        return stacked(source, look, out);
+        return write_stacked(source, look, out);
     }
-    let within = matches!(source.widths, Widths::Within) || !fits(&needs(source, width));
+    let within =
+        matches!(source.widths, ColumnWidths::Within) || !fits(&measure_columns(source, width));
     let mut table = comfy_table::Table::new();
     table.load_style(match source.rule {
         Some(fill) => TableStyle::new().header_separator(LineStyle::none().fill(fill)),
@@ -253,29 +261,29 @@ fn table(source: &Table, look: Look, out: &mut String) {
         table.force_no_tty();
     }
     match &source.widths {
-        Widths::Natural | Widths::Within if within => {
+        ColumnWidths::Natural | ColumnWidths::Within if within => {
             table
                 .set_content_arrangement(ContentArrangement::Dynamic)
                 .set_width(columns(available));
         }
-        Widths::Natural | Widths::Within => {}
-        Widths::Fixed(_) => {
+        ColumnWidths::Natural | ColumnWidths::Within => {}
+        ColumnWidths::Fixed(_) => {
             table
                 .set_content_arrangement(ContentArrangement::Dynamic)
                 .set_width(u16::MAX);
         }
     }
-    let cells = |cells: &[Cell]| {
+    let cells = |cells: &[TableCell]| {
         cells
             .iter()
-            .map(|content| cell(content, look))
+            .map(|content| convert_cell(content, look))
             .collect::<Vec<_>>()
     };
     table.set_header(cells(&source.header));
     table.add_rows(source.rows.iter().map(|row| cells(row)));
     for (at, column) in table.column_iter_mut().enumerate() {
         column.set_padding(source.padding);
-        let fixed = if let Widths::Fixed(all) = &source.widths {
+        let fixed = if let ColumnWidths::Fixed(all) = &source.widths {
             all.get(at).copied().flatten()
         } else {
             None
@@ -293,14 +301,14 @@ fn table(source: &Table, look: Look, out: &mut String) {
     table
         .trim_fmt()
         .lines()
-        .for_each(|line| push(source.indent, line, out));
+        .for_each(|line| write_line(source.indent, line, out));
 }
 
 fn columns(width: usize) -> u16 {
     width.try_into().unwrap_or(u16::MAX)
 }
 
-fn cell(content: &Cell, look: Look) -> comfy_table::Cell {
+fn convert_cell(content: &TableCell, look: TerminalOptions) -> comfy_table::Cell {
     let cell = comfy_table::Cell::new(&content.lines);
     if !look.color {
         return cell;

@@ -19,13 +19,13 @@ pub(crate) fn padded(text: &str, columns: usize) -> String {
 /// The characters after which a long word may break.
 const PUNCTUATION: [char; 5] = ['-', '.', '_', ':', ','];
 /// Words up to this width are split only as a last resort.
-const SHORT: usize = 24;
+const MAX_UNBROKEN_WIDTH: usize = 24;
 
 /// Returns the minimum width for wrapping at spaces, and inside long words after slashes or
 /// punctuation. With `names`, punctuation is not a break point.
-pub(crate) fn narrowest(text: &str, names: bool) -> usize {
+pub(crate) fn min_wrap_width(text: &str, names: bool) -> usize {
     let pieces = text.split(' ').flat_map(|word| {
-        let is_long = |text: &str| width(text) > SHORT;
+        let is_long = |text: &str| width(text) > MAX_UNBROKEN_WIDTH;
         let parts: Vec<&str> = if is_long(word) {
             word.split_inclusive('/').collect()
         } else {
@@ -44,7 +44,7 @@ pub(crate) fn narrowest(text: &str, names: bool) -> usize {
 
 /// The treatment of a word that is longer than a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Long {
+pub(crate) enum LongWordPolicy {
     /// Split it after slashes, then after other punctuation, then anywhere.
     Breaks,
     /// Put it on its own line and let it overflow.
@@ -53,8 +53,8 @@ pub(crate) enum Long {
 
 /// Wraps text to `first` columns on the first line and `rest` on the others. Only trailing spaces
 /// are dropped.
-pub(crate) fn wrap(text: &str, first: usize, rest: usize, long: Long) -> Vec<String> {
-    let mut lines = Lines {
+pub(crate) fn wrap(text: &str, first: usize, rest: usize, long: LongWordPolicy) -> Vec<String> {
+    let mut lines = LineWrapper {
         done: Vec::new(),
         line: String::new(),
         first: first.max(1),
@@ -62,7 +62,7 @@ pub(crate) fn wrap(text: &str, first: usize, rest: usize, long: Long) -> Vec<Str
         long,
     };
     for word in text.split_inclusive(' ') {
-        if long == Long::RunsOver || width(word.trim_end()) <= lines.rest {
+        if long == LongWordPolicy::RunsOver || width(word.trim_end()) <= lines.rest {
             lines.add(word);
             continue;
         }
@@ -81,15 +81,15 @@ pub(crate) fn wrap(text: &str, first: usize, rest: usize, long: Long) -> Vec<Str
     lines.done
 }
 
-struct Lines {
+struct LineWrapper {
     done: Vec<String>,
     line: String,
     first: usize,
     rest: usize,
-    long: Long,
+    long: LongWordPolicy,
 }
 
-impl Lines {
+impl LineWrapper {
     fn available(&self) -> usize {
         if self.done.is_empty() {
             self.first
@@ -103,12 +103,12 @@ impl Lines {
             self.end();
         }
         // Only a piece that begins a line can be too long for it.
-        let is_long = self.long == Long::Breaks
+        let is_long = self.long == LongWordPolicy::Breaks
             && self.line.is_empty()
             && width(piece.trim_end()) > self.available();
         let mut rest = piece;
         while let Some((line, more)) = rest
-            .split_at_checked(fitting(rest, self.available()))
+            .split_at_checked(fitting_prefix_len(rest, self.available()))
             .filter(|(_, more)| is_long && !more.trim().is_empty())
         {
             self.line.push_str(line);
@@ -126,7 +126,7 @@ impl Lines {
 }
 
 /// Returns the byte length of the longest prefix that fits, which has at least one character.
-fn fitting(text: &str, limit: usize) -> usize {
+fn fitting_prefix_len(text: &str, limit: usize) -> usize {
     let mut used = 0;
     for (at, c) in text.char_indices() {
         used += width(c.encode_utf8(&mut [0; 4]));
@@ -144,35 +144,48 @@ mod tests {
     #[test]
     fn lines_break_at_blanks_and_slashes() {
         assert_eq!(
-            wrap("m5.large, m5.xlarge, and more", 12, 12, Long::Breaks),
+            wrap(
+                "m5.large, m5.xlarge, and more",
+                12,
+                12,
+                LongWordPolicy::Breaks
+            ),
             ["m5.large,", "m5.xlarge,", "and more"]
         );
         assert_eq!(
-            wrap("at 12:00, m5.xlarge", 9, 9, Long::Breaks),
+            wrap("at 12:00, m5.xlarge", 9, 9, LongWordPolicy::Breaks),
             ["at 12:00,", "m5.xlarge"]
         );
         assert_eq!(
-            wrap("memoryone-gardenlinux", 16, 16, Long::Breaks),
+            wrap("memoryone-gardenlinux", 16, 16, LongWordPolicy::Breaks),
             ["memoryone-", "gardenlinux"]
         );
         assert_eq!(
-            wrap("projects/a-b/global/images/x-y-1.2", 14, 14, Long::Breaks),
+            wrap(
+                "projects/a-b/global/images/x-y-1.2",
+                14,
+                14,
+                LongWordPolicy::Breaks
+            ),
             ["projects/a-b/", "global/images/", "x-y-1.2"]
         );
         assert_eq!(
-            wrap("abcdefghij", 4, 4, Long::Breaks),
+            wrap("abcdefghij", 4, 4, LongWordPolicy::Breaks),
             ["abcd", "efgh", "ij"]
         );
-        assert_eq!(wrap("", 4, 4, Long::Breaks), [""]);
-        assert_eq!(wrap("größe", 3, 3, Long::Breaks), ["grö", "ße"]);
-        assert_eq!(wrap("漢字漢字", 5, 5, Long::Breaks), ["漢字", "漢字"]);
-        assert_eq!(wrap("漢字", 1, 1, Long::Breaks), ["漢", "字"]);
+        assert_eq!(wrap("", 4, 4, LongWordPolicy::Breaks), [""]);
+        assert_eq!(wrap("größe", 3, 3, LongWordPolicy::Breaks), ["grö", "ße"]);
+        assert_eq!(
+            wrap("漢字漢字", 5, 5, LongWordPolicy::Breaks),
+            ["漢字", "漢字"]
+        );
+        assert_eq!(wrap("漢字", 1, 1, LongWordPolicy::Breaks), ["漢", "字"]);
     }
 
     /// Splitting a very long word must take linear time.
     #[test]
     fn words_of_megabytes_are_broken_at_once() {
-        let lines = wrap(&"x".repeat(4 << 20), 3, 4, Long::Breaks);
+        let lines = wrap(&"x".repeat(4 << 20), 3, 4, LongWordPolicy::Breaks);
         assert_eq!(
             (lines.len(), lines[0].as_str(), lines[1].as_str()),
             ((4 << 20) / 4 + 1, "xxx", "xxxx")
@@ -182,30 +195,35 @@ mod tests {
     #[test]
     fn long_words_run_over_where_they_are_to_be_copied() {
         assert_eq!(
-            wrap("a-word-that-is-wider and more", 8, 12, Long::RunsOver),
+            wrap(
+                "a-word-that-is-wider and more",
+                8,
+                12,
+                LongWordPolicy::RunsOver
+            ),
             ["a-word-that-is-wider", "and more"]
         );
         assert_eq!(
-            wrap("aaaa bbbb cccc dddd", 4, 9, Long::RunsOver),
+            wrap("aaaa bbbb cccc dddd", 4, 9, LongWordPolicy::RunsOver),
             ["aaaa", "bbbb cccc", "dddd"]
         );
         assert_eq!(
-            wrap("漢字 漢字 漢字", 9, 9, Long::RunsOver),
+            wrap("漢字 漢字 漢字", 9, 9, LongWordPolicy::RunsOver),
             ["漢字 漢字", "漢字"],
             "columns, not characters"
         );
-        assert_eq!(wrap("", 20, 20, Long::RunsOver), [""]);
+        assert_eq!(wrap("", 20, 20, LongWordPolicy::RunsOver), [""]);
     }
 
     #[test]
     fn short_words_stay_whole() {
-        assert_eq!(narrowest("gardenlinux (expired)", false), 11);
+        assert_eq!(min_wrap_width("gardenlinux (expired)", false), 11);
         assert_eq!(
-            narrowest("projects/gardener/images/gardenlinux-gcp-amd64-1592", true),
+            min_wrap_width("projects/gardener/images/gardenlinux-gcp-amd64-1592", true),
             26
         );
         assert_eq!(
-            narrowest("projects/gardener/images/gardenlinux-gcp-amd64-1592", false),
+            min_wrap_width("projects/gardener/images/gardenlinux-gcp-amd64-1592", false),
             12
         );
     }

@@ -4,28 +4,30 @@
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::impact::causes::causes;
-use crate::analysis::impact::pairs::{Machines, is_own};
-use crate::analysis::impact::side::{answer, version_key};
-use crate::analysis::impact::{Cause, Impact, Moved, Side, What};
+use crate::analysis::impact::causes::selection_causes;
+use crate::analysis::impact::compatibility::{MachineTypeGroup, is_own};
+use crate::analysis::impact::revision::{select_flavor, version_key};
+use crate::analysis::impact::{
+    ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ProfileRevision,
+};
 use crate::base::model::cursor::Spanned;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Span};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::{Catalog, Missing, NoArtifact, Offers};
+use crate::gardener::provider::lookup::{Catalog, MissingArtifact, NoArtifact, RegionalArtifacts};
 
 /// The fields and location of a provider image, or the reason why there is none.
-type Answer<'a> = Result<(Vec<(&'static str, Spanned<&'a str>)>, Span), NoArtifact>;
+type RegionalLookup<'a> = Result<(Vec<(&'static str, Spanned<&'a str>)>, Span), NoArtifact>;
 
 /// The provider image changes of one image version, with their old and new locations.
-struct Change<'a> {
-    moves: Vec<Moved<'a>>,
+struct ArtifactChange<'a> {
+    moves: Vec<ArtifactReplacement<'a>>,
     places: (Option<Place>, Option<Place>),
     /// Why the provider image is now missing. The reason is the same in all these regions.
-    lost: Option<Missing>,
+    lost: Option<MissingArtifact>,
 }
 
-impl Change<'_> {
+impl ArtifactChange<'_> {
     fn code(&self) -> Option<&'static str> {
         self.lost.as_ref().map(|lost| lost.why.code())
     }
@@ -33,21 +35,21 @@ impl Change<'_> {
 
 /// The machine type group, whether the profile itself defines the version, the reason for a missing
 /// provider image, and the causes.
-type FollowKey = (usize, bool, Option<&'static str>, Vec<Cause>);
+type FlavorChangeKey = (usize, bool, Option<&'static str>, Vec<ImpactCause>);
 
 #[derive(Default)]
-struct Told<'a> {
+struct ArtifactImpacts<'a> {
     /// Changes caused by selecting a different flavor. One impact covers several image versions.
-    by_flavor: BTreeMap<FollowKey, Impact<'a>>,
+    by_flavor: BTreeMap<FlavorChangeKey, Impact<'a>>,
     /// Changes of `providerConfig`. One impact covers all machine types that are affected equally.
     by_part: Vec<Impact<'a>>,
 }
 
-pub(super) fn compare<'a>(
-    old: &Side<'a>,
-    new: &Side<'a>,
-    machines: &[Machines<'a>],
-    vocabulary: &[Cause],
+pub(super) fn compare_artifacts<'a>(
+    old: &ProfileRevision<'a>,
+    new: &ProfileRevision<'a>,
+    machines: &[MachineTypeGroup<'a>],
+    vocabulary: &[ImpactCause],
     found: &mut Vec<Impact<'a>>,
 ) {
     let (Some(before), Some(after)) = (&old.catalog, &new.catalog) else {
@@ -73,7 +75,7 @@ pub(super) fn compare<'a>(
     } else {
         vec![""]
     };
-    let mut collected = Told::default();
+    let mut collected = ArtifactImpacts::default();
     for (&(image, version), at) in &new.versions {
         let Some(at_before) = old.versions.get(&(image, version)) else {
             continue;
@@ -85,14 +87,14 @@ pub(super) fn compare<'a>(
         let own = is_own(new.matcher.versions()[*at].version);
         let version_at = new.place(new.matcher.versions()[*at].version.version().span);
         // Groups machine types with the same `providerConfig` change.
-        let mut alike: BTreeMap<(Vec<Moved<'a>>, Option<&'static str>, bool), usize> =
+        let mut alike: BTreeMap<(Vec<ArtifactReplacement<'a>>, Option<&'static str>, bool), usize> =
             BTreeMap::new();
         for (position, machine) in machines.iter().enumerate() {
             let (a, b) = (
                 &old.matcher.machines()[machine.old],
                 &new.matcher.machines()[machine.new],
             );
-            let fits = |side: &Side<'a>, machine, at: usize| {
+            let fits = |side: &ProfileRevision<'a>, machine, at: usize| {
                 side.matcher
                     .answer(machine, &side.matcher.versions()[at])
                     .compatible
@@ -102,24 +104,24 @@ pub(super) fn compare<'a>(
                 continue;
             }
             let (was, is) = (
-                answers((old, before), &offered, a, &regions),
-                answers((new, after), &offers, b, &regions),
+                look_up_regions((old, before), &offered, a, &regions),
+                look_up_regions((new, after), &offers, b, &regions),
             );
             // Selecting a different flavor also selects its provider image.
             let mut why = None;
-            for change in changed((old, &was), (new, &is), &regions, version_at) {
+            for change in regional_changes((old, &was), (new, &is), &regions, version_at) {
                 let why = why.get_or_insert_with(|| {
-                    let follows =
-                        answer(old, machine.old, *at_before) != answer(new, machine.new, *at);
+                    let follows = select_flavor(old, machine.old, *at_before)
+                        != select_flavor(new, machine.new, *at);
                     if follows {
-                        causes(machine.changed, text != text_before, vocabulary)
+                        selection_causes(machine.changed, text != text_before, vocabulary)
                     } else {
                         Vec::new()
                     }
                 });
                 let key = (change.moves.clone(), change.code(), machine.own);
                 if !why.is_empty() {
-                    collected.follows(
+                    collected.add_flavor_change(
                         (position, own, change.code(), why.clone()),
                         machine,
                         (image, version),
@@ -131,8 +133,8 @@ pub(super) fn compare<'a>(
                         .extend(machine.names.iter().copied());
                 } else {
                     alike.insert(key, collected.by_part.len());
-                    collected.by_part.push(impact(
-                        vec![Cause::ChangedProviderPart],
+                    collected.by_part.push(artifact_impact(
+                        vec![ImpactCause::ChangedProviderPart],
                         machine,
                         (image, version),
                         change,
@@ -156,41 +158,41 @@ pub(super) fn compare<'a>(
     }
 }
 
-impl<'a> Told<'a> {
-    fn follows(
+impl<'a> ArtifactImpacts<'a> {
+    fn add_flavor_change(
         &mut self,
-        key: FollowKey,
-        machine: &Machines<'a>,
+        key: FlavorChangeKey,
+        machine: &MachineTypeGroup<'a>,
         version: (&'a str, &'a str),
-        change: Change<'a>,
+        change: ArtifactChange<'a>,
     ) {
         match self.by_flavor.entry(key) {
             Entry::Vacant(entry) => {
                 let why = entry.key().3.clone();
-                entry.insert(impact(why, machine, version, change));
+                entry.insert(artifact_impact(why, machine, version, change));
             }
             Entry::Occupied(mut entry) => {
                 let impact = entry.get_mut();
                 let image = impact.images.len();
                 impact.images.push(version);
                 let moves = change.moves.into_iter();
-                if let Some(known) = impact.moves_mut() {
-                    known.extend(moves.map(|moved| Moved { image, ..moved }));
+                if let Some(known) = impact.artifact_replacements_mut() {
+                    known.extend(moves.map(|moved| ArtifactReplacement { image, ..moved }));
                 }
             }
         }
     }
 }
 
-fn impact<'a>(
-    causes: Vec<Cause>,
-    machine: &Machines<'a>,
+fn artifact_impact<'a>(
+    causes: Vec<ImpactCause>,
+    machine: &MachineTypeGroup<'a>,
     version: (&'a str, &'a str),
-    change: Change<'a>,
+    change: ArtifactChange<'a>,
 ) -> Impact<'a> {
     let what = match change.lost {
-        Some(lost) => What::NoArtifact(lost, change.moves),
-        None => What::Artifact(change.moves),
+        Some(lost) => ImpactDetail::NoArtifact(lost, change.moves),
+        None => ImpactDetail::Artifact(change.moves),
     };
     let mut impact = Impact::new(what, causes);
     impact.machine_types.clone_from(&machine.names);
@@ -201,18 +203,18 @@ fn impact<'a>(
 
 /// Groups the regional differences into replaced provider images, and missing ones by reason.
 /// `version` is the location of the image version in the new revision.
-fn changed<'a>(
-    (old, was): (&Side<'a>, &[Answer<'a>]),
-    (new, is): (&Side<'a>, &[Answer<'a>]),
+fn regional_changes<'a>(
+    (old, was): (&ProfileRevision<'a>, &[RegionalLookup<'a>]),
+    (new, is): (&ProfileRevision<'a>, &[RegionalLookup<'a>]),
     regions: &[&'a str],
     version: Option<Place>,
-) -> Vec<Change<'a>> {
-    let mut changes: BTreeMap<Option<&'static str>, Change<'a>> = BTreeMap::new();
+) -> Vec<ArtifactChange<'a>> {
+    let mut changes: BTreeMap<Option<&'static str>, ArtifactChange<'a>> = BTreeMap::new();
     for ((was, is), region) in was
         .iter()
         .zip(is)
         .zip(regions)
-        .filter(|((was, is), _)| !same(was, is))
+        .filter(|((was, is), _)| !is_same_artifact(was, is))
     {
         let lost = is
             .as_ref()
@@ -220,23 +222,28 @@ fn changed<'a>(
             .filter(|why| was.is_ok() && **why != NoArtifact::Elsewhere);
         let change = changes
             .entry(lost.map(NoArtifact::code))
-            .or_insert_with(|| Change {
+            .or_insert_with(|| ArtifactChange {
                 moves: Vec::new(),
                 places: (None, None),
                 lost: lost
                     .cloned()
                     .zip(new.catalog.as_ref())
-                    .map(|(why, catalog)| Missing::new(why, catalog.provider())),
+                    .map(|(why, catalog)| MissingArtifact::new(why, catalog.provider())),
             });
-        let text = |lookup: &Answer<'a>| lookup.as_ref().ok().map(|lookup| name(&lookup.0));
-        change.moves.push(Moved {
+        let text = |lookup: &RegionalLookup<'a>| {
+            lookup
+                .as_ref()
+                .ok()
+                .map(|lookup| format_artifact(&lookup.0))
+        };
+        change.moves.push(ArtifactReplacement {
             image: 0,
             region,
             before: text(was),
             after: text(is),
         });
         // Keep the first known location.
-        let place = |side: &Side<'a>, lookup: &Answer<'a>| {
+        let place = |side: &ProfileRevision<'a>, lookup: &RegionalLookup<'a>| {
             side.place(
                 lookup
                     .as_ref()
@@ -253,26 +260,29 @@ fn changed<'a>(
 }
 
 /// Looks up the provider image in each region.
-fn answers<'a>(
-    (side, catalog): (&Side<'a>, &Catalog<'a, 'a>),
-    offers: &Offers<'_, 'a, 'a, 'a>,
-    machine: &crate::gardener::matching::Machine<'a, 'a>,
+fn look_up_regions<'a>(
+    (side, catalog): (&ProfileRevision<'a>, &Catalog<'a, 'a>),
+    offers: &RegionalArtifacts<'_, 'a, 'a, 'a>,
+    machine: &crate::gardener::matching::IndexedMachineType<'a, 'a>,
     regions: &[&str],
-) -> Vec<Answer<'a>> {
+) -> Vec<RegionalLookup<'a>> {
     let mut all = vec![Err(NoArtifact::Elsewhere); regions.len()];
     let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
     offers.of(machine.machine_type, architecture, |at, found| {
         if let Some(answer) = all.get_mut(at) {
             *answer = found.map(|flavor| {
                 let artifact = catalog.artifact(flavor);
-                (side.gives(machine.machine_type, &artifact), flavor.at)
+                (
+                    side.artifact_fields(machine.machine_type, &artifact),
+                    flavor.at,
+                )
             });
         }
     });
     all
 }
 
-fn same(a: &Answer<'_>, b: &Answer<'_>) -> bool {
+fn is_same_artifact(a: &RegionalLookup<'_>, b: &RegionalLookup<'_>) -> bool {
     match (a, b) {
         (Ok((a, _)), Ok((b, _))) => a
             .iter()
@@ -284,7 +294,7 @@ fn same(a: &Answer<'_>, b: &Answer<'_>) -> bool {
 }
 
 /// Formats the fields that identify a provider image.
-pub(super) fn name(fields: &[(&'static str, Spanned<&str>)]) -> String {
+pub(super) fn format_artifact(fields: &[(&'static str, Spanned<&str>)]) -> String {
     fields
         .iter()
         .map(|(field, value)| format!("{field} {}", **value))

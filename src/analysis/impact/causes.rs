@@ -1,29 +1,29 @@
 //! Explains why a different version is selected. The versions involved are examined first, and the
 //! other candidates only if those are unchanged.
 
-use crate::analysis::impact::side::{answer, listed_by, machine_key, version_key};
-use crate::analysis::impact::{Cause, Side};
+use crate::analysis::impact::revision::{listed_by, machine_key, select_flavor, version_key};
+use crate::analysis::impact::{ImpactCause, ProfileRevision};
 use crate::base::model::cloudprofile::{ExpirableVersion, MachineImageVersion};
-use crate::base::model::lifecycle::Current;
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::Strategy;
 
 /// The two revisions of a profile, and the reference time.
 #[derive(Clone, Copy)]
-pub(super) struct Choice<'c, 'a> {
-    pub old: &'c Side<'a>,
-    pub new: &'c Side<'a>,
-    pub vocabulary: &'c [Cause],
+pub(super) struct ProfileComparison<'c, 'a> {
+    pub old: &'c ProfileRevision<'a>,
+    pub new: &'c ProfileRevision<'a>,
+    pub vocabulary: &'c [ImpactCause],
     pub now: Time,
 }
 
-impl Choice<'_, '_> {
+impl ProfileComparison<'_, '_> {
     /// The causes of a different Kubernetes update. `concerned` holds the current version and both
     /// targets.
-    pub fn of_kubernetes(self, concerned: &[&str]) -> Vec<Cause> {
+    pub fn kubernetes_causes(self, concerned: &[&str]) -> Vec<ImpactCause> {
         let mut found = Vec::new();
         for name in concerned {
-            found.extend(self.of_kubernetes_version(name));
+            found.extend(self.kubernetes_version_cause(name));
         }
         if found.is_empty() {
             found.extend(
@@ -31,16 +31,16 @@ impl Choice<'_, '_> {
                     .kubernetes
                     .keys()
                     .chain(self.new.kubernetes.keys())
-                    .find_map(|name| self.of_kubernetes_version(name)),
+                    .find_map(|name| self.kubernetes_version_cause(name)),
             );
         }
-        ended(found)
+        finish_causes(found)
     }
 
-    fn of_kubernetes_version(self, name: &str) -> Option<Cause> {
+    fn kubernetes_version_cause(self, name: &str) -> Option<ImpactCause> {
         match (self.old.kubernetes.get(name), self.new.kubernetes.get(name)) {
             (Some(before), Some(after)) => {
-                (self.state(before) != self.state(after)).then_some(Cause::ChangedDates)
+                (self.state(before) != self.state(after)).then_some(ImpactCause::ChangedDates)
             }
             (None, None) => None,
             (Some(version), None) | (None, Some(version)) => Some(listed_by(version)),
@@ -48,58 +48,63 @@ impl Choice<'_, '_> {
     }
 
     /// The causes of a different image update for a worker pool with `machine_type`.
-    pub fn of_maintenance(
+    pub fn maintenance_causes(
         self,
         image: &str,
         machine_type: Option<&str>,
         concerned: &[(&str, &str)],
-    ) -> Vec<Cause> {
+    ) -> Vec<ImpactCause> {
         let mut found = self.strategy(image);
-        found.extend(self.of_versions(concerned.iter().copied(), machine_type, true));
+        found.extend(self.version_causes(concerned.iter().copied(), machine_type, true));
         if found.is_empty() {
-            found = self.of_image(image, machine_type, true);
+            found = self.image_causes(image, machine_type, true);
         }
-        ended(found)
+        finish_causes(found)
     }
 
     /// The causes of a different default image version.
-    pub fn of_default(
+    pub fn default_causes(
         self,
         image: &str,
         machine_type: Option<&str>,
         concerned: &[(&str, &str)],
-    ) -> Vec<Cause> {
-        let mut found = self.of_versions(concerned.iter().copied(), machine_type, false);
+    ) -> Vec<ImpactCause> {
+        let mut found = self.version_causes(concerned.iter().copied(), machine_type, false);
         if found.is_empty() {
-            found = self.of_image(image, machine_type, false);
+            found = self.image_causes(image, machine_type, false);
         }
-        ended(found)
+        finish_causes(found)
     }
 
     /// The causes found in any version of an image.
-    fn of_image(self, image: &str, machine_type: Option<&str>, conditions: bool) -> Vec<Cause> {
+    fn image_causes(
+        self,
+        image: &str,
+        machine_type: Option<&str>,
+        conditions: bool,
+    ) -> Vec<ImpactCause> {
         let all = self.old.versions.keys().chain(self.new.versions.keys());
         let of_image = all
             .filter(|(name, _)| name.eq_ignore_ascii_case(image))
             .copied();
-        self.of_versions(of_image, machine_type, conditions)
+        self.version_causes(of_image, machine_type, conditions)
     }
 
-    fn of_versions<'v>(
+    fn version_causes<'v>(
         self,
         versions: impl Iterator<Item = (&'v str, &'v str)>,
         machine_type: Option<&str>,
         conditions: bool,
-    ) -> Vec<Cause> {
+    ) -> Vec<ImpactCause> {
         let mut found = Vec::new();
         for key in versions {
-            self.of_version(key, machine_type, conditions, &mut found);
+            self.add_version_causes(key, machine_type, conditions, &mut found);
         }
         found
     }
 
-    fn strategy(self, image: &str) -> Vec<Cause> {
-        let strategy_in = |side: &Side<'_>| {
+    fn strategy(self, image: &str) -> Vec<ImpactCause> {
+        let strategy_in = |side: &ProfileRevision<'_>| {
             let found = side
                 .usable
                 .profile
@@ -109,19 +114,19 @@ impl Choice<'_, '_> {
             found.map(|entry| Strategy::of(entry.update_strategy.value))
         };
         match (strategy_in(self.old), strategy_in(self.new)) {
-            (Some(before), Some(after)) if before != after => vec![Cause::ChangedStrategy],
+            (Some(before), Some(after)) if before != after => vec![ImpactCause::ChangedStrategy],
             _ => Vec::new(),
         }
     }
 
-    fn of_version(
+    fn add_version_causes(
         self,
         key: (&str, &str),
         machine_type: Option<&str>,
         conditions: bool,
-        found: &mut Vec<Cause>,
+        found: &mut Vec<ImpactCause>,
     ) {
-        let at = |side: &Side<'_>| side.versions.get(&key).copied();
+        let at = |side: &ProfileRevision<'_>| side.versions.get(&key).copied();
         let (before, after) = match (at(self.old), at(self.new)) {
             (Some(before), Some(after)) => (before, after),
             (None, None) => return,
@@ -131,50 +136,51 @@ impl Choice<'_, '_> {
         let [was, is] = [(self.old, before), (self.new, after)]
             .map(|(side, at)| side.matcher.versions()[at].version);
         if self.state(&was.expirable) != self.state(&is.expirable) {
-            found.push(Cause::ChangedDates);
+            found.push(ImpactCause::ChangedDates);
         }
-        if conditions && self::conditions(was) != self::conditions(is) {
-            found.push(Cause::ChangedConditions);
+        if conditions && self::image_requirements(was) != self::image_requirements(is) {
+            found.push(ImpactCause::ChangedConditions);
         }
-        let machine = |side: &Side<'_>| side.machines.get(machine_type?).copied();
+        let machine = |side: &ProfileRevision<'_>| side.machines.get(machine_type?).copied();
         let (Some(a), Some(b)) = (machine(self.old), machine(self.new)) else {
             return;
         };
-        if answer(self.old, a, before).0 != answer(self.new, b, after).0
+        if select_flavor(self.old, a, before).0 != select_flavor(self.new, b, after).0
             || version_key(was).0 != version_key(is).0
         {
             let [a, b] = [(self.old, a), (self.new, b)]
                 .map(|(side, at)| machine_key(side.matcher.machines()[at].machine_type));
-            let of_version = causes(a != b, version_key(was) != version_key(is), self.vocabulary);
+            let of_version =
+                selection_causes(a != b, version_key(was) != version_key(is), self.vocabulary);
             found.extend(
                 of_version
                     .into_iter()
-                    .map(|cause| self.new.driven(is, cause)),
+                    .map(|cause| self.new.attribute_flavor_change(is, cause)),
             );
         }
     }
 
-    fn state<'t>(self, version: &ExpirableVersion<'t>) -> Current<'t> {
+    fn state<'t>(self, version: &ExpirableVersion<'t>) -> CurrentClassification<'t> {
         version.classification_at(self.now)
     }
 }
 
 /// The requirements that an image version places on worker pools, other than capabilities.
 #[derive(PartialEq)]
-pub(super) struct Conditions<'a> {
+pub(super) struct ImageRequirements<'a> {
     kubelet: &'a str,
     cri: Vec<(&'a str, Vec<&'a str>)>,
     /// Whether in-place updates are supported, and the minimum version to update from.
     in_place: Option<(Option<bool>, Option<&'a str>)>,
 }
 
-pub(super) fn conditions<'a>(version: &MachineImageVersion<'a>) -> Conditions<'a> {
+pub(super) fn image_requirements<'a>(version: &MachineImageVersion<'a>) -> ImageRequirements<'a> {
     let cri = version.cri.iter().map(|cri| {
         let runtimes = cri.container_runtimes.iter();
         (*cri.name, runtimes.map(|runtime| runtime.value).collect())
     });
     let in_place = version.in_place_updates.as_ref();
-    Conditions {
+    ImageRequirements {
         kubelet: version.kubelet_version_constraint.unwrap_or_default(),
         cri: cri.collect(),
         in_place: in_place.map(|updates| (*updates.supported, *updates.min_version_for_update)),
@@ -182,25 +188,32 @@ pub(super) fn conditions<'a>(version: &MachineImageVersion<'a>) -> Conditions<'a
 }
 
 /// Removes duplicates, keeping the order. Falls back to a changed list if there is no cause.
-fn ended(mut found: Vec<Cause>) -> Vec<Cause> {
+fn finish_causes(mut found: Vec<ImpactCause>) -> Vec<ImpactCause> {
     let mut seen = std::collections::BTreeSet::new();
     found.retain(|cause| seen.insert(*cause));
     if found.is_empty() {
-        found.push(Cause::ChangedLists);
+        found.push(ImpactCause::ChangedLists);
     }
     found
 }
 
 /// The possible causes of a change in compatibility or flavor selection.
-pub(super) fn causes(machine: bool, version: bool, vocabulary: &[Cause]) -> Vec<Cause> {
+pub(super) fn selection_causes(
+    machine: bool,
+    version: bool,
+    vocabulary: &[ImpactCause],
+) -> Vec<ImpactCause> {
     let mut causes = vocabulary.to_vec();
     // In a format conversion, changed flavors and capabilities are effects rather than causes.
-    if !matches!(vocabulary, [Cause::FirstMigration | Cause::BackToLegacy]) {
+    if !matches!(
+        vocabulary,
+        [ImpactCause::FirstMigration | ImpactCause::BackToLegacy]
+    ) {
         if version {
-            causes.insert(0, Cause::ChangedFlavors);
+            causes.insert(0, ImpactCause::ChangedFlavors);
         }
         if machine {
-            causes.insert(0, Cause::ChangedMachineType);
+            causes.insert(0, ImpactCause::ChangedMachineType);
         }
     }
     causes

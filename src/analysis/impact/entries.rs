@@ -3,21 +3,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::impact::{Cause, Entry, Impact, List, Side, What};
+use crate::analysis::impact::{
+    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::Current;
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::maintenance::just_after;
 
 /// The location of a list entry, and its lifecycle if it is a version.
-type Listed<'p, 'a> = (Span, Option<&'p ExpirableVersion<'a>>);
+type ListedEntry<'p, 'a> = (Span, Option<&'p ExpirableVersion<'a>>);
 
-pub(super) fn compare<'a>(
-    old: &Side<'a>,
-    new: &Side<'a>,
-    vocabulary: &[Cause],
+pub(super) fn compare_entries<'a>(
+    old: &ProfileRevision<'a>,
+    new: &ProfileRevision<'a>,
+    vocabulary: &[ImpactCause],
     now: Time,
     found: &mut Vec<Impact<'a>>,
 ) {
@@ -26,92 +28,105 @@ pub(super) fn compare<'a>(
         .filter(|name| old.offer.region(name).is_some())
         .collect_ordered();
     let (before, after) = (
-        entries(&old.usable.profile, &in_both),
-        entries(&new.usable.profile, &in_both),
+        index_entries(&old.usable.profile, &in_both),
+        index_entries(&new.usable.profile, &in_both),
     );
     for (key, (span, _)) in &before {
         if !after.contains_key(key) {
-            let mut impact = entry(What::Removed, *key);
+            let mut impact = entry_impact(ImpactDetail::Removed, *key);
             impact.old = old.place(*span);
             found.push(impact);
         }
     }
     for (key, (span, version)) in &after {
         let Some((span_before, before)) = before.get(key) else {
-            let mut impact = entry(What::Added, *key);
+            let mut impact = entry_impact(ImpactDetail::Added, *key);
             impact.new = new.place(*span);
-            impact.after = version.map(|version| life(version, now));
+            impact.after = version.map(|version| describe_lifecycle(version, now));
             found.push(impact);
             continue;
         };
         if let (Some(before), Some(after)) = (before, version) {
-            let (was, is) = (life(before, now), life(after, now));
+            let (was, is) = (
+                describe_lifecycle(before, now),
+                describe_lifecycle(after, now),
+            );
             if was != is {
-                let mut impact = entry(What::Classification, *key);
-                impact.causes = vec![Cause::ChangedDates];
+                let mut impact = entry_impact(ImpactDetail::Classification, *key);
+                impact.causes = vec![ImpactCause::ChangedDates];
                 (impact.before, impact.after) = (Some(was), Some(is));
                 (impact.old, impact.new) = (
-                    old.place(dated_at(*span_before, before)),
-                    new.place(dated_at(*span, after)),
+                    old.place(date_span(*span_before, before)),
+                    new.place(date_span(*span, after)),
                 );
                 found.push(impact);
             }
         }
     }
-    self::vocabulary(old, new, vocabulary, found);
+    self::compare_capabilities(old, new, vocabulary, found);
 }
 
-fn entry<'a>(what: What<'a>, (list, (image, name)): (List, (&'a str, &'a str))) -> Impact<'a> {
-    let mut impact = Impact::new(what, vec![Cause::ChangedLists]);
+fn entry_impact<'a>(
+    what: ImpactDetail<'a>,
+    (list, (image, name)): (ImpactEntryKind, (&'a str, &'a str)),
+) -> Impact<'a> {
+    let mut impact = Impact::new(what, vec![ImpactCause::ChangedLists]);
     match list {
-        List::ImageVersion => impact.images.push((image, name)),
-        List::MachineType => impact.machine_types.push(name),
-        List::VolumeType => impact.volume_types.push(name),
-        List::Region => impact.regions.push(name),
-        List::Zone | List::AccessRestriction => impact.regions.push(image),
+        ImpactEntryKind::ImageVersion => impact.images.push((image, name)),
+        ImpactEntryKind::MachineType => impact.machine_types.push(name),
+        ImpactEntryKind::VolumeType => impact.volume_types.push(name),
+        ImpactEntryKind::Region => impact.regions.push(name),
+        ImpactEntryKind::Zone | ImpactEntryKind::AccessRestriction => impact.regions.push(image),
         _ => {}
     }
-    impact.entry = Some(Entry::under(list, image, name));
+    impact.entry = Some(ImpactEntry::nested(list, image, name));
     impact
 }
 
-fn entries<'p, 'a>(
+fn index_entries<'p, 'a>(
     profile: &'p CloudProfile<'a>,
     in_both: &BTreeSet<&str>,
-) -> BTreeMap<(List, (&'a str, &'a str)), Listed<'p, 'a>> {
-    let mut all: BTreeMap<(List, (&'a str, &'a str)), Listed<'p, 'a>> = BTreeMap::new();
+) -> BTreeMap<(ImpactEntryKind, (&'a str, &'a str)), ListedEntry<'p, 'a>> {
+    let mut all: BTreeMap<(ImpactEntryKind, (&'a str, &'a str)), ListedEntry<'p, 'a>> =
+        BTreeMap::new();
     for version in profile.kubernetes_versions.iter() {
         all.insert(
-            (List::KubernetesVersion, ("", *version.version)),
+            (ImpactEntryKind::KubernetesVersion, ("", *version.version)),
             (version.version.span, Some(version)),
         );
     }
     for image in profile.machine_images.iter() {
         all.insert(
-            (List::MachineImage, ("", *image.name)),
+            (ImpactEntryKind::MachineImage, ("", *image.name)),
             (image.name.span, None),
         );
         for version in image.versions.iter() {
             all.insert(
-                (List::ImageVersion, (*image.name, *version.version())),
+                (
+                    ImpactEntryKind::ImageVersion,
+                    (*image.name, *version.version()),
+                ),
                 (version.version().span, Some(&version.expirable)),
             );
         }
     }
     for machine_type in profile.machine_types.iter() {
         all.insert(
-            (List::MachineType, ("", *machine_type.name)),
+            (ImpactEntryKind::MachineType, ("", *machine_type.name)),
             (machine_type.name.span, None),
         );
     }
     for volume_type in profile.volume_types.iter() {
         all.insert(
-            (List::VolumeType, ("", *volume_type.name)),
+            (ImpactEntryKind::VolumeType, ("", *volume_type.name)),
             (volume_type.name.span, None),
         );
     }
     for region in profile.regions.iter() {
-        all.insert((List::Region, ("", *region.name)), (region.name.span, None));
+        all.insert(
+            (ImpactEntryKind::Region, ("", *region.name)),
+            (region.name.span, None),
+        );
         // The zones of an added or removed region are not reported separately.
         for zone in region
             .zones
@@ -119,7 +134,7 @@ fn entries<'p, 'a>(
             .filter(|_| in_both.contains(&*region.name))
         {
             all.insert(
-                (List::Zone, (*region.name, *zone.name)),
+                (ImpactEntryKind::Zone, (*region.name, *zone.name)),
                 (zone.name.span, None),
             );
         }
@@ -129,7 +144,10 @@ fn entries<'p, 'a>(
             .filter(|_| in_both.contains(&*region.name))
         {
             all.insert(
-                (List::AccessRestriction, (*region.name, restriction.value)),
+                (
+                    ImpactEntryKind::AccessRestriction,
+                    (*region.name, restriction.value),
+                ),
                 (restriction.span, None),
             );
         }
@@ -139,22 +157,22 @@ fn entries<'p, 'a>(
 
 /// The location of a version's dates. If a NamespacedCloudProfile overrides only the date, that is
 /// in its own file.
-fn dated_at(version_at: Span, version: &ExpirableVersion<'_>) -> Span {
+fn date_span(version_at: Span, version: &ExpirableVersion<'_>) -> Span {
     let date = &version.expiration_date;
     let own = version_at.is_elsewhere() && date.time().is_some() && !date.span.is_elsewhere();
     if own { date.span } else { version_at }
 }
 
-fn life(version: &ExpirableVersion<'_>, now: Time) -> String {
-    let later = |(date, _): &(Time, Current<'_>)| just_after(*date) > now;
+fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> String {
+    let later = |(date, _): &(Time, CurrentClassification<'_>)| just_after(*date) > now;
     let changes = version.transitions().into_iter().filter(later);
-    stages(version.classification_at(now), changes)
+    format_lifecycle(version.classification_at(now), changes)
 }
 
 /// Formats a lifecycle, for example `supported; expired after 2030-01-01T00:00:00Z`.
-pub(crate) fn stages<'t>(
-    first: Current<'t>,
-    changes: impl IntoIterator<Item = (Time, Current<'t>)>,
+pub(crate) fn format_lifecycle<'t>(
+    first: CurrentClassification<'t>,
+    changes: impl IntoIterator<Item = (Time, CurrentClassification<'t>)>,
 ) -> String {
     let mut text = first.as_str().to_owned();
     for (date, to) in changes {
@@ -163,22 +181,27 @@ pub(crate) fn stages<'t>(
     text
 }
 
-fn vocabulary<'a>(old: &Side<'a>, new: &Side<'a>, causes: &[Cause], found: &mut Vec<Impact<'a>>) {
+fn compare_capabilities<'a>(
+    old: &ProfileRevision<'a>,
+    new: &ProfileRevision<'a>,
+    causes: &[ImpactCause],
+    found: &mut Vec<Impact<'a>>,
+) {
     let (before, after) = (
         &old.usable.profile.machine_capabilities,
         &new.usable.profile.machine_capabilities,
     );
     // Reordering is reported later, when its effects are known.
-    let causes: Vec<Cause> = causes
+    let causes: Vec<ImpactCause> = causes
         .iter()
         .copied()
-        .filter(|cause| *cause != Cause::ReorderedVocabulary)
+        .filter(|cause| *cause != ImpactCause::ReorderedVocabulary)
         .collect();
     if causes.is_empty() {
         return;
     }
-    let mut impact = of_vocabulary(old, new, &causes);
-    if causes.contains(&Cause::AddedValue) {
+    let mut impact = capabilities_impact(old, new, &causes);
+    if causes.contains(&ImpactCause::AddedValue) {
         // A flavor or machine type that omits a capability supports its new values implicitly.
         let gained: Vec<&str> = after
             .iter()
@@ -225,20 +248,20 @@ fn vocabulary<'a>(old: &Side<'a>, new: &Side<'a>, causes: &[Cause], found: &mut 
 }
 
 /// Reports reordered capability definitions, with the affected machine types and images.
-pub(super) fn reordered<'a>(
-    old: &Side<'a>,
-    new: &Side<'a>,
-    causes: &[Cause],
+pub(super) fn report_reordering<'a>(
+    old: &ProfileRevision<'a>,
+    new: &ProfileRevision<'a>,
+    causes: &[ImpactCause],
     found: &mut Vec<Impact<'a>>,
 ) {
-    if !causes.contains(&Cause::ReorderedVocabulary) {
+    if !causes.contains(&ImpactCause::ReorderedVocabulary) {
         return;
     }
-    let mut impact = of_vocabulary(old, new, &[Cause::ReorderedVocabulary]);
+    let mut impact = capabilities_impact(old, new, &[ImpactCause::ReorderedVocabulary]);
     let (mut machine_types, mut images) = (BTreeSet::new(), BTreeSet::new());
     for other in found
         .iter()
-        .filter(|other| other.causes.contains(&Cause::ReorderedVocabulary))
+        .filter(|other| other.causes.contains(&ImpactCause::ReorderedVocabulary))
     {
         machine_types.extend(other.machine_types.iter().copied());
         images.extend(other.images.iter().copied());
@@ -248,7 +271,11 @@ pub(super) fn reordered<'a>(
     found.push(impact);
 }
 
-fn of_vocabulary<'a>(old: &Side<'a>, new: &Side<'a>, causes: &[Cause]) -> Impact<'a> {
+fn capabilities_impact<'a>(
+    old: &ProfileRevision<'a>,
+    new: &ProfileRevision<'a>,
+    causes: &[ImpactCause],
+) -> Impact<'a> {
     let text = |profile: &CloudProfile<'_>| {
         let definitions = profile.machine_capabilities.iter().map(|definition| {
             let values: Vec<&str> = definition.values.iter().map(|value| value.value).collect();
@@ -256,17 +283,20 @@ fn of_vocabulary<'a>(old: &Side<'a>, new: &Side<'a>, causes: &[Cause]) -> Impact
         });
         Some(definitions.collect::<Vec<_>>().join("; ")).filter(|text| !text.is_empty())
     };
-    let format = matches!(causes, [Cause::FirstMigration | Cause::BackToLegacy]);
+    let format = matches!(
+        causes,
+        [ImpactCause::FirstMigration | ImpactCause::BackToLegacy]
+    );
     let mut impact = Impact::new(
         if format {
-            What::Format
+            ImpactDetail::Format
         } else {
-            What::Vocabulary
+            ImpactDetail::Vocabulary
         },
         causes.to_vec(),
     );
     (impact.before, impact.after) = (text(&old.usable.profile), text(&new.usable.profile));
-    let place = |side: &Side<'a>| {
+    let place = |side: &ProfileRevision<'a>| {
         let definitions = &side.usable.profile.machine_capabilities;
         side.place(
             definitions

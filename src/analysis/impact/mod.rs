@@ -3,15 +3,15 @@
 
 mod artifacts;
 mod causes;
+mod compatibility;
 mod entries;
-mod pairs;
+mod merging;
 mod pools;
 mod properties;
-mod refused;
+mod rejected_pools;
+mod revision;
 mod shoots;
-mod side;
-mod stuck;
-mod united;
+mod upgrade_paths;
 mod users;
 
 use std::borrow::Cow;
@@ -19,27 +19,27 @@ use std::fmt;
 
 use crate::base::source::Place;
 
-pub(crate) use entries::stages;
-pub use shoots::{OfShoot, compare as compare_shoots};
-pub use side::Side;
-pub use united::United;
-pub use users::{PoolUse, User};
+pub(crate) use entries::format_lifecycle;
+pub use merging::ImpactMerger;
+pub use revision::ProfileRevision;
+pub use shoots::{ShootRevision, compare as compare_shoots};
+pub use users::{AffectedPool, ReferencingShoot};
 
 use crate::base::model::time::Time;
-use crate::gardener::maintenance::Fault;
-use crate::gardener::provider::lookup::Missing;
+use crate::gardener::maintenance::UpdateFailure;
+use crate::gardener::provider::lookup::MissingArtifact;
 
 /// The kind of an impact with its specific details, ordered from most to least severe.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What<'a> {
+pub enum ImpactDetail<'a> {
     /// Worker pools become invalid.
     Impossible {
-        refusal: Option<Refusal>,
+        refusal: Option<RejectionScope>,
         /// The cause is the removal of the entry.
         gone: bool,
     },
     /// An image version loses its provider image for a machine type.
-    NoArtifact(Missing, Vec<Moved<'a>>),
+    NoArtifact(MissingArtifact, Vec<ArtifactReplacement<'a>>),
     /// An image version becomes incompatible with a machine type.
     Incompatible,
     /// An entry is removed.
@@ -47,16 +47,16 @@ pub enum What<'a> {
     /// A different flavor of an image version is selected.
     Flavor,
     /// A different provider image is selected for all listed machine types. Ordered like `images`.
-    Artifact(Vec<Moved<'a>>),
+    Artifact(Vec<ArtifactReplacement<'a>>),
     /// The default version changes.
     Default,
     /// A field of a Shoot or of a profile entry changes.
     Changed,
     /// The next maintenance window has a different result. Holds the reason if its target has no
     /// provider image.
-    Maintenance(Option<Missing>),
+    Maintenance(Option<MissingArtifact>),
     /// A version expires without an upgrade path for some worker pools.
-    Stuck(Stuck<'a>),
+    Stuck(MissingUpgradePath<'a>),
     /// The current or a future classification of a version changes.
     Classification,
     /// The profile switches between the legacy and the capability format.
@@ -70,18 +70,18 @@ pub enum What<'a> {
 
 /// Describes the worker pools that have no upgrade path.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Stuck<'a> {
+pub struct MissingUpgradePath<'a> {
     /// Why there is no version to update to.
-    pub fault: Fault,
+    pub fault: UpdateFailure,
     /// Whether only pools with in-place updates are affected.
     pub in_place: bool,
     /// The Kubernetes versions of the affected pools. Empty means all.
     pub kubernetes: Vec<&'a str>,
 }
 
-/// The variants of [`What`] without their details, from most to least severe.
+/// The variants of [`ImpactDetail`] without their details, from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum ImpactKind {
     Impossible,
     NoArtifact,
     Incompatible,
@@ -100,7 +100,7 @@ pub enum Kind {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Cause {
+pub enum ImpactCause {
     /// `machineCapabilities` is added, so the API server converts the profile.
     FirstMigration,
     /// `machineCapabilities` is removed.
@@ -146,7 +146,7 @@ pub enum Cause {
 
 /// The kind of entry that an impact refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum List {
+pub enum ImpactEntryKind {
     /// `kubernetes.versions`
     KubernetesVersion,
     /// `machineImages`
@@ -179,7 +179,7 @@ pub enum List {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Refusal {
+pub enum RejectionScope {
     /// Creating such a worker pool, or switching to it, is rejected. Existing pools are kept.
     NewPools,
     /// Every update of the Shoot is rejected until the worker pool is changed.
@@ -192,7 +192,7 @@ pub enum Refusal {
 
 /// The replacement of a provider image.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Moved<'a> {
+pub struct ArtifactReplacement<'a> {
     /// An index into `Impact::images`.
     pub image: usize,
     /// The region. Empty means all regions.
@@ -205,8 +205,8 @@ pub struct Moved<'a> {
 
 /// Identifies an entry of a profile or Shoot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Entry<'a> {
-    pub list: List,
+pub struct ImpactEntry<'a> {
+    pub list: ImpactEntryKind,
     /// The image of a version, or the region of a zone or access restriction. Empty otherwise.
     pub of: &'a str,
     pub name: Cow<'a, str>,
@@ -214,11 +214,11 @@ pub struct Entry<'a> {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Impact<'a> {
-    pub what: What<'a>,
+    pub what: ImpactDetail<'a>,
     /// The possible causes, most likely first.
-    pub causes: Vec<Cause>,
+    pub causes: Vec<ImpactCause>,
     /// The added, removed or modified entry.
-    pub entry: Option<Entry<'a>>,
+    pub entry: Option<ImpactEntry<'a>>,
     pub machine_types: Vec<&'a str>,
     pub volume_types: Vec<&'a str>,
     /// The affected image versions, for all listed machine types. An empty version means the whole
@@ -235,10 +235,10 @@ pub struct Impact<'a> {
     /// The location in the new revision.
     pub new: Option<Place>,
     /// The affected worker pools of the Shoots in the input.
-    pub pools: Vec<PoolUse<'a>>,
+    pub pools: Vec<AffectedPool<'a>>,
 }
 
-impl Kind {
+impl ImpactKind {
     /// All kinds, from most to least severe.
     pub const ALL: [Self; 15] = [
         Self::Impossible,
@@ -259,13 +259,17 @@ impl Kind {
     ];
 }
 
-impl<'a> Entry<'a> {
-    pub(crate) fn new(list: List, name: impl Into<Cow<'a, str>>) -> Self {
-        Self::under(list, "", name)
+impl<'a> ImpactEntry<'a> {
+    pub(crate) fn new(list: ImpactEntryKind, name: impl Into<Cow<'a, str>>) -> Self {
+        Self::nested(list, "", name)
     }
 
     /// An entry that belongs to the image or region `owner`.
-    pub(crate) fn under(list: List, owner: &'a str, name: impl Into<Cow<'a, str>>) -> Self {
+    pub(crate) fn nested(
+        list: ImpactEntryKind,
+        owner: &'a str,
+        name: impl Into<Cow<'a, str>>,
+    ) -> Self {
         Self {
             list,
             of: owner,
@@ -275,7 +279,7 @@ impl<'a> Entry<'a> {
 }
 
 /// Prints the name, preceded by the image or region that the entry belongs to.
-impl fmt::Display for Entry<'_> {
+impl fmt::Display for ImpactEntry<'_> {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         if !self.of.is_empty() {
             write!(out, "{} ", self.of)?;
@@ -285,7 +289,7 @@ impl fmt::Display for Entry<'_> {
 }
 
 impl<'a> Impact<'a> {
-    fn new(what: What<'a>, causes: Vec<Cause>) -> Self {
+    fn new(what: ImpactDetail<'a>, causes: Vec<ImpactCause>) -> Self {
         Self {
             what,
             causes,
@@ -304,69 +308,71 @@ impl<'a> Impact<'a> {
 
     /// The kind of the affected entry.
     #[must_use]
-    pub fn list(&self) -> Option<List> {
+    pub fn list(&self) -> Option<ImpactEntryKind> {
         self.entry.as_ref().map(|entry| entry.list)
     }
 
     #[must_use]
-    pub fn kind(&self) -> Kind {
+    pub fn kind(&self) -> ImpactKind {
         match &self.what {
-            What::Impossible { .. } => Kind::Impossible,
-            What::NoArtifact(..) => Kind::NoArtifact,
-            What::Incompatible => Kind::Incompatible,
-            What::Removed => Kind::Removed,
-            What::Flavor => Kind::Flavor,
-            What::Artifact(_) => Kind::Artifact,
-            What::Default => Kind::Default,
-            What::Changed => Kind::Changed,
-            What::Maintenance(_) => Kind::Maintenance,
-            What::Stuck(_) => Kind::Stuck,
-            What::Classification => Kind::Classification,
-            What::Format => Kind::Format,
-            What::Vocabulary => Kind::Vocabulary,
-            What::Compatible => Kind::Compatible,
-            What::Added => Kind::Added,
+            ImpactDetail::Impossible { .. } => ImpactKind::Impossible,
+            ImpactDetail::NoArtifact(..) => ImpactKind::NoArtifact,
+            ImpactDetail::Incompatible => ImpactKind::Incompatible,
+            ImpactDetail::Removed => ImpactKind::Removed,
+            ImpactDetail::Flavor => ImpactKind::Flavor,
+            ImpactDetail::Artifact(_) => ImpactKind::Artifact,
+            ImpactDetail::Default => ImpactKind::Default,
+            ImpactDetail::Changed => ImpactKind::Changed,
+            ImpactDetail::Maintenance(_) => ImpactKind::Maintenance,
+            ImpactDetail::Stuck(_) => ImpactKind::Stuck,
+            ImpactDetail::Classification => ImpactKind::Classification,
+            ImpactDetail::Format => ImpactKind::Format,
+            ImpactDetail::Vocabulary => ImpactKind::Vocabulary,
+            ImpactDetail::Compatible => ImpactKind::Compatible,
+            ImpactDetail::Added => ImpactKind::Added,
         }
     }
 
     /// Why the provider image of the current version, or of the maintenance target, is missing.
     #[must_use]
-    pub fn missing(&self) -> Option<&Missing> {
+    pub fn missing(&self) -> Option<&MissingArtifact> {
         match &self.what {
-            What::NoArtifact(missing, _) | What::Maintenance(Some(missing)) => Some(missing),
+            ImpactDetail::NoArtifact(missing, _) | ImpactDetail::Maintenance(Some(missing)) => {
+                Some(missing)
+            }
             _ => None,
         }
     }
 
     /// Which requests are rejected after the change.
     #[must_use]
-    pub fn refusal(&self) -> Option<Refusal> {
-        if let What::Impossible { refusal, .. } = self.what {
+    pub fn refusal(&self) -> Option<RejectionScope> {
+        if let ImpactDetail::Impossible { refusal, .. } = self.what {
             return refusal;
         }
-        self.missing()?.webhook.map(|_| Refusal::Webhook)
+        self.missing()?.webhook.map(|_| RejectionScope::Webhook)
     }
 
     /// The replaced provider images.
     #[must_use]
-    pub fn moves(&self) -> &[Moved<'a>] {
+    pub fn moves(&self) -> &[ArtifactReplacement<'a>] {
         match &self.what {
-            What::NoArtifact(_, moves) | What::Artifact(moves) => moves,
+            ImpactDetail::NoArtifact(_, moves) | ImpactDetail::Artifact(moves) => moves,
             _ => &[],
         }
     }
 
-    fn moves_mut(&mut self) -> Option<&mut Vec<Moved<'a>>> {
+    fn artifact_replacements_mut(&mut self) -> Option<&mut Vec<ArtifactReplacement<'a>>> {
         match &mut self.what {
-            What::NoArtifact(_, moves) | What::Artifact(moves) => Some(moves),
+            ImpactDetail::NoArtifact(_, moves) | ImpactDetail::Artifact(moves) => Some(moves),
             _ => None,
         }
     }
 
     #[must_use]
-    pub fn stuck(&self) -> Option<&Stuck<'a>> {
+    pub fn stuck(&self) -> Option<&MissingUpgradePath<'a>> {
         match &self.what {
-            What::Stuck(of) => Some(of),
+            ImpactDetail::Stuck(of) => Some(of),
             _ => None,
         }
     }
@@ -374,7 +380,7 @@ impl<'a> Impact<'a> {
     /// Whether worker pools become invalid because an entry is removed.
     #[must_use]
     pub fn is_gone(&self) -> bool {
-        matches!(self.what, What::Impossible { gone: true, .. })
+        matches!(self.what, ImpactDetail::Impossible { gone: true, .. })
     }
 
     /// Whether every update of the affected Shoots ends in an internal error. That happens when a
@@ -382,17 +388,17 @@ impl<'a> Impact<'a> {
     #[must_use]
     pub fn fails_updates(&self) -> bool {
         self.is_gone()
-            && self.refusal() == Some(Refusal::EveryUpdate)
-            && self.list() == Some(List::MachineType)
+            && self.refusal() == Some(RejectionScope::EveryUpdate)
+            && self.list() == Some(ImpactEntryKind::MachineType)
     }
 
     /// The removal of a profile that is still referenced.
     #[must_use]
-    pub fn gone(old: Place, pools: Vec<PoolUse<'a>>) -> Self {
+    pub fn gone(old: Place, pools: Vec<AffectedPool<'a>>) -> Self {
         Self {
             old: Some(old),
             pools,
-            ..Self::new(What::Removed, vec![Cause::ChangedLists])
+            ..Self::new(ImpactDetail::Removed, vec![ImpactCause::ChangedLists])
         }
     }
 }
@@ -400,28 +406,38 @@ impl<'a> Impact<'a> {
 /// Computes the impacts of a profile change applied at `now`. `users` are the Shoots that reference
 /// the profile in both revisions.
 #[must_use]
-pub fn compare<'a>(
-    old: &Side<'a>,
-    new: &Side<'a>,
-    users: &[User<'a>],
+pub fn compare_profiles<'a>(
+    old: &ProfileRevision<'a>,
+    new: &ProfileRevision<'a>,
+    users: &[ReferencingShoot<'a>],
     now: Time,
 ) -> Vec<Impact<'a>> {
     let mut found = Vec::new();
-    let vocabulary = side::vocabulary_causes(old, new);
-    let choice = causes::Choice {
+    let vocabulary = revision::vocabulary_causes(old, new);
+    let choice = causes::ProfileComparison {
         old,
         new,
         vocabulary: &vocabulary,
         now,
     };
-    entries::compare(old, new, &vocabulary, now, &mut found);
-    properties::compare(old, new, &mut found);
-    let machines = pairs::compare(choice, &mut found);
-    artifacts::compare(old, new, &machines, &vocabulary, &mut found);
-    stuck::compare(choice, &mut found);
-    pools::compare(choice, users, &mut found);
-    entries::reordered(old, new, &vocabulary, &mut found);
-    united::tell_once(&mut found);
-    united::sorted(&mut found);
+    entries::compare_entries(old, new, &vocabulary, now, &mut found);
+    properties::compare_properties(old, new, &mut found);
+    let machines = compatibility::compare_compatibility(choice, &mut found);
+    artifacts::compare_artifacts(old, new, &machines, &vocabulary, &mut found);
+    upgrade_paths::compare_upgrade_paths(choice, &mut found);
+    pools::compare_pools(choice, users, &mut found);
+    entries::report_reordering(old, new, &vocabulary, &mut found);
+    merging::merge_removals(&mut found);
+    merging::sort_impacts(&mut found);
     found
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AffectedPool as PoolUse, ArtifactReplacement as Moved, ImpactCause as Cause,
+    ImpactDetail as What, ImpactEntry as Entry, ImpactEntryKind as List, ImpactKind as Kind,
+    ImpactMerger as United, MissingUpgradePath as Stuck, ProfileRevision as Side,
+    ReferencingShoot as User, RejectionScope as Refusal, ShootRevision as OfShoot,
+    compare_profiles as compare,
+};

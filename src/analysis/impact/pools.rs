@@ -3,22 +3,27 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::impact::causes::{Choice, causes};
+use crate::analysis::impact::causes::{ProfileComparison, selection_causes};
+use crate::analysis::impact::merging::ImpactMerger;
 use crate::analysis::impact::properties::PROVIDER_TYPE;
-use crate::analysis::impact::refused::Refused;
-use crate::analysis::impact::side::{machine_key, version_key};
-use crate::analysis::impact::united::United;
-use crate::analysis::impact::users::{PoolUse, User};
-use crate::analysis::impact::{Cause, Entry, Impact, Kind, List, Refusal, Side, What};
+use crate::analysis::impact::rejected_pools::RejectedPools;
+use crate::analysis::impact::revision::{machine_key, version_key};
+use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
+use crate::analysis::impact::{
+    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind, ProfileRevision,
+    RejectionScope,
+};
 use crate::base::model::shoot::Worker;
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::maintenance::{Cluster, ImageStep, ImagesFault, Outcome, Plan, Pool};
-use crate::gardener::provider::lookup::Missing;
-use crate::gardener::shoot::{PoolAlone, PoolKey, Stored};
+use crate::gardener::maintenance::{
+    Cluster, ImageStep, ImagesFault, MaintainedPool, MaintenancePlan, Outcome,
+};
+use crate::gardener::provider::lookup::MissingArtifact;
+use crate::gardener::shoot::{PoolAdmissionKey, StandalonePool, StoredShoot};
 
 /// A worker pool with a given machine type and image version.
-struct Runs<'a> {
-    user: PoolUse<'a>,
+struct RunningPool<'a> {
+    user: AffectedPool<'a>,
     /// Whether the pool uses in-place updates.
     in_place: bool,
     kubernetes: &'a str,
@@ -26,34 +31,34 @@ struct Runs<'a> {
 
 /// Worker pools, indexed by the profile entries they use.
 #[derive(Default)]
-struct Uses<'a> {
+struct PoolIndex<'a> {
     /// Keyed by machine type, image and version.
-    pairs: BTreeMap<(&'a str, &'a str, &'a str), Vec<Runs<'a>>>,
-    volume_types: BTreeMap<&'a str, Vec<PoolUse<'a>>>,
-    regions: BTreeMap<&'a str, Vec<PoolUse<'a>>>,
+    pairs: BTreeMap<(&'a str, &'a str, &'a str), Vec<RunningPool<'a>>>,
+    volume_types: BTreeMap<&'a str, Vec<AffectedPool<'a>>>,
+    regions: BTreeMap<&'a str, Vec<AffectedPool<'a>>>,
     /// Keyed by region and zone.
-    zones: BTreeMap<(&'a str, &'a str), Vec<PoolUse<'a>>>,
+    zones: BTreeMap<(&'a str, &'a str), Vec<AffectedPool<'a>>>,
     /// Shoots, and pools with their own Kubernetes version, keyed by that version.
-    kubernetes: BTreeMap<&'a str, Vec<PoolUse<'a>>>,
+    kubernetes: BTreeMap<&'a str, Vec<AffectedPool<'a>>>,
     /// Shoots, keyed by region and access restriction.
-    restrictions: BTreeMap<(&'a str, &'a str), Vec<PoolUse<'a>>>,
+    restrictions: BTreeMap<(&'a str, &'a str), Vec<AffectedPool<'a>>>,
     /// Shoots that pin their control plane zones.
-    pinned: Vec<PoolUse<'a>>,
+    pinned: Vec<AffectedPool<'a>>,
     /// Shoots that keep the profile's old provider type.
-    mistyped: Vec<PoolUse<'a>>,
+    mistyped: Vec<AffectedPool<'a>>,
 }
 
-impl<'a> Uses<'a> {
+impl<'a> PoolIndex<'a> {
     /// Adds a worker pool. `kubernetes` is the control plane's version.
     fn add(
         &mut self,
-        pool: &Pool<'a>,
+        pool: &MaintainedPool<'a>,
         worker: &Worker<'a>,
-        user: PoolUse<'a>,
+        user: AffectedPool<'a>,
         kubernetes: &'a str,
     ) {
-        let (machine_type, (image, version)) = runs(pool);
-        let runs = Runs {
+        let (machine_type, (image, version)) = machine_and_image(pool);
+        let runs = RunningPool {
             user,
             in_place: pool.in_place,
             kubernetes: pool.kubernetes.unwrap_or(kubernetes),
@@ -81,10 +86,14 @@ impl<'a> Uses<'a> {
     }
 }
 
-pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mut Vec<Impact<'a>>) {
+pub(super) fn compare_pools<'a>(
+    choice: ProfileComparison<'_, 'a>,
+    users: &[ReferencingShoot<'a>],
+    found: &mut Vec<Impact<'a>>,
+) {
     // Groups equivalent worker pools.
-    let mut alike: BTreeMap<Cluster<'a>, Vec<PoolUse<'a>>> = BTreeMap::new();
-    let (mut uses, mut refused) = (Uses::default(), Refused::new(choice));
+    let mut alike: BTreeMap<Cluster<'a>, Vec<AffectedPool<'a>>> = BTreeMap::new();
+    let (mut uses, mut refused) = (PoolIndex::default(), RejectedPools::new(choice));
     for user in users
         .iter()
         .filter(|user| !user.new.object.meta.is_deleted())
@@ -93,7 +102,7 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mu
             continue;
         };
         let cluster = Cluster::new(&stored.shoot);
-        let whole = PoolUse::whole(user.new);
+        let whole = AffectedPool::whole(user.new);
         if changed
             .as_ref()
             .is_none_or(|changed| *changed.shoot.kubernetes_version == cluster.kubernetes)
@@ -111,29 +120,29 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mu
             uses.pinned.push(whole);
         }
         let [was, is] = [choice.old, choice.new].map(|side| *side.usable.profile.provider_type);
-        let stays = |revision: &Stored<'a>| *revision.shoot.provider.provider_type == was;
+        let stays = |revision: &StoredShoot<'a>| *revision.shoot.provider.provider_type == was;
         if was != is && stays(&stored) && changed.as_ref().is_none_or(stays) {
             uses.mistyped.push(whole);
         }
-        let mut add = |pools: Vec<Pool<'a>>, user| {
+        let mut add = |pools: Vec<MaintainedPool<'a>>, user| {
             let one = Cluster { pools, ..cluster };
             alike.entry(one).or_default().push(user);
         };
         if changed.is_none() {
             add(Vec::new(), whole);
         }
-        let pools_changed: Option<BTreeMap<&str, (Pool<'a>, PoolKey<'a>)>> =
+        let pools_changed: Option<BTreeMap<&str, (MaintainedPool<'a>, PoolAdmissionKey<'a>)>> =
             changed.as_ref().map(|changed| {
                 let pools = Cluster::new(&changed.shoot)
                     .pools
                     .into_iter()
-                    .zip(PoolAlone::all(changed));
+                    .zip(StandalonePool::all(changed));
                 pools
                     .map(|(pool, alone)| (pool.name, (pool, alone.key())))
                     .collect()
             });
-        for (pool, alone) in cluster.pools.iter().zip(PoolAlone::all(&stored)) {
-            let of_pool = PoolUse {
+        for (pool, alone) in cluster.pools.iter().zip(StandalonePool::all(&stored)) {
+            let of_pool = AffectedPool {
                 pool: pool.name,
                 ..whole
             };
@@ -142,7 +151,7 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mu
             if let Some(changed) = &pools_changed {
                 let Some((_, asks_after)) = changed
                     .get(pool.name)
-                    .filter(|(after, _)| runs(after) == runs(pool))
+                    .filter(|(after, _)| machine_and_image(after) == machine_and_image(pool))
                 else {
                     continue;
                 };
@@ -153,7 +162,7 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mu
                 refused.add(asks, alone, of_pool);
             }
             if changed.is_none() {
-                let nameless = Pool {
+                let nameless = MaintainedPool {
                     name: "",
                     ..pool.clone()
                 };
@@ -161,16 +170,16 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mu
             }
         }
     }
-    concerned(found, &uses);
-    let mut united = United::default();
+    attach_affected_pools(found, &uses);
+    let mut united = ImpactMerger::default();
     for (cluster, users) in &alike {
         let pool = cluster.pools.first();
         pool.and_then(|pool| {
-            impossible(choice, pool, users)
+            invalidated_pools(choice, pool, users)
                 .or_else(|| blocked_by_new_capabilities(choice, pool, users))
         })
         .into_iter()
-        .chain(maintenance(choice, cluster, users))
+        .chain(compare_maintenance(choice, cluster, users))
         .for_each(|impact| united.add(impact));
     }
     refused.done(&mut united);
@@ -178,7 +187,7 @@ pub(super) fn compare<'a>(choice: Choice<'_, 'a>, users: &[User<'a>], found: &mu
 }
 
 /// The machine type, image and image version of a pool.
-fn runs<'a>(pool: &Pool<'a>) -> (&'a str, (&'a str, &'a str)) {
+fn machine_and_image<'a>(pool: &MaintainedPool<'a>) -> (&'a str, (&'a str, &'a str)) {
     (
         pool.machine_type,
         pool.image
@@ -187,9 +196,9 @@ fn runs<'a>(pool: &Pool<'a>) -> (&'a str, (&'a str, &'a str)) {
 }
 
 /// Adds the affected worker pools to each impact.
-fn concerned<'a>(found: &mut [Impact<'a>], uses: &Uses<'a>) {
-    let mut by_version: BTreeMap<(&str, &str), Vec<PoolUse<'a>>> = BTreeMap::new();
-    let mut by_type: BTreeMap<&str, Vec<PoolUse<'a>>> = BTreeMap::new();
+fn attach_affected_pools<'a>(found: &mut [Impact<'a>], uses: &PoolIndex<'a>) {
+    let mut by_version: BTreeMap<(&str, &str), Vec<AffectedPool<'a>>> = BTreeMap::new();
+    let mut by_type: BTreeMap<&str, Vec<AffectedPool<'a>>> = BTreeMap::new();
     for ((machine_type, image, version), users) in &uses.pairs {
         let users = || users.iter().map(|runs| runs.user);
         by_version
@@ -201,10 +210,12 @@ fn concerned<'a>(found: &mut [Impact<'a>], uses: &Uses<'a>) {
     for impact in found {
         let name = impact.entry.as_ref().map_or("", |entry| &entry.name);
         let within = (impact.entry.as_ref().map_or("", |entry| entry.of), name);
-        let users: Option<Vec<PoolUse<'a>>> = match (impact.kind(), impact.list()) {
-            (Kind::Artifact | Kind::NoArtifact, _) => Some(of_artifacts(impact, uses)),
-            (Kind::Incompatible | Kind::Compatible | Kind::Flavor, _)
-            | (Kind::Stuck, Some(List::ImageVersion)) => {
+        let users: Option<Vec<AffectedPool<'a>>> = match (impact.kind(), impact.list()) {
+            (ImpactKind::Artifact | ImpactKind::NoArtifact, _) => {
+                Some(pools_with_changed_artifact(impact, uses))
+            }
+            (ImpactKind::Incompatible | ImpactKind::Compatible | ImpactKind::Flavor, _)
+            | (ImpactKind::Stuck, Some(ImpactEntryKind::ImageVersion)) => {
                 let pairs = impact.machine_types.iter().flat_map(|machine| {
                     impact
                         .images
@@ -213,7 +224,7 @@ fn concerned<'a>(found: &mut [Impact<'a>], uses: &Uses<'a>) {
                 });
                 // An upgrade path may be missing only for some Kubernetes versions, or for in-place
                 // updates.
-                let concerns = |runs: &&Runs<'a>| {
+                let concerns = |runs: &&RunningPool<'a>| {
                     impact.stuck().is_none_or(|stuck| {
                         (runs.in_place || !stuck.in_place)
                             && (stuck.kubernetes.is_empty()
@@ -229,33 +240,39 @@ fn concerned<'a>(found: &mut [Impact<'a>], uses: &Uses<'a>) {
                         .collect(),
                 )
             }
-            (Kind::Removed | Kind::Classification | Kind::Stuck, Some(List::KubernetesVersion)) => {
-                uses.kubernetes.get(name).cloned()
-            }
-            (Kind::Removed | Kind::Classification, Some(List::ImageVersion)) => impact
+            (
+                ImpactKind::Removed | ImpactKind::Classification | ImpactKind::Stuck,
+                Some(ImpactEntryKind::KubernetesVersion),
+            ) => uses.kubernetes.get(name).cloned(),
+            (
+                ImpactKind::Removed | ImpactKind::Classification,
+                Some(ImpactEntryKind::ImageVersion),
+            ) => impact
                 .images
                 .first()
                 .and_then(|version| by_version.get(version))
                 .cloned(),
-            (Kind::Removed | Kind::Changed, Some(List::MachineType)) => by_type.get(name).cloned(),
-            (Kind::Removed | Kind::Changed, Some(List::VolumeType)) => {
+            (ImpactKind::Removed | ImpactKind::Changed, Some(ImpactEntryKind::MachineType)) => {
+                by_type.get(name).cloned()
+            }
+            (ImpactKind::Removed | ImpactKind::Changed, Some(ImpactEntryKind::VolumeType)) => {
                 uses.volume_types.get(name).cloned()
             }
-            (Kind::Removed, Some(List::Region)) => uses.regions.get(name).cloned(),
-            (Kind::Removed, Some(List::Zone)) => uses.zones.get(&within).cloned(),
-            (Kind::Removed, Some(List::AccessRestriction)) => {
+            (ImpactKind::Removed, Some(ImpactEntryKind::Region)) => uses.regions.get(name).cloned(),
+            (ImpactKind::Removed, Some(ImpactEntryKind::Zone)) => uses.zones.get(&within).cloned(),
+            (ImpactKind::Removed, Some(ImpactEntryKind::AccessRestriction)) => {
                 uses.restrictions.get(&within).cloned()
             }
-            (Kind::Changed, Some(List::Setting)) if name == PROVIDER_TYPE => {
+            (ImpactKind::Changed, Some(ImpactEntryKind::Setting)) if name == PROVIDER_TYPE => {
                 if !uses.mistyped.is_empty() {
-                    impact.what = What::Impossible {
-                        refusal: Some(Refusal::EveryUpdate),
+                    impact.what = ImpactDetail::Impossible {
+                        refusal: Some(RejectionScope::EveryUpdate),
                         gone: false,
                     };
                 }
                 Some(uses.mistyped.clone())
             }
-            (Kind::Changed, Some(List::Setting)) => Some(uses.pinned.clone()),
+            (ImpactKind::Changed, Some(ImpactEntryKind::Setting)) => Some(uses.pinned.clone()),
             _ => continue,
         };
         impact.pools = users.unwrap_or_default();
@@ -263,7 +280,10 @@ fn concerned<'a>(found: &mut [Impact<'a>], uses: &Uses<'a>) {
 }
 
 /// The worker pools in the regions where the provider image changes.
-fn of_artifacts<'a>(impact: &Impact<'a>, uses: &Uses<'a>) -> Vec<PoolUse<'a>> {
+fn pools_with_changed_artifact<'a>(
+    impact: &Impact<'a>,
+    uses: &PoolIndex<'a>,
+) -> Vec<AffectedPool<'a>> {
     let mut users = Vec::new();
     for moves in impact.moves().chunk_by(|a, b| a.image == b.image) {
         let Some((image, version)) = moves
@@ -289,14 +309,14 @@ fn of_artifacts<'a>(impact: &Impact<'a>, uses: &Uses<'a>) -> Vec<PoolUse<'a>> {
 }
 
 /// Reports pools whose combination of machine type and image version is no longer valid.
-fn impossible<'a>(
-    choice: Choice<'_, 'a>,
-    pool: &Pool<'a>,
-    users: &[PoolUse<'a>],
+fn invalidated_pools<'a>(
+    choice: ProfileComparison<'_, 'a>,
+    pool: &MaintainedPool<'a>,
+    users: &[AffectedPool<'a>],
 ) -> Option<Impact<'a>> {
-    let Choice { old, new, .. } = choice;
+    let ProfileComparison { old, new, .. } = choice;
     let image = pool.image?;
-    let runs = |side: &Side<'a>| {
+    let runs = |side: &ProfileRevision<'a>| {
         let machine = &side.matcher.machines()[*side.machines.get(pool.machine_type)?];
         let version = &side.matcher.versions()[*side.versions.get(&(image.name, image.version))?];
         (side.matcher.answer(machine, version).compatible
@@ -312,10 +332,10 @@ fn impossible<'a>(
         .get(pool.machine_type)
         .zip(new.versions.get(&(image.name, image.version)));
     let causes = after.map_or_else(
-        || vec![Cause::ChangedLists],
+        || vec![ImpactCause::ChangedLists],
         |(a, b)| {
             let (machine_after, after) = (&new.matcher.machines()[*a], &new.matcher.versions()[*b]);
-            causes(
+            selection_causes(
                 machine_key(machine.machine_type) != machine_key(machine_after.machine_type),
                 version_key(version.version) != version_key(after.version),
                 choice.vocabulary,
@@ -335,11 +355,11 @@ fn impossible<'a>(
     let every = asked && (gone || listed && !fits);
     // Removing an image version that is in use is rejected, so it blocks nothing later.
     let refusal = (listed || gone).then_some(if every {
-        Refusal::EveryUpdate
+        RejectionScope::EveryUpdate
     } else {
-        Refusal::NewPools
+        RejectionScope::NewPools
     });
-    let what = What::Impossible {
+    let what = ImpactDetail::Impossible {
         refusal,
         gone: !listed,
     };
@@ -348,9 +368,9 @@ fn impossible<'a>(
     impact.images.push((image.name, image.version));
     impact.entry = (!listed).then(|| {
         if gone {
-            Entry::new(List::MachineType, pool.machine_type)
+            ImpactEntry::new(ImpactEntryKind::MachineType, pool.machine_type)
         } else {
-            Entry::under(List::ImageVersion, image.name, image.version)
+            ImpactEntry::nested(ImpactEntryKind::ImageVersion, image.name, image.version)
         }
     });
     impact.old = old.place(if gone {
@@ -365,17 +385,17 @@ fn impossible<'a>(
 /// A legacy profile tolerates existing pools whose machine type is gone or incompatible with their
 /// image. Once it defines capabilities, every update of their Shoots fails.
 fn blocked_by_new_capabilities<'a>(
-    choice: Choice<'_, 'a>,
-    pool: &Pool<'a>,
-    users: &[PoolUse<'a>],
+    choice: ProfileComparison<'_, 'a>,
+    pool: &MaintainedPool<'a>,
+    users: &[AffectedPool<'a>],
 ) -> Option<Impact<'a>> {
-    if *choice.vocabulary != [Cause::FirstMigration] {
+    if *choice.vocabulary != [ImpactCause::FirstMigration] {
         return None;
     }
     let (new, image) = (choice.new, pool.image?);
     let machine = new.machines.get(pool.machine_type);
     if let Some(machine) = machine
-        && super::side::answer(
+        && super::revision::select_flavor(
             new,
             *machine,
             *new.versions.get(&(image.name, image.version))?,
@@ -386,13 +406,13 @@ fn blocked_by_new_capabilities<'a>(
     }
     let gone = machine.is_none();
     let mut impact = Impact::new(
-        What::Impossible {
-            refusal: Some(Refusal::EveryUpdate),
+        ImpactDetail::Impossible {
+            refusal: Some(RejectionScope::EveryUpdate),
             gone,
         },
-        vec![Cause::FirstMigration],
+        vec![ImpactCause::FirstMigration],
     );
-    impact.entry = gone.then(|| Entry::new(List::MachineType, pool.machine_type));
+    impact.entry = gone.then(|| ImpactEntry::new(ImpactEntryKind::MachineType, pool.machine_type));
     impact.machine_types.push(pool.machine_type);
     impact.images.push((image.name, image.version));
     impact.new = new.place(new.usable.profile.machine_capabilities.span);
@@ -402,11 +422,11 @@ fn blocked_by_new_capabilities<'a>(
 
 /// Why there is no provider image for the `target` version of a pool, if that is certain.
 pub(super) fn missing_artifact<'a>(
-    side: &Side<'a>,
-    pool: &Pool<'a>,
+    side: &ProfileRevision<'a>,
+    pool: &MaintainedPool<'a>,
     target: Option<&str>,
     region: &'a str,
-) -> Option<Missing> {
+) -> Option<MissingArtifact> {
     let image = (pool.image?.name, target?);
     let artifact = side.catalog.as_ref()?.find_for(
         image,
@@ -415,18 +435,20 @@ pub(super) fn missing_artifact<'a>(
         pool.architecture,
         pool.demand,
     );
-    artifact.err().filter(Missing::is_certain)
+    artifact.err().filter(MissingArtifact::is_certain)
 }
 
 /// Compares the next maintenance window.
-fn maintenance<'a>(
-    choice: Choice<'_, 'a>,
+fn compare_maintenance<'a>(
+    choice: ProfileComparison<'_, 'a>,
     cluster: &Cluster<'a>,
-    users: &[PoolUse<'a>],
+    users: &[AffectedPool<'a>],
 ) -> Vec<Impact<'a>> {
     let sides = [choice.old, choice.new];
     let Some(pool) = cluster.pools.first() else {
-        return control_plane(choice, cluster, users).into_iter().collect();
+        return compare_control_plane(choice, cluster, users)
+            .into_iter()
+            .collect();
     };
     let Some(image) = pool.image else {
         return Vec::new();
@@ -437,12 +459,12 @@ fn maintenance<'a>(
             .as_ref()
             .ok()?
             .first()
-            .and_then(|step| target(&step.outcome))
+            .and_then(|step| target_version(&step.outcome))
     });
     let (was, is) = (image_window(&before), image_window(&after));
     // Whether the target has a provider image depends on the region.
     let mut by_artifact: BTreeMap<Option<&'static str>, Impact<'a>> = BTreeMap::new();
-    let mut answers: BTreeMap<&'a str, (Option<Missing>, bool)> = BTreeMap::new();
+    let mut answers: BTreeMap<&'a str, (Option<MissingArtifact>, bool)> = BTreeMap::new();
     for user in users {
         let (missing, is_changed) = answers.entry(user.region).or_insert_with(|| {
             let missing = |side, target| missing_artifact(side, pool, target, user.region);
@@ -461,16 +483,23 @@ fn maintenance<'a>(
                 let concerned: Vec<(&str, &str)> =
                     versions.map(|version| (image.name, version)).collect();
                 let causes = if was == is {
-                    vec![Cause::ChangedProviderPart]
+                    vec![ImpactCause::ChangedProviderPart]
                 } else {
-                    choice.of_maintenance(image.name, Some(pool.machine_type), &concerned)
+                    choice.maintenance_causes(image.name, Some(pool.machine_type), &concerned)
                 };
-                let mut impact = Impact::new(What::Maintenance(missing.clone()), causes);
-                impact.entry = Some(Entry::under(List::ImageVersion, image.name, image.version));
+                let mut impact = Impact::new(ImpactDetail::Maintenance(missing.clone()), causes);
+                impact.entry = Some(ImpactEntry::nested(
+                    ImpactEntryKind::ImageVersion,
+                    image.name,
+                    image.version,
+                ));
                 (impact.before, impact.after) = (was.clone(), is.clone());
-                if gone(choice, pool) {
+                if is_machine_type_removed(choice, pool) {
                     // The missing machine type breaks maintenance, regardless of the image version.
-                    impact.entry = Some(Entry::new(List::MachineType, pool.machine_type));
+                    impact.entry = Some(ImpactEntry::new(
+                        ImpactEntryKind::MachineType,
+                        pool.machine_type,
+                    ));
                     impact.machine_types.push(pool.machine_type);
                     impact.images.push((image.name, image.version));
                 }
@@ -496,10 +525,10 @@ fn maintenance<'a>(
     by_artifact.into_values().collect()
 }
 
-fn control_plane<'a>(
-    choice: Choice<'_, 'a>,
+fn compare_control_plane<'a>(
+    choice: ProfileComparison<'_, 'a>,
     cluster: &Cluster<'a>,
-    users: &[PoolUse<'a>],
+    users: &[AffectedPool<'a>],
 ) -> Option<Impact<'a>> {
     let [before, after] =
         [choice.old, choice.new].map(|side| side.maintenance.plan(cluster, choice.now));
@@ -512,47 +541,55 @@ fn control_plane<'a>(
         return None;
     }
     let targets = [
-        target(&before.kubernetes.outcome),
-        target(&after.kubernetes.outcome),
+        target_version(&before.kubernetes.outcome),
+        target_version(&after.kubernetes.outcome),
     ];
     let concerned: Vec<&str> = std::iter::once(current)
         .chain(targets.into_iter().flatten())
         .collect();
-    let mut impact = Impact::new(What::Maintenance(None), choice.of_kubernetes(&concerned));
-    impact.entry = Some(Entry::new(List::KubernetesVersion, current));
+    let mut impact = Impact::new(
+        ImpactDetail::Maintenance(None),
+        choice.kubernetes_causes(&concerned),
+    );
+    impact.entry = Some(ImpactEntry::new(
+        ImpactEntryKind::KubernetesVersion,
+        current,
+    ));
     (impact.before, impact.after) = (was, is);
     impact.pools.extend(users);
     Some(impact)
 }
 
 /// Whether the change removes the pool's machine type.
-fn gone(choice: Choice<'_, '_>, pool: &Pool<'_>) -> bool {
+fn is_machine_type_removed(choice: ProfileComparison<'_, '_>, pool: &MaintainedPool<'_>) -> bool {
     choice.old.machines.contains_key(pool.machine_type)
         && !choice.new.machines.contains_key(pool.machine_type)
 }
 
 /// The result of a window for the control plane: the target version, `fails`, or `None` for no
 /// update.
-pub(super) fn kubernetes_window(plan: &Plan<'_>) -> Option<String> {
-    outcome(&plan.kubernetes.outcome)
+pub(super) fn kubernetes_window(plan: &MaintenancePlan<'_>) -> Option<String> {
+    describe_outcome(&plan.kubernetes.outcome)
 }
 
 /// The result of a window for the image of a single pool.
 pub(super) fn image_window(images: &Result<Vec<ImageStep<'_>>, ImagesFault>) -> Option<String> {
     match images {
-        Ok(steps) => steps.first().and_then(|step| outcome(&step.outcome)),
+        Ok(steps) => steps
+            .first()
+            .and_then(|step| describe_outcome(&step.outcome)),
         Err(_) => Some("fails".to_owned()),
     }
 }
 
-fn outcome(outcome: &Outcome<'_>) -> Option<String> {
+fn describe_outcome(outcome: &Outcome<'_>) -> Option<String> {
     if outcome.fails() {
         Some("fails".to_owned())
     } else {
-        target(outcome).map(str::to_owned)
+        target_version(outcome).map(str::to_owned)
     }
 }
 
-fn target<'t>(outcome: &Outcome<'t>) -> Option<&'t str> {
+fn target_version<'t>(outcome: &Outcome<'t>) -> Option<&'t str> {
     outcome.moves().map(|to| to.to)
 }

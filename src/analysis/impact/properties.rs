@@ -3,7 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::impact::{Cause, Entry, Impact, List, Side, What};
+use crate::analysis::impact::{
+    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
+};
 use crate::base::model::cloudprofile::{MachineType, VolumeType, Zone};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::quantity::Quantity;
@@ -14,20 +16,28 @@ use crate::base::source::Span;
 pub(super) const PROVIDER_TYPE: &str = "type";
 
 /// The old and the new value of a property, with their locations.
-struct Property {
-    cause: Cause,
+struct ChangedProperty {
+    cause: ImpactCause,
     sides: [(String, Span); 2],
 }
 
-pub(super) fn compare<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact<'a>>) {
+pub(super) fn compare_properties<'a>(
+    old: &ProfileRevision<'a>,
+    new: &ProfileRevision<'a>,
+    found: &mut Vec<Impact<'a>>,
+) {
     for (name, at) in &new.machines {
         let Some(before) = old.machines.get(name) else {
             continue;
         };
         let types =
             [(old, *before), (new, *at)].map(|(side, at)| side.matcher.machines()[at].machine_type);
-        for property in machine_type(types) {
-            let mut impact = changed((old, new), property, Entry::new(List::MachineType, *name));
+        for property in machine_type_changes(types) {
+            let mut impact = property_impact(
+                (old, new),
+                property,
+                ImpactEntry::new(ImpactEntryKind::MachineType, *name),
+            );
             impact.machine_types.push(name);
             found.push(impact);
         }
@@ -51,14 +61,14 @@ pub(super) fn compare<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact
                     },
                 )
             });
-            let property = Property {
-                cause: Cause::KubeletConstraint,
+            let property = ChangedProperty {
+                cause: ImpactCause::KubeletConstraint,
                 sides,
             };
-            let mut impact = changed(
+            let mut impact = property_impact(
                 (old, new),
                 property,
-                Entry::under(List::ImageVersion, image, version),
+                ImpactEntry::nested(ImpactEntryKind::ImageVersion, image, version),
             );
             impact.images.push((image, version));
             found.push(impact);
@@ -75,8 +85,12 @@ pub(super) fn compare<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact
             .volume_type(name)
             .is_some_and(|first| std::ptr::eq(first, after))
         {
-            for property in volume_type([before, after]) {
-                let mut impact = changed((old, new), property, Entry::new(List::VolumeType, name));
+            for property in volume_type_changes([before, after]) {
+                let mut impact = property_impact(
+                    (old, new),
+                    property,
+                    ImpactEntry::new(ImpactEntryKind::VolumeType, name),
+                );
                 impact.volume_types.push(name);
                 found.push(impact);
             }
@@ -88,19 +102,19 @@ pub(super) fn compare<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact
         };
         for zone in region.zones.iter() {
             if let Some(zone_before) = before.zones.iter().find(|entry| *entry.name == *zone.name) {
-                availability((old, zone_before), (new, zone), *region.name, found);
+                compare_availability((old, zone_before), (new, zone), *region.name, found);
             }
         }
     }
-    provider_type(old, new, found);
-    zone_pinning(old, new, found);
+    compare_provider_type(old, new, found);
+    compare_zone_pinning(old, new, found);
     let limits = [old, new].map(|side| side.usable.profile.max_nodes_total);
     if *limits[0] != *limits[1] {
-        let place = |side: &Side<'a>, limit: Spanned<Option<i64>>| {
+        let place = |side: &ProfileRevision<'a>, limit: Spanned<Option<i64>>| {
             limit.value.and_then(|_| side.place(limit.span))
         };
-        let mut impact = Impact::new(What::Changed, vec![Cause::ChangedEntry]);
-        impact.entry = Some(Entry::new(List::Limit, "maxNodesTotal"));
+        let mut impact = Impact::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
+        impact.entry = Some(ImpactEntry::new(ImpactEntryKind::Limit, "maxNodesTotal"));
         (impact.before, impact.after) = (
             limits[0].map(|limit| limit.to_string()),
             limits[1].map(|limit| limit.to_string()),
@@ -112,42 +126,53 @@ pub(super) fn compare<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact
 
 /// Compares the provider type, which admission checks on every Shoot update
 /// (`docs/gardener/shoot.md#admission-of-updates`).
-fn provider_type<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact<'a>>) {
+fn compare_provider_type<'a>(
+    old: &ProfileRevision<'a>,
+    new: &ProfileRevision<'a>,
+    found: &mut Vec<Impact<'a>>,
+) {
     let types = [old, new].map(|side| side.usable.profile.provider_type);
     if *types[0] == *types[1] {
         return;
     }
     let text = |name: Spanned<&'a str>| (!name.is_empty()).then(|| (*name).to_owned());
-    let mut impact = Impact::new(What::Changed, vec![Cause::ChangedEntry]);
-    impact.entry = Some(Entry::new(List::Setting, PROVIDER_TYPE));
+    let mut impact = Impact::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
+    impact.entry = Some(ImpactEntry::new(ImpactEntryKind::Setting, PROVIDER_TYPE));
     (impact.before, impact.after) = (text(types[0]), text(types[1]));
     (impact.old, impact.new) = (old.place(types[0].span), new.place(types[1].span));
     found.push(impact);
 }
 
 /// Compares `controlPlane.allowZonePinning`.
-fn zone_pinning<'a>(old: &Side<'a>, new: &Side<'a>, found: &mut Vec<Impact<'a>>) {
+fn compare_zone_pinning<'a>(
+    old: &ProfileRevision<'a>,
+    new: &ProfileRevision<'a>,
+    found: &mut Vec<Impact<'a>>,
+) {
     let settings = [old, new].map(|side| side.usable.profile.allow_zone_pinning);
     let allowed = settings.map(|setting| *setting == Some(true));
     if allowed[0] == allowed[1] {
         return;
     }
-    let place = |side: &Side<'a>, setting: Spanned<Option<bool>>| {
+    let place = |side: &ProfileRevision<'a>, setting: Spanned<Option<bool>>| {
         setting.and_then(|_| side.place(setting.span))
     };
-    let mut impact = Impact::new(What::Changed, vec![Cause::ChangedEntry]);
-    impact.entry = Some(Entry::new(List::Setting, "allowZonePinning"));
+    let mut impact = Impact::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
+    impact.entry = Some(ImpactEntry::new(
+        ImpactEntryKind::Setting,
+        "allowZonePinning",
+    ));
     (impact.before, impact.after) = (Some(allowed[0].to_string()), Some(allowed[1].to_string()));
     (impact.old, impact.new) = (place(old, settings[0]), place(new, settings[1]));
     found.push(impact);
 }
 
-fn changed<'a>(
-    (old, new): (&Side<'a>, &Side<'a>),
-    property: Property,
-    entry: Entry<'a>,
+fn property_impact<'a>(
+    (old, new): (&ProfileRevision<'a>, &ProfileRevision<'a>),
+    property: ChangedProperty,
+    entry: ImpactEntry<'a>,
 ) -> Impact<'a> {
-    let mut impact = Impact::new(What::Changed, vec![property.cause]);
+    let mut impact = Impact::new(ImpactDetail::Changed, vec![property.cause]);
     let [(before, old_at), (after, new_at)] = property.sides;
     (impact.before, impact.after) = (Some(before), Some(after));
     (impact.old, impact.new) = (old.place(old_at), new.place(new_at));
@@ -156,16 +181,16 @@ fn changed<'a>(
 }
 
 /// Collects the properties that differ.
-struct Differing {
+struct PropertyChanges {
     /// The locations of the entry's name, used for properties that are not set.
     names: [Span; 2],
-    all: Vec<Property>,
+    all: Vec<ChangedProperty>,
 }
 
-impl Differing {
+impl PropertyChanges {
     fn quantity(
         &mut self,
-        cause: Cause,
+        cause: ImpactCause,
         field: &str,
         sides: [Option<&Spanned<Option<Quantity>>>; 2],
     ) {
@@ -182,7 +207,7 @@ impl Differing {
                 |(value, at)| (format!("{field} {value}"), at),
             )
         });
-        self.all.push(Property { cause, sides });
+        self.all.push(ChangedProperty { cause, sides });
     }
 
     fn text(&mut self, field: &str, sides: [Option<Spanned<&str>>; 2]) {
@@ -197,8 +222,8 @@ impl Differing {
                     |text| (format!("{field} {}", *text), text.span),
                 )
             });
-            self.all.push(Property {
-                cause: Cause::ChangedEntry,
+            self.all.push(ChangedProperty {
+                cause: ImpactCause::ChangedEntry,
                 sides,
             });
         }
@@ -208,9 +233,9 @@ impl Differing {
         let usable = sides.map(|flag| *flag != Some(false));
         if usable[0] != usable[1] {
             let cause = if usable[0] {
-                Cause::NotUsable
+                ImpactCause::NotUsable
             } else {
-                Cause::ChangedEntry
+                ImpactCause::ChangedEntry
             };
             let mut names = self.names.iter();
             let sides = sides.map(|flag| {
@@ -220,7 +245,7 @@ impl Differing {
                     if flag.is_some() { flag.span } else { name },
                 )
             });
-            self.all.push(Property { cause, sides });
+            self.all.push(ChangedProperty { cause, sides });
         }
     }
 }
@@ -237,35 +262,35 @@ pub(super) fn constraint_text(constraint: Option<&str>) -> String {
     )
 }
 
-fn machine_type(sides: [&MachineType<'_>; 2]) -> Vec<Property> {
-    let mut differing = Differing {
+fn machine_type_changes(sides: [&MachineType<'_>; 2]) -> Vec<ChangedProperty> {
+    let mut differing = PropertyChanges {
         names: sides.map(|machine| machine.name.span),
         all: Vec::new(),
     };
     differing.usable(sides.map(|machine| machine.usable));
     let storage = sides.map(|machine| machine.storage.as_ref());
     differing.quantity(
-        Cause::MinimumVolumeSize,
+        ImpactCause::MinimumVolumeSize,
         "minSize",
         storage.map(|storage| storage.map(|storage| &storage.min_size)),
     );
     differing.quantity(
-        Cause::ChangedEntry,
+        ImpactCause::ChangedEntry,
         "cpu",
         sides.map(|machine| Some(&machine.cpu)),
     );
     differing.quantity(
-        Cause::ChangedEntry,
+        ImpactCause::ChangedEntry,
         "gpu",
         sides.map(|machine| Some(&machine.gpu)),
     );
     differing.quantity(
-        Cause::ChangedEntry,
+        ImpactCause::ChangedEntry,
         "memory",
         sides.map(|machine| Some(&machine.memory)),
     );
     differing.quantity(
-        Cause::ChangedEntry,
+        ImpactCause::ChangedEntry,
         "storage size",
         storage.map(|storage| storage.map(|storage| &storage.size)),
     );
@@ -276,14 +301,14 @@ fn machine_type(sides: [&MachineType<'_>; 2]) -> Vec<Property> {
     differing.all
 }
 
-fn volume_type(sides: [&VolumeType<'_>; 2]) -> Vec<Property> {
-    let mut differing = Differing {
+fn volume_type_changes(sides: [&VolumeType<'_>; 2]) -> Vec<ChangedProperty> {
+    let mut differing = PropertyChanges {
         names: sides.map(|volume| volume.name.span),
         all: Vec::new(),
     };
     differing.usable(sides.map(|volume| volume.usable));
     differing.quantity(
-        Cause::MinimumVolumeSize,
+        ImpactCause::MinimumVolumeSize,
         "minSize",
         sides.map(|volume| Some(&volume.min_size)),
     );
@@ -292,9 +317,9 @@ fn volume_type(sides: [&VolumeType<'_>; 2]) -> Vec<Property> {
 }
 
 /// Reports machine types and volume types that become available or unavailable in a zone.
-fn availability<'a>(
-    (old, before): (&Side<'a>, &Zone<'a>),
-    (new, after): (&Side<'a>, &Zone<'a>),
+fn compare_availability<'a>(
+    (old, before): (&ProfileRevision<'a>, &Zone<'a>),
+    (new, after): (&ProfileRevision<'a>, &Zone<'a>),
     region: &'a str,
     found: &mut Vec<Impact<'a>>,
 ) {
@@ -312,8 +337,16 @@ fn availability<'a>(
     let lost = (less(&types, &types_before), less(&volumes, &volumes_before));
     let gained = (less(&types_before, &types), less(&volumes_before, &volumes));
     for (cause, (machine_types, volume_types), texts) in [
-        (Cause::UnavailableInZone, lost, ["available", "unavailable"]),
-        (Cause::ChangedEntry, gained, ["unavailable", "available"]),
+        (
+            ImpactCause::UnavailableInZone,
+            lost,
+            ["available", "unavailable"],
+        ),
+        (
+            ImpactCause::ChangedEntry,
+            gained,
+            ["unavailable", "available"],
+        ),
     ] {
         if machine_types.is_empty() && volume_types.is_empty() {
             continue;
@@ -329,14 +362,14 @@ fn availability<'a>(
             named.next().map_or(zone.name.span, |name| name.span)
         };
         let [was, is] = texts.map(str::to_owned);
-        let property = Property {
+        let property = ChangedProperty {
             cause,
             sides: [(was, at(before)), (is, at(after))],
         };
-        let mut impact = changed(
+        let mut impact = property_impact(
             (old, new),
             property,
-            Entry::under(List::Zone, region, *after.name),
+            ImpactEntry::nested(ImpactEntryKind::Zone, region, *after.name),
         );
         (impact.machine_types, impact.volume_types) = (machine_types, volume_types);
         found.push(impact);

@@ -1,14 +1,14 @@
 //! The Shoots and worker pools that use a profile.
 
-use crate::analysis::impact::Side;
-use crate::analysis::landscape::Item;
+use crate::analysis::impact::ProfileRevision;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::Place;
-use crate::gardener::shoot::{Known, Stored, stored};
+use crate::gardener::shoot::{ProfileAvailability, StoredShoot, default_shoot};
 
 /// A worker pool, or the whole Shoot if `pool` is empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PoolUse<'a> {
+pub struct AffectedPool<'a> {
     pub namespace: &'a str,
     pub shoot: &'a str,
     pub pool: &'a str,
@@ -19,10 +19,10 @@ pub struct PoolUse<'a> {
     pub at: Place,
 }
 
-impl<'a> PoolUse<'a> {
+impl<'a> AffectedPool<'a> {
     /// Refers to a whole Shoot.
     #[must_use]
-    pub fn whole(shoot: &'a Item<'a>) -> Self {
+    pub fn whole(shoot: &'a DecodedObject<'a>) -> Self {
         let region = Shoot::region_of(shoot.cursor());
         let meta = &shoot.object.meta;
         Self {
@@ -37,25 +37,28 @@ impl<'a> PoolUse<'a> {
 
 /// A Shoot that references the same profile in both revisions.
 #[derive(Clone, Copy, Debug)]
-pub struct User<'a> {
+pub struct ReferencingShoot<'a> {
     /// The old revision.
-    pub old: &'a Item<'a>,
+    pub old: &'a DecodedObject<'a>,
     /// The new revision.
-    pub new: &'a Item<'a>,
+    pub new: &'a DecodedObject<'a>,
     /// Whether the Shoot's manifest changes. If so, its added and modified pools are reported with
     /// the Shoot.
     pub changed: bool,
 }
 
-impl<'a> User<'a> {
+impl<'a> ReferencingShoot<'a> {
     /// Defaults the old revision and, if the Shoot changes, the new one.
     pub(super) fn stored(
         &self,
-        old: &Side<'a>,
-        new: &Side<'a>,
-    ) -> Option<(Stored<'a>, Option<Stored<'a>>)> {
-        let defaulted = |item: &'a Item<'a>, side: &Side<'a>| {
-            Some(stored(&item.shoot()?, Known::Offer(&side.offer)))
+        old: &ProfileRevision<'a>,
+        new: &ProfileRevision<'a>,
+    ) -> Option<(StoredShoot<'a>, Option<StoredShoot<'a>>)> {
+        let defaulted = |item: &'a DecodedObject<'a>, side: &ProfileRevision<'a>| {
+            Some(default_shoot(
+                &item.shoot()?,
+                ProfileAvailability::Offer(&side.offer),
+            ))
         };
         let before = defaulted(self.old, old)?;
         Some((

@@ -3,16 +3,16 @@
 use std::collections::HashSet;
 use std::sync::OnceLock;
 
-use crate::analysis::landscape::{Body, Item, Landscape};
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::ProfileReference;
 use crate::base::source::Sources;
-use crate::base::yaml::Document;
+use crate::base::yaml::YamlDocument;
 
-impl<'t> Body<'t> {
+impl<'t> ObjectSpec<'t> {
     pub(super) fn read(kind: ObjectKind, object: Cursor<'t>) -> Self {
         match kind {
             ObjectKind::CloudProfile => Self::CloudProfile(Box::new(CloudProfile::read(object))),
@@ -24,10 +24,10 @@ impl<'t> Body<'t> {
     }
 }
 
-impl<'t> Item<'t> {
+impl<'t> DecodedObject<'t> {
     /// Copies the object, taking its content from the root of `edited` if that is given. Decoding
     /// problems refer to nodes of the original tree, so an edited copy has none.
-    pub(crate) fn with_content(&self, edited: Option<&'t Document<'t>>) -> Self {
+    pub(crate) fn with_content(&self, edited: Option<&'t YamlDocument<'t>>) -> Self {
         let document = edited.unwrap_or(self.document);
         let mut object = self.object.clone();
         object.node = edited
@@ -35,7 +35,7 @@ impl<'t> Item<'t> {
             .unwrap_or(object.node);
         Self {
             document,
-            body: Body::read(
+            body: ObjectSpec::read(
                 object.kind,
                 Cursor::new(&document.tree, self.text, object.node),
             ),
@@ -62,7 +62,7 @@ impl<'t> Item<'t> {
 
 impl<'t> Landscape<'t> {
     /// Collects objects into a landscape that has no files of its own.
-    pub(crate) fn from_objects(objects: impl Iterator<Item = Item<'t>>) -> Self {
+    pub(crate) fn from_objects(objects: impl Iterator<Item = DecodedObject<'t>>) -> Self {
         let mut landscape = Self::default();
         landscape.items.reserve_exact(objects.size_hint().0);
         objects.for_each(|object| landscape.push(object));
@@ -74,11 +74,11 @@ impl<'t> Landscape<'t> {
         &mut self,
         revisions: [&Landscape<'_>; 2],
         sources: &Sources,
-    ) -> Vec<Item<'t>> {
+    ) -> Vec<DecodedObject<'t>> {
         if sources.deployment().stored_files.is_empty() {
             return Vec::new();
         }
-        let key = |item: &Item<'_>| (item.object.kind.as_str(), item.object.qualified());
+        let key = |item: &DecodedObject<'_>| (item.object.kind.as_str(), item.object.qualified());
         let manifests = self
             .items
             .iter()
@@ -91,10 +91,10 @@ impl<'t> Landscape<'t> {
                 .map(key),
         );
         let has_manifest =
-            |item: &Item<'_>| item.is_stored_state(sources) && keys.contains(&key(item));
+            |item: &DecodedObject<'_>| item.is_stored_state(sources) && keys.contains(&key(item));
         let exports = self.items.iter().filter(|item| has_manifest(item));
         let exports = exports.map(|item| item.with_content(None)).collect();
-        self.keep(|_, item| !has_manifest(item));
+        self.retain(|_, item| !has_manifest(item));
         exports
     }
 }

@@ -6,16 +6,17 @@ use std::collections::BTreeSet;
 use memchr::memmem;
 
 use crate::base::model::cursor::Cursor;
-use crate::base::model::object::Object;
+use crate::base::model::object::RecognizedObject;
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::yaml::{Document, Tree, Value};
+use crate::base::yaml::{NodeValue, Tree, YamlDocument};
 
 /// The file names that Kustomize accepts for a kustomization.
-pub const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+pub const KUSTOMIZATION_FILE_NAMES: [&str; 3] =
+    ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /// The evidence that an object is a patch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Patch {
+pub enum PatchEvidence {
     /// This kustomization file lists it.
     Listed(String),
     /// The object contains this strategic merge directive.
@@ -24,10 +25,10 @@ pub enum Patch {
 
 /// The patch files that a kustomization lists, resolved against its directory.
 #[must_use]
-pub fn listed(path: &str, text: &str, documents: &[Document<'_>]) -> BTreeSet<String> {
-    let (directory, base) = split(path);
+pub fn listed_patches(path: &str, text: &str, documents: &[YamlDocument<'_>]) -> BTreeSet<String> {
+    let (directory, base) = split_path(path);
     let mut files = BTreeSet::new();
-    if !NAMES.contains(&base) {
+    if !KUSTOMIZATION_FILE_NAMES.contains(&base) {
         return files;
     }
     for document in documents {
@@ -49,14 +50,14 @@ pub fn listed(path: &str, text: &str, documents: &[Document<'_>]) -> BTreeSet<St
             .chain(texts);
         files.extend(
             all.filter(|path| !path.is_empty() && !path.contains('\n'))
-                .map(|path| joined(directory, path)),
+                .map(|path| join_paths(directory, path)),
         );
     }
     files
 }
 
 /// Joins two paths and removes `.` and `..` components.
-fn joined(directory: &str, path: &str) -> String {
+fn join_paths(directory: &str, path: &str) -> String {
     let root = if directory.starts_with('/') { "/" } else { "" };
     let mut parts: Vec<&str> = Vec::new();
     for part in directory.split('/').chain(path.split('/')) {
@@ -70,13 +71,13 @@ fn joined(directory: &str, path: &str) -> String {
 }
 
 /// Normalises a path for comparison with the listed patches.
-pub(super) fn plain(path: &str) -> String {
-    let (directory, base) = split(path);
-    joined(directory, base)
+pub(super) fn normalize_path(path: &str) -> String {
+    let (directory, base) = split_path(path);
+    join_paths(directory, base)
 }
 
 /// Splits a path into directory and file name.
-fn split(path: &str) -> (&str, &str) {
+fn split_path(path: &str) -> (&str, &str) {
     match path.rsplit_once('/') {
         Some(("", base)) => ("/", base),
         Some(parts) => parts,
@@ -92,7 +93,11 @@ fn is_directive(key: &str) -> bool {
 }
 
 /// The first directive in an object.
-pub(super) fn directive(tree: &Tree<'_>, text: &str, object: &Object<'_>) -> Option<String> {
+pub(super) fn find_directive(
+    tree: &Tree<'_>,
+    text: &str,
+    object: &RecognizedObject<'_>,
+) -> Option<String> {
     // Fast path: most objects contain no `$`.
     let bytes = text.as_bytes().get(tree.span(object.node).range());
     memmem::find(bytes.unwrap_or(text.as_bytes()), b"$")?;
@@ -103,7 +108,7 @@ pub(super) fn directive(tree: &Tree<'_>, text: &str, object: &Object<'_>) -> Opt
             continue;
         }
         match tree.value(node) {
-            Value::Mapping => {
+            NodeValue::Mapping => {
                 for entry in tree.entries(node) {
                     if is_directive(tree.key(entry.key)) {
                         return Some(tree.key(entry.key).to_owned());
@@ -111,7 +116,7 @@ pub(super) fn directive(tree: &Tree<'_>, text: &str, object: &Object<'_>) -> Opt
                     pending.push(entry.value);
                 }
             }
-            Value::Sequence => pending.extend(tree.items(node)),
+            NodeValue::Sequence => pending.extend(tree.items(node)),
             _ => {}
         }
     }
@@ -123,6 +128,12 @@ pub(super) fn without_directives(problems: &mut Vec<ShapeProblem>) {
     problems.retain(|problem| !matches!(&problem.kind, ShapeKind::UnknownField { name, .. } if is_directive(name)));
 }
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    KUSTOMIZATION_FILE_NAMES as NAMES, PatchEvidence as Patch, listed_patches as listed,
+};
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -133,7 +144,7 @@ mod tests {
             {path: ../base/../b.yaml}\npatchesStrategicMerge:\n- c/d.yaml\n- |\n  e: \
             f\npatchesJson6902:\n- path: g.json\n  target: {kind: Shoot}\nresources:\n- ../base\n";
         let found = |name: &str| {
-            listed(name, text, &crate::base::yaml::read(text))
+            listed_patches(name, text, &crate::base::yaml::read(text))
                 .into_iter()
                 .collect::<Vec<_>>()
         };
@@ -150,8 +161,8 @@ mod tests {
             ["/b.yaml", "/x/a.yaml", "/x/c/d.yaml", "/x/g.json"]
         );
         assert_eq!(found("x/y/other.yaml"), [""; 0]);
-        assert_eq!(plain("x/./a.yaml"), "x/a.yaml");
-        assert_eq!(plain("/a.yaml"), "/a.yaml");
+        assert_eq!(normalize_path("x/./a.yaml"), "x/a.yaml");
+        assert_eq!(normalize_path("/a.yaml"), "/a.yaml");
     }
 
     #[test]
@@ -170,17 +181,17 @@ mod tests {
             "file:///x/",
             "C:/x/",
         ] {
-            let found = listed(
+            let found = listed_patches(
                 &format!("{directory}kustomization.yaml"),
                 text,
                 &crate::base::yaml::read(text),
             );
             assert!(
-                found.contains(&plain(&format!("{directory}a.yaml"))),
+                found.contains(&normalize_path(&format!("{directory}a.yaml"))),
                 "{directory}: {found:?}"
             );
             assert!(
-                found.contains(&plain(&format!("{directory}../b/a.yaml"))),
+                found.contains(&normalize_path(&format!("{directory}../b/a.yaml"))),
                 "{directory}: {found:?}"
             );
         }

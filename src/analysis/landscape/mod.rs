@@ -1,47 +1,49 @@
 //! Parses input files and decodes the CloudProfiles, NamespacedCloudProfiles and Shoots in them.
 
-pub mod copies;
+pub mod context_overlap;
 mod derived;
-pub mod homes;
+pub mod duplicate_keys;
+pub mod duplicates;
+mod foreign_documents;
 pub mod kustomize;
-pub mod manifests;
+mod offsets;
 pub mod pairing;
-mod place;
-pub mod refused;
-pub mod repeated;
-mod strangers;
+pub mod rejected_fields;
+pub mod separators;
 mod templates;
-pub mod unread;
+pub mod unreadable_fields;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
-use crate::analysis::landscape::kustomize::Patch;
-use crate::analysis::landscape::manifests::Lost;
-use crate::analysis::landscape::refused::Refused;
-use crate::analysis::landscape::templates::{is_broken, marker_in, unrendered};
-use crate::analysis::landscape::unread::Unread;
+use crate::analysis::landscape::kustomize::PatchEvidence;
+use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::analysis::landscape::separators::MissingSeparator;
+use crate::analysis::landscape::templates::{find_template, is_broken, marker_in};
+use crate::analysis::landscape::unreadable_fields::UnreadableFields;
 use crate::base::config::Preview;
 use crate::base::finding::Subject;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::base::model::object::{self, Foreign, Object, ObjectKind, Unit, Unknown};
+use crate::base::model::object::{
+    self, DocumentContent, ForeignObject, ObjectKind, RecognizedObject, UnrecognizedObject,
+};
 use crate::base::model::schema;
 use crate::base::model::shape::{self, ShapeProblem};
 use crate::base::model::shoot::{ProfileReference, Shoot};
 use crate::base::release::GardenerRelease;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::threads;
-use crate::base::yaml::{self, Document, NodeId, Sizes, TextError};
-use crate::gardener::merge::Raw;
+use crate::base::yaml::{self, JsonSizes, NodeId, TextError, YamlDocument};
+use crate::gardener::merge::RawObject;
 use crate::gardener::release_fields;
 
-pub use templates::Unrendered;
+pub use templates::UnrenderedTemplate;
 
 /// A file to parse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Input {
+pub struct InputFile {
     /// The file's ID in `Sources`.
     pub file: FileId,
     /// The encoding error, if any. The source then contains only the decodable text.
@@ -50,19 +52,19 @@ pub struct Input {
 
 /// A parsed file.
 #[derive(Debug)]
-pub struct ReadFile<'s> {
+pub struct ParsedFile<'s> {
     /// The file's ID in `Sources`.
     pub file: FileId,
-    /// The file whose location is used to resolve references; see [`homes`].
+    /// The file whose location is used to resolve references; see [`context_overlap`].
     pub home: FileId,
     /// The file's name and line index.
     pub source: &'s Source,
     /// The file's contents.
     pub text: &'s str,
     /// The YAML documents, in order.
-    pub documents: Vec<Document<'s>>,
+    pub documents: Vec<YamlDocument<'s>>,
     /// Set if the file contains unrendered template syntax.
-    pub template: Option<Unrendered>,
+    pub template: Option<UnrenderedTemplate>,
     /// The indices of documents that belong to other tools. Their syntax is not checked.
     pub strangers: BTreeSet<usize>,
     /// The kustomization file that lists this file as a patch.
@@ -71,48 +73,48 @@ pub struct ReadFile<'s> {
 
 /// A decoded CloudProfile, NamespacedCloudProfile or Shoot, with its decoding problems.
 #[derive(Debug)]
-pub struct Item<'t> {
+pub struct DecodedObject<'t> {
     /// The file that contains the object.
     pub file: FileId,
-    /// The file whose location is used to find the nearest profile; see [`homes`].
+    /// The file whose location is used to find the nearest profile; see [`context_overlap`].
     pub home: FileId,
     /// The file's name and line index.
     pub source: &'t Source,
     /// The file's contents.
     pub text: &'t str,
     /// The YAML document that holds the object.
-    pub document: &'t Document<'t>,
+    pub document: &'t YamlDocument<'t>,
     /// The kind and metadata of the object.
-    pub object: Object<'t>,
+    pub object: RecognizedObject<'t>,
     /// The problems that strict decoding reports.
     pub shape: Vec<ShapeProblem>,
     /// The fields that strict decoding rejects.
-    pub refused: Refused,
+    pub refused: RejectedFields,
     /// The fields whose value cannot be determined.
-    pub unread: Unread,
+    pub unread: UnreadableFields,
     /// The typed spec, decoded leniently.
-    pub body: Body<'t>,
+    pub body: ObjectSpec<'t>,
     /// Set if the object is a Kustomize patch.
-    pub patch: Option<Patch>,
+    pub patch: Option<PatchEvidence>,
     subject: OnceLock<Arc<Subject>>,
-    sizes: OnceLock<Sizes>,
+    sizes: OnceLock<JsonSizes>,
 }
 
 /// Keep objects small: a landscape can have tens of thousands.
-const _: () = assert!(size_of::<Item<'static>>() <= 392);
+const _: () = assert!(size_of::<DecodedObject<'static>>() <= 392);
 
 /// The typed spec of an object.
 #[derive(Debug)]
-pub enum Body<'t> {
+pub enum ObjectSpec<'t> {
     /// The spec of a CloudProfile.
     CloudProfile(Box<CloudProfile<'t>>),
     /// The spec of a NamespacedCloudProfile.
     NamespacedCloudProfile(Box<NamespacedCloudProfile<'t>>),
-    /// A Shoot's profile reference. To save memory, [`Item::shoot`] decodes the rest on demand.
+    /// A Shoot's profile reference. To save memory, [`DecodedObject::shoot`] decodes the rest on demand.
     Shoot(Option<ProfileReference<'t>>),
 }
 
-impl<'t> Body<'t> {
+impl<'t> ObjectSpec<'t> {
     /// The spec of a profile as written, without anything inherited from a parent.
     #[must_use]
     pub fn profile(&self) -> Option<&CloudProfile<'t>> {
@@ -126,13 +128,13 @@ impl<'t> Body<'t> {
 
 /// A document that is not a CloudProfile, NamespacedCloudProfile or Shoot.
 #[derive(Debug)]
-pub struct Other<'t> {
+pub struct OtherDocument<'t> {
     /// The file that contains the document.
     pub file: FileId,
     /// The file's contents.
     pub text: &'t str,
     /// The YAML document that holds the object.
-    pub document: &'t Document<'t>,
+    pub document: &'t YamlDocument<'t>,
     /// Why it is not validated.
     pub what: OtherKind<'t>,
     /// Whether it is a patch or belongs to another tool, so that missing fields are expected.
@@ -143,9 +145,9 @@ pub struct Other<'t> {
 #[derive(Debug)]
 pub enum OtherKind<'t> {
     /// An unsupported kind or version in Gardener's API group.
-    Unknown(Unknown<'t>),
+    Unknown(UnrecognizedObject<'t>),
     /// A document outside Gardener's API group.
-    Foreign(Foreign<'t>),
+    Foreign(ForeignObject<'t>),
     /// A bare sequence of objects. The objects themselves are decoded.
     List(Span),
 }
@@ -166,25 +168,25 @@ impl OtherKind<'_> {
 #[derive(Debug, Default)]
 pub struct Landscape<'t> {
     /// The objects, in input order.
-    pub items: Vec<Item<'t>>,
+    pub items: Vec<DecodedObject<'t>>,
     /// The objects that are redefined later in the same file, in input order.
-    superseded: Vec<Item<'t>>,
+    superseded: Vec<DecodedObject<'t>>,
     /// The other documents, in the same order.
-    pub others: Vec<Other<'t>>,
+    pub others: Vec<OtherDocument<'t>>,
     /// Bare sequences of objects that are not wrapped in a `List`.
-    pub lists: Vec<Other<'t>>,
+    pub lists: Vec<OtherDocument<'t>>,
     /// Kustomize patches. They are partial objects and cannot be referenced.
-    pub patches: Vec<Item<'t>>,
+    pub patches: Vec<DecodedObject<'t>>,
     /// Whether an unreadable document may contain an object, or an object's name is unreadable.
     pub hides_objects: bool,
     /// Whether a document is so broken or heavily templated that even its kind is unknown.
     hides_texts: bool,
     /// Indices into `items`, by kind.
     of_kind: BTreeMap<ObjectKind, Vec<usize>>,
-    files: Vec<&'t ReadFile<'t>>,
+    files: Vec<&'t ParsedFile<'t>>,
 }
 
-impl Other<'_> {
+impl OtherDocument<'_> {
     /// Whether this may be a Shoot or a profile with a mistake in `apiVersion` or `kind`.
     #[must_use]
     pub fn may_be_ours(&self) -> bool {
@@ -202,7 +204,7 @@ impl Other<'_> {
     }
 }
 
-impl<'t> Item<'t> {
+impl<'t> DecodedObject<'t> {
     /// The Gardener release that the object is validated against.
     pub(crate) fn release(&self) -> GardenerRelease {
         self.source.release()
@@ -242,8 +244,8 @@ impl<'t> Item<'t> {
 
     /// The object's YAML tree, for merging and printing.
     #[must_use]
-    pub fn raw(&self) -> Raw<'_> {
-        Raw {
+    pub fn raw(&self) -> RawObject<'_> {
+        RawObject {
             tree: &self.document.tree,
             node: self.object.node,
         }
@@ -277,33 +279,33 @@ impl<'t> Item<'t> {
         self.sizes().of(&self.document.tree, node)
     }
 
-    fn sizes(&self) -> &Sizes {
+    fn sizes(&self) -> &JsonSizes {
         self.sizes
             .get_or_init(|| self.document.tree.json_sizes(self.object.node))
     }
 }
 
 /// The minimum amount of input that justifies an additional thread.
-const BYTES_A_THREAD: usize = 256 * 1024;
+const BYTES_PER_THREAD: usize = 256 * 1024;
 /// The number of files that a thread decodes per batch.
-const FILES: usize = 4;
+const FILES_PER_BATCH: usize = 4;
 
 /// Parses files into YAML documents, preserving their order. Large inputs are parsed in parallel.
 #[must_use]
-pub fn read<'s>(sources: &'s Sources, inputs: &[Input]) -> Vec<ReadFile<'s>> {
+pub fn parse_files<'s>(sources: &'s Sources, inputs: &[InputFile]) -> Vec<ParsedFile<'s>> {
     let bytes: usize = inputs
         .iter()
         .map(|input| sources.get(input.file).text().len())
         .sum();
-    let threads = (bytes / BYTES_A_THREAD).min(threads::MOST);
-    let mut files: Vec<ReadFile<'s>> = threads::each(
+    let threads = (bytes / BYTES_PER_THREAD).min(threads::MOST);
+    let mut files: Vec<ParsedFile<'s>> = threads::parallel_map(
         inputs,
         threads,
         1,
         |inputs| {
             inputs
                 .iter()
-                .map(|input| read_one(sources, *input))
+                .map(|input| parse_file(sources, *input))
                 .collect::<Vec<_>>()
         },
         &mut |_, _| {},
@@ -313,32 +315,32 @@ pub fn read<'s>(sources: &'s Sources, inputs: &[Input]) -> Vec<ReadFile<'s>> {
     .collect();
     let mut patches = BTreeMap::new();
     for read in &files {
-        let listed = kustomize::listed(read.source.path(), read.text, &read.documents);
+        let listed = kustomize::listed_patches(read.source.path(), read.text, &read.documents);
         patches.extend(listed.into_iter().map(|patch| (patch, read.source.name())));
     }
     for read in files.iter_mut().filter(|_| !patches.is_empty()) {
-        if let Some(by) = patches.get(&kustomize::plain(read.source.path())) {
+        if let Some(by) = patches.get(&kustomize::normalize_path(read.source.path())) {
             read.patch_of = Some((*by).to_owned());
         }
     }
     files
 }
 
-fn read_one(sources: &Sources, input: Input) -> ReadFile<'_> {
+fn parse_file(sources: &Sources, input: InputFile) -> ParsedFile<'_> {
     let source = sources.get(input.file);
     let text = source.text();
     let mut documents = match input.fault {
         None => yaml::read(text),
-        Some(fault) => vec![Document::undecodable(text, fault)],
+        Some(fault) => vec![YamlDocument::undecodable(text, fault)],
     };
     documents.shrink_to_fit();
     let strangers = if source.was_searched() {
-        strangers::set_aside(text, &mut documents)
+        foreign_documents::ignore_foreign_documents(text, &mut documents)
     } else {
         BTreeSet::new()
     };
-    let template = unrendered(text, &documents, &strangers);
-    ReadFile {
+    let template = find_template(text, &documents, &strangers);
+    ParsedFile {
         file: input.file,
         home: input.file,
         source,
@@ -350,20 +352,20 @@ fn read_one(sources: &Sources, input: Input) -> ReadFile<'_> {
     }
 }
 
-impl ReadFile<'_> {
+impl ParsedFile<'_> {
     /// Finds a second manifest in a document, which means that a `---` is missing.
     #[must_use]
-    pub fn lost_manifest(&self, document: &Document<'_>) -> Option<Lost> {
+    pub fn lost_manifest(&self, document: &YamlDocument<'_>) -> Option<MissingSeparator> {
         if self.strangers.contains(&document.index) {
             return None;
         }
-        let lost = manifests::lost(document, self.text)?;
+        let lost = separators::find_missing_separator(document, self.text)?;
         (!self.is_broken_template(document)).then_some(lost)
     }
 
     /// Whether unrendered template syntax makes a document impossible to validate.
     #[must_use]
-    pub fn is_broken_template(&self, document: &Document<'_>) -> bool {
+    pub fn is_broken_template(&self, document: &YamlDocument<'_>) -> bool {
         self.template.is_some_and(|template| template.broken)
             && is_broken(document)
             && !self.strangers.contains(&document.index)
@@ -374,35 +376,35 @@ impl ReadFile<'_> {
 impl<'t> Landscape<'t> {
     /// Finds and decodes the objects of the documents.
     #[must_use]
-    pub fn new(files: &'t [ReadFile<'t>]) -> Self {
+    pub fn new(files: &'t [ParsedFile<'t>]) -> Self {
         Self::with_preview(files, Preview::default())
     }
 
     /// Like [`Self::new`], but also accepts the fields of enabled preview features.
     #[must_use]
     pub fn with_preview(
-        files: impl IntoIterator<Item = &'t ReadFile<'t>>,
+        files: impl IntoIterator<Item = &'t ParsedFile<'t>>,
         preview: Preview,
     ) -> Self {
-        let files: Vec<&ReadFile<'_>> = files.into_iter().collect();
+        let files: Vec<&ParsedFile<'_>> = files.into_iter().collect();
         let bytes: usize = files.iter().map(|read| read.text.len()).sum();
-        let decode = |files: &[&'t ReadFile<'t>]| {
+        let decode = |files: &[&'t ParsedFile<'t>]| {
             let mut part = Self::default();
             for read in files {
                 part.add_file(read, preview);
             }
             part
         };
-        let parts = threads::each(
+        let parts = threads::parallel_map(
             &files,
-            (bytes / BYTES_A_THREAD).min(threads::MOST),
-            FILES,
+            (bytes / BYTES_PER_THREAD).min(threads::MOST),
+            FILES_PER_BATCH,
             decode,
             &mut |_, _| {},
         );
         Self {
             files,
-            ..Self::united(parts)
+            ..Self::concat(parts)
         }
     }
 
@@ -415,12 +417,12 @@ impl<'t> Landscape<'t> {
 
     /// The files that the objects were decoded from.
     #[must_use]
-    pub fn files(&self) -> &[&'t ReadFile<'t>] {
+    pub fn files(&self) -> &[&'t ParsedFile<'t>] {
         &self.files
     }
 
     /// Concatenates the results of parallel decoding.
-    fn united(parts: Vec<Self>) -> Self {
+    fn concat(parts: Vec<Self>) -> Self {
         let mut all = Self::default();
         all.items
             .reserve_exact(parts.iter().map(|part| part.items.len()).sum());
@@ -443,21 +445,21 @@ impl<'t> Landscape<'t> {
         all
     }
 
-    fn add_file(&mut self, read: &'t ReadFile<'t>, preview: Preview) {
+    fn add_file(&mut self, read: &'t ParsedFile<'t>, preview: Preview) {
         let (items, others) = (self.items.len(), self.others.len());
         let hid_objects = std::mem::take(&mut self.hides_objects);
         for document in &read.documents {
-            self.add(read, document, preview);
+            self.add_document(read, document, preview);
         }
         if !self.hides_objects {
-            self.set_copies_aside(read, items);
+            self.remove_superseded(read, items);
         }
         self.hides_objects |= hid_objects;
-        let is_unknown = |other: &Other<'_>| matches!(other.what, OtherKind::Unknown(_));
+        let is_unknown = |other: &OtherDocument<'_>| matches!(other.what, OtherKind::Unknown(_));
         if self.items.len() > items || self.others[others..].iter().any(is_unknown) {
             self.others[others..]
                 .iter_mut()
-                .for_each(Other::mark_fragment);
+                .for_each(OtherDocument::mark_fragment);
         }
     }
 
@@ -465,18 +467,23 @@ impl<'t> Landscape<'t> {
     /// a misspelled kind.
     #[must_use]
     pub fn hides_users(&self) -> bool {
-        self.hides_objects || self.hides_texts || self.others.iter().any(Other::may_be_ours)
+        self.hides_objects || self.hides_texts || self.others.iter().any(OtherDocument::may_be_ours)
     }
 
     /// The Shoots among the objects.
-    pub fn shoots(&self) -> impl Iterator<Item = (&Item<'t>, Shoot<'t>)> {
+    pub fn shoots(&self) -> impl Iterator<Item = (&DecodedObject<'t>, Shoot<'t>)> {
         self.items
             .iter()
             .filter_map(|item| Some((item, item.shoot()?)))
     }
 
-    fn add(&mut self, read: &'t ReadFile<'t>, document: &'t Document<'t>, preview: Preview) {
-        let other = |what| Other {
+    fn add_document(
+        &mut self,
+        read: &'t ParsedFile<'t>,
+        document: &'t YamlDocument<'t>,
+        preview: Preview,
+    ) {
+        let other = |what| OtherDocument {
             file: read.file,
             text: read.text,
             document,
@@ -484,34 +491,36 @@ impl<'t> Landscape<'t> {
             is_stranger: read.strangers.contains(&document.index) || read.patch_of.is_some(),
         };
         if document.tree.root().is_none() && read.strangers.contains(&document.index) {
-            let unread = Foreign::unread(document.span);
+            let unread = ForeignObject::unread(document.span);
             self.others.push(other(OtherKind::Foreign(unread)));
         }
-        let units = object::units(&document.tree, read.text);
-        self.hides_texts |= hides_text(document, read, &units);
+        let units = object::classify_document(&document.tree, read.text);
+        self.hides_texts |= has_unknown_content(document, read, &units);
         self.hides_objects |=
             hides_object(document, read, &units) || read.lost_manifest(document).is_some();
         for unit in units {
             match unit {
-                Unit::Object(object) => {
-                    let listed = read.patch_of.clone().map(Patch::Listed);
+                DocumentContent::Object(object) => {
+                    let listed = read.patch_of.clone().map(PatchEvidence::Listed);
                     let patch = listed.or_else(|| {
-                        kustomize::directive(&document.tree, read.text, &object)
-                            .map(Patch::Directive)
+                        kustomize::find_directive(&document.tree, read.text, &object)
+                            .map(PatchEvidence::Directive)
                     });
                     if patch.is_some() {
                         self.patches
-                            .push(item(read, document, object, patch, preview));
+                            .push(decode_object(read, document, object, patch, preview));
                         continue;
                     }
-                    let item = item(read, document, object, None, preview);
+                    let item = decode_object(read, document, object, None, preview);
                     self.hides_objects |= item.hides_key()
                         || item.unread.is_incomplete() && item.object.meta.name.is_empty();
                     self.push(item);
                 }
-                Unit::List(span) => self.lists.push(other(OtherKind::List(span))),
-                Unit::Unknown(unknown) => self.others.push(other(OtherKind::Unknown(unknown))),
-                Unit::Foreign(foreign) => {
+                DocumentContent::List(span) => self.lists.push(other(OtherKind::List(span))),
+                DocumentContent::Unknown(unknown) => {
+                    self.others.push(other(OtherKind::Unknown(unknown)))
+                }
+                DocumentContent::Foreign(foreign) => {
                     let foreign = foreign.in_patch(read.patch_of.is_some());
                     self.others.push(other(OtherKind::Foreign(foreign)));
                 }
@@ -519,14 +528,14 @@ impl<'t> Landscape<'t> {
         }
     }
 
-    fn push(&mut self, item: Item<'t>) {
+    fn push(&mut self, item: DecodedObject<'t>) {
         let of_kind = self.of_kind.entry(item.object.kind).or_default();
         of_kind.push(self.items.len());
         self.items.push(item);
     }
 
     /// Retains the objects for which `is_kept(index, object)` is true.
-    fn keep(&mut self, is_kept: impl Fn(usize, &Item<'t>) -> bool) {
+    fn retain(&mut self, is_kept: impl Fn(usize, &DecodedObject<'t>) -> bool) {
         let items = std::mem::take(&mut self.items);
         self.of_kind.clear();
         items
@@ -538,7 +547,7 @@ impl<'t> Landscape<'t> {
 
     /// The only object of a kind, provided that all objects come from one file.
     #[must_use]
-    pub fn only(&self, kind: ObjectKind) -> Option<&Item<'t>> {
+    pub fn only(&self, kind: ObjectKind) -> Option<&DecodedObject<'t>> {
         let [only] = self.of_kind.get(&kind)?.as_slice() else {
             return None;
         };
@@ -549,9 +558,12 @@ impl<'t> Landscape<'t> {
 }
 
 /// Whether a document is unreadable and has no kind, so that it may contain anything.
-fn hides_text(document: &Document<'_>, read: &ReadFile<'_>, units: &[Unit<'_>]) -> bool {
-    let has_no_kind =
-        |unit: &Unit<'_>| matches!(unit, Unit::Foreign(foreign) if foreign.kind.is_none());
+fn has_unknown_content(
+    document: &YamlDocument<'_>,
+    read: &ParsedFile<'_>,
+    units: &[DocumentContent<'_>],
+) -> bool {
+    let has_no_kind = |unit: &DocumentContent<'_>| matches!(unit, DocumentContent::Foreign(foreign) if foreign.kind.is_none());
     let is_marker = || yaml::template(&read.text[document.span.range()]).is_some();
     !read.strangers.contains(&document.index)
         && units.iter().all(has_no_kind)
@@ -559,17 +571,26 @@ fn hides_text(document: &Document<'_>, read: &ReadFile<'_>, units: &[Unit<'_>]) 
 }
 
 /// Whether a document mentions Gardener but is too broken to yield an object.
-fn hides_object(document: &Document<'_>, read: &ReadFile<'_>, units: &[Unit<'_>]) -> bool {
+fn hides_object(
+    document: &YamlDocument<'_>,
+    read: &ParsedFile<'_>,
+    units: &[DocumentContent<'_>],
+) -> bool {
     let is_patch = read.patch_of.is_some() && document.readable();
     let is_ignored = is_patch || read.strangers.contains(&document.index);
     let text = &read.text[document.span.range()];
     let mentions = |word: &str| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some();
-    let is_ours = |unit: &Unit<'_>| match unit {
-        Unit::Object(_) | Unit::List(_) => false,
-        Unit::Unknown(unknown) => unknown.kind.is_empty(),
-        Unit::Foreign(foreign) => foreign.looks_like_ours,
+    let is_ours = |unit: &DocumentContent<'_>| match unit {
+        DocumentContent::Object(_) | DocumentContent::List(_) => false,
+        DocumentContent::Unknown(unknown) => unknown.kind.is_empty(),
+        DocumentContent::Foreign(foreign) => foreign.looks_like_ours,
     };
-    let is_other = |unit: &Unit<'_>| matches!(unit, Unit::Unknown(_) | Unit::Foreign(_));
+    let is_other = |unit: &DocumentContent<'_>| {
+        matches!(
+            unit,
+            DocumentContent::Unknown(_) | DocumentContent::Foreign(_)
+        )
+    };
     let is_unread = || !document.readable() || yaml::template(text).is_some();
     // One suspicious list item is enough, even if the others decode.
     let is_suspicious =
@@ -579,13 +600,13 @@ fn hides_object(document: &Document<'_>, read: &ReadFile<'_>, units: &[Unit<'_>]
         && (mentions(object::GROUP) || mentions(ObjectKind::CloudProfile.as_str()))
 }
 
-fn item<'t>(
-    read: &'t ReadFile<'t>,
-    document: &'t Document<'t>,
-    object: Object<'t>,
-    patch: Option<Patch>,
+fn decode_object<'t>(
+    read: &'t ParsedFile<'t>,
+    document: &'t YamlDocument<'t>,
+    object: RecognizedObject<'t>,
+    patch: Option<PatchEvidence>,
     preview: Preview,
-) -> Item<'t> {
+) -> DecodedObject<'t> {
     let check = if preview.worker_capabilities {
         shape::check_with_preview
     } else {
@@ -603,10 +624,10 @@ fn item<'t>(
         cursor,
         &mut shape,
     );
-    let body = Body::read(object.kind, cursor);
-    let refused = Refused::of(&shape);
-    let unread = Unread::new(document, object.node, &shape, read.template.is_some());
-    Item {
+    let body = ObjectSpec::read(object.kind, cursor);
+    let refused = RejectedFields::of(&shape);
+    let unread = UnreadableFields::new(document, object.node, &shape, read.template.is_some());
+    DecodedObject {
         file: read.file,
         home: read.home,
         source: read.source,
@@ -622,3 +643,12 @@ fn item<'t>(
         sizes: OnceLock::new(),
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    DecodedObject as Item, InputFile as Input, ObjectSpec as Body, OtherDocument as Other,
+    ParsedFile as ReadFile, UnrenderedTemplate as Unrendered, context_overlap as homes,
+    duplicate_keys as repeated, duplicates as copies, parse_files as read,
+    rejected_fields as refused, separators as manifests, unreadable_fields as unread,
+};

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use serde_json::Value as Json;
 
-use crate::analysis::landscape::{Item, Landscape};
+use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::base::finding::{Finding, Subject};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
@@ -13,19 +13,19 @@ use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Place};
 
 /// The kind, namespace and name of an object.
-pub type Key<'a> = (ObjectKind, &'a str, &'a str);
+pub type ObjectKey<'a> = (ObjectKind, &'a str, &'a str);
 
 /// The fields of the key.
-pub(super) const KEY: [&str; 2] = ["metadata.name", "metadata.namespace"];
+pub(super) const KEY_FIELDS: [&str; 2] = ["metadata.name", "metadata.namespace"];
 
 /// Identifies an object by file, document index and path within a `List`.
-pub type Standing<'a> = (FileId, usize, &'a FieldPath);
+pub type ObjectId<'a> = (FileId, usize, &'a FieldPath);
 
-impl Item<'_> {
+impl DecodedObject<'_> {
     /// The kind, namespace and name. CloudProfiles are cluster-scoped, so their namespace is
     /// ignored.
     #[must_use]
-    pub fn key(&self) -> Key<'_> {
+    pub fn key(&self) -> ObjectKey<'_> {
         let object = &self.object;
         (object.kind, object.namespace(), *object.meta.name)
     }
@@ -33,13 +33,14 @@ impl Item<'_> {
     /// Whether its name or namespace could not be read.
     #[must_use]
     pub fn hides_key(&self) -> bool {
-        KEY.iter()
+        KEY_FIELDS
+            .iter()
             .any(|path| self.unread.hides(&FieldPath::from(*path)))
     }
 
     /// The ID of the object, which is unique even if names are not.
     #[must_use]
-    pub fn standing(&self) -> Standing<'_> {
+    pub fn standing(&self) -> ObjectId<'_> {
         (self.file, self.document.index, &self.object.prefix)
     }
 
@@ -54,21 +55,21 @@ impl Item<'_> {
 
     /// Whether two objects are equal, ignoring comments and key order.
     #[must_use]
-    pub fn says_the_same(&self, other: &Item<'_>) -> bool {
+    pub fn says_the_same(&self, other: &DecodedObject<'_>) -> bool {
         let [own_text, other_text] =
             [self, other].map(|item| item.text.get(item.document.span.range()));
         let matched =
             self.object.prefix.is_root() && other.object.prefix.is_root() && own_text == other_text;
         matched || self.is(other) || {
-            let json = |item: &Item<'_>| item.document.tree.to_json(item.object.node);
+            let json = |item: &DecodedObject<'_>| item.document.tree.to_json(item.object.node);
             json(self) == json(other)
         }
     }
 
     /// Whether two objects have equal specs.
     #[must_use]
-    pub fn has_the_spec_of(&self, other: &Item<'_>) -> bool {
-        let spec = |item: &Item<'_>| {
+    pub fn has_the_spec_of(&self, other: &DecodedObject<'_>) -> bool {
+        let spec = |item: &DecodedObject<'_>| {
             let node = item.cursor().field("spec").node();
             node.map(|node| item.document.tree.to_json(node))
         };
@@ -82,26 +83,26 @@ impl Item<'_> {
             && finding.field.below(&self.object.prefix).is_some()
     }
 
-    fn is(&self, other: &Item<'_>) -> bool {
+    fn is(&self, other: &DecodedObject<'_>) -> bool {
         std::ptr::eq(self.text, other.text) && self.standing() == other.standing()
     }
 }
 
 /// Objects with the same name that cannot be matched between two revisions.
 #[derive(Clone, Debug, Default)]
-pub struct Ambiguous<'a> {
+pub struct AmbiguousGroup<'a> {
     /// The candidates in the old revision.
-    pub old: Vec<&'a Item<'a>>,
+    pub old: Vec<&'a DecodedObject<'a>>,
     /// The candidates in the new revision.
-    pub new: Vec<&'a Item<'a>>,
+    pub new: Vec<&'a DecodedObject<'a>>,
     /// A matched object with the same name in the same directory. While it exists, the candidates
     /// cannot be plain additions or removals.
-    pub beside: Option<&'a Item<'a>>,
+    pub beside: Option<&'a DecodedObject<'a>>,
 }
 
 /// The locations of objects that cannot be matched between two revisions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Rivals {
+pub struct AmbiguousPairing {
     /// The kind, namespace and name that they share.
     pub subject: Subject,
     /// The locations of the old candidates.
@@ -112,7 +113,7 @@ pub struct Rivals {
     pub beside: Option<Place>,
 }
 
-impl Rivals {
+impl AmbiguousPairing {
     /// Whether one file contains several candidates, so that paths cannot distinguish them.
     #[must_use]
     pub fn share_a_file(&self) -> bool {
@@ -124,8 +125,9 @@ impl Rivals {
 
     /// Records the locations of the candidates.
     #[must_use]
-    pub fn new(group: &Ambiguous<'_>) -> Self {
-        let places = |items: &[&Item<'_>]| items.iter().map(|item| item.name_at()).collect();
+    pub fn new(group: &AmbiguousGroup<'_>) -> Self {
+        let places =
+            |items: &[&DecodedObject<'_>]| items.iter().map(|item| item.name_at()).collect();
         let subject = group
             .new
             .first()
@@ -136,26 +138,26 @@ impl Rivals {
             subject,
             old: places(&group.old),
             new: places(&group.new),
-            beside: group.beside.map(Item::name_at),
+            beside: group.beside.map(DecodedObject::name_at),
         }
     }
 }
 
 /// The result of matching two revisions.
 #[derive(Debug, Default)]
-pub struct Pairing<'a> {
+pub struct RevisionPairing<'a> {
     /// The matched, added and removed objects, sorted by name and path.
-    pub pairs: Vec<Two<'a>>,
+    pub pairs: Vec<ObjectRevisions<'a>>,
     /// The objects with several possible matches.
-    pub ambiguous: Vec<Ambiguous<'a>>,
+    pub ambiguous: Vec<AmbiguousGroup<'a>>,
 }
 
-impl<'a> Pairing<'a> {
+impl<'a> RevisionPairing<'a> {
     /// Matches objects by name, then by relative path. A moved object is recognised by its content,
     /// or by being the only one left in both revisions.
     #[must_use]
     pub fn new(old: &'a Landscape<'a>, new: &'a Landscape<'a>) -> Self {
-        let mut groups: BTreeMap<Key<'a>, Ambiguous<'a>> = BTreeMap::new();
+        let mut groups: BTreeMap<ObjectKey<'a>, AmbiguousGroup<'a>> = BTreeMap::new();
         for item in &old.items {
             groups.entry(item.key()).or_default().old.push(item);
         }
@@ -175,8 +177,8 @@ impl<'a> Pairing<'a> {
         all
     }
 
-    fn add(&mut self, mut group: Ambiguous<'a>) {
-        let mut pairs: Vec<Two<'a>> = Vec::new();
+    fn add(&mut self, mut group: AmbiguousGroup<'a>) {
+        let mut pairs: Vec<ObjectRevisions<'a>> = Vec::new();
         if group.old.len() > 1 || group.new.len() > 1 {
             let places: BTreeSet<&str> = group
                 .old
@@ -184,12 +186,12 @@ impl<'a> Pairing<'a> {
                 .map(|item| item.source.place())
                 .collect_ordered();
             for place in places {
-                let here = |items: &mut Vec<&'a Item<'a>>| -> Vec<&'a Item<'a>> {
+                let here = |items: &mut Vec<&'a DecodedObject<'a>>| -> Vec<&'a DecodedObject<'a>> {
                     items
                         .extract_if(.., |item| item.source.place() == place)
                         .collect()
                 };
-                let mut here = Ambiguous {
+                let mut here = AmbiguousGroup {
                     old: here(&mut group.old),
                     new: here(&mut group.new),
                     beside: None,
@@ -218,21 +220,26 @@ impl<'a> Pairing<'a> {
 }
 
 /// The old and the new revision of an object. Either may be absent.
-pub type Two<'a> = (Option<&'a Item<'a>>, Option<&'a Item<'a>>);
+pub type ObjectRevisions<'a> = (Option<&'a DecodedObject<'a>>, Option<&'a DecodedObject<'a>>);
 
-impl<'a> Pairing<'a> {
+impl<'a> RevisionPairing<'a> {
     /// Handles unmatched objects that share a directory with a matched one. Names are unique within
     /// a landscape, so they are not additions or removals: exact copies are harmless, and the rest
     /// are ambiguous.
-    fn take_copies(&mut self, group: &mut Ambiguous<'a>, pairs: &mut Vec<Two<'a>>) {
-        let matched: Vec<(&'a Item<'a>, &'a Item<'a>)> = pairs
+    fn take_copies(
+        &mut self,
+        group: &mut AmbiguousGroup<'a>,
+        pairs: &mut Vec<ObjectRevisions<'a>>,
+    ) {
+        let matched: Vec<(&'a DecodedObject<'a>, &'a DecodedObject<'a>)> = pairs
             .iter()
             .filter_map(|(old, new)| (*old).zip(*new))
             .collect();
-        let mut unclear: BTreeMap<Standing<'a>, Ambiguous<'a>> = BTreeMap::new();
-        let mut take = |items: &mut Vec<&'a Item<'a>>, is_new: bool| {
+        let mut unclear: BTreeMap<ObjectId<'a>, AmbiguousGroup<'a>> = BTreeMap::new();
+        let mut take = |items: &mut Vec<&'a DecodedObject<'a>>, is_new: bool| {
             items.retain(|item| {
-                let oriented = |pair: &(&'a Item<'a>, &'a Item<'a>)| match is_new {
+                let oriented = |pair: &(&'a DecodedObject<'a>, &'a DecodedObject<'a>)| match is_new
+                {
                     true => (pair.1, pair.0),
                     false => (pair.0, pair.1),
                 };
@@ -261,15 +268,15 @@ impl<'a> Pairing<'a> {
     }
 }
 
-impl<'a> Ambiguous<'a> {
+impl<'a> AmbiguousGroup<'a> {
     /// Matches identical objects if both revisions have the same number of them.
-    fn pair_equal(&mut self, pairs: &mut Vec<Two<'a>>) {
+    fn pair_equal(&mut self, pairs: &mut Vec<ObjectRevisions<'a>>) {
         if self.old.is_empty() || self.new.is_empty() {
             return;
         }
         // Group by content to avoid comparing every pair.
         let mut numbers: HashMap<Json, usize> = HashMap::new();
-        let mut by_content: Vec<[Vec<&'a Item<'a>>; 2]> = Vec::new();
+        let mut by_content: Vec<[Vec<&'a DecodedObject<'a>>; 2]> = Vec::new();
         for (side, items) in [&self.old, &self.new].into_iter().enumerate() {
             for item in items {
                 let number = *numbers
@@ -287,7 +294,7 @@ impl<'a> Ambiguous<'a> {
         for [old, new] in equal {
             pairs.extend(old.into_iter().map(Some).zip(new.into_iter().map(Some)));
         }
-        let left: BTreeSet<Standing<'a>> = other
+        let left: BTreeSet<ObjectId<'a>> = other
             .iter()
             .flatten()
             .flatten()
@@ -299,7 +306,7 @@ impl<'a> Ambiguous<'a> {
     }
 
     /// Matches the remaining objects if each revision has exactly one.
-    fn pair_last(&mut self, pairs: &mut Vec<Two<'a>>) {
+    fn pair_last(&mut self, pairs: &mut Vec<ObjectRevisions<'a>>) {
         if let ([old], [new]) = (&self.old[..], &self.new[..]) {
             pairs.push((Some(*old), Some(*new)));
             self.old.clear();
@@ -310,22 +317,22 @@ impl<'a> Ambiguous<'a> {
 
 /// A pairing that the caller has already computed.
 #[derive(Debug, Default)]
-pub struct Known<'a> {
+pub struct KnownPairing<'a> {
     /// Maps each new object to the stored object it replaces.
-    pub stored: BTreeMap<Standing<'a>, Standing<'a>>,
+    pub stored: BTreeMap<ObjectId<'a>, ObjectId<'a>>,
     /// The context objects to keep.
-    pub context: BTreeSet<Standing<'a>>,
+    pub context: BTreeSet<ObjectId<'a>>,
 }
 
 /// Maps input objects to the stored objects they update.
 #[derive(Debug, Default)]
-pub struct Stored<'a> {
-    by_new_object: BTreeMap<Standing<'a>, &'a Item<'a>>,
+pub struct StoredObjects<'a> {
+    by_new_object: BTreeMap<ObjectId<'a>, &'a DecodedObject<'a>>,
     /// The objects that could update any of several stored objects.
-    pub ambiguous: Vec<Ambiguous<'a>>,
+    pub ambiguous: Vec<AmbiguousGroup<'a>>,
 }
 
-impl<'a> Stored<'a> {
+impl<'a> StoredObjects<'a> {
     /// Matches input objects with stored ones. When two single files each contain exactly one
     /// object of a kind, those match even if their names differ. In directories, that is an
     /// addition and a removal.
@@ -334,7 +341,7 @@ impl<'a> Stored<'a> {
         if stored.items.is_empty() {
             return Self::default();
         }
-        let Pairing { pairs, ambiguous } = Pairing::new(stored, landscape);
+        let RevisionPairing { pairs, ambiguous } = RevisionPairing::new(stored, landscape);
         let mut by_new_object: BTreeMap<_, _> = pairs
             .into_iter()
             .filter_map(|(old, new)| Some((new?.standing(), old?)))
@@ -362,14 +369,15 @@ impl<'a> Stored<'a> {
     pub fn known(
         landscape: &'a Landscape<'a>,
         stored: &'a Landscape<'a>,
-        known: &Known<'_>,
+        known: &KnownPairing<'_>,
     ) -> Self {
-        let stored: BTreeMap<Standing<'_>, &'a Item<'a>> = stored
+        let stored: BTreeMap<ObjectId<'_>, &'a DecodedObject<'a>> = stored
             .items
             .iter()
             .map(|item| (item.standing(), item))
             .collect_ordered();
-        let old = |item: &Item<'_>| stored.get(known.stored.get(&item.standing())?).copied();
+        let old =
+            |item: &DecodedObject<'_>| stored.get(known.stored.get(&item.standing())?).copied();
         let by_new_object = landscape
             .items
             .iter()
@@ -383,14 +391,22 @@ impl<'a> Stored<'a> {
 
     /// The stored object that `item` updates.
     #[must_use]
-    pub fn of(&self, item: &Item<'_>) -> Option<&'a Item<'a>> {
+    pub fn of(&self, item: &DecodedObject<'_>) -> Option<&'a DecodedObject<'a>> {
         self.by_new_object.get(&item.standing()).copied()
     }
 }
 
 impl Landscape<'_> {
     /// Retains only the objects with the given IDs.
-    pub fn keep_only(&mut self, known: &BTreeSet<Standing<'_>>) {
-        self.keep(|_, item| known.contains(&item.standing()));
+    pub fn keep_only(&mut self, known: &BTreeSet<ObjectId<'_>>) {
+        self.retain(|_, item| known.contains(&item.standing()));
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AmbiguousGroup as Ambiguous, AmbiguousPairing as Rivals, KnownPairing as Known,
+    ObjectId as Standing, ObjectKey as Key, ObjectRevisions as Two, RevisionPairing as Pairing,
+    StoredObjects as Stored,
+};

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::model::object::{self, Unit};
+use crate::base::model::object::{self, DocumentContent};
 use crate::base::source::Span;
-use crate::base::yaml::{self, Document};
+use crate::base::yaml::{self, YamlDocument};
 
 /// The template syntax found in a file.
 #[derive(Clone, Copy, Debug)]
-pub struct Unrendered {
+pub struct UnrenderedTemplate {
     /// The expression to report: the first in a broken document, or else in a Gardener object.
-    pub marker: yaml::Template,
+    pub marker: yaml::TemplateMarker,
     /// The index of its document.
     pub document: usize,
     /// Whether the template syntax makes the document unparsable.
@@ -22,7 +22,7 @@ pub struct Unrendered {
 
 /// Whether a document fails to parse as a mapping. Leading template directives can turn it into one
 /// long scalar.
-pub(super) fn is_broken(document: &Document<'_>) -> bool {
+pub(super) fn is_broken(document: &YamlDocument<'_>) -> bool {
     !document.readable()
         || !document
             .tree
@@ -37,10 +37,10 @@ pub(super) fn is_structured(tree: &yaml::Tree<'_>, node: yaml::NodeId) -> bool {
         || !items.is_empty() && items.iter().all(|item| object::is_map(tree, *item))
 }
 
-pub(super) fn marker_in(text: &str, document: &Document<'_>) -> Option<yaml::Template> {
+pub(super) fn marker_in(text: &str, document: &YamlDocument<'_>) -> Option<yaml::TemplateMarker> {
     let start = document.span.start as usize;
     let marker = yaml::template(text.get(document.span.range())?)?;
-    Some(yaml::Template {
+    Some(yaml::TemplateMarker {
         span: Span::new(
             start + marker.span.start as usize,
             start + marker.span.end as usize,
@@ -49,19 +49,19 @@ pub(super) fn marker_in(text: &str, document: &Document<'_>) -> Option<yaml::Tem
     })
 }
 
-pub(super) fn unrendered(
+pub(super) fn find_template(
     text: &str,
-    documents: &[Document<'_>],
+    documents: &[YamlDocument<'_>],
     strangers: &BTreeSet<usize>,
-) -> Option<Unrendered> {
+) -> Option<UnrenderedTemplate> {
     // Binary files can contain template delimiters by chance.
     if memchr::memchr(0, text.as_bytes()).is_some() {
         return None;
     }
     // Fast path: most files contain no template syntax.
     yaml::template(text)?;
-    let marked = |document: &Document<'_>, broken| {
-        marker_in(text, document).map(|marker| Unrendered {
+    let marked = |document: &YamlDocument<'_>, broken| {
+        marker_in(text, document).map(|marker| UnrenderedTemplate {
             marker,
             document: document.index,
             broken,
@@ -78,18 +78,18 @@ pub(super) fn unrendered(
         .filter_map(|document| marked(document, true));
     if let Some(first) = broken.next() {
         let more = broken.count();
-        return Some(Unrendered { more, ..first });
+        return Some(UnrenderedTemplate { more, ..first });
     }
-    let in_objects = || own().filter(|document| is_ours(document, text));
+    let in_objects = || own().filter(|document| may_be_gardener_object(document, text));
     let lines = in_objects().filter_map(|document| text.get(document.span.range()));
     let lines: usize = lines.map(|text| yaml::templates(text).count()).sum();
     let first = in_objects().find_map(|document| marked(document, false))?;
     let more = lines.saturating_sub(1);
-    Some(Unrendered { more, ..first })
+    Some(UnrenderedTemplate { more, ..first })
 }
 
 /// Whether a document may be a Gardener object. Other objects may contain templates on purpose.
-fn is_ours(document: &Document<'_>, text: &str) -> bool {
-    let mut units = object::units(&document.tree, text).into_iter();
-    units.any(|unit| unit.may_be_ours() || !matches!(unit, Unit::Foreign(_)))
+fn may_be_gardener_object(document: &YamlDocument<'_>, text: &str) -> bool {
+    let mut units = object::classify_document(&document.tree, text).into_iter();
+    units.any(|unit| unit.may_be_ours() || !matches!(unit, DocumentContent::Foreign(_)))
 }

@@ -1,28 +1,30 @@
 //! Describes provider images (such as AMIs) and why a lookup failed.
 
-use crate::analysis::messages::and;
-use crate::analysis::resolution::usable::{ARTIFACTS, Usable};
-use crate::base::model::near::near;
+use crate::analysis::messages::join_with_and;
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, IMAGE_REFERENCE_FIELDS};
 use crate::base::model::path::FieldPath;
-use crate::base::sanitize::named as clean;
-use crate::gardener::capability::Selected;
-use crate::gardener::provider::lookup::{Absent, Artifact, Missing, NoArtifact};
+use crate::base::model::spelling::near;
+use crate::base::sanitize::escape_name as clean;
+use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::provider::lookup::{AbsentEntry, Artifact, MissingArtifact, NoArtifact};
 use crate::gardener::provider::part::Undecodable;
 use crate::gardener::provider::{self, Provider};
 
 /// Explains why no provider image was found, as a clause.
 #[must_use]
-pub fn reason(why: &NoArtifact) -> String {
+pub fn describe_lookup_failure(why: &NoArtifact) -> String {
     match why {
         NoArtifact::UnknownMachineType => "the profile has no such machine type".to_owned(),
-        NoArtifact::Absent(Absent::Image) => {
+        NoArtifact::Absent(AbsentEntry::Image) => {
             "the image is missing from `providerConfig`".to_owned()
         }
-        NoArtifact::Absent(Absent::Version) => {
+        NoArtifact::Absent(AbsentEntry::Version) => {
             "the version is missing from `providerConfig`".to_owned()
         }
-        NoArtifact::Absent(Absent::Region { elsewhere: false }) => names_none("the version"),
-        NoArtifact::Absent(Absent::Region { .. }) => {
+        NoArtifact::Absent(AbsentEntry::Region { elsewhere: false }) => {
+            describe_unlisted("the version")
+        }
+        NoArtifact::Absent(AbsentEntry::Region { .. }) => {
             "`providerConfig` lists the version only for other regions".to_owned()
         }
         NoArtifact::Incompatible { flavors } => {
@@ -59,14 +61,14 @@ pub fn reason(why: &NoArtifact) -> String {
 }
 
 #[must_use]
-pub fn names_none(subject: &str) -> String {
+pub fn describe_unlisted(subject: &str) -> String {
     format!("`providerConfig` lists no provider image for {subject}")
 }
 
 /// Formats an image reference with its field names, such as `urn a:b:c:1`. Also used as a JSON
 /// value.
 #[must_use]
-pub fn name(artifact: &Artifact<'_>) -> String {
+pub fn format_reference(artifact: &Artifact<'_>) -> String {
     let named: Vec<(&str, &str)> = artifact.names().collect();
     match &named[..] {
         [] => "an artifact without a name".to_owned(),
@@ -82,7 +84,7 @@ pub fn name(artifact: &Artifact<'_>) -> String {
 
 /// The consequence of a missing provider image. `webhook` is the provider whose extension rejects
 /// such Shoots, if any.
-pub(crate) fn means(webhook: Option<&str>) -> String {
+pub(crate) fn describe_consequence(webhook: Option<&str>) -> String {
     webhook.map_or_else(
         || "machine creation fails".to_owned(),
         |provider| format!("the provider-{provider} webhook rejects such Shoots"),
@@ -91,30 +93,30 @@ pub(crate) fn means(webhook: Option<&str>) -> String {
 
 /// A table cell with the provider image or the reason why it is missing. Empty if no lookup was
 /// made.
-pub(crate) fn cell(found: Option<&Result<String, Missing>>) -> String {
+pub(crate) fn provider_image_cell(found: Option<&Result<String, MissingArtifact>>) -> String {
     match found {
         None => String::new(),
         Some(Ok(name)) => clean(name).into_owned(),
-        Some(Err(missing)) => format!("none: {}", clean(&reason(&missing.why))),
+        Some(Err(missing)) => format!("none: {}", clean(&describe_lookup_failure(&missing.why))),
     }
 }
 
 /// A table cell with the index of the selected flavor, or `tie` if the selection is ambiguous.
-pub(crate) fn flavor_cell(selected: Option<&Selected>) -> String {
+pub(crate) fn flavor_cell(selected: Option<&SelectionOutcome>) -> String {
     match selected {
-        None | Some(Selected::Nothing) => String::new(),
-        Some(Selected::One(one)) => one.to_string(),
-        Some(Selected::Ambiguous(_)) => "tie".to_owned(),
+        None | Some(SelectionOutcome::Nothing) => String::new(),
+        Some(SelectionOutcome::One(one)) => one.to_string(),
+        Some(SelectionOutcome::Ambiguous(_)) => "tie".to_owned(),
     }
 }
 
 /// `flavor 0`, `flavors 0 and 2`.
-pub(crate) fn flavors(indices: &[usize]) -> String {
+pub(crate) fn format_flavor_indices(indices: &[usize]) -> String {
     let numbers: Vec<String> = indices.iter().map(ToString::to_string).collect();
     if let [one] = &numbers[..] {
         format!("flavor {one}")
     } else {
-        format!("flavors {}", and(&numbers))
+        format!("flavors {}", join_with_and(&numbers))
     }
 }
 
@@ -123,8 +125,8 @@ pub(crate) fn flavors(indices: &[usize]) -> String {
 pub(crate) const NEVER_PREFERRED: &str = "every compatible machine type prefers a different flavor";
 
 /// Describes the consequence of ambiguous flavors.
-pub(crate) fn tie(tied: &[usize]) -> String {
-    let which = flavors(tied);
+pub(crate) fn describe_ambiguity(tied: &[usize]) -> String {
+    let which = format_flavor_indices(tied);
     format!(
         "{which} are ambiguous: admission accepts this, but machine creation fails (\"invalid \
          CloudProfile\")"
@@ -133,36 +135,38 @@ pub(crate) fn tie(tied: &[usize]) -> String {
 
 /// Explains why the provider images of a profile cannot be determined, if that is the case.
 #[must_use]
-pub fn unnamed(profile: &Usable<'_>) -> Option<String> {
-    if let Some(path) = unread(profile) {
+pub fn describe_unavailable_lookup(profile: &EffectiveProfile<'_>) -> Option<String> {
+    if let Some(path) = unreadable_lookup_field(profile) {
         return Some(format!(
             "cpcap could not read {path}, so the provider images are unknown"
         ));
     }
     let Some(artifacts) = &profile.artifacts else {
-        return Some(unknown(*profile.profile.provider_type));
+        return Some(describe_unknown_provider(*profile.profile.provider_type));
     };
     if !artifacts.provider.lookup.is_known() {
-        return Some(elsewhere(artifacts.provider));
+        return Some(describe_external_images(artifacts.provider));
     }
-    artifacts.undecodable.as_ref().map(undecodable)
+    artifacts.undecodable.as_ref().map(describe_decode_failure)
 }
 
 /// Returns the unreadable field that prevents provider image lookups, unless they would be
 /// impossible anyway.
 #[must_use]
-pub fn unread(profile: &Usable<'_>) -> Option<FieldPath> {
+pub fn unreadable_lookup_field(profile: &EffectiveProfile<'_>) -> Option<FieldPath> {
     let supports_lookup = match &profile.artifacts {
         Some(artifacts) => artifacts.provider.lookup.is_known(),
         None => profile.profile.provider_type.is_empty(),
     };
-    let (_, path) = profile.unsettled(ARTIFACTS).filter(|_| supports_lookup)?;
+    let (_, path) = profile
+        .unsettled(IMAGE_REFERENCE_FIELDS)
+        .filter(|_| supports_lookup)?;
     Some(path)
 }
 
 /// Explains why provider images cannot be looked up for this provider type.
 #[must_use]
-pub fn unknown(provider_type: &str) -> String {
+pub fn describe_unknown_provider(provider_type: &str) -> String {
     if provider::find(provider_type).is_some() {
         return "--provider-rules is off, so its `providerConfig` is not read".to_owned();
     }
@@ -186,7 +190,7 @@ pub fn unknown(provider_type: &str) -> String {
 
 /// Explains that this provider does not keep image references in the profile.
 #[must_use]
-pub fn elsewhere(provider: &Provider) -> String {
+pub fn describe_external_images(provider: &Provider) -> String {
     format!(
         "{} profiles do not list provider images; these are defined in the cloud or in the \
          extension's configuration",
@@ -196,7 +200,7 @@ pub fn elsewhere(provider: &Provider) -> String {
 
 /// Explains why `providerConfig` cannot be decoded, which makes every lookup fail.
 #[must_use]
-pub fn undecodable(why: &Undecodable) -> String {
+pub fn describe_decode_failure(why: &Undecodable) -> String {
     match why {
         Undecodable::Kind => {
             "`providerConfig` has the wrong kind, so every image lookup fails".to_owned()
@@ -214,3 +218,12 @@ pub fn undecodable(why: &Undecodable) -> String {
         }
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    describe_decode_failure as undecodable, describe_external_images as elsewhere,
+    describe_lookup_failure as reason, describe_unavailable_lookup as unnamed,
+    describe_unknown_provider as unknown, describe_unlisted as names_none,
+    format_reference as name, unreadable_lookup_field as unread,
+};

@@ -1,11 +1,14 @@
 //! Describes how the bastion's machine type and image are selected, and why selection fails.
 
-use crate::analysis::messages::{all, quoted};
+use crate::analysis::messages::{quoted, quoted_list};
 use crate::base::model::time::Time;
-use crate::gardener::matching::{Bastion, By, Machine, Matcher, NoBastion, Passed, Unfit, Verdict};
+use crate::gardener::matching::{
+    BastionChoiceReason, BastionSelection, IndexedMachineType, MachineExclusion, Matcher,
+    NoBastion, PairVerdict, VersionExclusion,
+};
 
 #[must_use]
-pub fn machine_type(machine: &Machine<'_, '_>) -> String {
+pub fn describe_machine_type(machine: &IndexedMachineType<'_, '_>) -> String {
     let name = quoted(*machine.machine_type.name);
     machine.architecture.map_or_else(
         || format!("machine type {name}"),
@@ -15,25 +18,25 @@ pub fn machine_type(machine: &Machine<'_, '_>) -> String {
 
 /// Describes a selection criterion as a noun phrase.
 #[must_use]
-pub fn by(by: By) -> &'static str {
+pub fn describe_criterion(by: BastionChoiceReason) -> &'static str {
     match by {
-        By::Name => "the one set in `spec.bastion`",
-        By::FirstUsable => "the first usable one",
-        By::FewestCpus => "the one with the fewest CPUs",
-        By::FirstFitting => "the first one with a compatible supported version",
-        By::Highest => "the highest compatible supported one",
+        BastionChoiceReason::Name => "the one set in `spec.bastion`",
+        BastionChoiceReason::FirstUsable => "the first usable one",
+        BastionChoiceReason::FewestCpus => "the one with the fewest CPUs",
+        BastionChoiceReason::FirstFitting => "the first one with a compatible supported version",
+        BastionChoiceReason::Highest => "the highest compatible supported one",
     }
 }
 
 /// Describes which smaller machine types would be selected instead, as a clause.
 #[must_use]
-pub fn wanted(bastion: &Bastion<'_>) -> String {
+pub fn describe_smaller_candidates(bastion: &BastionSelection<'_>) -> String {
     if bastion.wanted.is_empty() {
         return "no version is explicitly classified as `supported`, so a machine type with fewer \
              CPUs would be selected regardless of its architecture"
             .to_owned();
     }
-    let named = all(bastion.wanted.iter().copied());
+    let named = quoted_list(bastion.wanted.iter().copied());
     format!(
         "a machine type with fewer CPUs would be selected only for {named}: no other \
          architecture has an eligible version that is explicitly classified as `supported`"
@@ -42,12 +45,19 @@ pub fn wanted(bastion: &Bastion<'_>) -> String {
 
 /// Explains why no bastion can be created, as a clause. Returns `None` if selection succeeds.
 #[must_use]
-pub fn reason(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>, now: Time) -> Option<String> {
-    let machine = bastion
-        .machine
-        .map(|chosen| (&matcher.machines()[chosen.index], by(chosen.by)));
+pub fn describe_failure(
+    matcher: &Matcher<'_, '_>,
+    bastion: &BastionSelection<'_>,
+    now: Time,
+) -> Option<String> {
+    let machine = bastion.machine.map(|chosen| {
+        (
+            &matcher.machines()[chosen.index],
+            describe_criterion(chosen.by),
+        )
+    });
     let fits = machine.as_ref().map_or_else(String::new, |(machine, by)| {
-        format!("compatible with {}, {by}", machine_type(machine))
+        format!("compatible with {}, {by}", describe_machine_type(machine))
     });
     let image = bastion.image.map_or("", |chosen| {
         *matcher.profile().machine_images[chosen.index].name
@@ -59,7 +69,7 @@ pub fn reason(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>, now: Time) -> Op
         NoBastion::NoArchitecture => {
             format!(
                 "the architecture of {} is unknown",
-                machine.map_or_else(String::new, |(machine, _)| machine_type(machine))
+                machine.map_or_else(String::new, |(machine, _)| describe_machine_type(machine))
             )
         }
         NoBastion::NoMachineType => "no usable machine type has a known architecture".to_owned(),
@@ -85,28 +95,40 @@ pub fn reason(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>, now: Time) -> Op
 
 /// The reason why Gardener does not choose a version for a machine type.
 #[must_use]
-pub fn unfit(why: Unfit<'_>) -> String {
+pub fn describe_skipped_version(why: VersionExclusion<'_>) -> String {
     match why {
-        Unfit::Classified(current) => format!("it is {}, not supported", quoted(current.as_str())),
-        Unfit::Verdict(Verdict::OtherArchitecture) => {
+        VersionExclusion::Classified(current) => {
+            format!("it is {}, not supported", quoted(current.as_str()))
+        }
+        VersionExclusion::Verdict(PairVerdict::OtherArchitecture) => {
             "it supports only other architectures".to_owned()
         }
-        Unfit::Verdict(_) => "its capabilities are incompatible with the machine type".to_owned(),
-        Unfit::NotAVersion => "it is not a valid version".to_owned(),
+        VersionExclusion::Verdict(_) => {
+            "its capabilities are incompatible with the machine type".to_owned()
+        }
+        VersionExclusion::NotAVersion => "it is not a valid version".to_owned(),
     }
 }
 
 /// The reason why Gardener does not choose a machine type.
 #[must_use]
-pub fn passed(why: Passed) -> &'static str {
+pub fn describe_skipped_machine_type(why: MachineExclusion) -> &'static str {
     match why {
-        Passed::Unusable => "it is not usable",
-        Passed::NoArchitecture => "its architecture is unknown",
-        Passed::NotSmaller => "it has at least as many CPUs as an earlier candidate",
-        Passed::NotWanted => {
+        MachineExclusion::Unusable => "it is not usable",
+        MachineExclusion::NoArchitecture => "its architecture is unknown",
+        MachineExclusion::NotSmaller => "it has at least as many CPUs as an earlier candidate",
+        MachineExclusion::NotWanted => {
             "it has fewer CPUs, but no version for its architecture is explicitly classified as \
              `supported`"
         }
-        Passed::Replaced => "a later one has fewer CPUs",
+        MachineExclusion::Replaced => "a later one has fewer CPUs",
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    describe_criterion as by, describe_failure as reason, describe_machine_type as machine_type,
+    describe_skipped_machine_type as passed, describe_skipped_version as unfit,
+    describe_smaller_candidates as wanted,
+};

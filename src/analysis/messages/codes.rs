@@ -1,14 +1,16 @@
 //! The stable identifiers of enum variants in JSON, JSON Schemas and CSV.
 
-use crate::analysis::impact::{self, Kind, List, Refusal};
-use crate::analysis::uses::{Presence, Relation, What};
+use crate::analysis::impact::{self, ImpactEntryKind, ImpactKind, RejectionScope};
+use crate::analysis::uses::{EntryKind, EntryPresence, OverrideKind};
 use crate::gardener::maintenance::{
-    Absence, Aside, Cause, Fault, Filter, How, ImagesFault, Next, Reach, Stay,
+    Absence, CandidateSkipReason, ForcedUpdateScope, ImageFilter, ImagesFault, NoUpdateReason,
+    UpdateCause, UpdateFailure, UpdateMethod, UpdateScope,
 };
 use crate::gardener::matching::{
-    By, DefaultFault, NoBastion, Passed, TieBreak, Unfit, ValuesOrigin, Verdict,
+    BastionChoiceReason, DefaultFault, MachineExclusion, NoBastion, PairVerdict, TieBreak,
+    ValuesOrigin, VersionExclusion,
 };
-use crate::gardener::shoot::FillRule;
+use crate::gardener::shoot::DefaultSource;
 
 /// Assigns an identifier to each variant and implements `Serialize` with it.
 macro_rules! codes {
@@ -36,16 +38,16 @@ macro_rules! codes {
 
 pub(crate) use codes;
 
-codes!(Cause<'_> { Self::Missing(_) => "missing", Self::Expired => "expired", Self::Automatic => "automatic" });
-codes!(How {
-    Self::Automatic(Reach::Minor) => "patch",
-    Self::Automatic(Reach::Major) => "withinMajor",
-    Self::Automatic(Reach::Everything) => "highest",
-    Self::Forced(Next::Minor) => "nextMinor",
-    Self::Forced(Next::Major) => "nextMajor",
+codes!(UpdateCause<'_> { Self::Missing(_) => "missing", Self::Expired => "expired", Self::Automatic => "automatic" });
+codes!(UpdateMethod {
+    Self::Automatic(UpdateScope::Minor) => "patch",
+    Self::Automatic(UpdateScope::Major) => "withinMajor",
+    Self::Automatic(UpdateScope::Everything) => "highest",
+    Self::Forced(ForcedUpdateScope::Minor) => "nextMinor",
+    Self::Forced(ForcedUpdateScope::Major) => "nextMajor",
     Self::Capped => "controlPlane",
 });
-codes!(Fault {
+codes!(UpdateFailure {
     Self::NoHigherMinor => "noHigherMinor",
     Self::NoHigherMajor => "noHigherMajor",
     Self::CannotForce => "cannotForce",
@@ -55,8 +57,8 @@ codes!(Fault {
 codes!(ImagesFault { Self::UnknownMachineType(_) => "unknownMachineType", Self::UnknownImage(_) => "unknownImage" });
 codes!(Absence<'_> { Self::Unlisted => "unlisted", Self::OtherCase(_) => "otherCase", Self::Filtered(_) => "filtered" });
 // The last variant never appears in output.
-codes!(Stay { Self::NotAsked => "autoUpdateOff", Self::UpToDate => "upToDate", Self::Nothing => "noVersion" });
-codes!(Filter<'_> {
+codes!(NoUpdateReason { Self::NotAsked => "autoUpdateOff", Self::UpToDate => "upToDate", Self::Nothing => "noVersion" });
+codes!(ImageFilter<'_> {
     Self::Architecture(_) => "architecture",
     Self::Capabilities => "capabilities",
     Self::Cri => "cri",
@@ -64,23 +66,23 @@ codes!(Filter<'_> {
     Self::Kubelet(_) => "kubelet",
     Self::InPlace(_) => "inPlace",
 });
-codes!(Aside {
+codes!(CandidateSkipReason {
     Self::Current => "current",
     Self::Lower => "lower",
     Self::Preview => "preview",
     Self::Expired => "expired",
     Self::Beyond(_) => "beyondStrategy",
 });
-codes!(What {
+codes!(EntryKind {
     Self::KubernetesVersion => "kubernetesVersion",
     Self::MachineImage => "machineImage",
     Self::ImageVersion => "imageVersion",
     Self::MachineType => "machineType",
     Self::VolumeType => "volumeType",
 });
-codes!(Presence { Self::Listed => "listed", Self::Missing => "missing", Self::Prefix => "prefix" });
-codes!(Relation { Self::Adjusts => "adjusts", Self::Extends => "extends", Self::Replaces => "replaces" });
-codes!(Kind {
+codes!(EntryPresence { Self::Listed => "listed", Self::Missing => "missing", Self::Prefix => "prefix" });
+codes!(OverrideKind { Self::Adjusts => "adjusts", Self::Extends => "extends", Self::Replaces => "replaces" });
+codes!(ImpactKind {
     Self::Impossible => "impossible",
     Self::NoArtifact => "noArtifact",
     Self::Incompatible => "incompatible",
@@ -97,7 +99,7 @@ codes!(Kind {
     Self::Compatible => "compatible",
     Self::Added => "added",
 });
-codes!(impact::Cause {
+codes!(impact::ImpactCause {
     Self::FirstMigration => "firstMigration",
     Self::BackToLegacy => "backToLegacy",
     Self::ReorderedVocabulary => "reorderedVocabulary",
@@ -121,7 +123,7 @@ codes!(impact::Cause {
     Self::ChangedShoot => "changedShoot",
     Self::ChangedProfile => "changedProfile",
 });
-codes!(List {
+codes!(ImpactEntryKind {
     Self::KubernetesVersion => "kubernetesVersion",
     Self::MachineImage => "machineImage",
     Self::ImageVersion => "imageVersion",
@@ -139,8 +141,8 @@ codes!(List {
     Self::AccessRestriction => "accessRestriction",
     Self::Setting => "setting",
 });
-codes!(Refusal { Self::NewPools => "newPools", Self::EveryUpdate => "everyUpdate", Self::Webhook => "webhook", Self::Change => "change" });
-codes!(FillRule {
+codes!(RejectionScope { Self::NewPools => "newPools", Self::EveryUpdate => "everyUpdate", Self::Webhook => "webhook", Self::Change => "change" });
+codes!(DefaultSource {
     Self::Fixed => "fixed",
     Self::HighestSupported => "highestSupported",
     Self::OfMachineType => "machineType",
@@ -149,7 +151,7 @@ codes!(FillRule {
     Self::HighestVersion { only_deprecated: false } => "highestVersion",
     Self::HighestVersion { only_deprecated: true } => "highestDeprecatedVersion",
 });
-codes!(Verdict {
+codes!(PairVerdict {
     Self::Fits => "fits",
     Self::Incompatible => "incompatible",
     Self::UnknownArchitecture => "unknownArchitecture",
@@ -165,7 +167,7 @@ codes!(DefaultFault {
     Self::NoCandidate { preview: 0, .. } => "noCandidate",
     Self::NoCandidate { .. } => "onlyPreview",
 });
-codes!(By {
+codes!(BastionChoiceReason {
     Self::Name => "name",
     Self::FirstUsable => "firstUsable",
     Self::FewestCpus => "fewestCpus",
@@ -182,17 +184,17 @@ codes!(NoBastion<'_> {
     Self::UnsupportedVersion(_) => "unsupportedVersion",
     Self::NoVersion => "noVersion",
 });
-codes!(Passed {
+codes!(MachineExclusion {
     Self::Unusable => "unusable",
     Self::NoArchitecture => "noArchitecture",
     Self::NotSmaller => "notSmaller",
     Self::NotWanted => "notWanted",
     Self::Replaced => "replaced",
 });
-codes!(Unfit<'_> {
+codes!(VersionExclusion<'_> {
     Self::Classified(_) => "unsupported",
-    Self::Verdict(Verdict::Fits | Verdict::Incompatible) => "incompatible",
-    Self::Verdict(Verdict::UnknownArchitecture) => "unknownArchitecture",
-    Self::Verdict(Verdict::OtherArchitecture) => "otherArchitecture",
+    Self::Verdict(PairVerdict::Fits | PairVerdict::Incompatible) => "incompatible",
+    Self::Verdict(PairVerdict::UnknownArchitecture) => "unknownArchitecture",
+    Self::Verdict(PairVerdict::OtherArchitecture) => "otherArchitecture",
     Self::NotAVersion => "notAVersion",
 });

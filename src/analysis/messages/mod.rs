@@ -9,25 +9,25 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
-use crate::analysis::landscape::Item;
-use crate::analysis::landscape::copies::Copies;
-use crate::analysis::landscape::pairing::Rivals;
-use crate::analysis::resolution::tied::Tie;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::duplicates::DuplicateObjects;
+use crate::analysis::landscape::pairing::AmbiguousPairing;
+use crate::analysis::resolution::ambiguity::Tie;
 use crate::base::finding::Subject;
 use crate::base::model::cloudprofile::{Capabilities, Capability};
-use crate::base::model::near;
-use crate::base::model::object::qualified;
+use crate::base::model::object::qualified_name;
+use crate::base::model::spelling;
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Sources};
 
 /// Maximum number of names printed in a list.
-const MOST_NAMES: usize = 100;
+const MAX_LISTED_NAMES: usize = 100;
 /// Maximum number of candidates searched for a suggestion, since each comparison is expensive.
-const MOST_CANDIDATES: usize = 200;
+const MAX_CANDIDATES: usize = 200;
 
 /// Maximum number of available names listed for an unknown name.
-const SHOWN_INSTEAD: usize = 8;
+const MAX_ALTERNATIVES: usize = 8;
 
 /// A name in backticks; an empty one as `""`.
 pub(crate) fn quoted(name: &str) -> String {
@@ -49,16 +49,16 @@ pub(crate) fn image_version(image: &str, version: &str) -> String {
 
 /// How names are quoted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Names {
+pub(crate) enum QuoteStyle {
     /// In backticks, for findings.
     Quoted,
     /// Plain names, as in tables.
     Plain,
 }
 
-impl Names {
+impl QuoteStyle {
     /// A name; an empty one as `""`.
-    pub fn one(self, name: &str) -> String {
+    pub fn format_name(self, name: &str) -> String {
         match self {
             Self::Quoted => quoted(name),
             Self::Plain if name.is_empty() => "\"\"".to_owned(),
@@ -66,13 +66,18 @@ impl Names {
         }
     }
 
-    pub fn all(self, names: &[&str]) -> String {
-        and(&names.iter().map(|name| self.one(name)).collect::<Vec<_>>())
+    pub fn format_list(self, names: &[&str]) -> String {
+        join_with_and(
+            &names
+                .iter()
+                .map(|name| self.format_name(name))
+                .collect::<Vec<_>>(),
+        )
     }
 }
 
 /// Capabilities in one line: `architecture: [amd64], boot: [uefi, bios]`.
-pub(crate) fn capabilities(capabilities: &Capabilities<'_>) -> String {
+pub(crate) fn format_capabilities(capabilities: &Capabilities<'_>) -> String {
     let one = |capability: &Capability<'_>| {
         let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
         format!("{}: [{}]", *capability.name, values.join(", "))
@@ -81,38 +86,38 @@ pub(crate) fn capabilities(capabilities: &Capabilities<'_>) -> String {
 }
 
 /// Formats locations as `a.yaml:3 and b.yaml:3`.
-fn lines(places: &[Place], sources: &Sources) -> String {
+fn format_locations(places: &[Place], sources: &Sources) -> String {
     let place = |place: &Place| {
         let source = sources.get(place.file);
         let line = source.position(place.span.start).line;
         format!("{}:{line}", source.name())
     };
-    and(&places.iter().map(place).collect::<Vec<_>>())
+    join_with_and(&places.iter().map(place).collect::<Vec<_>>())
 }
 
 /// ``CloudProfile `aws` ``
-fn subject(subject: &Subject) -> String {
+fn describe_subject(subject: &Subject) -> String {
     format!("{} {}", subject.kind(), quoted(&subject.qualified()))
 }
 
 /// Explains why it is unknown which of several duplicates in a file ends up stored.
-pub(crate) fn unclear(duplicates: &Copies, sources: &Sources) -> String {
+pub(crate) fn describe_duplicates(duplicates: &DuplicateObjects, sources: &Sources) -> String {
     format!(
         "{} is defined more than once in one file ({}). Cannot determine which definition is \
          stored: kubectl may stop early, or the API server may reject one. Keep only one",
-        subject(&duplicates.subject),
-        lines(&duplicates.places, sources),
+        describe_subject(&duplicates.subject),
+        format_locations(&duplicates.places, sources),
     )
 }
 
 /// Explains why a profile reference is ambiguous.
-pub(crate) fn tied(ambiguity: &Tie<'_>, sources: &Sources) -> String {
+pub(crate) fn describe_ambiguous_profile(ambiguity: &Tie<'_>, sources: &Sources) -> String {
     let places: Vec<Place> = ambiguity
         .profiles
         .iter()
         .map(|item| item.name_at())
         .collect();
-    let user = ambiguity.users.first().map(|item| object(item));
+    let user = ambiguity.users.first().map(|item| describe_object(item));
     let more = ambiguity.users.len().saturating_sub(1);
     format!(
         "{} has conflicting definitions {} ({}). Cannot determine \
@@ -120,16 +125,16 @@ pub(crate) fn tied(ambiguity: &Tie<'_>, sources: &Sources) -> String {
         ambiguity
             .profiles
             .first()
-            .map_or_else(String::new, |item| object(item)),
+            .map_or_else(String::new, |item| describe_object(item)),
         if ambiguity.is_in_one_file() {
             "in the same file"
         } else {
             "at the same directory distance"
         },
-        lines(&places, sources),
+        format_locations(&places, sources),
         user.unwrap_or_default(),
         if more > 0 {
-            format!(" and {}", count(more, "other object"))
+            format!(" and {}", pluralize(more, "other object"))
         } else {
             String::new()
         },
@@ -143,24 +148,24 @@ pub(crate) fn tied(ambiguity: &Tie<'_>, sources: &Sources) -> String {
 }
 
 /// Explains that Shoots reference this profile's name, but all resolve to a different definition.
-pub(crate) fn elsewhere(profile: &Item<'_>) -> String {
+pub(crate) fn describe_shadowed_profile(profile: &DecodedObject<'_>) -> String {
     format!(
         "Cannot determine which Shoots use {} in {}: every Shoot in the input is closer to a \
          different profile with the same name. Pass only one of the two.",
-        object(profile),
+        describe_object(profile),
         profile.source.name(),
     )
 }
 
 /// Explains why objects with the same name cannot be paired across revisions.
-pub(crate) fn rivals(rivals: &Rivals, sources: &Sources) -> String {
-    let at = |places: &[Place]| lines(places, sources);
+pub(crate) fn describe_ambiguous_pairing(rivals: &AmbiguousPairing, sources: &Sources) -> String {
+    let at = |places: &[Place]| format_locations(places, sources);
     if let Some(beside) = &rivals.beside {
         let all = [&rivals.old[..], &rivals.new].concat();
         let in_file = all.iter().all(|place| place.file == beside.file);
         return format!(
             "{} is ambiguous: {} {} the same name as {} in the same {}. Keep only one",
-            subject(&rivals.subject),
+            describe_subject(&rivals.subject),
             at(&all),
             if all.len() == 1 { "has" } else { "have" },
             at(&[*beside]),
@@ -169,7 +174,7 @@ pub(crate) fn rivals(rivals: &Rivals, sources: &Sources) -> String {
     }
     format!(
         "{}: cannot determine which old definition ({}) corresponds to which new one ({}). {}",
-        subject(&rivals.subject),
+        describe_subject(&rivals.subject),
         at(&rivals.old),
         at(&rivals.new),
         if rivals.share_a_file() {
@@ -181,50 +186,53 @@ pub(crate) fn rivals(rivals: &Rivals, sources: &Sources) -> String {
 }
 
 /// Lists names as `` `a`, `b` and `c` ``, truncating only very long lists.
-pub(crate) fn all<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+pub(crate) fn quoted_list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let mut names = names.into_iter();
-    let shown: Vec<&str> = names.by_ref().take(MOST_NAMES).collect();
+    let shown: Vec<&str> = names.by_ref().take(MAX_LISTED_NAMES).collect();
     join(&shown, names.next().map(|_| "more".to_owned()))
 }
 
 /// Lists names without duplicates.
-pub(crate) fn each<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+pub(crate) fn quoted_unique_list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let mut known = BTreeSet::new();
-    all(names.into_iter().filter(|name| known.insert(*name)))
+    quoted_list(names.into_iter().filter(|name| known.insert(*name)))
 }
 
 /// The first few names, and how many more there are: `` `a`, `b` and 7 more ``.
-pub(crate) fn some<'a>(names: impl IntoIterator<Item = &'a str>, most: usize) -> String {
+pub(crate) fn quoted_short_list<'a>(
+    names: impl IntoIterator<Item = &'a str>,
+    most: usize,
+) -> String {
     let names: Vec<&str> = names.into_iter().collect();
     // "and 1 more" is not shorter than the name.
     if names.len() <= most + 1 {
         return join(&names, None);
     }
-    counted(names.get(..most).unwrap_or_default(), names.len() - most)
+    quoted_list_with_rest(names.get(..most).unwrap_or_default(), names.len() - most)
 }
 
 /// Lists names, followed by the number omitted.
-pub(crate) fn counted(names: &[&str], more: usize) -> String {
+pub(crate) fn quoted_list_with_rest(names: &[&str], more: usize) -> String {
     join(names, (more > 0).then(|| format!("{more} more")))
 }
 
 fn join(names: &[&str], rest: Option<String>) -> String {
     let mut parts: Vec<String> = names.iter().map(|name| quoted(name)).collect();
     parts.extend(rest);
-    and(&parts)
+    join_with_and(&parts)
 }
 
 /// `a`, `a and b`, `a, b and c`.
-pub(crate) fn and<T: AsRef<str>>(parts: &[T]) -> String {
+pub(crate) fn join_with_and<T: AsRef<str>>(parts: &[T]) -> String {
     match parts {
         [] => String::new(),
         [one] => one.as_ref().to_owned(),
-        [before @ .., last] => format!("{} and {}", commas(before), last.as_ref()),
+        [before @ .., last] => format!("{} and {}", join_with_commas(before), last.as_ref()),
     }
 }
 
 /// `a, b, c`
-pub(crate) fn commas<T: AsRef<str>>(parts: &[T]) -> String {
+pub(crate) fn join_with_commas<T: AsRef<str>>(parts: &[T]) -> String {
     parts
         .iter()
         .map(AsRef::as_ref)
@@ -233,20 +241,20 @@ pub(crate) fn commas<T: AsRef<str>>(parts: &[T]) -> String {
 }
 
 /// Lists the first `shown` parts as `a, b and 7 more`, or all parts if there are at most `most`.
-pub(crate) fn first<T: AsRef<str>>(parts: &[T], shown: usize, most: usize) -> String {
+pub(crate) fn join_truncated<T: AsRef<str>>(parts: &[T], shown: usize, most: usize) -> String {
     if parts.len() <= most {
-        return commas(parts);
+        return join_with_commas(parts);
     }
     format!(
         "{} and {} more",
-        commas(&parts[..shown]),
+        join_with_commas(&parts[..shown]),
         parts.len() - shown
     )
 }
 
 /// Formats a timestamp. The time is omitted at the end of a day, which is how readers understand
 /// `until 2027-02-28`.
-pub(crate) fn day(time: Time) -> String {
+pub(crate) fn format_date(time: Time) -> String {
     let (date, whole) = (time.date(), time.to_string());
     if whole.starts_with(&format!("{date}T23:59:59")) {
         date
@@ -256,7 +264,9 @@ pub(crate) fn day(time: Time) -> String {
 }
 
 /// Groups values by key, in order of first appearance.
-pub(crate) fn alike<K: Ord + Clone, T>(all: impl IntoIterator<Item = (K, T)>) -> Vec<(K, Vec<T>)> {
+pub(crate) fn group_by_key<K: Ord + Clone, T>(
+    all: impl IntoIterator<Item = (K, T)>,
+) -> Vec<(K, Vec<T>)> {
     let mut groups: Vec<(K, Vec<T>)> = Vec::new();
     let mut known: BTreeMap<K, usize> = BTreeMap::new();
     for (key, value) in all {
@@ -277,37 +287,43 @@ pub(crate) fn did_you_mean(near: Option<&str>) -> String {
 
 /// A suffix for an "unknown name" message: a suggestion, or the available names. `what` is their
 /// plural noun.
-pub(crate) fn instead(name: &str, what: &str, known: &BTreeSet<&str>) -> String {
-    match near(name, known.iter().copied()) {
+pub(crate) fn suggest_alternatives(name: &str, what: &str, known: &BTreeSet<&str>) -> String {
+    match closest_match(name, known.iter().copied()) {
         Some(near) => format!("; did you mean `{near}`?"),
         None if known.is_empty() => String::new(),
         None => format!(
             "; available {what}: {}",
-            some(known.iter().copied(), SHOWN_INSTEAD)
+            quoted_short_list(known.iter().copied(), MAX_ALTERNATIVES)
         ),
     }
 }
 
 /// Asks the user to select one of the profiles that list an entry.
-pub(crate) fn name_one(entry: &str, profiles: &[&Item<'_>], sources: &Sources) -> String {
-    let is_other = |a: &Item<'_>, b: &Item<'_>| a.standing() != b.standing() && a.key() == b.key();
+pub(crate) fn ask_to_select_profile(
+    entry: &str,
+    profiles: &[&DecodedObject<'_>],
+    sources: &Sources,
+) -> String {
+    let is_other = |a: &DecodedObject<'_>, b: &DecodedObject<'_>| {
+        a.standing() != b.standing() && a.key() == b.key()
+    };
     let pairs = || {
         profiles
             .iter()
             .flat_map(|a| profiles.iter().map(move |b| (*a, *b)))
     };
-    let in_text = |item: &Item<'_>| {
+    let in_text = |item: &DecodedObject<'_>| {
         profiles
             .iter()
             .any(|other| is_other(item, other) && other.file == item.file)
     };
-    let name = |item: &&Item<'_>| {
+    let name = |item: &&DecodedObject<'_>| {
         let source = sources.get(item.file);
         let line = match in_text(item) {
             true => format!(":{}", source.position(item.name_at().span.start).line),
             false => String::new(),
         };
-        format!("{} ({}{line})", object(item), source.name())
+        format!("{} ({}{line})", describe_object(item), source.name())
     };
     let names: Vec<String> = profiles.iter().map(name).collect();
     let what_to_do = if profiles.iter().any(|item| in_text(item)) {
@@ -317,49 +333,52 @@ pub(crate) fn name_one(entry: &str, profiles: &[&Item<'_>], sources: &Sources) -
     } else {
         "select one with --profile-name"
     };
-    format!("{entry} is listed by {}; {what_to_do}", and(&names))
+    format!(
+        "{entry} is listed by {}; {what_to_do}",
+        join_with_and(&names)
+    )
 }
 
 /// The error for an object that fails strict decoding.
-pub(crate) fn undecodable(what: &str) -> String {
+pub(crate) fn describe_undecodable(what: &str) -> String {
     format!("{what} cannot be decoded; run `cpcap lint` for details")
 }
 
 /// Returns the candidate most similar to `text`.
-pub(crate) fn near<'a>(
+pub(crate) fn closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
-    near::near(
+    spelling::near(
         text,
         candidates
             .into_iter()
-            .take(MOST_CANDIDATES)
+            .take(MAX_CANDIDATES)
             .filter(|candidate| !candidate.is_empty()),
     )
 }
 
 /// Returns the most similar candidate only if it is unambiguous, and therefore usable in a fix.
-pub(crate) fn only_near<'a>(
+pub(crate) fn unique_closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
-    near::only(
+    spelling::unique_closest_match(
         text,
         candidates
             .into_iter()
-            .take(MOST_CANDIDATES)
+            .take(MAX_CANDIDATES)
             .filter(|candidate| !candidate.is_empty()),
     )
 }
 
 /// Returns the most similar candidate that is not already present in the list.
-pub(crate) fn near_beside<'a>(
+pub(crate) fn closest_unused_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
     beside: impl Fn(&str) -> bool,
 ) -> Option<&'a str> {
-    near(
+    closest_match(
         text,
         candidates
             .into_iter()
@@ -368,7 +387,9 @@ pub(crate) fn near_beside<'a>(
 }
 
 /// Returns the names that occur in several files, and so need a file name to disambiguate them.
-pub(crate) fn of_several_texts<N: Ord>(all: impl IntoIterator<Item = (N, FileId)>) -> BTreeSet<N> {
+pub(crate) fn names_in_several_files<N: Ord>(
+    all: impl IntoIterator<Item = (N, FileId)>,
+) -> BTreeSet<N> {
     let mut texts: BTreeMap<N, BTreeSet<FileId>> = BTreeMap::new();
     for (name, file) in all {
         texts.entry(name).or_default().insert(file);
@@ -378,7 +399,7 @@ pub(crate) fn of_several_texts<N: Ord>(all: impl IntoIterator<Item = (N, FileId)
 }
 
 /// `1 flavor`, `2 flavors`.
-pub(crate) fn count(number: usize, what: impl Display) -> String {
+pub(crate) fn pluralize(number: usize, what: impl Display) -> String {
     if number == 1 {
         format!("1 {what}")
     } else {
@@ -387,7 +408,7 @@ pub(crate) fn count(number: usize, what: impl Display) -> String {
 }
 
 /// Numbers duplicate names: `m5.large`, `m5.large #2`.
-pub(crate) fn nth(name: &str, nth: usize) -> Cow<'_, str> {
+pub(crate) fn numbered_name(name: &str, nth: usize) -> Cow<'_, str> {
     if nth > 1 {
         Cow::Owned(format!("{name} #{nth}"))
     } else {
@@ -396,7 +417,7 @@ pub(crate) fn nth(name: &str, nth: usize) -> Cow<'_, str> {
 }
 
 /// `shoot.yaml`, `shoots.yaml, document 2`
-pub(crate) fn place(file: &str, document: usize) -> String {
+pub(crate) fn format_document(file: &str, document: usize) -> String {
     if document == 0 {
         file.to_owned()
     } else {
@@ -405,15 +426,15 @@ pub(crate) fn place(file: &str, document: usize) -> String {
 }
 
 /// ``CloudProfile `aws` ``, ``Shoot `garden-x/a` ``
-pub(crate) fn object(item: &Item<'_>) -> String {
+pub(crate) fn describe_object(item: &DecodedObject<'_>) -> String {
     let object = &item.object;
     format!("{} {}", object.kind.as_str(), quoted(&object.qualified()))
 }
 
 /// `Shoot garden-x/a (shoot.yaml)`
-pub(crate) fn shoot(namespace: &str, name: &str, file: &str, document: usize) -> String {
-    let name = qualified(namespace, &Names::Plain.one(name));
-    format!("Shoot {name} ({})", place(file, document))
+pub(crate) fn describe_shoot(namespace: &str, name: &str, file: &str, document: usize) -> String {
+    let name = qualified_name(namespace, &QuoteStyle::Plain.format_name(name));
+    format!("Shoot {name} ({})", format_document(file, document))
 }
 
 #[cfg(test)]
@@ -422,22 +443,25 @@ mod tests {
 
     #[test]
     fn lists_names() {
-        assert_eq!(all([]), "");
-        assert_eq!(all(["a"]), "`a`");
-        assert_eq!(all(["a", "b", ""]), "`a`, `b` and `\"\"`");
-        assert_eq!(some(["a", "b", "c", "d"], 2), "`a`, `b` and 2 more");
-        assert_eq!(some(["a", "b", "c"], 2), "`a`, `b` and `c`");
-        assert_eq!(first(&["a", "b", "c"], 1, 2), "a and 2 more");
-        assert_eq!(first(&["a", "b"], 1, 2), "a, b");
+        assert_eq!(quoted_list([]), "");
+        assert_eq!(quoted_list(["a"]), "`a`");
+        assert_eq!(quoted_list(["a", "b", ""]), "`a`, `b` and `\"\"`");
         assert_eq!(
-            [Names::Quoted, Names::Plain].map(|names| names.all(&["a", ""])),
+            quoted_short_list(["a", "b", "c", "d"], 2),
+            "`a`, `b` and 2 more"
+        );
+        assert_eq!(quoted_short_list(["a", "b", "c"], 2), "`a`, `b` and `c`");
+        assert_eq!(join_truncated(&["a", "b", "c"], 1, 2), "a and 2 more");
+        assert_eq!(join_truncated(&["a", "b"], 1, 2), "a, b");
+        assert_eq!(
+            [QuoteStyle::Quoted, QuoteStyle::Plain].map(|names| names.format_list(&["a", ""])),
             ["`a` and `\"\"`", "a and \"\""]
         );
         assert_eq!(
-            alike([("x", 1), ("y", 2), ("x", 3)]),
+            group_by_key([("x", 1), ("y", 2), ("x", 3)]),
             [("x", vec![1, 3]), ("y", vec![2])]
         );
-        assert_eq!(count(1, "flavor"), "1 flavor");
-        assert_eq!(count(0, "flavor"), "0 flavors");
+        assert_eq!(pluralize(1, "flavor"), "1 flavor");
+        assert_eq!(pluralize(0, "flavor"), "0 flavors");
     }
 }

@@ -1,12 +1,19 @@
 //! Reference resolution: profile lookup, merging with the parent, and `providerConfig` decoding.
 //! [`Snapshot`](crate::analysis::Snapshot) combines and caches these steps.
 
+pub mod ambiguity;
+pub mod effective_profile;
+pub mod extension;
+pub mod image_locations;
 pub mod parents;
 pub mod prepared;
-pub mod provided;
 pub mod references;
-pub mod referred;
 pub mod rendered;
-pub mod tied;
-pub mod usable;
-pub mod written;
+pub mod shoot_profiles;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ambiguity as tied, effective_profile as usable, extension as provided,
+    image_locations as written, shoot_profiles as referred,
+};

@@ -3,9 +3,9 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::unread::Unread;
-use crate::analysis::landscape::{Body, Item, Landscape};
-use crate::analysis::resolution::provided::{self, Provided};
+use crate::analysis::landscape::unreadable_fields::UnreadableFields;
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::analysis::resolution::extension::{self, ProfileExtension};
 use crate::base::config::{Operation, ProviderRules, Settings};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
@@ -15,13 +15,13 @@ use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::effective;
-use crate::gardener::merge::{self, Before, Dropped, Merged};
+use crate::gardener::merge::{self, DroppedVersions, MergeResult, PreviousState};
 
 /// A CloudProfile in its role as a parent. Its spans are marked as belonging to another file.
 #[derive(Debug)]
-pub struct Parent<'a> {
+pub struct ParentProfile<'a> {
     /// The decoded object.
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// The spec as written.
     pub written: CloudProfile<'a>,
     /// The spec as the API server stores it, after defaulting and canonicalisation.
@@ -29,31 +29,31 @@ pub struct Parent<'a> {
     /// The capabilities that `profile` defines.
     pub vocabulary: Vocabulary<'a>,
     /// The decoded `providerConfig`, if provider rules apply.
-    pub provided: Option<Provided<'a>>,
+    pub provided: Option<ProfileExtension<'a>>,
 }
 
-impl<'a> Parent<'a> {
+impl<'a> ParentProfile<'a> {
     /// Prepares a parent without provider rules. `None` if the object is not a CloudProfile.
     #[must_use]
-    pub fn new(item: &'a Item<'a>) -> Option<Self> {
+    pub fn new(item: &'a DecodedObject<'a>) -> Option<Self> {
         Self::with_provider(item, &ProviderRules::Off)
     }
 
     /// The parent's unreadable fields.
     #[must_use]
-    pub fn unread(&self) -> Unread {
-        provided::unread(self.item, self.provided.as_ref())
+    pub fn unread(&self) -> UnreadableFields {
+        extension::unreadable_profile_fields(self.item, self.provided.as_ref())
     }
 
     /// Prepares a parent and applies its provider's mutations. `None` if it is not a CloudProfile.
     #[must_use]
-    pub fn with_provider(item: &'a Item<'a>, rules: &ProviderRules) -> Option<Self> {
-        let Body::CloudProfile(_) = item.body else {
+    pub fn with_provider(item: &'a DecodedObject<'a>, rules: &ProviderRules) -> Option<Self> {
+        let ObjectSpec::CloudProfile(_) = item.body else {
             return None;
         };
         let object = Cursor::new(&item.document.tree, item.text, item.object.node).elsewhere();
         let written = CloudProfile::read(object);
-        let provided = Provided::at(object, *written.provider_type, rules);
+        let provided = ProfileExtension::at(object, *written.provider_type, rules);
         let mut mutated = written.clone();
         if let Some(provided) = &provided {
             provided.mutate(&mut mutated);
@@ -72,26 +72,26 @@ impl<'a> Parent<'a> {
 
 /// The CloudProfiles that are referenced as parents, by name.
 #[derive(Debug, Default)]
-pub struct Parents<'a> {
-    by_name: BTreeMap<&'a str, Vec<Parent<'a>>>,
+pub struct ParentIndex<'a> {
+    by_name: BTreeMap<&'a str, Vec<ParentProfile<'a>>>,
     /// The first CloudProfile with each name, including unreferenced ones.
-    profiles: BTreeMap<&'a str, &'a Item<'a>>,
+    profiles: BTreeMap<&'a str, &'a DecodedObject<'a>>,
     /// The provider rules to apply.
     pub rules: ProviderRules,
 }
 
 /// The result of a parent lookup.
 #[derive(Clone, Copy, Debug)]
-pub struct Found<'p, 'a> {
+pub struct ParentMatch<'p, 'a> {
     /// The parent whose file is nearest.
-    pub parent: &'p Parent<'a>,
+    pub parent: &'p ParentProfile<'a>,
     /// Whether another candidate is equally near.
     pub tied: bool,
     /// All CloudProfiles with that name, in input order.
-    pub candidates: &'p [Parent<'a>],
+    pub candidates: &'p [ParentProfile<'a>],
 }
 
-impl<'a> Parents<'a> {
+impl<'a> ParentIndex<'a> {
     /// Prepares every parent that the input or the context references.
     #[must_use]
     pub fn new(
@@ -102,18 +102,18 @@ impl<'a> Parents<'a> {
         let items = || landscape.items.iter().chain(&context.items);
         let all = landscape.all().into_iter().chain(&context.items);
         let named: BTreeSet<&str> = all
-            .filter_map(|item| Some(*namespaced(item)?.parent.name))
+            .filter_map(|item| Some(*as_namespaced(item)?.parent.name))
             .collect_ordered();
-        let mut by_name: BTreeMap<&str, Vec<Parent<'_>>> = BTreeMap::new();
+        let mut by_name: BTreeMap<&str, Vec<ParentProfile<'_>>> = BTreeMap::new();
         let mut profiles = BTreeMap::new();
         for item in items() {
             let name = *item.object.meta.name;
-            if matches!(item.body, Body::CloudProfile(_)) {
+            if matches!(item.body, ObjectSpec::CloudProfile(_)) {
                 profiles.entry(name).or_insert(item);
             }
             if !name.is_empty()
                 && named.contains(name)
-                && let Some(parent) = Parent::with_provider(item, rules)
+                && let Some(parent) = ParentProfile::with_provider(item, rules)
             {
                 by_name.entry(name).or_default().push(parent);
             }
@@ -128,24 +128,28 @@ impl<'a> Parents<'a> {
     /// Decodes a profile's `providerConfig` if the provider is supported. A child uses its parent's
     /// provider.
     #[must_use]
-    pub fn provided(&self, item: &'a Item<'a>, sources: &Sources) -> Option<Provided<'a>> {
+    pub fn provided(
+        &self,
+        item: &'a DecodedObject<'a>,
+        sources: &Sources,
+    ) -> Option<ProfileExtension<'a>> {
         let provider_type = match &item.body {
-            Body::CloudProfile(profile) => *profile.provider_type,
-            Body::NamespacedCloudProfile(child) => {
+            ObjectSpec::CloudProfile(profile) => *profile.provider_type,
+            ObjectSpec::NamespacedCloudProfile(child) => {
                 *self
                     .find(item, child, sources)?
                     .parent
                     .profile
                     .provider_type
             }
-            Body::Shoot(_) => return None,
+            ObjectSpec::Shoot(_) => return None,
         };
-        Provided::new(item, provider_type, &self.rules)
+        ProfileExtension::new(item, provider_type, &self.rules)
     }
 
     /// The first CloudProfile with each name, for suggesting corrections.
     #[must_use]
-    pub fn profiles(&self) -> &BTreeMap<&'a str, &'a Item<'a>> {
+    pub fn profiles(&self) -> &BTreeMap<&'a str, &'a DecodedObject<'a>> {
         &self.profiles
     }
 
@@ -153,21 +157,21 @@ impl<'a> Parents<'a> {
     #[must_use]
     pub fn find(
         &self,
-        item: &Item<'_>,
+        item: &DecodedObject<'_>,
         child: &NamespacedCloudProfile<'_>,
         sources: &Sources,
-    ) -> Option<Found<'_, 'a>> {
+    ) -> Option<ParentMatch<'_, 'a>> {
         let candidates = self.by_name.get(*child.parent.name)?;
-        let Nearest {
+        let NearestCandidates {
             found: parent,
             as_near,
-        } = nearest(
+        } = find_nearest(
             item.home,
             candidates,
             |candidate| candidate.item.home,
             sources,
         )?;
-        Some(Found {
+        Some(ParentMatch {
             parent,
             tied: !as_near.is_empty(),
             candidates,
@@ -176,7 +180,7 @@ impl<'a> Parents<'a> {
 }
 
 /// The result of a search for the nearest candidate.
-pub(super) struct Nearest<'c, T> {
+pub(super) struct NearestCandidates<'c, T> {
     pub found: &'c T,
     /// The other candidates at the same distance.
     pub as_near: Vec<&'c T>,
@@ -185,14 +189,14 @@ pub(super) struct Nearest<'c, T> {
 /// Picks the candidate nearest to `from`, because directories are the only indication of which
 /// landscape a file belongs to. Ranks by longest common directory, longest common path below the
 /// search root, fewest directories in between, same file, and finally input order.
-pub(super) fn nearest<'c, T>(
+pub(super) fn find_nearest<'c, T>(
     from: FileId,
     candidates: &'c [T],
     file: impl Fn(&T) -> FileId,
     sources: &Sources,
-) -> Option<Nearest<'c, T>> {
+) -> Option<NearestCandidates<'c, T>> {
     let (first, others) = candidates.split_first()?;
-    let mut best = Nearest {
+    let mut best = NearestCandidates {
         found: first,
         as_near: Vec::new(),
     };
@@ -221,28 +225,30 @@ pub(super) fn nearest<'c, T>(
 
 /// The object's spec, if it is a NamespacedCloudProfile.
 #[must_use]
-pub fn namespaced<'i, 't>(item: &'i Item<'t>) -> Option<&'i NamespacedCloudProfile<'t>> {
+pub fn as_namespaced<'i, 't>(
+    item: &'i DecodedObject<'t>,
+) -> Option<&'i NamespacedCloudProfile<'t>> {
     match &item.body {
-        Body::NamespacedCloudProfile(profile) => Some(profile),
-        Body::CloudProfile(_) | Body::Shoot(_) => None,
+        ObjectSpec::NamespacedCloudProfile(profile) => Some(profile),
+        ObjectSpec::CloudProfile(_) | ObjectSpec::Shoot(_) => None,
     }
 }
 
 /// A NamespacedCloudProfile after defaulting, before it is merged into its parent.
 #[derive(Debug)]
-pub struct Prepared<'a> {
+pub struct DefaultedChild<'a> {
     /// The profile after defaulting and preparation.
     pub profile: CloudProfile<'a>,
     /// The inactive versions that the API server drops.
-    pub dropped: Dropped,
+    pub dropped: DroppedVersions,
 }
 
-impl<'a> Prepared<'a> {
+impl<'a> DefaultedChild<'a> {
     /// Applies defaults and drops inactive versions. Expects the output of the mutating webhooks.
     #[must_use]
-    pub fn new(mut profile: CloudProfile<'a>, before: Before<'_, '_>, now: Time) -> Self {
-        merge::default(&mut profile);
-        let dropped = Dropped::of_namespaced(&profile, before, now);
+    pub fn new(mut profile: CloudProfile<'a>, before: PreviousState<'_, '_>, now: Time) -> Self {
+        merge::apply_defaults(&mut profile);
+        let dropped = DroppedVersions::of_namespaced(&profile, before, now);
         dropped.take_from(&mut profile);
         Self { profile, dropped }
     }
@@ -259,40 +265,47 @@ impl<'a> Prepared<'a> {
             .filter(|_| settings.operation == Operation::Update)
             .cloned()
             .map(|mut old| {
-                merge::default(&mut old);
+                merge::apply_defaults(&mut old);
                 old
             });
         let before = match (settings.operation, &old) {
-            (Operation::Create, _) => Before::Nothing,
-            (Operation::Update, Some(old)) => Before::Stored(old),
-            (Operation::Update, None) => Before::Unknown,
+            (Operation::Create, _) => PreviousState::Nothing,
+            (Operation::Update, Some(old)) => PreviousState::Stored(old),
+            (Operation::Update, None) => PreviousState::Unknown,
         };
         (Self::new(profile, before, settings.now), old)
     }
 
     /// Converts the profile to its parent's format and merges the two.
     #[must_use]
-    pub fn merge(&self, parent: &Parent<'a>) -> Together<'a> {
-        Together::new(&self.profile, parent)
+    pub fn merge(&self, parent: &ParentProfile<'a>) -> MergedChild<'a> {
+        MergedChild::new(&self.profile, parent)
     }
 }
 
 /// A NamespacedCloudProfile merged into its parent.
 #[derive(Debug)]
-pub struct Together<'a> {
+pub struct MergedChild<'a> {
     /// The child's spec, converted to the parent's format (legacy or capabilities).
     pub uniform: CloudProfile<'a>,
     /// The parent with the NamespacedCloudProfile merged into it.
-    pub merged: Merged<'a>,
+    pub merged: MergeResult<'a>,
 }
 
-impl<'a> Together<'a> {
+impl<'a> MergedChild<'a> {
     /// Converts a child to its parent's format and merges the two.
     #[must_use]
-    pub fn new(child: &CloudProfile<'a>, parent: &Parent<'a>) -> Self {
+    pub fn new(child: &CloudProfile<'a>, parent: &ParentProfile<'a>) -> Self {
         let mut uniform = child.clone();
-        merge::uniform(&mut uniform, &parent.vocabulary);
+        merge::convert_to_parent_format(&mut uniform, &parent.vocabulary);
         let merged = merge::merge(&parent.profile, &uniform);
         Self { uniform, merged }
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    DefaultedChild as Prepared, MergedChild as Together, ParentIndex as Parents,
+    ParentMatch as Found, ParentProfile as Parent, as_namespaced as namespaced,
+};

@@ -3,10 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::referred::{Matchers, Referred};
-use crate::analysis::resolution::tied::{Tie, Ties};
-use crate::analysis::resolution::usable::{DECISIVE, NoParent, Usable, first_unread};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::ambiguity::{ProfileAmbiguities, Tie};
+use crate::analysis::resolution::effective_profile::{
+    EffectiveProfile, MissingParent, SHOOT_RELEVANT_FIELDS, first_unreadable_field,
+};
+use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::config::Gates;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
@@ -15,7 +17,9 @@ use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::lookup::Catalog;
-use crate::gardener::shoot::{Judged, Known, Offer, Request, judge};
+use crate::gardener::shoot::{
+    AdmittedShoot, ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot,
+};
 
 /// A profile, prepared once for all its Shoots.
 ///
@@ -62,13 +66,13 @@ use crate::gardener::shoot::{Judged, Known, Offer, Request, judge};
 /// assert!(plan.kubernetes.outcome.moves().is_none());
 /// ```
 #[derive(Debug)]
-pub struct Prepared<'v> {
+pub struct PreparedProfile<'v> {
     /// The effective profile.
-    pub usable: &'v Usable<'v>,
+    pub usable: &'v EffectiveProfile<'v>,
     /// The lookup tables for maintenance.
     pub maintenance: Maintenance<'v, 'v, 'v>,
     /// The lookup tables for Shoot defaulting and admission.
-    pub offer: Offer<'v>,
+    pub offer: ProfileCatalog<'v>,
     /// The image references, if the provider is supported and `providerConfig` is readable.
     pub catalog: Option<Catalog<'v, 'v>>,
 }
@@ -76,37 +80,37 @@ pub struct Prepared<'v> {
 /// Why the result for a Shoot is missing or incomplete. Converts into
 /// [`Uncertainty`](crate::analysis::Uncertainty).
 #[derive(Clone, Debug)]
-pub enum Unanswered<'a> {
+pub enum UnresolvedShoot<'a> {
     /// A required field of the Shoot, its profile or the profile's parent is unreadable.
-    Unread(&'a Item<'a>, FieldPath),
+    Unread(&'a DecodedObject<'a>, FieldPath),
     /// The parent of the Shoot's profile is not in the input.
-    NoParent(NoParent<'a>),
+    NoParent(MissingParent<'a>),
     /// The Shoot has no profile reference, or the profile is not in the input.
-    NoProfile(&'a Item<'a>),
+    NoProfile(&'a DecodedObject<'a>),
     /// The Shoot's profile or its parent is ambiguous.
     Tied(&'a Tie<'a>),
 }
 
-impl<'v> Prepared<'v> {
+impl<'v> PreparedProfile<'v> {
     /// Looks up a Shoot's profile, which may be partly unreadable.
     ///
     /// # Errors
     /// Fails if the Shoot is unreadable, or its profile is missing or ambiguous.
     pub fn of<'p>(
-        item: &'v Item<'v>,
-        (referred, ties): (&Referred<'v>, &'v Ties<'v>),
+        item: &'v DecodedObject<'v>,
+        (referred, ties): (&ShootProfiles<'v>, &'v ProfileAmbiguities<'v>),
         prepared: &'p BTreeMap<usize, Self>,
-    ) -> Result<&'p Self, Unanswered<'v>> {
-        if let Some(path) = first_unread(item) {
-            return Err(Unanswered::Unread(item, path));
+    ) -> Result<&'p Self, UnresolvedShoot<'v>> {
+        if let Some(path) = first_unreadable_field(item) {
+            return Err(UnresolvedShoot::Unread(item, path));
         }
         if let Some(tie) = ties.of_user(item) {
-            return Err(Unanswered::Tied(tie));
+            return Err(UnresolvedShoot::Tied(tie));
         }
         match referred.of(item) {
-            Some((_, Err(orphan))) => Err(Unanswered::NoParent(*orphan)),
-            Some((at, Ok(_))) => prepared.get(&at).ok_or(Unanswered::NoProfile(item)),
-            None => Err(Unanswered::NoProfile(item)),
+            Some((_, Err(orphan))) => Err(UnresolvedShoot::NoParent(*orphan)),
+            Some((at, Ok(_))) => prepared.get(&at).ok_or(UnresolvedShoot::NoProfile(item)),
+            None => Err(UnresolvedShoot::NoProfile(item)),
         }
     }
 
@@ -115,36 +119,43 @@ impl<'v> Prepared<'v> {
     /// # Errors
     /// Fails if the Shoot or profile is unreadable, or the profile is missing or ambiguous.
     pub fn whole_of<'p>(
-        item: &'v Item<'v>,
-        references: (&Referred<'v>, &'v Ties<'v>),
+        item: &'v DecodedObject<'v>,
+        references: (&ShootProfiles<'v>, &'v ProfileAmbiguities<'v>),
         prepared: &'p BTreeMap<usize, Self>,
-    ) -> Result<&'p Self, Unanswered<'v>> {
+    ) -> Result<&'p Self, UnresolvedShoot<'v>> {
         let profile = Self::of(item, references, prepared)?;
-        profile.unread(DECISIVE).map_or(Ok(profile), Err)
+        profile
+            .unread(SHOOT_RELEVANT_FIELDS)
+            .map_or(Ok(profile), Err)
     }
 
     /// The first of `paths` that is unreadable in the profile or its parent.
     #[must_use]
-    pub fn unread(&self, paths: &[&'static str]) -> Option<Unanswered<'v>> {
+    pub fn unread(&self, paths: &[&'static str]) -> Option<UnresolvedShoot<'v>> {
         let (item, path) = self.usable.unread(paths)?;
-        Some(Unanswered::Unread(item, path))
+        Some(UnresolvedShoot::Unread(item, path))
     }
 
     /// Prepares a profile, with its `matcher`, for validating Shoots at time `now`.
     #[must_use]
-    pub fn new(usable: &'v Usable<'v>, matcher: &'v Matcher<'v, 'v>, now: Time) -> Self {
+    pub fn new(usable: &'v EffectiveProfile<'v>, matcher: &'v Matcher<'v, 'v>, now: Time) -> Self {
         let catalog = usable.decoded_catalog();
         Self {
             usable,
             maintenance: Maintenance::new(matcher),
-            offer: Offer::for_release(usable.item.release(), matcher, usable.identity(), now),
+            offer: ProfileCatalog::for_release(
+                usable.item.release(),
+                matcher,
+                usable.identity(),
+                now,
+            ),
             catalog,
         }
     }
 
     /// Prepares every referenced profile.
     #[must_use]
-    pub fn all(matchers: &'v Matchers<'v, 'v>, now: Time) -> BTreeMap<usize, Self> {
+    pub fn all(matchers: &'v ProfileMatchers<'v, 'v>, now: Time) -> BTreeMap<usize, Self> {
         matchers
             .iter()
             .map(|(at, (usable, matcher))| (*at, Self::new(usable, matcher, now)))
@@ -153,11 +164,11 @@ impl<'v> Prepared<'v> {
 
     /// Applies the defaults that the API server sets when it stores a Shoot.
     #[must_use]
-    pub fn stored(&self, shoot: &Shoot<'v>) -> Judged<'v> {
-        judge(
+    pub fn stored(&self, shoot: &Shoot<'v>) -> AdmittedShoot<'v> {
+        admit_shoot(
             shoot,
-            Request {
-                profile: Known::Offer(&self.offer),
+            ShootRequest {
+                profile: ProfileAvailability::Offer(&self.offer),
                 old: None,
                 create: false,
                 gates: Gates::default(),
@@ -168,12 +179,12 @@ impl<'v> Prepared<'v> {
     /// Runs defaulting and admission on a Shoot. Set `create` if it is known to be new. A Shoot
     /// `in_deletion` is validated as an unchanged update.
     #[must_use]
-    pub fn judged(&self, shoot: &Shoot<'v>, create: bool, in_deletion: bool) -> Judged<'v> {
-        let profile = Known::Offer(&self.offer);
+    pub fn judged(&self, shoot: &Shoot<'v>, create: bool, in_deletion: bool) -> AdmittedShoot<'v> {
+        let profile = ProfileAvailability::Offer(&self.offer);
         let old = (in_deletion && !create).then_some((shoot, profile));
-        judge(
+        admit_shoot(
             shoot,
-            Request {
+            ShootRequest {
                 profile,
                 old,
                 create,
@@ -182,3 +193,7 @@ impl<'v> Prepared<'v> {
         )
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{PreparedProfile as Prepared, UnresolvedShoot as Unanswered};

@@ -2,30 +2,30 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::{Body, Item};
-use crate::analysis::resolution::parents::{Nearest, nearest};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::resolution::parents::{NearestCandidates, find_nearest};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 
 /// An index of profiles by kind, namespace and name.
 #[derive(Clone, Debug)]
-pub struct Profiles<'a> {
+pub struct ProfileIndex<'a> {
     sources: &'a Sources,
-    by_name: BTreeMap<(ObjectKind, &'a str, &'a str), Vec<Candidate>>,
+    by_name: BTreeMap<(ObjectKind, &'a str, &'a str), Vec<IndexedProfile>>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Candidate {
+struct IndexedProfile {
     file: FileId,
     /// The position of the item.
     at: usize,
 }
 
-impl<'a> Profiles<'a> {
+impl<'a> ProfileIndex<'a> {
     /// Indexes the profiles in `items`. Lookups return positions in that sequence.
     #[must_use]
-    pub fn new(items: impl Iterator<Item = &'a Item<'a>>, sources: &'a Sources) -> Self {
-        let mut by_name: BTreeMap<_, Vec<Candidate>> = BTreeMap::new();
+    pub fn new(items: impl Iterator<Item = &'a DecodedObject<'a>>, sources: &'a Sources) -> Self {
+        let mut by_name: BTreeMap<_, Vec<IndexedProfile>> = BTreeMap::new();
         for (at, item) in items
             .enumerate()
             .filter(|(_, item)| !item.object.meta.name.is_empty())
@@ -38,7 +38,7 @@ impl<'a> Profiles<'a> {
                         *item.object.meta.name,
                     ))
                     .or_default()
-                    .push(Candidate {
+                    .push(IndexedProfile {
                         file: item.home,
                         at,
                     });
@@ -61,27 +61,27 @@ impl<'a> Profiles<'a> {
 
     /// The position of the nearest profile that matches an object's reference.
     #[must_use]
-    pub fn referred_by(&self, item: &Item<'a>) -> Option<usize> {
+    pub fn referred_by(&self, item: &DecodedObject<'a>) -> Option<usize> {
         self.nearest(item).map(|nearest| nearest.found.at)
     }
 
     /// Whether several matching profiles are equally near.
     #[must_use]
-    pub fn is_tied(&self, item: &Item<'a>) -> bool {
+    pub fn is_tied(&self, item: &DecodedObject<'a>) -> bool {
         let nearest = self.nearest(item);
         nearest.is_some_and(|nearest| !nearest.as_near.is_empty())
     }
 
     /// The positions of all equally near matches.
     #[must_use]
-    pub fn all_nearest(&self, item: &Item<'a>) -> Vec<usize> {
+    pub fn all_nearest(&self, item: &DecodedObject<'a>) -> Vec<usize> {
         let nearest = self.nearest(item).into_iter();
         let all = nearest.flat_map(|nearest| std::iter::once(nearest.found).chain(nearest.as_near));
         all.map(|candidate| candidate.at).collect()
     }
 
-    fn nearest(&self, item: &Item<'a>) -> Option<Nearest<'_, Candidate>> {
-        nearest(
+    fn nearest(&self, item: &DecodedObject<'a>) -> Option<NearestCandidates<'_, IndexedProfile>> {
+        find_nearest(
             item.home,
             self.candidates(item),
             |candidate| candidate.file,
@@ -90,7 +90,7 @@ impl<'a> Profiles<'a> {
     }
 
     /// The positions of all matches at any distance. Empty unless there are several.
-    pub fn namesakes(&self, item: &Item<'a>) -> impl Iterator<Item = usize> {
+    pub fn namesakes(&self, item: &DecodedObject<'a>) -> impl Iterator<Item = usize> {
         let candidates = self.candidates(item);
         candidates
             .iter()
@@ -98,18 +98,20 @@ impl<'a> Profiles<'a> {
             .filter(|_| candidates.len() > 1)
     }
 
-    fn candidates(&self, item: &Item<'a>) -> &[Candidate] {
+    fn candidates(&self, item: &DecodedObject<'a>) -> &[IndexedProfile] {
         self.named_by(item).map_or(&[], Vec::as_slice)
     }
 
-    fn named_by(&self, item: &Item<'a>) -> Option<&Vec<Candidate>> {
+    fn named_by(&self, item: &DecodedObject<'a>) -> Option<&Vec<IndexedProfile>> {
         let (kind, name) = match &item.body {
-            Body::NamespacedCloudProfile(child) => (ObjectKind::CloudProfile, *child.parent.name),
-            Body::Shoot(profile) => {
+            ObjectSpec::NamespacedCloudProfile(child) => {
+                (ObjectKind::CloudProfile, *child.parent.name)
+            }
+            ObjectSpec::Shoot(profile) => {
                 let reference = (*profile)?;
                 (reference.object_kind()?, *reference.name)
             }
-            Body::CloudProfile(_) => return None,
+            ObjectSpec::CloudProfile(_) => return None,
         };
         self.by_name
             .get(&key(kind, *item.object.meta.namespace, name))
@@ -119,43 +121,46 @@ impl<'a> Profiles<'a> {
 /// The file in `among` that is nearest to `from`, and so in its landscape. The first wins a tie.
 #[must_use]
 pub fn nearest_file(from: FileId, among: &[FileId], sources: &Sources) -> Option<FileId> {
-    nearest(from, among, |file| *file, sources).map(|nearest| *nearest.found)
+    find_nearest(from, among, |file| *file, sources).map(|nearest| *nearest.found)
 }
 
 /// Whether a profile's landscape has any Shoots, regardless of which profile they use. Shoots with
 /// a missing profile do not count: they suggest that the input is incomplete.
 #[must_use]
 pub fn has_shoots<'a>(
-    profile: &Item<'a>,
-    items: &[&'a Item<'a>],
-    index: &Profiles<'a>,
+    profile: &DecodedObject<'a>,
+    items: &[&'a DecodedObject<'a>],
+    index: &ProfileIndex<'a>,
     sources: &Sources,
 ) -> bool {
-    let is_known = |shoot: &Item<'a>| refers(shoot, profile) || index.referred_by(shoot).is_some();
+    let is_known = |shoot: &DecodedObject<'a>| {
+        refers_to_profile(shoot, profile) || index.referred_by(shoot).is_some()
+    };
     shoots_near(profile, items, sources).any(is_known)
 }
 
 /// The Shoots in a profile's landscape: those that are not nearer to another profile with its name.
 pub fn shoots_near<'i, 'a>(
-    profile: &'i Item<'a>,
-    items: &'i [&'a Item<'a>],
+    profile: &'i DecodedObject<'a>,
+    items: &'i [&'a DecodedObject<'a>],
     sources: &'i Sources,
-) -> impl Iterator<Item = &'a Item<'a>> + use<'i, 'a> {
-    let is_other =
-        |item: &&&Item<'_>| item.key() == profile.key() && item.standing() != profile.standing();
+) -> impl Iterator<Item = &'a DecodedObject<'a>> + use<'i, 'a> {
+    let is_other = |item: &&&DecodedObject<'_>| {
+        item.key() == profile.key() && item.standing() != profile.standing()
+    };
     let others = items.iter().filter(is_other).map(|item| item.home);
     let all: Vec<FileId> = std::iter::once(profile.home).chain(others).collect();
     items
         .iter()
         .copied()
-        .filter(|item| matches!(item.body, Body::Shoot(_)))
+        .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)))
         .filter(move |shoot| nearest_file(shoot.home, &all, sources) == Some(profile.home))
 }
 
 /// Whether a Shoot refers to a profile by its kind and name.
 #[must_use]
-pub fn refers(shoot: &Item<'_>, profile: &Item<'_>) -> bool {
-    let Body::Shoot(reference) = &shoot.body else {
+pub fn refers_to_profile(shoot: &DecodedObject<'_>, profile: &DecodedObject<'_>) -> bool {
+    let ObjectSpec::Shoot(reference) = &shoot.body else {
         return false;
     };
     let (kind, namespace, name) = profile.key();
@@ -170,3 +175,7 @@ pub fn refers(shoot: &Item<'_>, profile: &Item<'_>) -> bool {
 fn key<'a>(kind: ObjectKind, namespace: &'a str, name: &'a str) -> (ObjectKind, &'a str, &'a str) {
     (kind, if kind.namespaced() { namespace } else { "" }, name)
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{ProfileIndex as Profiles, refers_to_profile as refers};

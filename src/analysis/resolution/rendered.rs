@@ -2,40 +2,42 @@
 
 use serde_json::{Map, Value as Json, json};
 
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::parents::{Found, Parent, Parents, Prepared, Together};
-use crate::analysis::resolution::provided::Provided;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::resolution::parents::{
+    DefaultedChild, MergedChild, ParentIndex, ParentMatch, ParentProfile,
+};
 use crate::base::config::Settings;
-use crate::base::model::canonical::Purpose;
+use crate::base::model::canonical::SerializationPurpose;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::API_VERSION;
 use crate::base::source::{FileId, Sources};
-use crate::gardener::merge::{self, Changes, Dropped};
+use crate::gardener::merge::{self, DroppedVersions, ProfileOverrides};
 use crate::gardener::provider;
 use crate::gardener::provider::part::Webhook;
 
 /// A NamespacedCloudProfile and its merged spec.
 #[derive(Debug)]
-pub struct Rendered<'p, 'a> {
+pub struct RenderedProfile<'p, 'a> {
     /// The decoded object.
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// Its parent.
-    pub parent: &'p Parent<'a>,
+    pub parent: &'p ParentProfile<'a>,
     /// The NamespacedCloudProfile merged into its parent.
-    pub together: Together<'a>,
+    pub together: MergedChild<'a>,
     /// The inactive versions that the API server drops.
-    pub dropped: Dropped,
+    pub dropped: DroppedVersions,
     /// `status.cloudProfileSpec`, as the controller writes it.
     pub spec: Map<String, Json>,
     /// How `providerConfig` was merged.
-    pub provider_part: ProviderPart,
+    pub provider_part: ProviderConfigMerge,
     /// The number of other CloudProfiles with the parent's name.
     pub namesakes: usize,
 }
 
 /// Why a NamespacedCloudProfile cannot be rendered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Failure {
+pub enum RenderError {
     /// The object or its parent has a syntax error in this file.
     BreaksOff(FileId),
     /// The parent is not in the input.
@@ -82,41 +84,41 @@ pub enum Failure {
 /// # Errors
 /// Fails if the parent is missing or either object has a syntax error.
 pub fn render<'p, 'a>(
-    item: &'a Item<'a>,
+    item: &'a DecodedObject<'a>,
     child: &'a NamespacedCloudProfile<'a>,
     stored: Option<&NamespacedCloudProfile<'a>>,
-    parents: &'p Parents<'a>,
+    parents: &'p ParentIndex<'a>,
     sources: &Sources,
     settings: &Settings,
-) -> Result<Rendered<'p, 'a>, Failure> {
+) -> Result<RenderedProfile<'p, 'a>, RenderError> {
     let require_parsed =
-        |item: &Item<'_>| match item.document.incomplete || !item.document.readable() {
-            true => Err(Failure::BreaksOff(item.file)),
+        |item: &DecodedObject<'_>| match item.document.incomplete || !item.document.readable() {
+            true => Err(RenderError::BreaksOff(item.file)),
             false => Ok(()),
         };
     require_parsed(item)?;
-    let Found {
+    let ParentMatch {
         parent, candidates, ..
     } = parents
         .find(item, child, sources)
-        .ok_or(Failure::NoParent)?;
+        .ok_or(RenderError::NoParent)?;
     require_parsed(parent.item)?;
-    let provided = Provided::new(
+    let provided = ProfileExtension::new(
         item,
         *parent.profile.provider_type,
         &settings.provider_rules,
     );
-    let spec = Provided::spec_of_child(provided.as_ref(), child, &parent.vocabulary);
-    let (prepared, _) = Prepared::for_run(spec, stored.map(|stored| &stored.spec), settings);
-    Ok(Rendered {
+    let spec = ProfileExtension::spec_of_child(provided.as_ref(), child, &parent.vocabulary);
+    let (prepared, _) = DefaultedChild::for_run(spec, stored.map(|stored| &stored.spec), settings);
+    Ok(RenderedProfile {
         namesakes: candidates.len() - 1,
-        ..Rendered::new(item, provided.as_ref(), prepared, parent)
+        ..RenderedProfile::new(item, provided.as_ref(), prepared, parent)
     })
 }
 
 /// How the `providerConfig` of a NamespacedCloudProfile and its parent are combined.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ProviderPart {
+pub enum ProviderConfigMerge {
     /// The result has no `providerConfig`.
     Absent,
     /// The parent's is used unchanged.
@@ -132,7 +134,7 @@ pub enum ProviderPart {
 
 /// Which part of the object `render` prints.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Shape {
+pub enum RenderShape {
     /// The whole object, with its status.
     #[default]
     Object,
@@ -142,7 +144,7 @@ pub enum Shape {
     CloudProfile,
 }
 
-impl Shape {
+impl RenderShape {
     /// The keys that lead to the merged spec.
     #[must_use]
     pub fn path(self) -> &'static [&'static str] {
@@ -154,18 +156,18 @@ impl Shape {
     }
 }
 
-impl<'p, 'a> Rendered<'p, 'a> {
+impl<'p, 'a> RenderedProfile<'p, 'a> {
     /// Merges the child into its parent. `provided` is set if the provider is supported.
     fn new(
-        item: &'a Item<'a>,
-        provided: Option<&Provided<'a>>,
-        prepared: Prepared<'a>,
-        parent: &'p Parent<'a>,
+        item: &'a DecodedObject<'a>,
+        provided: Option<&ProfileExtension<'a>>,
+        prepared: DefaultedChild<'a>,
+        parent: &'p ParentProfile<'a>,
     ) -> Self {
-        let Prepared { profile, dropped } = prepared;
-        let together = Together::new(&profile, parent);
+        let DefaultedChild { profile, dropped } = prepared;
+        let together = MergedChild::new(&profile, parent);
         let mut spec = merge::render(&together.merged, parent.item.raw(), item.raw());
-        let (provider_part, json) = provider_part(item, provided, parent);
+        let (provider_part, json) = merge_provider_config(item, provided, parent);
         if let Some(json) = json {
             spec.insert("providerConfig".to_owned(), json);
         }
@@ -182,11 +184,11 @@ impl<'p, 'a> Rendered<'p, 'a> {
 
     /// The result as JSON.
     #[must_use]
-    pub fn value(&self, shape: Shape) -> Json {
+    pub fn value(&self, shape: RenderShape) -> Json {
         match shape {
-            Shape::Object => self.object(),
-            Shape::Status => json!({ "cloudProfileSpec": self.spec }),
-            Shape::CloudProfile => json!({
+            RenderShape::Object => self.object(),
+            RenderShape::Status => json!({ "cloudProfileSpec": self.spec }),
+            RenderShape::CloudProfile => json!({
                 "apiVersion": API_VERSION,
                 "kind": "CloudProfile",
                 "metadata": { "name": *self.item.object.meta.name },
@@ -204,7 +206,11 @@ impl<'p, 'a> Rendered<'p, 'a> {
         };
         let decodes = self.item.shape.is_empty();
         let mut object = if decodes {
-            merge::stored(self.item.raw(), Some(&self.dropped), Purpose::Print)
+            merge::stored(
+                self.item.raw(),
+                Some(&self.dropped),
+                SerializationPurpose::Print,
+            )
         } else {
             written()
         };
@@ -225,7 +231,7 @@ impl<'p, 'a> Rendered<'p, 'a> {
 
     /// The differences between the merged spec and the parent.
     #[must_use]
-    pub fn changes(&self) -> Changes {
+    pub fn changes(&self) -> ProfileOverrides {
         let alone =
             merge::render_alone(&merge::alone(&self.parent.profile), self.parent.item.raw());
         let kubernetes = self
@@ -234,7 +240,7 @@ impl<'p, 'a> Rendered<'p, 'a> {
             .kubernetes_versions
             .iter()
             .map(|version| *version.version);
-        Changes::new(
+        ProfileOverrides::new(
             &alone,
             &self.spec,
             &self.together.merged.sources,
@@ -243,17 +249,17 @@ impl<'p, 'a> Rendered<'p, 'a> {
     }
 }
 
-fn provider_part(
-    item: &Item<'_>,
-    provided: Option<&Provided<'_>>,
-    parent: &Parent<'_>,
-) -> (ProviderPart, Option<Json>) {
+fn merge_provider_config(
+    item: &DecodedObject<'_>,
+    provided: Option<&ProfileExtension<'_>>,
+    parent: &ParentProfile<'_>,
+) -> (ProviderConfigMerge, Option<Json>) {
     let Some(inherited) = parent.item.raw().field("providerConfig") else {
-        return (ProviderPart::Absent, None);
+        return (ProviderConfigMerge::Absent, None);
     };
     let unchanged = || Some(parent.item.document.tree.to_json(inherited));
     if item.raw().field("providerConfig").is_none() {
-        return (ProviderPart::Parents, unchanged());
+        return (ProviderConfigMerge::Parents, unchanged());
     }
     // Without a webhook for NamespacedCloudProfiles nothing is merged.
     if parent
@@ -261,13 +267,13 @@ fn provider_part(
         .as_ref()
         .is_some_and(|provided| !provided.provider.sees_children())
     {
-        return (ProviderPart::Parents, unchanged());
+        return (ProviderConfigMerge::Parents, unchanged());
     }
     let parts = provided.zip(parent.provided.as_ref());
     let Some((own, parents)) =
         parts.and_then(|(own, parents)| own.part.as_ref().zip(parents.part.as_ref()))
     else {
-        return (ProviderPart::Unknown, None);
+        return (ProviderConfigMerge::Unknown, None);
     };
     let decodes = [own, parents]
         .iter()
@@ -296,12 +302,19 @@ fn provider_part(
                 })
             });
             (
-                ProviderPart::Merged {
+                ProviderConfigMerge::Merged {
                     versions: versions.collect(),
                 },
                 Some(json),
             )
         }
-        None => (ProviderPart::Unknown, None),
+        None => (ProviderConfigMerge::Unknown, None),
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ProviderConfigMerge as ProviderPart, RenderError as Failure, RenderShape as Shape,
+    RenderedProfile as Rendered,
+};

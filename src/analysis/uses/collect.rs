@@ -3,15 +3,16 @@
 use std::collections::{BTreeMap, HashMap};
 
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::{Body, Item, Landscape};
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::references::nearest_file;
-use crate::analysis::resolution::usable::Usable;
-use crate::analysis::uses::hidden::{self, Asked};
 use crate::analysis::uses::in_use;
-use crate::analysis::uses::keys::{keys, of_image, of_kubernetes, references};
-use crate::analysis::uses::stored::{InFull, is_prefix};
+use crate::analysis::uses::keys::{image_version_key, kubernetes_key, profile_keys, shoot_keys};
+use crate::analysis::uses::required_fields::{self, RequiredFields};
+use crate::analysis::uses::version_prefixes::{ResolvedPrefixes, is_prefix};
 use crate::analysis::uses::{
-    Dangling, Entry, How, Key, Presence, ProfileUses, Relation, ShootOf, User, Uses, What,
+    DanglingReference, EntryKey, EntryKind, EntryPresence, EntryUsage, EntryUser, OverrideKind,
+    ProfileShoot, ProfileUses, UsageIndex, UsageKind,
 };
 use crate::base::config::ProviderRules;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
@@ -53,7 +54,7 @@ pub fn collect<'a>(
     asked: &'a Landscape<'a>,
     context: &'a Landscape<'a>,
     sources: &'a Sources,
-) -> Uses<'a> {
+) -> UsageIndex<'a> {
     Snapshot::new(asked, context, sources, &ProviderRules::default()).uses_as_written()
 }
 
@@ -64,21 +65,21 @@ pub fn collect_in_full<'a>(
     context: &'a Landscape<'a>,
     sources: &'a Sources,
     now: Time,
-) -> Uses<'a> {
+) -> UsageIndex<'a> {
     let snapshot = Snapshot::new(asked, context, sources, &ProviderRules::default());
     UsageCollector::resolving_prefixes(&snapshot, now).finish()
 }
 
 impl<'a> Snapshot<'a> {
     /// The definite and possible users of all entries. Version prefixes are resolved as of `now`.
-    pub fn uses(&self, now: Time) -> Uses<'a> {
+    pub fn uses(&self, now: Time) -> UsageIndex<'a> {
         let mut uses = UsageCollector::resolving_prefixes(self, now).finish();
         uses.mark_strays(self.sources);
         uses
     }
 
     /// The users of all entries, without resolving version prefixes.
-    pub fn uses_as_written(&self) -> Uses<'a> {
+    pub fn uses_as_written(&self) -> UsageIndex<'a> {
         UsageCollector::new(self, None).finish()
     }
 }
@@ -90,11 +91,11 @@ struct UsageCollector<'s, 'a> {
     profile_at: BTreeMap<usize, usize>,
     /// Maps a profile index to its parent, or to several equally near candidates.
     parents_of: BTreeMap<usize, Vec<usize>>,
-    dangling: Vec<Dangling<'a>>,
+    dangling: Vec<DanglingReference<'a>>,
     child_count: usize,
     shoot_count: usize,
     /// The full versions that prefixes resolve to.
-    in_full: InFull<'a>,
+    in_full: ResolvedPrefixes<'a>,
     /// Whether an unreadable document may contain more users.
     hides_users: bool,
 }
@@ -102,7 +103,7 @@ struct UsageCollector<'s, 'a> {
 impl<'s, 'a> UsageCollector<'s, 'a> {
     fn resolving_prefixes(snapshot: &'s Snapshot<'a>, now: Time) -> Self {
         let mut collector = Self::new(snapshot, Some(now));
-        let mut by_profile: BTreeMap<usize, Vec<&'a Item<'a>>> = BTreeMap::new();
+        let mut by_profile: BTreeMap<usize, Vec<&'a DecodedObject<'a>>> = BTreeMap::new();
         for &item in snapshot.objects() {
             if item.object.kind == ObjectKind::Shoot
                 && snapshot.require_unambiguous(item).is_ok()
@@ -114,18 +115,20 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         for (position, shoots) in by_profile {
             // Bypasses the snapshot's cache, so that only one merged profile is in memory at a time.
             let profile = snapshot.objects()[position];
-            if let Some(Ok(profile)) = Usable::new(profile, snapshot.parents(), snapshot.sources) {
+            if let Some(Ok(profile)) =
+                EffectiveProfile::new(profile, snapshot.parents(), snapshot.sources)
+            {
                 collector.in_full.add(shoots.into_iter(), &profile, now);
             }
         }
         collector
     }
 
-    fn finish(mut self) -> Uses<'a> {
-        self.children();
-        self.shoots();
-        self.hide();
-        Uses {
+    fn finish(mut self) -> UsageIndex<'a> {
+        self.add_children();
+        self.add_shoots();
+        self.mark_unreadable_users();
+        UsageIndex {
             profiles: self.profiles,
             dangling: self.dangling,
             children: self.child_count,
@@ -140,14 +143,22 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         let (mut profiles, mut profile_at) = (Vec::new(), BTreeMap::new());
         for (at, item) in items.iter().enumerate() {
             let (spec, parent) = match &item.body {
-                Body::CloudProfile(profile) => (&**profile, None),
-                Body::NamespacedCloudProfile(child) => (&child.spec, Some(*child.parent.name)),
-                Body::Shoot(_) => continue,
+                ObjectSpec::CloudProfile(profile) => (&**profile, None),
+                ObjectSpec::NamespacedCloudProfile(child) => {
+                    (&child.spec, Some(*child.parent.name))
+                }
+                ObjectSpec::Shoot(_) => continue,
             };
             profile_at.insert(at, profiles.len());
-            profiles.push(profile(item, (spec, now), parent, at < asked.items.len()));
+            profiles.push(list_entries(
+                item,
+                (spec, now),
+                parent,
+                at < asked.items.len(),
+            ));
         }
-        let (parents_of, dangling, in_full) = (BTreeMap::new(), Vec::new(), InFull::default());
+        let (parents_of, dangling, in_full) =
+            (BTreeMap::new(), Vec::new(), ResolvedPrefixes::default());
         Self {
             snapshot,
             profiles,
@@ -163,23 +174,28 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
 
     /// The indices of the profiles that an object may reference. Records a dangling reference if
     /// there is none.
-    fn referred_by(&mut self, item: &'a Item<'a>, kind: &'a str, name: &'a str) -> Vec<usize> {
+    fn referred_by(
+        &mut self,
+        item: &'a DecodedObject<'a>,
+        kind: &'a str,
+        name: &'a str,
+    ) -> Vec<usize> {
         let found = self.all_nearest(item);
         if found.is_empty() {
-            self.dangling.push(Dangling { item, kind, name });
+            self.dangling.push(DanglingReference { item, kind, name });
         }
         found
     }
 
-    fn all_nearest(&self, item: &Item<'a>) -> Vec<usize> {
+    fn all_nearest(&self, item: &DecodedObject<'a>) -> Vec<usize> {
         let all = self.snapshot.index().all_nearest(item).into_iter();
         all.filter_map(|at| self.profile_at.get(&at).copied())
             .collect()
     }
 
-    fn children(&mut self) {
+    fn add_children(&mut self) {
         for (at, item) in self.snapshot.objects().iter().copied().enumerate() {
-            let Body::NamespacedCloudProfile(child) = &item.body else {
+            let ObjectSpec::NamespacedCloudProfile(child) = &item.body else {
                 continue;
             };
             self.child_count += 1;
@@ -187,7 +203,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             for parent in &parents {
                 if let Some(profile) = self.profiles.get_mut(*parent) {
                     profile.children.push(item);
-                    adjust(profile, item, child);
+                    record_overrides(profile, item, child);
                 }
             }
             if let Some(own) = self.profile_at.get(&at) {
@@ -196,7 +212,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         }
     }
 
-    fn shoots(&mut self) {
+    fn add_shoots(&mut self) {
         for &item in self.snapshot.objects() {
             let Some(shoot) = item.shoot() else {
                 continue;
@@ -211,37 +227,37 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 *reference.kind
             };
             for at in self.referred_by(item, kind, *reference.name) {
-                self.shoot(item, &shoot, at);
+                self.add_shoot(item, &shoot, at);
             }
         }
     }
 
-    fn shoot(&mut self, item: &'a Item<'a>, shoot: &Shoot<'a>, at: usize) {
+    fn add_shoot(&mut self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>, at: usize) {
         let parents = self.parents_of.get(&at).cloned().unwrap_or_default();
         let Some(own) = self.profiles.get_mut(at) else {
             return;
         };
-        own.shoots.push(ShootOf {
+        own.shoots.push(ProfileShoot {
             item,
             through: None,
         });
         let child = own.item;
         for parent in &parents {
             // Ambiguous children can share a parent; count the Shoot only once there.
-            let is_new = |last: &ShootOf<'a>| !std::ptr::eq(last.item, item);
+            let is_new = |last: &ProfileShoot<'a>| !std::ptr::eq(last.item, item);
             if let Some(parent) = self.profiles.get_mut(*parent)
                 && parent.shoots.last().is_none_or(is_new)
             {
-                parent.shoots.push(ShootOf {
+                parent.shoots.push(ProfileShoot {
                     item,
                     through: Some(child),
                 });
             }
         }
         let all: Vec<usize> = std::iter::once(at).chain(parents.iter().copied()).collect();
-        self.leave_open(item, shoot, &all);
-        for (key, pool, position) in references(item, shoot) {
-            let whole = self.whole(item, key, position, &all);
+        self.mark_partial_versions(item, shoot, &all);
+        for (key, pool, position) in shoot_keys(item, shoot) {
+            let whole = self.resolve_prefix(item, key, position, &all);
             let (key, written) = whole.map_or((key, None), |whole| (whole, Some(key.name)));
             let in_own = self
                 .profiles
@@ -253,16 +269,17 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                     .is_some_and(|profile| profile.lists(key))
             });
             let in_parents: Vec<usize> = in_parents.collect();
-            let user = |through_child| User {
+            let user = |through_child| EntryUser {
                 item,
-                how: How::Shoot {
+                how: UsageKind::Shoot {
                     pool,
                     through_child,
                 },
                 written,
             };
             // A child's machine or volume type shadows the parent's, so the parent's is not used.
-            let shadowed = in_own && matches!(key.what, What::MachineType | What::VolumeType);
+            let shadowed =
+                in_own && matches!(key.what, EntryKind::MachineType | EntryKind::VolumeType);
             for parent in in_parents.iter().filter(|_| !shadowed) {
                 self.record(*parent, key, user(true));
             }
@@ -273,8 +290,13 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     }
 
     /// Marks the versions that a Shoot with a partial or omitted version may be running.
-    fn leave_open(&mut self, item: &'a Item<'a>, shoot: &Shoot<'a>, profiles: &[usize]) {
-        if in_use::names_all(shoot) {
+    fn mark_partial_versions(
+        &mut self,
+        item: &'a DecodedObject<'a>,
+        shoot: &Shoot<'a>,
+        profiles: &[usize],
+    ) {
+        if in_use::has_full_versions(shoot) {
             return;
         }
         let full = self.in_full.of(item).cloned().unwrap_or_default();
@@ -288,23 +310,23 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 all.any(|profile| lists_version(profile, image, name))
             };
             // The version that a prefix resolves to today already counts as definitely used.
-            let is_open = |entry: &Entry<'a>| match entry.key {
-                Key {
-                    what: What::KubernetesVersion,
+            let is_open = |entry: &EntryUsage<'a>| match entry.key {
+                EntryKey {
+                    what: EntryKind::KubernetesVersion,
                     name,
                     ..
                 } => in_use::may_run(shoot, name) && full.kubernetes.as_deref() != Some(name),
-                Key {
-                    what: What::ImageVersion,
+                EntryKey {
+                    what: EntryKind::ImageVersion,
                     image,
                     name,
                 } => shoot.workers.iter().enumerate().any(|(at, worker)| {
                     let is_it = |full: &(String, String)| (&*full.0, &*full.1) == (image, name);
                     !full.images.get(&at).is_some_and(is_it)
-                        && in_use::may_have(worker, (image, name), lists)
+                        && in_use::may_run_image(worker, (image, name), lists)
                 }),
-                Key {
-                    what: What::MachineImage,
+                EntryKey {
+                    what: EntryKind::MachineImage,
                     name,
                     ..
                 } => shoot.workers.iter().any(|worker| {
@@ -315,7 +337,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             };
             let entries = profile.entries.iter().enumerate();
             let entries = entries.filter(|(_, entry)| {
-                let is_offered = entry.presence == Presence::Listed && !entry.is_preview;
+                let is_offered = entry.presence == EntryPresence::Listed && !entry.is_preview;
                 is_offered && !entry.may_be_used && is_open(entry)
             });
             open.extend(entries.map(|(entry, _)| (*at, entry)));
@@ -333,15 +355,17 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     }
 
     /// Marks the entries that unreadable documents or fields may refer to.
-    fn hide(&mut self) {
+    fn mark_unreadable_users(&mut self) {
         if self.hides_users {
-            self.profiles.iter_mut().for_each(ProfileUses::hide);
+            self.profiles
+                .iter_mut()
+                .for_each(ProfileUses::mark_possibly_used);
             return;
         }
         let snapshot = self.snapshot;
         for &item in snapshot.partly_readable_users() {
             let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
-            if hidden::reference(item).is_some() {
+            if required_fields::unreadable_reference(item).is_some() {
                 let may_be_its = |profile: &&mut ProfileUses<'a>| {
                     !profile.hides_users && (!is_child || profile.parent.is_none()) && {
                         let homes = snapshot.homes_of_namesakes(profile.item);
@@ -349,11 +373,11 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                     }
                 };
                 let profiles = self.profiles.iter_mut().filter(may_be_its);
-                profiles.for_each(ProfileUses::hide);
+                profiles.for_each(ProfileUses::mark_possibly_used);
                 continue;
             }
-            for what in What::ALL {
-                if Asked::of(what).first_of(item).is_none() {
+            for what in EntryKind::ALL {
+                if RequiredFields::of(what).first_of(item).is_none() {
                     continue;
                 }
                 let own = self.all_nearest(item);
@@ -374,15 +398,15 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     }
 
     /// The profile entry that a Shoot's version prefix resolves to.
-    fn whole(
+    fn resolve_prefix(
         &self,
-        item: &'a Item<'a>,
-        key: Key<'a>,
+        item: &'a DecodedObject<'a>,
+        key: EntryKey<'a>,
         position: Option<usize>,
         profiles: &[usize],
-    ) -> Option<Key<'a>> {
+    ) -> Option<EntryKey<'a>> {
         let whole = self.in_full.whole(item, key, position)?;
-        let is = |entry: &&Entry<'a>| entry.key == whole;
+        let is = |entry: &&EntryUsage<'a>| entry.key == whole;
         let listed = |at: usize| {
             self.profiles
                 .get(at)?
@@ -394,11 +418,11 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         profiles.iter().copied().find_map(listed)
     }
 
-    fn record(&mut self, at: usize, key: Key<'a>, user: User<'a>) {
+    fn record(&mut self, at: usize, key: EntryKey<'a>, user: EntryUser<'a>) {
         let presence = if is_prefix(key) {
-            Presence::Prefix
+            EntryPresence::Prefix
         } else {
-            Presence::Missing
+            EntryPresence::Missing
         };
         if let Some(entry) = self
             .profiles
@@ -406,7 +430,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             .and_then(|profile| profile.entry(key, presence))
         {
             let is_same =
-                |last: &User<'a>| std::ptr::eq(last.item, user.item) && last.how == user.how;
+                |last: &EntryUser<'a>| std::ptr::eq(last.item, user.item) && last.how == user.how;
             if !entry.users.last().is_some_and(is_same) {
                 entry.users.push(user);
             }
@@ -415,8 +439,8 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
 }
 
 /// Lists a profile's entries, initially without users.
-fn profile<'a>(
-    item: &'a Item<'a>,
+fn list_entries<'a>(
+    item: &'a DecodedObject<'a>,
     (spec, now): (&'a CloudProfile<'a>, Option<Time>),
     parent: Option<&'a str>,
     asked: bool,
@@ -432,20 +456,20 @@ fn profile<'a>(
         entries: Vec::new(),
         by_key: HashMap::new(),
     };
-    for key in keys(spec).filter(|key| !key.name.is_empty()) {
-        profile.entry(key, Presence::Listed);
+    for key in profile_keys(spec).filter(|key| !key.name.is_empty()) {
+        profile.entry(key, EntryPresence::Listed);
     }
     let is_preview = |version: &ExpirableVersion<'_>| {
         now.is_some_and(|now| version.classification_at(now) == Classification::Preview)
     };
     let of_images = spec.machine_images.iter().flat_map(|image| {
         let versions = image.versions.iter().map(|version| &version.expirable);
-        versions.map(|version| (of_image(image, *version.version), version))
+        versions.map(|version| (image_version_key(image, *version.version), version))
     });
     let of_kubernetes = spec
         .kubernetes_versions
         .iter()
-        .map(|version| (of_kubernetes(*version.version), version));
+        .map(|version| (kubernetes_key(*version.version), version));
     for (key, _) in of_kubernetes
         .chain(of_images)
         .filter(|entry| is_preview(entry.1))
@@ -460,29 +484,29 @@ fn profile<'a>(
 }
 
 fn lists_version<'a>(profile: &ProfileUses<'a>, image: &'a str, name: &'a str) -> bool {
-    profile.lists(Key {
-        what: What::ImageVersion,
+    profile.lists(EntryKey {
+        what: EntryKind::ImageVersion,
         image,
         name,
     })
 }
 
 /// Records a NamespacedCloudProfile as a user of the parent entries that it overrides or extends.
-fn adjust<'a>(
+fn record_overrides<'a>(
     parent: &mut ProfileUses<'a>,
-    item: &'a Item<'a>,
+    item: &'a DecodedObject<'a>,
     child: &'a NamespacedCloudProfile<'a>,
 ) {
-    let mut uses: Vec<(Key<'a>, Relation)> = Vec::new();
-    for key in
-        keys(&child.spec).filter(|key| !matches!(key.what, What::MachineImage | What::ImageVersion))
+    let mut uses: Vec<(EntryKey<'a>, OverrideKind)> = Vec::new();
+    for key in profile_keys(&child.spec)
+        .filter(|key| !matches!(key.what, EntryKind::MachineImage | EntryKind::ImageVersion))
     {
         uses.push((
             key,
-            if key.what == What::KubernetesVersion {
-                Relation::Adjusts
+            if key.what == EntryKind::KubernetesVersion {
+                OverrideKind::Adjusts
             } else {
-                Relation::Replaces
+                OverrideKind::Replaces
             },
         ));
     }
@@ -490,15 +514,15 @@ fn adjust<'a>(
         let adds = image
             .versions
             .iter()
-            .any(|version| !parent.lists(of_image(image, *version.version())));
+            .any(|version| !parent.lists(image_version_key(image, *version.version())));
         let relation = if adds {
-            Relation::Extends
+            OverrideKind::Extends
         } else {
-            Relation::Adjusts
+            OverrideKind::Adjusts
         };
         uses.push((
-            Key {
-                what: What::MachineImage,
+            EntryKey {
+                what: EntryKind::MachineImage,
                 image: "",
                 name: *image.name,
             },
@@ -506,20 +530,20 @@ fn adjust<'a>(
         ));
         for version in image.versions.iter() {
             let relation = if says_more_than_a_date(version) {
-                Relation::Replaces
+                OverrideKind::Replaces
             } else {
-                Relation::Adjusts
+                OverrideKind::Adjusts
             };
-            uses.push((of_image(image, *version.version()), relation));
+            uses.push((image_version_key(image, *version.version()), relation));
         }
     }
     for (key, relation) in uses {
         if parent.lists(key)
-            && let Some(entry) = parent.entry(key, Presence::Listed)
+            && let Some(entry) = parent.entry(key, EntryPresence::Listed)
         {
-            entry.users.push(User {
+            entry.users.push(EntryUser {
                 item,
-                how: How::Child(relation),
+                how: UsageKind::Child(relation),
                 written: None,
             });
         }

@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::pairing::Standing;
-use crate::analysis::landscape::{Body, Item, Landscape};
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::base::config::ProviderRules;
 use crate::base::source::Sources;
 
 /// The Shoots that reference each profile.
 #[derive(Debug, Default)]
-pub struct Dependents<'a> {
-    shoots: BTreeMap<Standing<'a>, Vec<&'a Item<'a>>>,
+pub struct ShootsByProfile<'a> {
+    shoots: BTreeMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>>,
 }
 
-impl<'a> Dependents<'a> {
+impl<'a> ShootsByProfile<'a> {
     /// Groups the Shoots of the input and its context.
     #[must_use]
     pub fn new(
@@ -31,11 +31,11 @@ impl<'a> Dependents<'a> {
     }
 
     pub(crate) fn from_snapshot(snapshot: &Snapshot<'a>) -> Self {
-        let mut shoots: BTreeMap<Standing<'a>, Vec<&'a Item<'a>>> = BTreeMap::new();
+        let mut shoots: BTreeMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>> = BTreeMap::new();
         let objects = snapshot.objects();
         for &shoot in objects
             .iter()
-            .filter(|item| matches!(item.body, Body::Shoot(_)))
+            .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)))
         {
             if let Some(position) = snapshot.index().referred_by(shoot) {
                 shoots
@@ -49,9 +49,13 @@ impl<'a> Dependents<'a> {
 
     /// The Shoots that reference `profile` directly, in input order.
     #[must_use]
-    pub fn shoots_of(&self, profile: &'a Item<'a>) -> &[&'a Item<'a>] {
+    pub fn shoots_of(&self, profile: &'a DecodedObject<'a>) -> &[&'a DecodedObject<'a>] {
         self.shoots
             .get(&profile.standing())
             .map_or(&[], Vec::as_slice)
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::ShootsByProfile as Dependents;

@@ -3,9 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::{Body, Item};
-use crate::analysis::uses::stored::{InFull, is_completed, is_no_version};
-use crate::analysis::uses::{ProfileUses, ShootOf};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::uses::version_prefixes::{
+    ResolvedPrefixes, is_completed, is_malformed_version,
+};
+use crate::analysis::uses::{ProfileShoot, ProfileUses};
 use crate::base::model::cloudprofile::{
     Capabilities, CloudProfile, ExpirableVersion, MachineImageVersion,
 };
@@ -20,13 +22,13 @@ use crate::gardener::capability::ARCHITECTURE;
 
 /// A conflict between a profile update and one user.
 #[derive(Clone, Debug)]
-pub struct InUse<'a> {
+pub struct UsageConflict<'a> {
     /// The conflicting change.
-    pub what: What<'a>,
+    pub what: ConflictingChange<'a>,
     /// Its location: in the stored object for a removal, otherwise in the new one.
     pub at: Span,
     /// The NamespacedCloudProfile or Shoot that uses it.
-    pub user: &'a Item<'a>,
+    pub user: &'a DecodedObject<'a>,
     /// The location of the reference in the user's file.
     pub used_at: Span,
     /// The affected worker pool, if any.
@@ -37,7 +39,7 @@ pub struct InUse<'a> {
 
 /// A profile change that can conflict with a user.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum What<'a> {
+pub enum ConflictingChange<'a> {
     /// Remove a Kubernetes version.
     KubernetesVersion(&'a str),
     /// Remove an image with all its versions.
@@ -74,15 +76,15 @@ pub enum What<'a> {
 /// The conflicts of a CloudProfile update with its known `uses`. `in_full` resolves version
 /// prefixes.
 #[must_use]
-pub fn of_cloud_profile<'a>(
+pub fn cloud_profile_conflicts<'a>(
     old: &CloudProfile<'a>,
     new: &CloudProfile<'a>,
     uses: &ProfileUses<'a>,
-    in_full: &InFull<'a>,
-) -> Vec<InUse<'a>> {
-    let change = Change::new(old, new, !new.machine_capabilities.is_empty());
+    in_full: &ResolvedPrefixes<'a>,
+) -> Vec<UsageConflict<'a>> {
+    let change = EntryChanges::new(old, new, !new.machine_capabilities.is_empty());
     let mut found = Vec::new();
-    let children: Vec<(&'a Item<'a>, &'a NamespacedCloudProfile<'a>)> = uses
+    let children: Vec<(&'a DecodedObject<'a>, &'a NamespacedCloudProfile<'a>)> = uses
         .children
         .iter()
         .filter(|item| !item.object.meta.is_deleted())
@@ -91,13 +93,13 @@ pub fn of_cloud_profile<'a>(
     change.children(&children, &mut found);
     change.capabilities(&children, old, new, &mut found);
     // Shoots are unaffected if their NamespacedCloudProfile defines the machine type itself.
-    let lacks = |through: Option<&Item<'_>>, name: &str| {
+    let lacks = |through: Option<&DecodedObject<'_>>, name: &str| {
         let types = through
             .and_then(child)
             .map(|child| &child.spec.machine_types);
         types.is_none_or(|types| !types.iter().any(|entry| *entry.name == name))
     };
-    let filter = Goes {
+    let filter = RemovalFilter {
         kubernetes: &|_| true,
         image: &|_, _| true,
         machine_type: &lacks,
@@ -108,14 +110,14 @@ pub fn of_cloud_profile<'a>(
 
 /// The conflicts of a NamespacedCloudProfile update. A missing `parent` is treated as empty.
 #[must_use]
-pub fn of_namespaced<'a>(
+pub fn namespaced_profile_conflicts<'a>(
     old: &CloudProfile<'a>,
     new: &CloudProfile<'a>,
     parent: Option<&CloudProfile<'_>>,
     uses: &ProfileUses<'a>,
-    in_full: &InFull<'a>,
+    in_full: &ResolvedPrefixes<'a>,
     now: Time,
-) -> Vec<InUse<'a>> {
+) -> Vec<UsageConflict<'a>> {
     let mut kubernetes: BTreeMap<&str, bool> = BTreeMap::new();
     let mut images: BTreeMap<(&str, &str), bool> = BTreeMap::new();
     let expired =
@@ -141,25 +143,30 @@ pub fn of_namespaced<'a>(
     let loses_kubernetes = |version: &str| kubernetes.get(version) == Some(&true);
     let loses_image =
         |image: &str, version: &str| images.get(&(image, version)).copied().unwrap_or(true);
-    let loses_type = |_: Option<&Item<'_>>, name: &str| {
+    let loses_type = |_: Option<&DecodedObject<'_>>, name: &str| {
         let types = parent.map(|parent| &parent.machine_types);
         types.is_none_or(|types| !types.iter().any(|entry| *entry.name == name))
     };
     let has_capabilities = parent.is_some_and(|parent| !parent.machine_capabilities.is_empty());
-    let filter = Goes {
+    let filter = RemovalFilter {
         kubernetes: &loses_kubernetes,
         image: &loses_image,
         machine_type: &loses_type,
     };
-    Change::new(old, new, has_capabilities).shoots(&uses.shoots, in_full, &filter, &mut found);
+    EntryChanges::new(old, new, has_capabilities).shoots(
+        &uses.shoots,
+        in_full,
+        &filter,
+        &mut found,
+    );
     found
 }
 
 /// Whether an update must be checked against Shoots: it removes a version, changes the node limit,
 /// or removes a machine type from a profile with capability definitions.
 #[must_use]
-pub fn asks_shoots(old: &CloudProfile<'_>, new: &CloudProfile<'_>, vocabulary: bool) -> bool {
-    Change::new(old, new, vocabulary).asks_shoots()
+pub fn depends_on_shoots(old: &CloudProfile<'_>, new: &CloudProfile<'_>, vocabulary: bool) -> bool {
+    EntryChanges::new(old, new, vocabulary).depends_on_shoots()
 }
 
 /// The Kubernetes versions that an update removes, with their locations in the stored object.
@@ -167,31 +174,31 @@ pub(super) fn removed_kubernetes_versions<'a>(
     old: &CloudProfile<'a>,
     new: &CloudProfile<'a>,
 ) -> BTreeMap<&'a str, Span> {
-    Change::new(old, new, false).kubernetes
+    EntryChanges::new(old, new, false).kubernetes
 }
 
 /// Decides whether Shoots really lose a removed entry, or still get it from a parent or child.
-struct Goes<'g> {
+struct RemovalFilter<'g> {
     kubernetes: &'g dyn Fn(&str) -> bool,
     image: &'g dyn Fn(&str, &str) -> bool,
     /// Takes the Shoot's NamespacedCloudProfile, if any, and the machine type's name.
-    machine_type: &'g dyn Fn(Option<&Item<'_>>, &str) -> bool,
+    machine_type: &'g dyn Fn(Option<&DecodedObject<'_>>, &str) -> bool,
 }
 
 /// The versions that an update removes, with their locations in the stored object.
 #[derive(Debug)]
-pub struct Gone<'a> {
+pub struct RemovedVersions<'a> {
     /// The Kubernetes versions.
     pub kubernetes: BTreeMap<&'a str, Span>,
     /// The image versions, by image name and version.
     pub images: BTreeMap<(&'a str, &'a str), Span>,
 }
 
-impl<'a> Gone<'a> {
+impl<'a> RemovedVersions<'a> {
     /// Finds the removed versions, except previews, which are never selected by default.
     #[must_use]
     pub fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, now: Time) -> Self {
-        let change = Change::new(old, new, false);
+        let change = EntryChanges::new(old, new, false);
         let (mut kubernetes, mut images) = (change.kubernetes, change.versions);
         let is_preview = |version: &ExpirableVersion<'_>| {
             version.classification_at(now) == Classification::Preview
@@ -219,7 +226,7 @@ impl<'a> Gone<'a> {
 /// Whether a pool with a partial or omitted image version may have been defaulted to this one. A
 /// version that the profile `lists` verbatim is not a prefix.
 #[must_use]
-pub fn may_have(
+pub fn may_run_image(
     worker: &Worker<'_>,
     (image, version): (&str, &str),
     lists: impl Fn(&str, &str) -> bool,
@@ -227,7 +234,7 @@ pub fn may_have(
     worker.image.is_none_or(|requested| {
         let written = (*requested.version).unwrap_or_default();
         (requested.name.is_empty() || *requested.name == image)
-            && leaves_open(written, version)
+            && may_complete_to(written, version)
             && !lists(image, written)
     })
 }
@@ -236,7 +243,7 @@ pub fn may_have(
 /// check ignores worker pool versions (`docs/gardener/changes.md#in-use`).
 #[must_use]
 pub fn may_have_kubernetes(shoot: &Shoot<'_>, version: &str) -> bool {
-    leaves_open(*shoot.kubernetes_version, version)
+    may_complete_to(*shoot.kubernetes_version, version)
 }
 
 /// Whether the control plane or a worker pool may have been defaulted to this version.
@@ -245,26 +252,26 @@ pub fn may_run(shoot: &Shoot<'_>, version: &str) -> bool {
     let pool_versions = shoot.workers.iter().filter_map(Worker::kubernetes_version);
     let mut pool_versions = pool_versions.filter(|written| !written.is_empty());
     may_have_kubernetes(shoot, version)
-        || pool_versions.any(|written| leaves_open(*written, version))
+        || pool_versions.any(|written| may_complete_to(*written, version))
 }
 
 /// Whether `written` may have been completed to `version` when the Shoot was stored. Any version
 /// without exactly three components is completed. Both components of `major.minor` must match,
 /// otherwise only the first (shoot.md, "Defaulting by the mutator").
-pub(super) fn leaves_open(written: &str, version: &str) -> bool {
+pub(super) fn may_complete_to(written: &str, version: &str) -> bool {
     let [written, version] = [written, version].map(|text| text.strip_prefix('v').unwrap_or(text));
     let both_of_two = written.split('.').count() == 2;
     let compared = if both_of_two { 2 } else { 1 };
     let mut both = written.split('.').zip(version.split('.')).take(compared);
     // Malformed versions are reported separately, as unreadable fields.
     is_completed(written)
-        && !is_no_version(written)
+        && !is_malformed_version(written)
         && both.all(|(part, actual)| part.is_empty() || part == actual)
 }
 
 /// Whether a Shoot and its pools specify all versions in full, which is the common case.
 #[must_use]
-pub fn names_all(shoot: &Shoot<'_>) -> bool {
+pub fn has_full_versions(shoot: &Shoot<'_>) -> bool {
     let has_image = |worker: &Worker<'_>| {
         let version = worker.image.and_then(|image| *image.version);
         version.is_some_and(|version| !is_completed(version))
@@ -277,7 +284,7 @@ pub fn names_all(shoot: &Shoot<'_>) -> bool {
 }
 
 /// The removed and the added entries.
-struct Change<'a> {
+struct EntryChanges<'a> {
     kubernetes: BTreeMap<&'a str, Span>,
     images: BTreeMap<&'a str, Span>,
     added_images: BTreeMap<&'a str, Span>,
@@ -287,7 +294,7 @@ struct Change<'a> {
     limit: Option<(i64, Span)>,
 }
 
-impl<'a> Change<'a> {
+impl<'a> EntryChanges<'a> {
     /// `vocabulary` says whether the new profile has capability definitions.
     fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, vocabulary: bool) -> Self {
         let kubernetes = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
@@ -336,7 +343,7 @@ impl<'a> Change<'a> {
         }
     }
 
-    fn asks_shoots(&self) -> bool {
+    fn depends_on_shoots(&self) -> bool {
         !self.kubernetes.is_empty()
             || !self.versions.is_empty()
             || !self.machine_types.is_empty()
@@ -345,12 +352,12 @@ impl<'a> Change<'a> {
 
     fn children(
         &self,
-        children: &[(&'a Item<'a>, &'a NamespacedCloudProfile<'a>)],
-        found: &mut Vec<InUse<'a>>,
+        children: &[(&'a DecodedObject<'a>, &'a NamespacedCloudProfile<'a>)],
+        found: &mut Vec<UsageConflict<'a>>,
     ) {
         for (item, child) in children {
             let mut add = |what, at: &Span, used_at| {
-                found.push(InUse {
+                found.push(UsageConflict {
                     what,
                     at: *at,
                     user: item,
@@ -369,7 +376,11 @@ impl<'a> Change<'a> {
                 if let Some(at) = self.kubernetes.get(*version)
                     && seen.insert(*version)
                 {
-                    add(What::KubernetesVersion(*version), at, version.span);
+                    add(
+                        ConflictingChange::KubernetesVersion(*version),
+                        at,
+                        version.span,
+                    );
                 }
             }
             let (mut seen, mut seen_versions) = (BTreeSet::new(), BTreeSet::new());
@@ -377,10 +388,10 @@ impl<'a> Change<'a> {
                 let name = *image.name;
                 if seen.insert(name) {
                     if let Some(at) = self.images.get(name) {
-                        add(What::Image(name), at, image.name.span);
+                        add(ConflictingChange::Image(name), at, image.name.span);
                     }
                     if let Some(at) = self.added_images.get(name) {
-                        add(What::ImageAdded(name), at, image.name.span);
+                        add(ConflictingChange::ImageAdded(name), at, image.name.span);
                     }
                 }
                 for version in image.versions.iter().map(MachineImageVersion::version) {
@@ -388,7 +399,7 @@ impl<'a> Change<'a> {
                         && seen_versions.insert((name, *version))
                     {
                         add(
-                            What::ImageVersion {
+                            ConflictingChange::ImageVersion {
                                 image: name,
                                 version: *version,
                             },
@@ -403,26 +414,26 @@ impl<'a> Change<'a> {
 
     fn capabilities(
         &self,
-        children: &[(&'a Item<'a>, &'a NamespacedCloudProfile<'a>)],
+        children: &[(&'a DecodedObject<'a>, &'a NamespacedCloudProfile<'a>)],
         old: &CloudProfile<'a>,
         new: &CloudProfile<'a>,
-        found: &mut Vec<InUse<'a>>,
+        found: &mut Vec<UsageConflict<'a>>,
     ) {
         let removed = removed_values(old, new);
         // The API server runs this check only if a child uses a capability other than
         // `architecture`.
-        let beyond = |(item, child): &(&Item<'_>, &'a NamespacedCloudProfile<'a>)| {
+        let beyond = |(item, child): &(&DecodedObject<'_>, &'a NamespacedCloudProfile<'a>)| {
             !item
                 .release()
                 .has(Behavior::RemovableArchitectureCapability)
-                || named(child).any(|entry| *entry.name != ARCHITECTURE)
+                || written_capabilities(child).any(|entry| *entry.name != ARCHITECTURE)
         };
         if removed.is_empty() || !children.iter().any(beyond) {
             return;
         }
         for (item, child) in children {
             let mut lost: BTreeMap<&'a str, (Span, BTreeSet<&'a str>)> = BTreeMap::new();
-            for entry in named(child) {
+            for entry in written_capabilities(child) {
                 let Some((_, removed_values)) = removed.get(*entry.name) else {
                     continue;
                 };
@@ -439,11 +450,11 @@ impl<'a> Change<'a> {
             }
             for (name, (used_at, values)) in lost {
                 let at = removed.get(name).map_or_else(Span::default, |(at, _)| *at);
-                let what = What::Capability {
+                let what = ConflictingChange::Capability {
                     name,
                     values: values.into_iter().collect(),
                 };
-                found.push(InUse {
+                found.push(UsageConflict {
                     what,
                     at,
                     user: item,
@@ -458,15 +469,15 @@ impl<'a> Change<'a> {
     /// Collects the conflicts with Shoots.
     fn shoots(
         &self,
-        shoots: &[ShootOf<'a>],
-        in_full: &InFull<'a>,
-        filter: &Goes<'_>,
-        found: &mut Vec<InUse<'a>>,
+        shoots: &[ProfileShoot<'a>],
+        in_full: &ResolvedPrefixes<'a>,
+        filter: &RemovalFilter<'_>,
+        found: &mut Vec<UsageConflict<'a>>,
     ) {
-        if !self.asks_shoots() {
+        if !self.depends_on_shoots() {
             return;
         }
-        let is_live = |item: &Item<'_>| !item.object.meta.is_deleted();
+        let is_live = |item: &DecodedObject<'_>| !item.object.meta.is_deleted();
         // Shoots are ignored if they or their NamespacedCloudProfile are being deleted.
         let all = shoots
             .iter()
@@ -474,7 +485,7 @@ impl<'a> Change<'a> {
         for (item, through) in all.map(|shoot| (shoot.item, shoot.through)) {
             let Some(shoot) = item.shoot() else { continue };
             let mut add = |what, at, used_at, pool, written| {
-                found.push(InUse {
+                found.push(UsageConflict {
                     what,
                     at,
                     user: item,
@@ -496,7 +507,7 @@ impl<'a> Change<'a> {
                 && (filter.kubernetes)(version)
             {
                 add(
-                    What::KubernetesVersion(version),
+                    ConflictingChange::KubernetesVersion(version),
                     *at,
                     span,
                     None,
@@ -508,7 +519,10 @@ impl<'a> Change<'a> {
                 if let Some((name, at)) = self.machine_types.get_key_value(named)
                     && (filter.machine_type)(through, name)
                 {
-                    let (what, used_at) = (What::MachineType(name), worker.machine_type.span);
+                    let (what, used_at) = (
+                        ConflictingChange::MachineType(name),
+                        worker.machine_type.span,
+                    );
                     add(what, *at, used_at, Some(*worker.name), None);
                 }
                 let Some(used) = worker.image else { continue };
@@ -523,7 +537,7 @@ impl<'a> Change<'a> {
                 if let Some(((image_name, version), at)) = found
                     && (filter.image)(image_name, version)
                 {
-                    let what = What::ImageVersion {
+                    let what = ConflictingChange::ImageVersion {
                         image: image_name,
                         version,
                     };
@@ -551,7 +565,7 @@ impl<'a> Change<'a> {
                 };
                 if nodes > limit {
                     add(
-                        What::Limit { limit, nodes },
+                        ConflictingChange::Limit { limit, nodes },
                         at,
                         shoot.workers.span,
                         None,
@@ -597,7 +611,7 @@ fn removed_values<'a>(
 }
 
 /// The capabilities written in a NamespacedCloudProfile's flavors and machine types.
-fn named<'a>(
+fn written_capabilities<'a>(
     child: &'a NamespacedCloudProfile<'a>,
 ) -> impl Iterator<Item = &'a crate::base::model::cloudprofile::Capability<'a>> {
     let versions = child
@@ -618,9 +632,18 @@ fn named<'a>(
         .flat_map(|capabilities: &Capabilities<'a>| capabilities.iter())
 }
 
-fn child<'a>(item: &'a Item<'a>) -> Option<&'a NamespacedCloudProfile<'a>> {
+fn child<'a>(item: &'a DecodedObject<'a>) -> Option<&'a NamespacedCloudProfile<'a>> {
     match &item.body {
-        Body::NamespacedCloudProfile(child) => Some(child),
-        Body::CloudProfile(_) | Body::Shoot(_) => None,
+        ObjectSpec::NamespacedCloudProfile(child) => Some(child),
+        ObjectSpec::CloudProfile(_) | ObjectSpec::Shoot(_) => None,
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ConflictingChange as What, RemovedVersions as Gone, UsageConflict as InUse,
+    cloud_profile_conflicts as of_cloud_profile, depends_on_shoots as asks_shoots,
+    has_full_versions as names_all, may_run_image as may_have,
+    namespaced_profile_conflicts as of_namespaced,
+};

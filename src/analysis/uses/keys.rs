@@ -1,14 +1,14 @@
 //! Extracts entry keys from profiles and Shoots.
 
-use crate::analysis::landscape::Item;
-use crate::analysis::uses::{Key, What};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::model::cloudprofile::{CloudProfile, MachineImage};
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::{Shoot, Worker};
 
 /// The keys of all entries in a profile.
-pub(super) fn keys<'a>(spec: &'a CloudProfile<'a>) -> impl Iterator<Item = Key<'a>> {
-    let key = |what, name| Key {
+pub(super) fn profile_keys<'a>(spec: &'a CloudProfile<'a>) -> impl Iterator<Item = EntryKey<'a>> {
+    let key = |what, name| EntryKey {
         what,
         image: "",
         name,
@@ -16,25 +16,25 @@ pub(super) fn keys<'a>(spec: &'a CloudProfile<'a>) -> impl Iterator<Item = Key<'
     let kubernetes = spec
         .kubernetes_versions
         .iter()
-        .map(|version| of_kubernetes(*version.version));
+        .map(|version| kubernetes_key(*version.version));
     let images = spec
         .machine_images
         .iter()
-        .map(move |image| key(What::MachineImage, *image.name));
+        .map(move |image| key(EntryKind::MachineImage, *image.name));
     let versions = spec.machine_images.iter().flat_map(|image| {
         image
             .versions
             .iter()
-            .map(|version| of_image(image, *version.version()))
+            .map(|version| image_version_key(image, *version.version()))
     });
     let machine_types = spec
         .machine_types
         .iter()
-        .map(move |entry| key(What::MachineType, *entry.name));
+        .map(move |entry| key(EntryKind::MachineType, *entry.name));
     let volume_types = spec
         .volume_types
         .iter()
-        .map(move |entry| key(What::VolumeType, *entry.name));
+        .map(move |entry| key(EntryKind::VolumeType, *entry.name));
     kubernetes
         .chain(images)
         .chain(versions)
@@ -42,17 +42,17 @@ pub(super) fn keys<'a>(spec: &'a CloudProfile<'a>) -> impl Iterator<Item = Key<'
         .chain(volume_types)
 }
 
-pub(super) fn of_kubernetes(name: &str) -> Key<'_> {
-    Key {
-        what: What::KubernetesVersion,
+pub(super) fn kubernetes_key(name: &str) -> EntryKey<'_> {
+    EntryKey {
+        what: EntryKind::KubernetesVersion,
         image: "",
         name,
     }
 }
 
-pub(super) fn of_image<'a>(image: &MachineImage<'a>, name: &'a str) -> Key<'a> {
-    Key {
-        what: What::ImageVersion,
+pub(super) fn image_version_key<'a>(image: &MachineImage<'a>, name: &'a str) -> EntryKey<'a> {
+    EntryKey {
+        what: EntryKind::ImageVersion,
         image: *image.name,
         name,
     }
@@ -60,13 +60,13 @@ pub(super) fn of_image<'a>(image: &MachineImage<'a>, name: &'a str) -> Key<'a> {
 
 /// The entries that a Shoot uses, each with the pool's name and index. Skips unreadable and
 /// templated values.
-pub(super) fn references<'a>(
-    item: &Item<'_>,
+pub(super) fn shoot_keys<'a>(
+    item: &DecodedObject<'_>,
     shoot: &Shoot<'a>,
-) -> Vec<(Key<'a>, Option<&'a str>, Option<usize>)> {
+) -> Vec<(EntryKey<'a>, Option<&'a str>, Option<usize>)> {
     let mut all = vec![(
-        Key {
-            what: What::KubernetesVersion,
+        EntryKey {
+            what: EntryKind::KubernetesVersion,
             image: "",
             name: *shoot.kubernetes_version,
         },
@@ -74,7 +74,7 @@ pub(super) fn references<'a>(
         None,
     )];
     for (position, worker) in shoot.workers.iter().enumerate() {
-        all.extend(of_worker(worker).map(|key| (key, Some(*worker.name), Some(position))));
+        all.extend(worker_keys(worker).map(|key| (key, Some(*worker.name), Some(position))));
     }
     let is_read = |what, pool| item.unread.is_empty() || !item.unread.hides(&path(what, pool));
     all.retain(|(key, _, position)| !key.name.is_empty() && is_read(key.what, *position));
@@ -82,22 +82,22 @@ pub(super) fn references<'a>(
 }
 
 /// The Shoot field that references an entry. `pool` is the worker pool's index.
-fn path(what: What, pool: Option<usize>) -> FieldPath {
+fn path(what: EntryKind, pool: Option<usize>) -> FieldPath {
     let Some(at) = pool else {
         return FieldPath::from("spec.kubernetes.version");
     };
     let pool = FieldPath::from("spec.provider.workers").index(at);
     match what {
-        What::KubernetesVersion => pool.field("kubernetes").field("version"),
-        What::MachineImage => pool.field("machine").field("image").field("name"),
-        What::ImageVersion => pool.field("machine").field("image").field("version"),
-        What::MachineType => pool.field("machine").field("type"),
-        What::VolumeType => pool.field("volume").field("type"),
+        EntryKind::KubernetesVersion => pool.field("kubernetes").field("version"),
+        EntryKind::MachineImage => pool.field("machine").field("image").field("name"),
+        EntryKind::ImageVersion => pool.field("machine").field("image").field("version"),
+        EntryKind::MachineType => pool.field("machine").field("type"),
+        EntryKind::VolumeType => pool.field("volume").field("type"),
     }
 }
 
-fn of_worker<'a>(worker: &Worker<'a>) -> impl Iterator<Item = Key<'a>> {
-    let key = |what, name: Option<&'a str>| Key {
+fn worker_keys<'a>(worker: &Worker<'a>) -> impl Iterator<Item = EntryKey<'a>> {
+    let key = |what, name: Option<&'a str>| EntryKey {
         what,
         image: "",
         name: name.unwrap_or_default(),
@@ -106,18 +106,18 @@ fn of_worker<'a>(worker: &Worker<'a>) -> impl Iterator<Item = Key<'a>> {
     let version = worker.image.and_then(|image| *image.version);
     [
         key(
-            What::KubernetesVersion,
+            EntryKind::KubernetesVersion,
             worker.kubernetes_version().map(|version| *version),
         ),
-        key(What::MachineImage, image),
-        Key {
-            what: What::ImageVersion,
+        key(EntryKind::MachineImage, image),
+        EntryKey {
+            what: EntryKind::ImageVersion,
             image: image.unwrap_or_default(),
             name: version.unwrap_or_default(),
         },
-        key(What::MachineType, Some(*worker.machine_type)),
+        key(EntryKind::MachineType, Some(*worker.machine_type)),
         key(
-            What::VolumeType,
+            EntryKind::VolumeType,
             worker.volume_type().map(|volume_type| *volume_type),
         ),
     ]

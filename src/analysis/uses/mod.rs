@@ -2,17 +2,17 @@
 
 mod collect;
 pub mod dependents;
-pub mod hidden;
 pub mod in_use;
 mod keys;
+pub mod orphaned_shoots;
 mod queries;
-pub mod stored;
-pub mod strays;
+pub mod required_fields;
 pub(crate) mod unchecked;
+pub mod version_prefixes;
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::path::FieldPath;
 
@@ -21,56 +21,56 @@ pub use queries::EntryUsers;
 
 /// The known users of all profiles.
 #[derive(Debug, Default)]
-pub struct Uses<'a> {
+pub struct UsageIndex<'a> {
     /// The profiles, in input order.
     pub profiles: Vec<ProfileUses<'a>>,
     /// The objects whose profile is not in the input.
-    pub dangling: Vec<Dangling<'a>>,
+    pub dangling: Vec<DanglingReference<'a>>,
     /// The number of NamespacedCloudProfiles.
     pub children: usize,
     /// The number of Shoots.
     pub shoots: usize,
     /// The full versions that prefixes resolve to.
-    pub in_full: stored::InFull<'a>,
+    pub in_full: version_prefixes::ResolvedPrefixes<'a>,
 }
 
 /// The users of one CloudProfile or NamespacedCloudProfile.
 #[derive(Debug)]
 pub struct ProfileUses<'a> {
     /// The profile.
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// The name of the parent of a NamespacedCloudProfile.
     pub parent: Option<&'a str>,
     /// Whether the profile is part of the input rather than the context.
     pub asked: bool,
     /// The NamespacedCloudProfiles of this parent.
-    pub children: Vec<&'a Item<'a>>,
+    pub children: Vec<&'a DecodedObject<'a>>,
     /// The Shoots that refer to it, or to one of its children.
-    pub shoots: Vec<ShootOf<'a>>,
+    pub shoots: Vec<ProfileShoot<'a>>,
     /// Whether unreadable objects may reference it.
     pub hides_users: bool,
     /// Whether it may be the parent of a NamespacedCloudProfile that is referenced but missing.
     pub may_have_child: bool,
     /// Its entries in source order, followed by those that are used but not defined.
-    pub entries: Vec<Entry<'a>>,
+    pub entries: Vec<EntryUsage<'a>>,
     /// Indices into `entries`.
-    by_key: HashMap<Key<'a>, usize>,
+    by_key: HashMap<EntryKey<'a>, usize>,
 }
 
 /// A Shoot that uses a profile, directly or through a child.
 #[derive(Clone, Copy, Debug)]
-pub struct ShootOf<'a> {
+pub struct ProfileShoot<'a> {
     /// The Shoot.
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// The NamespacedCloudProfile in between, or `None` for a direct reference.
-    pub through: Option<&'a Item<'a>>,
+    pub through: Option<&'a DecodedObject<'a>>,
 }
 
 /// A reference to a profile that is not in the input.
 #[derive(Clone, Copy, Debug)]
-pub struct Dangling<'a> {
+pub struct DanglingReference<'a> {
     /// The referencing Shoot or NamespacedCloudProfile.
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// The kind that it refers to, as written.
     pub kind: &'a str,
     /// The name that it refers to.
@@ -79,7 +79,7 @@ pub struct Dangling<'a> {
 
 /// The kind of a profile entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum What {
+pub enum EntryKind {
     /// The list at `spec.kubernetes.versions`.
     KubernetesVersion,
     /// The list at `spec.machineImages`.
@@ -92,7 +92,7 @@ pub enum What {
     VolumeType,
 }
 
-impl What {
+impl EntryKind {
     /// All kinds, in display order.
     pub const ALL: [Self; 5] = [
         Self::KubernetesVersion,
@@ -105,9 +105,9 @@ impl What {
 
 /// Identifies an entry within a profile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Key<'a> {
+pub struct EntryKey<'a> {
     /// The kind of entry.
-    pub what: What,
+    pub what: EntryKind,
     /// The image name for an image version, otherwise empty.
     pub image: &'a str,
     /// The name or version of the entry.
@@ -116,13 +116,13 @@ pub struct Key<'a> {
 
 /// A profile entry and its users. The entry may be referenced without being defined.
 #[derive(Debug)]
-pub struct Entry<'a> {
+pub struct EntryUsage<'a> {
     /// The entry's kind and name.
-    pub key: Key<'a>,
+    pub key: EntryKey<'a>,
     /// Whether the profile lists it.
-    pub presence: Presence,
+    pub presence: EntryPresence,
     /// The NamespacedCloudProfiles, then the Shoots, in input order.
-    pub users: Vec<User<'a>>,
+    pub users: Vec<EntryUser<'a>>,
     /// Whether a Shoot with a partial or omitted version may have been defaulted to it.
     pub may_be_used: bool,
     /// Whether a Shoot may use it through a missing NamespacedCloudProfile.
@@ -132,12 +132,12 @@ pub struct Entry<'a> {
     /// Preview versions are only used when requested explicitly.
     is_preview: bool,
     /// The first Shoot that caused `may_be_used` to be set.
-    first_partial_user: Option<&'a Item<'a>>,
+    first_partial_user: Option<&'a DecodedObject<'a>>,
 }
 
 /// Whether a profile defines a referenced entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Presence {
+pub enum EntryPresence {
     /// The profile lists the entry.
     Listed,
     /// The profile does not list it.
@@ -148,20 +148,20 @@ pub enum Presence {
 
 /// A user of an entry.
 #[derive(Clone, Copy, Debug)]
-pub struct User<'a> {
+pub struct EntryUser<'a> {
     /// The NamespacedCloudProfile or Shoot that uses the entry.
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// How it uses the entry.
-    pub how: How<'a>,
+    pub how: UsageKind<'a>,
     /// The version as written, if it is only a prefix of the stored version.
     pub written: Option<&'a str>,
 }
 
 /// How a NamespacedCloudProfile or Shoot uses an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum How<'a> {
+pub enum UsageKind<'a> {
     /// A NamespacedCloudProfile overrides or extends the entry.
-    Child(Relation),
+    Child(OverrideKind),
     /// A Shoot references the entry.
     Shoot {
         /// The worker pool, or `None` for the control plane.
@@ -176,7 +176,7 @@ pub const CONTROL_PLANE: &str = "control plane";
 
 /// The relation of a NamespacedCloudProfile to an entry of its parent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Relation {
+pub enum OverrideKind {
     /// It overrides the expiration date or update strategy.
     Adjusts,
     /// It adds versions to the image.
@@ -185,16 +185,16 @@ pub enum Relation {
     Replaces,
 }
 
-impl<'a> Uses<'a> {
+impl<'a> UsageIndex<'a> {
     /// The users of one profile.
     #[must_use]
-    pub fn of(&self, profile: &Item<'_>) -> Option<&ProfileUses<'a>> {
+    pub fn of(&self, profile: &DecodedObject<'_>) -> Option<&ProfileUses<'a>> {
         let mut all = self.profiles.iter();
         all.find(|uses| uses.item.standing() == profile.standing())
     }
 }
 
-impl Entry<'_> {
+impl EntryUsage<'_> {
     /// Whether the list of users may be incomplete.
     #[must_use]
     pub fn is_open(&self) -> bool {
@@ -212,31 +212,31 @@ impl Entry<'_> {
 impl<'a> ProfileUses<'a> {
     /// Looks up an entry that the profile defines.
     #[must_use]
-    pub fn listed(&self, key: Key<'a>) -> Option<&Entry<'a>> {
+    pub fn listed(&self, key: EntryKey<'a>) -> Option<&EntryUsage<'a>> {
         self.by_key
             .get(&key)
             .and_then(|at| self.entries.get(*at))
-            .filter(|entry| entry.presence == Presence::Listed)
+            .filter(|entry| entry.presence == EntryPresence::Listed)
     }
 
     /// Marks the profile and all its entries as possibly used by unreadable objects.
-    fn hide(&mut self) {
+    fn mark_possibly_used(&mut self) {
         self.hides_users = true;
         self.entries
             .iter_mut()
             .for_each(|entry| entry.is_hidden = true);
     }
 
-    fn lists(&self, key: Key<'a>) -> bool {
+    fn lists(&self, key: EntryKey<'a>) -> bool {
         self.listed(key).is_some()
     }
 
     /// Looks up an entry, inserting it if needed.
-    fn entry(&mut self, key: Key<'a>, presence: Presence) -> Option<&mut Entry<'a>> {
+    fn entry(&mut self, key: EntryKey<'a>, presence: EntryPresence) -> Option<&mut EntryUsage<'a>> {
         let next = self.entries.len();
         let at = *self.by_key.entry(key).or_insert(next);
         if at == next {
-            self.entries.push(Entry {
+            self.entries.push(EntryUsage {
                 key,
                 presence,
                 users: Vec::new(),
@@ -253,37 +253,37 @@ impl<'a> ProfileUses<'a> {
 
 /// Names an entry in a message, such as ``Kubernetes version `1.31.4` ``.
 #[must_use]
-pub fn title(entry: Key<'_>) -> String {
+pub fn entry_title(entry: EntryKey<'_>) -> String {
     match entry.what {
-        What::KubernetesVersion => format!("Kubernetes version `{}`", entry.name),
-        What::MachineImage => format!("image `{}`", entry.name),
-        What::ImageVersion => format!("version `{}` of image `{}`", entry.name, entry.image),
-        What::MachineType => format!("machine type `{}`", entry.name),
-        What::VolumeType => format!("volume type `{}`", entry.name),
+        EntryKind::KubernetesVersion => format!("Kubernetes version `{}`", entry.name),
+        EntryKind::MachineImage => format!("image `{}`", entry.name),
+        EntryKind::ImageVersion => format!("version `{}` of image `{}`", entry.name, entry.image),
+        EntryKind::MachineType => format!("machine type `{}`", entry.name),
+        EntryKind::VolumeType => format!("volume type `{}`", entry.name),
     }
 }
 
 /// Whether the list that would contain an entry is partly unreadable.
 #[must_use]
-pub fn may_list(item: &Item<'_>, entry: Key<'_>) -> bool {
+pub fn may_list(item: &DecodedObject<'_>, entry: EntryKey<'_>) -> bool {
     let list = match entry.what {
-        What::KubernetesVersion => "spec.kubernetes.versions",
-        What::MachineImage | What::ImageVersion => "spec.machineImages",
-        What::MachineType => "spec.machineTypes",
-        What::VolumeType => "spec.volumeTypes",
+        EntryKind::KubernetesVersion => "spec.kubernetes.versions",
+        EntryKind::MachineImage | EntryKind::ImageVersion => "spec.machineImages",
+        EntryKind::MachineType => "spec.machineTypes",
+        EntryKind::VolumeType => "spec.volumeTypes",
     };
     item.unread.is_incomplete() || item.unread.hides(&FieldPath::from(list))
 }
 
 /// All versions in the same list as an entry.
 #[must_use]
-pub fn versions<'p, 't>(
+pub fn sibling_versions<'p, 't>(
     spec: &'p CloudProfile<'t>,
-    entry: Key<'_>,
+    entry: EntryKey<'_>,
 ) -> Box<dyn Iterator<Item = &'p ExpirableVersion<'t>> + 'p> {
     match entry.what {
-        What::KubernetesVersion => Box::new(spec.kubernetes_versions.iter()),
-        What::ImageVersion => {
+        EntryKind::KubernetesVersion => Box::new(spec.kubernetes_versions.iter()),
+        EntryKind::ImageVersion => {
             let image = entry.image.to_owned();
             Box::new(
                 spec.machine_images
@@ -292,6 +292,17 @@ pub fn versions<'p, 't>(
                     .flat_map(|image| image.versions.iter().map(|version| &version.expirable)),
             )
         }
-        What::MachineImage | What::MachineType | What::VolumeType => Box::new(std::iter::empty()),
+        EntryKind::MachineImage | EntryKind::MachineType | EntryKind::VolumeType => {
+            Box::new(std::iter::empty())
+        }
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    DanglingReference as Dangling, EntryKey as Key, EntryKind as What, EntryPresence as Presence,
+    EntryUsage as Entry, EntryUser as User, OverrideKind as Relation, ProfileShoot as ShootOf,
+    UsageIndex as Uses, UsageKind as How, entry_title as title, orphaned_shoots as strays,
+    required_fields as hidden, sibling_versions as versions, version_prefixes as stored,
+};

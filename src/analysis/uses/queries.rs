@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::{Body, Item};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::references::nearest_file;
-use crate::analysis::resolution::usable::Usable;
-use crate::analysis::uses::hidden::{self, Asked};
-use crate::analysis::uses::in_use::{self, InUse};
-use crate::analysis::uses::stored::InFull;
-use crate::analysis::uses::{Key, ProfileUses, User, strays};
+use crate::analysis::uses::in_use::{self, UsageConflict};
+use crate::analysis::uses::required_fields::{self, RequiredFields};
+use crate::analysis::uses::version_prefixes::ResolvedPrefixes;
+use crate::analysis::uses::{EntryKey, EntryUser, ProfileUses, orphaned_shoots};
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
@@ -20,22 +20,23 @@ use crate::base::source::FileId;
 #[derive(Debug)]
 pub struct EntryUsers<'a> {
     /// The NamespacedCloudProfiles, Shoots and worker pools that are known to use it.
-    pub definite: Vec<User<'a>>,
+    pub definite: Vec<EntryUser<'a>>,
     /// The reasons why there may be more.
     pub possible: Vec<Uncertainty<'a>>,
 }
 
 impl<'a> Snapshot<'a> {
     /// The definite and possible users of an entry. `profile` comes from [`Self::uses`].
-    pub fn users_of(&self, profile: &ProfileUses<'a>, key: Key<'a>) -> EntryUsers<'a> {
+    pub fn users_of(&self, profile: &ProfileUses<'a>, key: EntryKey<'a>) -> EntryUsers<'a> {
         let entry = profile.listed(key);
         let mut possible: Vec<Uncertainty<'a>> = self.input_problems();
         possible.retain(Uncertainty::hides_objects);
-        for (user, path) in self.unreadable_users(profile.item, &Asked::of(key.what)) {
+        for (user, path) in self.unreadable_users(profile.item, &RequiredFields::of(key.what)) {
             possible.push(Uncertainty::UnreadableField(user, path));
         }
-        let may_use = |shoot: &&'a Item<'a>| {
-            strays::may_be_overridden(key.what) || strays::requested_entries(shoot).contains(&key)
+        let may_use = |shoot: &&'a DecodedObject<'a>| {
+            orphaned_shoots::may_be_overridden(key.what)
+                || orphaned_shoots::requested_entries(shoot).contains(&key)
         };
         let orphans = self.orphaned_shoots(profile.item).into_iter();
         possible.extend(orphans.filter(may_use).map(Uncertainty::MissingProfile));
@@ -51,25 +52,25 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The Shoots whose missing NamespacedCloudProfile may be a child of `profile`.
-    pub fn orphaned_shoots(&self, profile: &Item<'a>) -> Vec<&'a Item<'a>> {
-        strays::near(profile, self.objects(), self.index(), self.sources)
+    pub fn orphaned_shoots(&self, profile: &DecodedObject<'a>) -> Vec<&'a DecodedObject<'a>> {
+        orphaned_shoots::find_orphaned_shoots(profile, self.objects(), self.index(), self.sources)
     }
 
     /// The objects that may use `profile` but whose reference, or one of `fields`, is unreadable.
     /// Each is paired with its first such field.
     pub fn unreadable_users(
         &self,
-        profile: &Item<'_>,
-        fields: &Asked,
-    ) -> Vec<(&'a Item<'a>, FieldPath)> {
+        profile: &DecodedObject<'_>,
+        fields: &RequiredFields,
+    ) -> Vec<(&'a DecodedObject<'a>, FieldPath)> {
         let users = self.partly_readable_users();
         if users.is_empty() {
             return Vec::new();
         }
         let homes = self.homes_of_namesakes(profile);
-        let is_profile = |other: &&Item<'_>| other.standing() == profile.standing();
-        let unreadable_field = |user: &Item<'_>| {
-            if let Some(path) = hidden::reference(user) {
+        let is_profile = |other: &&DecodedObject<'_>| other.standing() == profile.standing();
+        let unreadable_field = |user: &DecodedObject<'_>| {
+            if let Some(path) = required_fields::unreadable_reference(user) {
                 let may_refer = user.object.kind == ObjectKind::Shoot
                     || profile.object.kind == ObjectKind::CloudProfile;
                 let is_near = nearest_file(user.home, &homes, self.sources) == Some(profile.home);
@@ -87,20 +88,20 @@ impl<'a> Snapshot<'a> {
     }
 
     /// The Shoots and NamespacedCloudProfiles with an unreadable field, unless they are being deleted.
-    pub(super) fn partly_readable_users(&self) -> &[&'a Item<'a>] {
+    pub(super) fn partly_readable_users(&self) -> &[&'a DecodedObject<'a>] {
         self.partly_readable.get_or_init(|| {
             let mut users = self.objects().to_vec();
             users.retain(|user| {
                 user.object.kind != ObjectKind::CloudProfile
                     && !user.object.meta.is_deleted()
-                    && !hidden::is_clear(user)
+                    && !required_fields::is_fully_readable(user)
             });
             users
         })
     }
 
     /// The home files of all profiles with this one's name. Its own comes first, to win a tie.
-    pub(super) fn homes_of_namesakes(&self, profile: &Item<'_>) -> Vec<FileId> {
+    pub(super) fn homes_of_namesakes(&self, profile: &DecodedObject<'_>) -> Vec<FileId> {
         let mut homes = vec![profile.home];
         homes.extend(self.index().homes(profile.key()));
         homes
@@ -111,9 +112,9 @@ impl<'a> Snapshot<'a> {
     pub fn stored_versions(
         &self,
         uses: &ProfileUses<'a>,
-        stored_profile: impl Fn(&'a Item<'a>) -> &'a Item<'a>,
+        stored_profile: impl Fn(&'a DecodedObject<'a>) -> &'a DecodedObject<'a>,
         now: Time,
-    ) -> InFull<'a> {
+    ) -> ResolvedPrefixes<'a> {
         let mut by_profile = BTreeMap::new();
         for shoot in &uses.shoots {
             let profile = shoot.through.unwrap_or(uses.item);
@@ -122,10 +123,10 @@ impl<'a> Snapshot<'a> {
                 .or_insert((profile, Vec::new()));
             shoots.push(shoot.item);
         }
-        let mut versions = InFull::default();
+        let mut versions = ResolvedPrefixes::default();
         for (profile, shoots) in by_profile.into_values() {
             if let Some(Ok(profile)) =
-                Usable::new(stored_profile(profile), self.parents(), self.sources)
+                EffectiveProfile::new(stored_profile(profile), self.parents(), self.sources)
             {
                 versions.add(shoots.into_iter(), &profile, now);
             }
@@ -137,17 +138,17 @@ impl<'a> Snapshot<'a> {
     /// Empty for a NamespacedCloudProfile whose parent is unknown: the parent may have the entries.
     pub fn conflicting_uses(
         &self,
-        (old, new): (&'a Item<'a>, &'a Item<'a>),
+        (old, new): (&'a DecodedObject<'a>, &'a DecodedObject<'a>),
         uses: &ProfileUses<'a>,
-        versions: &InFull<'a>,
+        versions: &ResolvedPrefixes<'a>,
         now: Time,
-    ) -> Vec<InUse<'a>> {
+    ) -> Vec<UsageConflict<'a>> {
         match (old.body.profile(), &new.body, self.parent_of(new)) {
-            (Some(before), Body::CloudProfile(after), _) => {
-                in_use::of_cloud_profile(before, after, uses, versions)
+            (Some(before), ObjectSpec::CloudProfile(after), _) => {
+                in_use::cloud_profile_conflicts(before, after, uses, versions)
             }
-            (Some(before), Body::NamespacedCloudProfile(after), Ok(parent)) => {
-                in_use::of_namespaced(
+            (Some(before), ObjectSpec::NamespacedCloudProfile(after), Ok(parent)) => {
+                in_use::namespaced_profile_conflicts(
                     before,
                     &after.spec,
                     Some(&parent.profile),

@@ -1,8 +1,8 @@
 //! Finds the users of removed versions that do not provably make the API server reject the update.
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::ProfileUses;
-use crate::analysis::uses::in_use::{self, Gone, InUse, What};
+use crate::analysis::uses::in_use::{self, ConflictingChange, RemovedVersions, UsageConflict};
 use crate::base::deployment::Deployment;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::time::Time;
@@ -15,13 +15,13 @@ pub(crate) fn pinned_pools<'a>(
     uses: &ProfileUses<'a>,
     deployment: &Deployment,
     now: Time,
-) -> Vec<InUse<'a>> {
+) -> Vec<UsageConflict<'a>> {
     let removed = in_use::removed_kubernetes_versions(old, new);
     // A NamespacedCloudProfile only overrides versions, which the parent still offers.
     if removed.is_empty() || uses.parent.is_some() {
         return Vec::new();
     }
-    let defaults = Gone::new(old, new, now).kubernetes;
+    let defaults = RemovedVersions::new(old, new, now).kubernetes;
     let mut pools = Vec::new();
     for user in live_shoots(uses) {
         let Some(shoot) = user.shoot() else { continue };
@@ -43,10 +43,10 @@ pub(crate) fn pinned_pools<'a>(
             };
             for (&version, &at) in &removed {
                 let is_prefix =
-                    defaults.contains_key(version) && in_use::leaves_open(written, version);
+                    defaults.contains_key(version) && in_use::may_complete_to(written, version);
                 if is_prefix || *pinned == version {
-                    pools.push(InUse {
-                        what: What::KubernetesVersion(version),
+                    pools.push(UsageConflict {
+                        what: ConflictingChange::KubernetesVersion(version),
                         at,
                         user,
                         used_at: pinned.span,
@@ -67,8 +67,8 @@ pub(crate) fn partial_version_users<'a>(
     parent: Option<&CloudProfile<'a>>,
     uses: &ProfileUses<'a>,
     now: Time,
-) -> Vec<&'a Item<'a>> {
-    let mut removed = Gone::new(old, new, now);
+) -> Vec<&'a DecodedObject<'a>> {
+    let mut removed = RemovedVersions::new(old, new, now);
     if let Some(parent) = parent {
         removed.kubernetes.clear();
         removed
@@ -79,8 +79,11 @@ pub(crate) fn partial_version_users<'a>(
         return Vec::new();
     }
     let is_defined = |image: &str, version: &str| defines_image(old, image, version);
-    let may_use = |user: &&'a Item<'a>| {
-        let Some(shoot) = user.shoot().filter(|shoot| !in_use::names_all(shoot)) else {
+    let may_use = |user: &&'a DecodedObject<'a>| {
+        let Some(shoot) = user
+            .shoot()
+            .filter(|shoot| !in_use::has_full_versions(shoot))
+        else {
             return false;
         };
         removed
@@ -91,13 +94,13 @@ pub(crate) fn partial_version_users<'a>(
                 removed
                     .images
                     .keys()
-                    .any(|version| in_use::may_have(pool, *version, is_defined))
+                    .any(|version| in_use::may_run_image(pool, *version, is_defined))
             })
     };
     live_shoots(uses).filter(may_use).collect()
 }
 
-fn live_shoots<'a>(uses: &ProfileUses<'a>) -> impl Iterator<Item = &'a Item<'a>> {
+fn live_shoots<'a>(uses: &ProfileUses<'a>) -> impl Iterator<Item = &'a DecodedObject<'a>> {
     uses.shoots
         .iter()
         .map(|shoot| shoot.item)

@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Span};
-use crate::base::yaml::{self, Document, NodeId, Tree, Value};
+use crate::base::yaml::{self, NodeId, NodeValue, Tree, YamlDocument};
 
 /// The version of the contract.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -16,7 +16,8 @@ pub const SCHEMA_VERSION: u32 = 1;
 /// An accepted finding: equal ones are counted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct Entry {
+#[schemars(rename = "Entry")]
+pub struct BaselineEntry {
     /// The file, relative to that of the baseline.
     pub file: String,
     /// The object's kind.
@@ -37,18 +38,20 @@ pub struct Entry {
 /// A baseline as it is written.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct Written {
+#[schemars(rename = "Written")]
+pub struct BaselineFile {
     /// The version of this contract.
     schema_version: u32,
     /// The accepted findings, sorted.
-    findings: Vec<Counted>,
+    findings: Vec<CountedEntry>,
 }
 
 /// An accepted finding, and how many there are of it.
 #[derive(Debug, Serialize, JsonSchema)]
-struct Counted {
+#[schemars(rename = "Counted")]
+struct CountedEntry {
     #[serde(flatten)]
-    entry: Entry,
+    entry: BaselineEntry,
     /// How many equal findings; 1 where it is left out.
     #[serde(skip_serializing_if = "Option::is_none")]
     count: Option<u64>,
@@ -60,7 +63,7 @@ pub struct Baseline {
     /// The text of the baseline file, where its problems point.
     pub file: FileId,
     /// The accepted findings: the number of each, and the place of that number.
-    pub accepted: BTreeMap<Entry, (u64, Span)>,
+    pub accepted: BTreeMap<BaselineEntry, (u64, Span)>,
     /// The names of the texts of the run, relative to the baseline.
     pub names: BTreeMap<FileId, String>,
 }
@@ -71,11 +74,14 @@ const RELOCATED_RULES: [&str; 2] = ["shoot/missing-profile", "yaml/unrendered-te
 
 /// The key under which `entry` is accepted. For a relocated rule without an exact match, that is
 /// any unused entry of the same file, object and rule.
-fn accepted_key(accepted: &BTreeMap<Entry, (u64, Span)>, entry: Entry) -> Entry {
+fn accepted_key(
+    accepted: &BTreeMap<BaselineEntry, (u64, Span)>,
+    entry: BaselineEntry,
+) -> BaselineEntry {
     if !RELOCATED_RULES.contains(&entry.rule.as_str()) || accepted.contains_key(&entry) {
         return entry;
     }
-    let unanchored = |entry: &Entry| Entry {
+    let unanchored = |entry: &BaselineEntry| BaselineEntry {
         at: String::new(),
         ..entry.clone()
     };
@@ -112,8 +118,8 @@ impl Baseline {
 
 /// A baseline that accepts findings. `names`: of their texts, relative to the file.
 #[must_use]
-pub fn accept(findings: &[Finding], names: &BTreeMap<FileId, String>) -> Written {
-    let mut counts: BTreeMap<Entry, u64> = BTreeMap::new();
+pub fn accept(findings: &[Finding], names: &BTreeMap<FileId, String>) -> BaselineFile {
+    let mut counts: BTreeMap<BaselineEntry, u64> = BTreeMap::new();
     for finding in findings {
         if let Some(name) = names.get(&finding.place.file) {
             *counts.entry(entry(finding, name)).or_default() += 1;
@@ -121,21 +127,21 @@ pub fn accept(findings: &[Finding], names: &BTreeMap<FileId, String>) -> Written
     }
     let findings = counts
         .into_iter()
-        .map(|(entry, count)| Counted {
+        .map(|(entry, count)| CountedEntry {
             entry,
             count: (count > 1).then_some(count),
         })
         .collect();
-    Written {
+    BaselineFile {
         schema_version: SCHEMA_VERSION,
         findings,
     }
 }
 
-fn entry(finding: &Finding, file: &str) -> Entry {
+fn entry(finding: &Finding, file: &str) -> BaselineEntry {
     let subject = &finding.subject;
     let named = |text: &Option<String>| text.clone().unwrap_or_default();
-    Entry {
+    BaselineEntry {
         file: file.to_owned(),
         kind: named(&subject.kind),
         namespace: named(&subject.namespace),
@@ -170,7 +176,9 @@ pub fn is_baseline(text: &str) -> bool {
 ///
 /// # Errors
 /// The bytes that are wrong, and why.
-pub fn read(documents: &[Document<'_>]) -> Result<BTreeMap<Entry, (u64, Span)>, (Span, String)> {
+pub fn read(
+    documents: &[YamlDocument<'_>],
+) -> Result<BTreeMap<BaselineEntry, (u64, Span)>, (Span, String)> {
     let expected = "expected a baseline as `cpcap lint --write-baseline` writes it";
     let Some((document, root)) = documents
         .first()
@@ -193,7 +201,7 @@ pub fn read(documents: &[Document<'_>]) -> Result<BTreeMap<Entry, (u64, Span)>, 
         .get(root, "schemaVersion")
         .map(|entry| (tree.value(entry.value), tree.span(entry.value)))
     {
-        Some((Value::Int(version), _)) if version == i128::from(SCHEMA_VERSION) => {}
+        Some((NodeValue::Int(version), _)) if version == i128::from(SCHEMA_VERSION) => {}
         Some((_, span)) => {
             return Err((
                 span,
@@ -214,7 +222,7 @@ pub fn read(documents: &[Document<'_>]) -> Result<BTreeMap<Entry, (u64, Span)>, 
             .get(*item, "count")
             .map(|entry| tree.value(entry.value))
         {
-            Some(Value::Int(count)) => u64::try_from(count).unwrap_or(0),
+            Some(NodeValue::Int(count)) => u64::try_from(count).unwrap_or(0),
             _ => 1,
         };
         let entry = read_entry(tree, *item);
@@ -230,12 +238,12 @@ pub fn read(documents: &[Document<'_>]) -> Result<BTreeMap<Entry, (u64, Span)>, 
     Ok(accepted)
 }
 
-fn read_entry(tree: &Tree<'_>, item: NodeId) -> Entry {
+fn read_entry(tree: &Tree<'_>, item: NodeId) -> BaselineEntry {
     let text = |key: &str| match tree.get(item, key).map(|entry| tree.value(entry.value)) {
-        Some(Value::String(text)) => text.to_owned(),
+        Some(NodeValue::String(text)) => text.to_owned(),
         _ => String::new(),
     };
-    Entry {
+    BaselineEntry {
         file: text("file"),
         kind: text("kind"),
         namespace: text("namespace"),
@@ -244,3 +252,7 @@ fn read_entry(tree: &Tree<'_>, item: NodeId) -> Entry {
         at: text("at"),
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{BaselineEntry as Entry, BaselineFile as Written};

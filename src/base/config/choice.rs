@@ -8,15 +8,15 @@ use crate::base::source::FileId;
 
 /// The rules that count, with their severities.
 #[derive(Clone, Debug, Default)]
-pub struct Choice {
+pub struct RuleSelection {
     /// The choices, later ones before earlier ones: the configuration file, its overrides for some
     /// files, the flags.
-    pub layers: Vec<Layer>,
+    pub layers: Vec<SelectionLayer>,
 }
 
 /// One choice. Selectors are rule names, group names or `all`.
 #[derive(Clone, Debug, Default)]
-pub struct Layer {
+pub struct SelectionLayer {
     /// Only in these files; none: in all.
     pub files: Option<BTreeSet<FileId>>,
     /// Only these; empty: says nothing of what is not ignored.
@@ -27,7 +27,7 @@ pub struct Layer {
     pub severities: BTreeMap<String, Severity>,
 }
 
-impl Choice {
+impl RuleSelection {
     /// Whether findings of a rule are shown in a file.
     #[must_use]
     pub fn shows(&self, rule: &str, file: FileId) -> bool {
@@ -47,7 +47,7 @@ impl Choice {
             layer
                 .select
                 .iter()
-                .any(|selector| matches(selector, rule) > Some(1))
+                .any(|selector| selector_specificity(selector, rule) > Some(1))
         })
     }
 
@@ -57,7 +57,7 @@ impl Choice {
         self.of_file(file).find_map(|layer| layer.severity(rule))
     }
 
-    fn of_file(&self, file: FileId) -> impl Iterator<Item = &Layer> {
+    fn of_file(&self, file: FileId) -> impl Iterator<Item = &SelectionLayer> {
         self.layers.iter().rev().filter(move |layer| {
             layer
                 .files
@@ -67,7 +67,7 @@ impl Choice {
     }
 }
 
-impl Layer {
+impl SelectionLayer {
     /// Whether the layer shows findings of a rule, if it names the rule. The more exact selector
     /// wins, so that `--select lifecycle --ignore all` shows life cycle findings and `--ignore
     /// lifecycle --select lifecycle/several-supported` shows that one rule.
@@ -75,7 +75,7 @@ impl Layer {
         let exactness = |selectors: &[String]| {
             selectors
                 .iter()
-                .filter_map(|selector| matches(selector, rule))
+                .filter_map(|selector| selector_specificity(selector, rule))
                 .max()
         };
         match (exactness(&self.select), exactness(&self.ignore)) {
@@ -88,10 +88,9 @@ impl Layer {
 
     /// The severity, if the layer names the rule; the more exact selector wins.
     fn severity(&self, rule: &str) -> Option<Severity> {
-        let best = self
-            .severities
-            .iter()
-            .filter_map(|(selector, severity)| Some((matches(selector, rule)?, *severity)));
+        let best = self.severities.iter().filter_map(|(selector, severity)| {
+            Some((selector_specificity(selector, rule)?, *severity))
+        });
         best.max_by_key(|(exactness, _)| *exactness)
             .map(|(_, severity)| severity)
     }
@@ -99,7 +98,7 @@ impl Layer {
 
 /// How exactly a selector names a rule: 3 the rule, 2 its group, 1 `all`.
 #[must_use]
-pub fn matches(selector: &str, rule: &str) -> Option<u8> {
+pub fn selector_specificity(selector: &str, rule: &str) -> Option<u8> {
     if selector == rule {
         Some(3)
     } else if rule
@@ -116,19 +115,19 @@ pub fn matches(selector: &str, rule: &str) -> Option<u8> {
 mod tests {
     use super::*;
 
-    fn layer(select: &[&str], ignore: &[&str]) -> Layer {
+    fn layer(select: &[&str], ignore: &[&str]) -> SelectionLayer {
         let owned = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
-        Layer {
+        SelectionLayer {
             select: owned(select),
             ignore: owned(ignore),
-            ..Layer::default()
+            ..SelectionLayer::default()
         }
     }
 
     #[test]
     fn the_more_exact_selector_wins() {
         let shows = |select: &[&str], ignore: &[&str], rule| {
-            Choice {
+            RuleSelection {
                 layers: vec![layer(select, ignore)],
             }
             .shows(rule, FileId(0))
@@ -143,19 +142,19 @@ mod tests {
 
     #[test]
     fn the_last_layer_that_speaks_of_a_rule_decides() {
-        let file = Layer {
+        let file = SelectionLayer {
             severities: BTreeMap::from([("a/b".to_owned(), Severity::Note)]),
             ..layer(&[], &["a"])
         };
-        let some = Layer {
+        let some = SelectionLayer {
             files: Some(BTreeSet::from([FileId(1)])),
             ..layer(&["a/b"], &[])
         };
-        let flags = Layer {
+        let flags = SelectionLayer {
             severities: BTreeMap::from([("all".to_owned(), Severity::Error)]),
             ..layer(&[], &["c"])
         };
-        let choice = Choice {
+        let choice = RuleSelection {
             layers: vec![file, some, flags],
         };
         assert!(!choice.shows("a/b", FileId(0)));

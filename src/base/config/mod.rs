@@ -7,14 +7,14 @@ mod choice;
 pub mod file;
 
 use crate::base::finding::Severity;
-use crate::base::model::near::near;
+use crate::base::model::spelling::near;
 use crate::base::model::time::Time;
 use crate::base::release::{Behavior, GardenerRelease};
 
 pub use crate::base::deployment::Deployment;
 pub use crate::base::release;
 use baseline::Baseline;
-pub use choice::{Choice, Layer, matches};
+pub use choice::{RuleSelection, SelectionLayer, selector_specificity};
 
 /// Everything that a run's answers depend on beside its texts.
 #[derive(Clone, Debug)]
@@ -30,7 +30,7 @@ pub struct Settings {
     /// Whose rules `providerConfig` is judged by.
     pub provider_rules: ProviderRules,
     /// Which findings are shown, and how bad they are.
-    pub choice: Choice,
+    pub choice: RuleSelection,
     /// The least severity to show; findings of selected rules always show.
     pub level: Severity,
     /// Whether comments and annotations in the texts silence findings. Who asks what the server
@@ -52,7 +52,7 @@ impl Settings {
             operation: Operation::default(),
             preview: Preview::default(),
             provider_rules: ProviderRules::default(),
-            choice: Choice::default(),
+            choice: RuleSelection::default(),
             level: Severity::Note,
             silences: false,
             baseline: None,
@@ -258,6 +258,10 @@ impl Default for Gates {
 
 /// The minor version of Gardener 1.x whose behaviour cpcap knows.
 pub const NEWEST_MINOR: u64 = GardenerRelease::NEWEST.minor();
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{RuleSelection as Choice, SelectionLayer as Layer, selector_specificity as matches};
 
 #[cfg(test)]
 mod tests {

@@ -9,11 +9,11 @@ use crate::base::model::duration::Duration;
 use crate::base::model::quantity::Quantity;
 use crate::base::model::schema::{Field, Omit, Shape, Type};
 use crate::base::model::time::Time;
-use crate::base::yaml::{NodeId, Tree, Value};
+use crate::base::yaml::{NodeId, NodeValue, Tree};
 
 /// The use that the values have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Purpose {
+pub enum SerializationPurpose {
     /// They are as the server prints them.
     Print,
     /// They are as the server encodes what it has at hand: an empty list differs from none where
@@ -27,7 +27,12 @@ pub enum Purpose {
 
 /// The JSON of an object of this type. Unset fields that are always printed get their zero value.
 #[must_use]
-pub fn object(tree: &Tree<'_>, node: NodeId, of: &Type, purpose: Purpose) -> Map<String, Json> {
+pub fn object_to_json(
+    tree: &Tree<'_>,
+    node: NodeId,
+    of: &Type,
+    purpose: SerializationPurpose,
+) -> Map<String, Json> {
     let mut map = Map::new();
     for field in of.fields {
         let written = tree.get(node, field.name).map(|entry| entry.value);
@@ -43,7 +48,7 @@ pub fn object(tree: &Tree<'_>, node: NodeId, of: &Type, purpose: Purpose) -> Map
 
 /// The JSON of an object of this type that nobody wrote, where its type has no null.
 #[must_use]
-pub fn left_out(of: &Type, purpose: Purpose) -> Map<String, Json> {
+pub fn left_out(of: &Type, purpose: SerializationPurpose) -> Map<String, Json> {
     let unset = |field: &Field| Some((field.name.to_owned(), unset(field, purpose)?));
     of.fields.iter().filter_map(unset).collect()
 }
@@ -58,29 +63,39 @@ pub fn set_fields<'a>(
     let set = move |of: &&Field| {
         let written = tree.get(node, of.name);
         written.is_some_and(|entry| {
-            field(tree, entry.value, of, Purpose::Print) != unset(of, Purpose::Print)
+            field(tree, entry.value, of, SerializationPurpose::Print)
+                != unset(of, SerializationPurpose::Print)
         })
     };
     of.fields.iter().filter(set).map(|field| field.name)
 }
 
 /// The JSON of the value of a field; none where it is not printed.
-fn field(tree: &Tree<'_>, node: NodeId, field: &Field, purpose: Purpose) -> Option<Json> {
-    let json = value(tree, node, &field.shape, purpose);
+fn field(
+    tree: &Tree<'_>,
+    node: NodeId,
+    field: &Field,
+    purpose: SerializationPurpose,
+) -> Option<Json> {
+    let json = value_to_json(tree, node, &field.shape, purpose);
     let Some(json) = json else {
         return unset(field, purpose);
     };
     match &json {
-        Json::Array(items) if items.is_empty() && purpose == Purpose::Print => {
+        Json::Array(items) if items.is_empty() && purpose == SerializationPurpose::Print => {
             unset(field, purpose)
         }
         Json::Array(items)
-            if items.is_empty() && purpose == Purpose::Encode && field.omit == Omit::Empty =>
+            if items.is_empty()
+                && purpose == SerializationPurpose::Encode
+                && field.omit == Omit::Empty =>
         {
             None
         }
         Json::Object(map)
-            if map.is_empty() && purpose != Purpose::Compare && field.omit == Omit::Empty =>
+            if map.is_empty()
+                && purpose != SerializationPurpose::Compare
+                && field.omit == Omit::Empty =>
         {
             None
         }
@@ -90,16 +105,16 @@ fn field(tree: &Tree<'_>, node: NodeId, field: &Field, purpose: Purpose) -> Opti
     }
 }
 
-fn unset(field: &Field, purpose: Purpose) -> Option<Json> {
+fn unset(field: &Field, purpose: SerializationPurpose) -> Option<Json> {
     (field.omit == Omit::Never).then(|| zero_value(&field.shape, purpose))
 }
 
-fn zero_value(shape: &Shape, purpose: Purpose) -> Json {
+fn zero_value(shape: &Shape, purpose: SerializationPurpose) -> Json {
     match shape {
         Shape::String => Json::from(""),
         Shape::Bool => Json::from(false),
         Shape::Int32 | Shape::Int64 | Shape::Float64 | Shape::IntOrString => Json::from(0),
-        Shape::Quantity if purpose != Purpose::Compare => Json::from("0"),
+        Shape::Quantity if purpose != SerializationPurpose::Compare => Json::from("0"),
         Shape::Duration => Json::from("0s"),
         Shape::Quantity | Shape::Time | Shape::Raw | Shape::List(_) | Shape::Map(_) => Json::Null,
         Shape::Object(of) => Json::Object(left_out(of, purpose)),
@@ -108,62 +123,73 @@ fn zero_value(shape: &Shape, purpose: Purpose) -> Json {
 
 /// The JSON of a value of this shape; none where it is null or has another shape.
 #[must_use]
-pub fn value(tree: &Tree<'_>, node: NodeId, shape: &Shape, purpose: Purpose) -> Option<Json> {
+pub fn value_to_json(
+    tree: &Tree<'_>,
+    node: NodeId,
+    shape: &Shape,
+    purpose: SerializationPurpose,
+) -> Option<Json> {
     let found = tree.value(node);
     let inner = |node: NodeId, inner: &Shape| {
-        value(tree, node, inner, purpose).unwrap_or_else(|| zero_value(inner, purpose))
+        value_to_json(tree, node, inner, purpose).unwrap_or_else(|| zero_value(inner, purpose))
     };
     Some(match (shape, found) {
-        (_, Value::Null | Value::Invalid) => return None,
-        (Shape::String, Value::String(text)) => Json::from(text),
-        (Shape::Bool, Value::Bool(value)) => Json::from(value),
-        (Shape::Int32 | Shape::Int64, Value::Int(value)) => Json::from(i64::try_from(value).ok()?),
-        (Shape::Int32 | Shape::Int64, Value::Float(value)) if value.fract() == 0.0 => {
+        (_, NodeValue::Null | NodeValue::Invalid) => return None,
+        (Shape::String, NodeValue::String(text)) => Json::from(text),
+        (Shape::Bool, NodeValue::Bool(value)) => Json::from(value),
+        (Shape::Int32 | Shape::Int64, NodeValue::Int(value)) => {
+            Json::from(i64::try_from(value).ok()?)
+        }
+        (Shape::Int32 | Shape::Int64, NodeValue::Float(value)) if value.fract() == 0.0 => {
             Json::from(i64::try_from(value as i128).ok()?)
         }
-        (Shape::Quantity, Value::String(text)) => quantity(text, purpose)?,
-        (Shape::Quantity, Value::Int(_) | Value::Float(_)) => {
+        (Shape::Quantity, NodeValue::String(text)) => quantity(text, purpose)?,
+        (Shape::Quantity, NodeValue::Int(_) | NodeValue::Float(_)) => {
             quantity(&tree.to_json(node).to_string(), purpose)?
         }
-        (Shape::Time, Value::String(text)) => time(Time::parse(text).ok()?, purpose),
-        (Shape::Duration, Value::String(text)) => {
+        (Shape::Time, NodeValue::String(text)) => time(Time::parse(text).ok()?, purpose),
+        (Shape::Duration, NodeValue::String(text)) => {
             Json::from(Duration::parse(text).ok()?.to_string())
         }
         (Shape::Float64 | Shape::IntOrString | Shape::Raw, _) => tree.to_json(node),
-        (Shape::List(of), Value::Sequence) => Json::Array(
+        (Shape::List(of), NodeValue::Sequence) => Json::Array(
             tree.items(node)
                 .iter()
                 .map(|item| inner(*item, of))
                 .collect(),
         ),
-        (Shape::Map(of), Value::Mapping) => Json::Object(
+        (Shape::Map(of), NodeValue::Mapping) => Json::Object(
             tree.entries(node)
                 .map(|entry| (tree.key(entry.key).to_owned(), inner(entry.value, of)))
                 .collect(),
         ),
-        (Shape::Object(of), Value::Mapping) => Json::Object(object(tree, node, of, purpose)),
+        (Shape::Object(of), NodeValue::Mapping) => {
+            Json::Object(object_to_json(tree, node, of, purpose))
+        }
         _ => return None,
     })
 }
 
-fn quantity(text: &str, purpose: Purpose) -> Option<Json> {
+fn quantity(text: &str, purpose: SerializationPurpose) -> Option<Json> {
     let quantity = Quantity::decode(text).ok()?;
     Some(match purpose {
-        Purpose::Print | Purpose::Encode => Json::from(quantity.to_string()),
-        Purpose::Compare => Json::from(quantity.in_memory()),
+        SerializationPurpose::Print | SerializationPurpose::Encode => {
+            Json::from(quantity.to_string())
+        }
+        SerializationPurpose::Compare => Json::from(quantity.in_memory()),
     })
 }
 
-fn time(time: Time, purpose: Purpose) -> Json {
+fn time(time: Time, purpose: SerializationPurpose) -> Json {
     match purpose {
-        Purpose::Print | Purpose::Encode => Json::from(time.to_string()),
-        Purpose::Compare => Json::from(format!("{time} {}", time.nanoseconds())),
+        SerializationPurpose::Print | SerializationPurpose::Encode => Json::from(time.to_string()),
+        SerializationPurpose::Compare => Json::from(format!("{time} {}", time.nanoseconds())),
     }
 }
 
 /// The JSON of a capability map.
 #[must_use]
-pub fn capabilities(of: &Capabilities<'_>) -> Json {
+pub fn capabilities_to_json(of: &Capabilities<'_>) -> Json {
     let entry = |capability: &Capability<'_>| {
         let values = capability
             .values
@@ -174,3 +200,10 @@ pub fn capabilities(of: &Capabilities<'_>) -> Json {
     };
     Json::Object(of.iter().map(entry).collect())
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    SerializationPurpose as Purpose, capabilities_to_json as capabilities,
+    object_to_json as object, value_to_json as value,
+};

@@ -4,8 +4,8 @@
 //! A field that says nothing else is the field of the API of that name.
 #![allow(missing_docs)]
 
-use crate::base::model::cursor::{Cursor, Moment, Spanned};
-use crate::base::model::lifecycle::{self, Current, Stage};
+use crate::base::model::cursor::{Cursor, Spanned, TimestampField};
+use crate::base::model::lifecycle::{self, CurrentClassification, Stage};
 use crate::base::model::quantity::Quantity;
 use crate::base::model::time::Time;
 use crate::base::source::Span;
@@ -43,7 +43,7 @@ pub struct ExpirableVersion<'t> {
     /// The list element, in the tree of its text.
     pub node: Option<NodeId>,
     pub version: Spanned<&'t str>,
-    pub expiration_date: Spanned<Moment>,
+    pub expiration_date: Spanned<TimestampField>,
     pub classification: Spanned<Option<&'t str>>,
     /// `lifecycle`; absent and empty differ.
     pub lifecycle: Spanned<Option<Vec<LifecycleStage<'t>>>>,
@@ -55,7 +55,7 @@ pub struct LifecycleStage<'t> {
     /// The first entry of the list element.
     pub at: Span,
     pub classification: Spanned<&'t str>,
-    pub start_time: Spanned<Moment>,
+    pub start_time: Spanned<TimestampField>,
 }
 
 #[derive(Clone, Debug)]
@@ -292,8 +292,8 @@ impl<'t> ExpirableVersion<'t> {
 
     /// The classification at a time (`docs/gardener/versions.md#lifecycle`).
     #[must_use]
-    pub fn classification_at(&self, now: Time) -> Current<'t> {
-        lifecycle::current(
+    pub fn classification_at(&self, now: Time) -> CurrentClassification<'t> {
+        lifecycle::classification_at(
             self.classification.value,
             self.expiration_date.time(),
             &self.life(),
@@ -316,7 +316,7 @@ impl<'t> ExpirableVersion<'t> {
 
     /// All times at which the classification changes, in order, with what it changes to.
     #[must_use]
-    pub fn transitions(&self) -> Vec<(Time, Current<'t>)> {
+    pub fn transitions(&self) -> Vec<(Time, CurrentClassification<'t>)> {
         lifecycle::transitions(
             self.classification.value,
             self.expiration_date.time(),

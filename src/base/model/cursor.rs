@@ -9,7 +9,7 @@ use crate::base::model::duration::Duration;
 use crate::base::model::quantity::Quantity;
 use crate::base::model::time::Time;
 use crate::base::source::Span;
-use crate::base::yaml::{Kind, NodeId, Tree, Value};
+use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
 /// A value and where it stands; for an absent one, the key of the field or the nearest enclosing
 /// key.
@@ -36,7 +36,7 @@ impl<T> Deref for Spanned<T> {
 
 /// A point in time as a field holds it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Moment {
+pub enum TimestampField {
     /// The field is absent, or `null`.
     #[default]
     Unset,
@@ -45,7 +45,7 @@ pub enum Moment {
     At(Time),
 }
 
-impl Moment {
+impl TimestampField {
     /// The time, where there is one.
     #[must_use]
     pub fn time(self) -> Option<Time> {
@@ -122,7 +122,7 @@ impl<'t> Cursor<'t> {
     /// Whether the field is present and not null.
     #[must_use]
     pub fn is_set(self) -> bool {
-        !matches!(self.value(), Value::Null)
+        !matches!(self.value(), NodeValue::Null)
     }
 
     /// The tree that it is a place of.
@@ -183,9 +183,11 @@ impl<'t> Cursor<'t> {
     pub fn optional_string(self) -> Spanned<Option<&'t str>> {
         let span = self.span();
         let value = match self.value() {
-            Value::String(text) => Some(text),
-            Value::Bool(_) | Value::Int(_) | Value::Float(_) | Value::Invalid => self.raw_scalar(),
-            Value::Null | Value::Sequence | Value::Mapping => None,
+            NodeValue::String(text) => Some(text),
+            NodeValue::Bool(_) | NodeValue::Int(_) | NodeValue::Float(_) | NodeValue::Invalid => {
+                self.raw_scalar()
+            }
+            NodeValue::Null | NodeValue::Sequence | NodeValue::Mapping => None,
         };
         Spanned::new(value, span)
     }
@@ -193,7 +195,7 @@ impl<'t> Cursor<'t> {
     /// A boolean that may be absent.
     #[must_use]
     pub fn boolean(self) -> Spanned<Option<bool>> {
-        let value = if let Value::Bool(value) = self.value() {
+        let value = if let NodeValue::Bool(value) = self.value() {
             Some(value)
         } else {
             None
@@ -205,8 +207,8 @@ impl<'t> Cursor<'t> {
     #[must_use]
     pub fn integer(self) -> Spanned<Option<i64>> {
         let value = match self.value() {
-            Value::Int(value) => i64::try_from(value).ok(),
-            Value::Float(value) if value.fract() == 0.0 => i64::try_from(value as i128).ok(),
+            NodeValue::Int(value) => i64::try_from(value).ok(),
+            NodeValue::Float(value) if value.fract() == 0.0 => i64::try_from(value as i128).ok(),
             _ => None,
         };
         Spanned::new(value, self.span())
@@ -216,8 +218,8 @@ impl<'t> Cursor<'t> {
     #[must_use]
     pub fn number(self) -> Spanned<Option<f64>> {
         let value = match self.value() {
-            Value::Int(value) => Some(value as f64),
-            Value::Float(value) => Some(value),
+            NodeValue::Int(value) => Some(value as f64),
+            NodeValue::Float(value) => Some(value),
             _ => None,
         };
         Spanned::new(value, self.span())
@@ -227,7 +229,7 @@ impl<'t> Cursor<'t> {
     #[must_use]
     pub fn int_or_string(self) -> Spanned<Option<IntOrString<'t>>> {
         let value = match self.value() {
-            Value::String(text) => Some(IntOrString::String(text)),
+            NodeValue::String(text) => Some(IntOrString::String(text)),
             _ => self.integer().map(IntOrString::Int),
         };
         Spanned::new(value, self.span())
@@ -236,7 +238,7 @@ impl<'t> Cursor<'t> {
     /// A duration that may be absent.
     #[must_use]
     pub fn duration(self) -> Spanned<Option<Duration>> {
-        let value = if let Value::String(text) = self.value() {
+        let value = if let NodeValue::String(text) = self.value() {
             Duration::parse(text).ok()
         } else {
             None
@@ -258,11 +260,13 @@ impl<'t> Cursor<'t> {
 
     /// A time that may be absent.
     #[must_use]
-    pub fn moment(self) -> Spanned<Moment> {
+    pub fn moment(self) -> Spanned<TimestampField> {
         let moment = match self.value() {
-            Value::Null => Moment::Unset,
-            Value::String(text) => Time::parse(text).map_or(Moment::Unreadable, Moment::At),
-            _ => Moment::Unreadable,
+            NodeValue::Null => TimestampField::Unset,
+            NodeValue::String(text) => {
+                Time::parse(text).map_or(TimestampField::Unreadable, TimestampField::At)
+            }
+            _ => TimestampField::Unreadable,
         };
         Spanned::new(moment, self.span())
     }
@@ -271,9 +275,9 @@ impl<'t> Cursor<'t> {
     #[must_use]
     pub fn quantity(self) -> Spanned<Option<Quantity>> {
         let value = match self.value() {
-            Value::String(text) => Quantity::decode(text).ok(),
+            NodeValue::String(text) => Quantity::decode(text).ok(),
             // The server reads what kubectl makes of the number, not its spelling.
-            Value::Int(_) | Value::Float(_) => self
+            NodeValue::Int(_) | NodeValue::Float(_) => self
                 .node
                 .and_then(|node| Quantity::parse(&self.tree.number_text(node)).ok()),
             _ => None,
@@ -291,7 +295,7 @@ impl<'t> Cursor<'t> {
     /// A list that may be absent.
     #[must_use]
     pub fn optional_list<T>(self, mut read: impl FnMut(Self) -> T) -> Spanned<Option<Vec<T>>> {
-        let Some(node) = self.node.filter(|_| self.value() == Value::Sequence) else {
+        let Some(node) = self.node.filter(|_| self.value() == NodeValue::Sequence) else {
             return Spanned::new(None, self.at);
         };
         let items = self.tree.items(node).iter().map(|item| {
@@ -308,7 +312,7 @@ impl<'t> Cursor<'t> {
     /// The entries of a map with free keys. The span is that of the key.
     #[must_use]
     pub fn map<T>(self, mut read: impl FnMut(Spanned<&'t str>, Self) -> T) -> Spanned<Vec<T>> {
-        let Some(node) = self.node.filter(|_| self.value() == Value::Mapping) else {
+        let Some(node) = self.node.filter(|_| self.value() == NodeValue::Mapping) else {
             return Spanned::new(Vec::new(), self.at);
         };
         let entries = self.tree.entries(node).map(|entry| {
@@ -328,7 +332,7 @@ impl<'t> Cursor<'t> {
     /// An object that may be absent: absent, null and anything that is no map are the same.
     #[must_use]
     pub fn object<T>(self, read: impl FnOnce(Self) -> T) -> Option<T> {
-        (self.value() == Value::Mapping).then(|| read(self))
+        (self.value() == NodeValue::Mapping).then(|| read(self))
     }
 
     /// The bytes of the value, or of the key where there is none.
@@ -368,14 +372,15 @@ impl<'t> Cursor<'t> {
 
     /// The value; null where there is none.
     #[must_use]
-    pub fn value(self) -> Value<'t> {
-        self.node.map_or(Value::Null, |node| self.tree.value(node))
+    pub fn value(self) -> NodeValue<'t> {
+        self.node
+            .map_or(NodeValue::Null, |node| self.tree.value(node))
     }
 
     fn raw_scalar(self) -> Option<&'t str> {
         let node = self.tree.target(self.node?);
         match self.tree.node(node).kind {
-            Kind::Scalar { .. } => Some(self.tree.raw(node, self.text)),
+            NodeKind::Scalar { .. } => Some(self.tree.raw(node, self.text)),
             _ => None,
         }
     }
@@ -385,14 +390,18 @@ impl<'t> Cursor<'t> {
 /// element.
 fn head(tree: &Tree<'_>, node: NodeId) -> Span {
     let span = tree.span(node);
-    if let Kind::Mapping(pairs) = tree.node(node).kind
+    if let NodeKind::Mapping(pairs) = tree.node(node).kind
         && let Some((key, value)) = pairs.first()
     {
         let key_span = tree.span(*key);
         return match tree.node(*value).kind {
-            Kind::Scalar { .. } => key_span.to(tree.span(*value)),
+            NodeKind::Scalar { .. } => key_span.to(tree.span(*value)),
             _ => key_span,
         };
     }
     span
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::TimestampField as Moment;

@@ -82,7 +82,7 @@ impl Duration {
         let mut total: u64 = 0;
         while !rest.is_empty() {
             let at = text.len() - rest.len();
-            let part = Part::split(rest);
+            let part = DurationComponent::split(rest);
             if part.integer.is_empty() && part.fraction.is_empty() {
                 return Err(DurationError::NoNumber { at });
             }
@@ -129,15 +129,15 @@ impl Duration {
 }
 
 /// A number and its unit, at the beginning of a text.
-struct Part<'a> {
+struct DurationComponent<'a> {
     integer: &'a str,
     fraction: &'a str,
     unit: &'a str,
     rest: &'a str,
 }
 
-impl<'a> Part<'a> {
-    fn split(text: &'a str) -> Part<'a> {
+impl<'a> DurationComponent<'a> {
+    fn split(text: &'a str) -> DurationComponent<'a> {
         let digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
         let (integer, rest) = text.split_at(digits(text));
         let (fraction, rest) = match rest.strip_prefix('.') {
@@ -148,7 +148,7 @@ impl<'a> Part<'a> {
             rest.find(|c: char| c == '.' || c.is_ascii_digit())
                 .unwrap_or(rest.len()),
         );
-        Part {
+        DurationComponent {
             integer,
             fraction,
             unit,

@@ -54,7 +54,7 @@ impl fmt::Display for Classification {
 
 /// The rank of a word in the order of classifications; an unknown word ranks as `unavailable`
 /// (`docs/gardener/cloudprofile.md#expirable-versions`).
-pub fn rank(word: &str) -> Classification {
+pub fn classification_rank(word: &str) -> Classification {
     Classification::parse(word).unwrap_or(Classification::Unavailable)
 }
 
@@ -70,29 +70,32 @@ pub struct Stage<'a> {
 /// The classification of a version at some time. The server uses the word as written, even if it
 /// does not know it: such a version is none of the five, ranks as `unavailable`, and yet is active.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Current<'a> {
+pub enum CurrentClassification<'a> {
     /// One of the five classifications.
     Known(Classification),
     /// Any other word, also the empty one.
     Unknown(&'a str),
 }
 
-impl serde::Serialize for Current<'_> {
+impl serde::Serialize for CurrentClassification<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(self.as_str())
     }
 }
 
-impl<'a> Current<'a> {
+impl<'a> CurrentClassification<'a> {
     /// Reads a word as the profile writes it.
-    pub fn from_word(word: &'a str) -> Current<'a> {
-        Classification::parse(word).map_or(Current::Unknown(word), Current::Known)
+    pub fn from_word(word: &'a str) -> CurrentClassification<'a> {
+        Classification::parse(word).map_or(
+            CurrentClassification::Unknown(word),
+            CurrentClassification::Known,
+        )
     }
 
     pub fn as_str(self) -> &'a str {
         match self {
-            Current::Known(classification) => classification.as_str(),
-            Current::Unknown(word) => word,
+            CurrentClassification::Known(classification) => classification.as_str(),
+            CurrentClassification::Unknown(word) => word,
         }
     }
 
@@ -100,45 +103,45 @@ impl<'a> Current<'a> {
     pub fn is_active(self) -> bool {
         !matches!(
             self,
-            Current::Known(Classification::Expired | Classification::Unavailable)
+            CurrentClassification::Known(Classification::Expired | Classification::Unavailable)
         )
     }
 
     /// Its place in the order of classifications.
     pub fn rank(self) -> Classification {
         match self {
-            Current::Known(classification) => classification,
-            Current::Unknown(_) => Classification::Unavailable,
+            CurrentClassification::Known(classification) => classification,
+            CurrentClassification::Unknown(_) => Classification::Unavailable,
         }
     }
 }
 
-impl fmt::Display for Current<'_> {
+impl fmt::Display for CurrentClassification<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
     }
 }
 
-impl PartialEq<Classification> for Current<'_> {
+impl PartialEq<Classification> for CurrentClassification<'_> {
     fn eq(&self, other: &Classification) -> bool {
-        *self == Current::Known(*other)
+        *self == CurrentClassification::Known(*other)
     }
 }
 
 /// The classification of a version at `now` (`docs/gardener/versions.md#lifecycle`).
 /// `classification` and `expiration` count only where there is no `lifecycle`; an empty word counts
 /// as set.
-pub fn current<'a>(
+pub fn classification_at<'a>(
     classification: Option<&'a str>,
     expiration: Option<Time>,
     lifecycle: &[Stage<'a>],
     now: Time,
-) -> Current<'a> {
+) -> CurrentClassification<'a> {
     if !lifecycle.is_empty() {
         return last_begun(lifecycle, now);
     }
     if classification.is_none() && expiration.is_none() {
-        return Current::Known(Classification::Supported);
+        return CurrentClassification::Known(Classification::Supported);
     }
     last_begun(&implied_stages(classification, expiration), now)
 }
@@ -150,7 +153,7 @@ pub fn transitions<'a>(
     classification: Option<&'a str>,
     expiration: Option<Time>,
     lifecycle: &[Stage<'a>],
-) -> Vec<(Time, Current<'a>)> {
+) -> Vec<(Time, CurrentClassification<'a>)> {
     let implied = implied_stages(classification, expiration);
     let stages = if lifecycle.is_empty() {
         &implied[..]
@@ -187,14 +190,21 @@ fn implied_stages(classification: Option<&str>, expiration: Option<Time>) -> [St
     ]
 }
 
-fn last_begun<'a>(stages: &[Stage<'a>], now: Time) -> Current<'a> {
+fn last_begun<'a>(stages: &[Stage<'a>], now: Time) -> CurrentClassification<'a> {
     stages
         .iter()
         .rfind(|stage| stage.start.is_none_or(|start| start < now))
-        .map_or(Current::Known(Classification::Unavailable), |stage| {
-            Current::from_word(stage.classification)
-        })
+        .map_or(
+            CurrentClassification::Known(Classification::Unavailable),
+            |stage| CurrentClassification::from_word(stage.classification),
+        )
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    CurrentClassification as Current, classification_at as current, classification_rank as rank,
+};
 
 #[cfg(test)]
 mod tests {
@@ -214,24 +224,27 @@ mod tests {
 
     #[test]
     fn classifies_by_the_older_fields() {
-        assert_eq!(current(None, None, &[], at(0)), Supported);
-        assert_eq!(current(Some("preview"), None, &[], at(0)), Preview);
-        assert_eq!(current(None, Some(at(10)), &[], at(9)), Supported);
+        assert_eq!(classification_at(None, None, &[], at(0)), Supported);
+        assert_eq!(
+            classification_at(Some("preview"), None, &[], at(0)),
+            Preview
+        );
+        assert_eq!(classification_at(None, Some(at(10)), &[], at(9)), Supported);
         // Strictly before now.
         assert_eq!(
-            current(Some("deprecated"), Some(at(10)), &[], at(10)),
+            classification_at(Some("deprecated"), Some(at(10)), &[], at(10)),
             Deprecated
         );
         assert_eq!(
-            current(Some("deprecated"), Some(at(10)), &[], at(11)),
+            classification_at(Some("deprecated"), Some(at(10)), &[], at(11)),
             Expired
         );
         assert_eq!(
-            current(Some("bogus"), Some(at(10)), &[], at(5)),
-            Current::Unknown("bogus")
+            classification_at(Some("bogus"), Some(at(10)), &[], at(5)),
+            CurrentClassification::Unknown("bogus")
         );
-        assert!(current(Some(""), None, &[], at(0)).is_active());
-        assert!(!current(Some("unavailable"), None, &[], at(0)).is_active());
+        assert!(classification_at(Some(""), None, &[], at(0)).is_active());
+        assert!(!classification_at(Some("unavailable"), None, &[], at(0)).is_active());
     }
 
     #[test]
@@ -251,7 +264,7 @@ mod tests {
             (41, Expired),
         ] {
             assert_eq!(
-                current(Some("supported"), Some(at(0)), &lifecycle, at(now)),
+                classification_at(Some("supported"), Some(at(0)), &lifecycle, at(now)),
                 expected,
                 "{now}"
             );
@@ -262,7 +275,7 @@ mod tests {
             stage("preview", None),
             stage("deprecated", 30),
         ];
-        assert_eq!(current(None, None, &lifecycle, at(25)), Preview);
+        assert_eq!(classification_at(None, None, &lifecycle, at(25)), Preview);
     }
 
     #[test]
@@ -271,7 +284,7 @@ mod tests {
         assert_eq!(transitions(Some("preview"), None, &[]), []);
         assert_eq!(
             transitions(Some("preview"), Some(at(10)), &[]),
-            [(at(10), Current::Known(Expired))]
+            [(at(10), CurrentClassification::Known(Expired))]
         );
         assert_eq!(transitions(Some("expired"), Some(at(10)), &[]), []);
         let lifecycle = [
@@ -284,7 +297,7 @@ mod tests {
         // A stage later in the list covers stages with later start times before it.
         assert_eq!(
             transitions(None, None, &lifecycle),
-            [(at(7), Current::Unknown("x"))]
+            [(at(7), CurrentClassification::Unknown("x"))]
         );
         let lifecycle = [
             stage("preview", 10),
@@ -292,7 +305,7 @@ mod tests {
             stage("expired", 40),
         ];
         let expected = [(at(10), Preview), (at(20), Supported), (at(40), Expired)]
-            .map(|(time, to)| (time, Current::Known(to)));
+            .map(|(time, to)| (time, CurrentClassification::Known(to)));
         assert_eq!(transitions(None, None, &lifecycle), expected);
     }
 
@@ -305,7 +318,7 @@ mod tests {
                 Some(classification)
             );
         }
-        assert_eq!(rank("Supported"), Unavailable);
-        assert_eq!(rank("deprecated"), Deprecated);
+        assert_eq!(classification_rank("Supported"), Unavailable);
+        assert_eq!(classification_rank("deprecated"), Deprecated);
     }
 }

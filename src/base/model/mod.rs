@@ -10,7 +10,6 @@ pub mod lifecycle;
 pub mod name;
 pub mod namespaced;
 pub mod natural;
-pub mod near;
 pub mod normalised;
 pub mod object;
 pub mod overlap;
@@ -20,6 +19,11 @@ pub mod quantity;
 pub mod schema;
 pub mod shape;
 pub mod shoot;
+pub mod spelling;
 pub mod time;
 pub mod version;
 mod x509;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::spelling as near;

@@ -8,14 +8,14 @@ use std::cmp::Ordering;
 pub fn natural_all<const N: usize>(a: [&str; N], b: [&str; N]) -> Ordering {
     a.iter()
         .zip(b)
-        .map(|(a, b)| natural(a, b))
+        .map(|(a, b)| compare_naturally(a, b))
         .find(|order| order.is_ne())
         .unwrap_or(Ordering::Equal)
 }
 
 /// Compares two names. Only what is equal byte for byte is equal.
 #[must_use]
-pub fn natural(a: &str, b: &str) -> Ordering {
+pub fn compare_naturally(a: &str, b: &str) -> Ordering {
     let (mut left, mut right) = (a.as_bytes(), b.as_bytes());
     loop {
         match (left, right) {
@@ -55,16 +55,20 @@ fn number(text: &[u8]) -> (&[u8], &[u8]) {
     (&digits[zeros..], rest)
 }
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::compare_naturally as natural;
+
 #[cfg(test)]
 mod tests {
-    use super::natural;
+    use super::compare_naturally;
 
     #[test]
     fn numbers_count_as_numbers() {
         let mut names = [
             "s10", "s9", "s", "s9a", "s09", "a-2-b", "a-10-a", "s10.2", "s10.10", "ä1", "",
         ];
-        names.sort_by(|a, b| natural(a, b));
+        names.sort_by(|a, b| compare_naturally(a, b));
         assert_eq!(
             names,
             [

@@ -23,7 +23,11 @@ pub fn normalised(text: &str) -> Cow<'_, str> {
 /// meets the constraint `op b`, `b` normalised. `None` if `a` is not a version or `op b` is not a
 /// constraint.
 pub fn cmp_normalised(a: &str, op: Operator, b: &str) -> Option<bool> {
-    Some(Comparison::new(op, b).constraint?.check(&number(a)?))
+    Some(
+        NormalisedComparison::new(op, b)
+            .constraint?
+            .check(&number(a)?),
+    )
 }
 
 /// The number of a normalised text, for `Comparison`; none if that is no version.
@@ -45,11 +49,11 @@ pub fn number(text: &str) -> Option<Version<'static>> {
 
 /// The operator and the right side of a normalised comparison, read once for many left sides.
 #[derive(Debug)]
-pub struct Comparison {
+pub struct NormalisedComparison {
     constraint: Option<Constraint>,
 }
 
-impl Comparison {
+impl NormalisedComparison {
     /// `op b` of `cmp(a, op, b)`.
     #[must_use]
     pub fn new(op: Operator, b: &str) -> Self {
@@ -70,6 +74,10 @@ impl Comparison {
         })
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::NormalisedComparison as Comparison;
 
 #[cfg(test)]
 mod tests {

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::cloudprofile::{ExpirableVersion, LifecycleStage};
-use super::lifecycle::{Classification, rank};
+use super::lifecycle::{Classification, classification_rank};
 use super::time::Time;
 use super::version::Version;
 use crate::base::ordering::{CollectOrdered as _, Order as _};
@@ -21,12 +21,12 @@ pub struct Overlaps {
     pub count: usize,
     /// The others, and why the server thinks that they overlap; where there are more than asked for,
     /// only the first.
-    pub peers: Vec<(usize, Reason)>,
+    pub peers: Vec<(usize, OverlapReason)>,
 }
 
 /// Why two versions count as supported at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reason {
+pub enum OverlapReason {
     /// One of them has no lifecycle, so the server does not know of an end.
     NoLifecycle,
     /// Neither lifecycle ends the support.
@@ -62,7 +62,7 @@ pub(crate) fn supported_overlaps_in(
 ) -> Vec<Overlaps> {
     let counts_expired = release.has(Behavior::PairwiseSupportedConflicts);
     let skips_lifecycles = release.has(Behavior::OverlappingLifecycles);
-    let mut minors: BTreeMap<(u64, u64), Minor<'_>> = BTreeMap::new();
+    let mut minors: BTreeMap<(u64, u64), MinorVersionPeers<'_>> = BTreeMap::new();
     for (index, version) in versions
         .iter()
         .enumerate()
@@ -79,7 +79,7 @@ pub(crate) fn supported_overlaps_in(
             .add((index, parsed), version);
     }
     minors.retain(|_, minor| minor.several);
-    minors.values_mut().for_each(Minor::sort);
+    minors.values_mut().for_each(MinorVersionPeers::sort);
     let mut overlaps = Vec::new();
     for (subject, version) in versions.iter().enumerate() {
         if version.classification.is_none() && (skips_lifecycles || version.stages().is_empty())
@@ -125,7 +125,7 @@ type Peer<'t> = (usize, Version<'t>);
 /// The peers of one minor, sorted so that those that overlap with a version are found without
 /// trying all pairs.
 #[derive(Default)]
-struct Minor<'t> {
+struct MinorVersionPeers<'t> {
     /// Whether there are two different versions.
     several: bool,
     all: Vec<Peer<'t>>,
@@ -139,17 +139,19 @@ struct Minor<'t> {
     ended: Vec<(Option<Time>, Peer<'t>)>,
 }
 
-impl<'t> Minor<'t> {
+impl<'t> MinorVersionPeers<'t> {
     fn add(&mut self, peer: Peer<'t>, version: &ExpirableVersion<'t>) {
         self.several |= self.all.first().is_some_and(|first| first.1 != peer.1);
         self.all.push(peer);
         self.equal.entry(peer.1).or_default().push(peer.0);
         match support(version) {
             _ if version.stages().is_empty() => self.open.push(peer),
-            Some(Support { begin, end: None }) => {
+            Some(SupportPeriod { begin, end: None }) => {
                 self.endless.push((begin.start_time.time(), peer));
             }
-            Some(Support { end: Some(end), .. }) => self.ended.push((end.start_time.time(), peer)),
+            Some(SupportPeriod { end: Some(end), .. }) => {
+                self.ended.push((end.start_time.time(), peer))
+            }
             None => {}
         }
     }
@@ -170,7 +172,7 @@ impl<'t> Minor<'t> {
                 };
             }
             None => (&[], &[]),
-            Some(Support { begin, end: None }) => {
+            Some(SupportPeriod { begin, end: None }) => {
                 // Nothing sorts below a time.
                 let begin = begin.start_time.time();
                 let first = if begin.is_none() {
@@ -180,7 +182,7 @@ impl<'t> Minor<'t> {
                 };
                 (&self.endless, self.ended.get(first..).unwrap_or_default())
             }
-            Some(Support { end: Some(end), .. }) => {
+            Some(SupportPeriod { end: Some(end), .. }) => {
                 let end = end.start_time.time();
                 let count = self
                     .endless
@@ -227,57 +229,61 @@ fn may_be_supported(version: &ExpirableVersion<'_>) -> bool {
             .any(|stage| *stage.classification == supported)
 }
 
-fn overlap(one: &ExpirableVersion<'_>, other: &ExpirableVersion<'_>) -> Option<Reason> {
+fn overlap(one: &ExpirableVersion<'_>, other: &ExpirableVersion<'_>) -> Option<OverlapReason> {
     if one.stages().is_empty() || other.stages().is_empty() {
-        return Some(Reason::NoLifecycle);
+        return Some(OverlapReason::NoLifecycle);
     }
     let (one, other) = (support(one)?, support(other)?);
     let (endless, end) = match (one.end, other.end) {
-        (None, None) => return Some(Reason::BothEndless),
+        (None, None) => return Some(OverlapReason::BothEndless),
         (None, Some(end)) => (one, end),
         (Some(end), None) => (other, end),
         (Some(_), Some(_)) => return None,
     };
     let Some(begin) = endless.begin.start_time.time() else {
-        return Some(Reason::AlwaysSupported);
+        return Some(OverlapReason::AlwaysSupported);
     };
     let end = end.start_time.time()?;
-    (begin < end).then_some(Reason::BeginsBefore { begin, end })
+    (begin < end).then_some(OverlapReason::BeginsBefore { begin, end })
 }
 
 /// The support of a version by its lifecycle.
 #[derive(Clone, Copy)]
-struct Support<'a, 't> {
+struct SupportPeriod<'a, 't> {
     begin: &'a LifecycleStage<'t>,
     /// The first stage that ranks above it.
     end: Option<&'a LifecycleStage<'t>>,
 }
 
-fn support<'a, 't>(version: &'a ExpirableVersion<'t>) -> Option<Support<'a, 't>> {
+fn support<'a, 't>(version: &'a ExpirableVersion<'t>) -> Option<SupportPeriod<'a, 't>> {
     let stages = version.stages();
     let begin = stages
         .iter()
         .find(|stage| *stage.classification == Classification::Supported.as_str())?;
     let end = stages
         .iter()
-        .find(|stage| rank(*stage.classification) > Classification::Supported);
-    Some(Support { begin, end })
+        .find(|stage| classification_rank(*stage.classification) > Classification::Supported);
+    Some(SupportPeriod { begin, end })
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::OverlapReason as Reason;
 
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::base::model::cursor::{Moment, Spanned};
+    use crate::base::model::cursor::{Spanned, TimestampField};
     use crate::base::source::Span;
 
     fn spanned<T>(value: T) -> Spanned<T> {
         Spanned::new(value, Span::default())
     }
 
-    fn moment(seconds: impl Into<Option<i64>>) -> Spanned<Moment> {
-        spanned(seconds.into().map_or(Moment::Unset, |seconds| {
-            Moment::At(Time::from_unix(seconds))
+    fn moment(seconds: impl Into<Option<i64>>) -> Spanned<TimestampField> {
+        spanned(seconds.into().map_or(TimestampField::Unset, |seconds| {
+            TimestampField::At(Time::from_unix(seconds))
         }))
     }
 
@@ -424,7 +430,7 @@ mod tests {
                 may_be_supported(other)
                     && Version::parse(*version.version) != Version::parse(*other.version)
             });
-            let peers: Vec<(usize, Reason)> = others
+            let peers: Vec<(usize, OverlapReason)> = others
                 .filter_map(|(peer, other)| Some((peer, overlap(version, other)?)))
                 .collect();
             if !peers.is_empty() {

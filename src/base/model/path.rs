@@ -14,11 +14,11 @@ use crate::base::yaml::{NodeId, Tree};
 #[derive(Clone, Copy, Debug)]
 pub struct Path<'p> {
     parent: Option<&'p Path<'p>>,
-    step: Step<'p>,
+    step: BorrowedStep<'p>,
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Step<'p> {
+enum BorrowedStep<'p> {
     Root,
     Field(&'p str),
     Index(usize),
@@ -27,7 +27,7 @@ enum Step<'p> {
 impl<'p> Path<'p> {
     pub const ROOT: Path<'static> = Path {
         parent: None,
-        step: Step::Root,
+        step: BorrowedStep::Root,
     };
 
     /// A field of the object itself: one step, whatever its name holds.
@@ -35,7 +35,7 @@ impl<'p> Path<'p> {
     pub const fn new(name: &'p str) -> Self {
         Self {
             parent: None,
-            step: Step::Field(name),
+            step: BorrowedStep::Field(name),
         }
     }
 
@@ -44,7 +44,7 @@ impl<'p> Path<'p> {
     pub const fn field(&'p self, name: &'p str) -> Self {
         Self {
             parent: Some(self),
-            step: Step::Field(name),
+            step: BorrowedStep::Field(name),
         }
     }
 
@@ -53,7 +53,7 @@ impl<'p> Path<'p> {
     pub const fn index(&'p self, index: usize) -> Self {
         Self {
             parent: Some(self),
-            step: Step::Index(index),
+            step: BorrowedStep::Index(index),
         }
     }
 
@@ -63,9 +63,9 @@ impl<'p> Path<'p> {
             parent.push_onto(path);
         }
         match self.step {
-            Step::Root => {}
-            Step::Field(name) => path.0.push(PathStep::Name(name.into())),
-            Step::Index(index) => path.0.push(PathStep::Index(index)),
+            BorrowedStep::Root => {}
+            BorrowedStep::Field(name) => path.0.push(PathStep::Name(name.into())),
+            BorrowedStep::Index(index) => path.0.push(PathStep::Index(index)),
         }
     }
 }

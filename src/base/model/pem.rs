@@ -55,11 +55,11 @@ pub fn first_certificate(text: &str) -> Result<(), CertificateFault> {
             String::from_utf8_lossy(block.label).into_owned(),
         ));
     }
-    x509::check(&block.contents).map_err(CertificateFault::NotX509)
+    x509::validate_certificate(&block.contents).map_err(CertificateFault::NotX509)
 }
 
 /// A PEM block. Its headers do not matter here.
-struct Block<'a> {
+struct PemBlock<'a> {
     label: &'a [u8],
     contents: Vec<u8>,
 }
@@ -69,20 +69,20 @@ const END: &[u8] = b"\n-----END ";
 const DASHES: &[u8] = b"-----";
 
 /// The first well-formed block: for each END line in turn, the last BEGIN line before it is tried.
-fn first_block(text: &[u8]) -> Option<Block<'_>> {
+fn first_block(text: &[u8]) -> Option<PemBlock<'_>> {
     let mut rest = text;
     loop {
         let end = memchr::memmem::find(rest, END)?;
         match block_before(rest, end) {
-            Attempt::Block(block) => return Some(block),
-            Attempt::Malformed => rest = &rest[end + END.len()..],
-            Attempt::Hopeless => return None,
+            BlockParseResult::Block(block) => return Some(block),
+            BlockParseResult::Malformed => rest = &rest[end + END.len()..],
+            BlockParseResult::Hopeless => return None,
         }
     }
 }
 
-enum Attempt<'a> {
-    Block(Block<'a>),
+enum BlockParseResult<'a> {
+    Block(PemBlock<'a>),
     /// Not a block, but there may be one further on.
     Malformed,
     /// The END line was taken for a header. Go does not look any further then.
@@ -90,16 +90,16 @@ enum Attempt<'a> {
 }
 
 /// Tries the block whose END line begins, with the line break before it, at `end`.
-fn block_before(text: &[u8], end: usize) -> Attempt<'_> {
+fn block_before(text: &[u8], end: usize) -> BlockParseResult<'_> {
     let Some(begin) = memchr::memmem::rfind(&text[..end], BEGIN) else {
-        return Attempt::Malformed;
+        return BlockParseResult::Malformed;
     };
     if begin > 0 && text[begin - 1] != b'\n' {
-        return Attempt::Malformed;
+        return BlockParseResult::Malformed;
     }
     let (first, mut body) = line(text, begin + BEGIN.len());
     let Some(label) = first.strip_suffix(DASHES) else {
-        return Attempt::Malformed;
+        return BlockParseResult::Malformed;
     };
     // Headers are lines with a colon, which base64 does not have.
     let mut headers = false;
@@ -114,17 +114,17 @@ fn block_before(text: &[u8], end: usize) -> Attempt<'_> {
     // The END line may follow at once, so that its line break is that of the line before; but not
     // after headers.
     if body > end + 1 {
-        return Attempt::Hopeless;
+        return BlockParseResult::Hopeless;
     }
     if body > end && headers {
-        return Attempt::Malformed;
+        return BlockParseResult::Malformed;
     }
     if !is_end_of(label, &text[end + END.len()..]) {
-        return Attempt::Malformed;
+        return BlockParseResult::Malformed;
     }
     match decode_base64(&text[body.min(end)..end]) {
-        Some(contents) => Attempt::Block(Block { label, contents }),
-        None => Attempt::Malformed,
+        Some(contents) => BlockParseResult::Block(PemBlock { label, contents }),
+        None => BlockParseResult::Malformed,
     }
 }
 
@@ -274,7 +274,7 @@ mod tests {
 
     #[test]
     fn refuses_damaged_certificates() {
-        let block = |der: &[u8]| x509::check(der).err().unwrap_or_default();
+        let block = |der: &[u8]| x509::validate_certificate(der).err().unwrap_or_default();
         let der = first_block(ED25519.as_bytes()).unwrap().contents;
         assert_eq!(block(&der), "");
         assert_eq!(
@@ -304,7 +304,11 @@ mod tests {
         ] {
             let mut damaged = der.clone();
             damaged[at] = byte;
-            assert_eq!(x509::check(&damaged), Err(reason.to_owned()), "{at}");
+            assert_eq!(
+                x509::validate_certificate(&damaged),
+                Err(reason.to_owned()),
+                "{at}"
+            );
         }
     }
 

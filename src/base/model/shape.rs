@@ -8,7 +8,7 @@ use crate::base::model::quantity::{Quantity, QuantityError};
 use crate::base::model::schema::{Shape, Type};
 use crate::base::model::time::{Time, TimeError};
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, Tree, Value, template};
+use crate::base::yaml::{NodeId, NodeValue, Tree, template};
 
 /// A value that strict decoding refuses.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,7 +36,10 @@ pub enum ShapeKind {
         crowd: bool,
     },
     /// A value of another JSON type than its field.
-    WrongType { expected: Expected, found: Found },
+    WrongType {
+        expected: ExpectedType,
+        found: ActualValue,
+    },
     /// An integer that does not fit its field.
     OutOfRange { range: (i64, i64) },
     /// Text that is no time.
@@ -48,7 +51,7 @@ pub enum ShapeKind {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Expected {
+pub enum ExpectedType {
     String,
     Bool,
     Integer,
@@ -65,7 +68,7 @@ pub enum Expected {
 
 /// The value in the text, as the server sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Found {
+pub enum ActualValue {
     Bool(bool),
     /// A number; with kubectl's text of it.
     Number,
@@ -109,7 +112,7 @@ fn walk(
     path: &Path<'_>,
     preview: bool,
 ) -> Vec<ShapeProblem> {
-    let mut walker = Walker {
+    let mut walker = ShapeChecker {
         tree,
         problems: Vec::new(),
         unknown: 0,
@@ -119,7 +122,7 @@ fn walk(
     walker.problems
 }
 
-struct Walker<'a> {
+struct ShapeChecker<'a> {
     tree: &'a Tree<'a>,
     problems: Vec<ShapeProblem>,
     /// How many unknown fields there are so far.
@@ -131,34 +134,36 @@ struct Walker<'a> {
 /// The number of unknown fields in an object from which on cpcap does not look for intended names.
 const CROWD: usize = 100;
 
-impl Walker<'_> {
+impl ShapeChecker<'_> {
     fn value(&mut self, node: NodeId, key: Option<NodeId>, shape: &Shape, path: &Path<'_>) {
         let value = self.tree.value(node);
         // Null leaves every field unset; what is invalid has been reported by the reader.
-        if matches!(value, Value::Null | Value::Invalid) {
+        if matches!(value, NodeValue::Null | NodeValue::Invalid) {
             return;
         }
         let kind = match (shape, value) {
-            (Shape::Raw, _) | (Shape::String, Value::String(_)) | (Shape::Bool, Value::Bool(_)) => {
-                None
-            }
-            (Shape::Float64, Value::Int(_) | Value::Float(_))
-            | (Shape::IntOrString, Value::String(_)) => None,
-            (Shape::Int32 | Shape::IntOrString, Value::Int(_) | Value::Float(_)) => {
+            (Shape::Raw, _)
+            | (Shape::String, NodeValue::String(_))
+            | (Shape::Bool, NodeValue::Bool(_)) => None,
+            (Shape::Float64, NodeValue::Int(_) | NodeValue::Float(_))
+            | (Shape::IntOrString, NodeValue::String(_)) => None,
+            (Shape::Int32 | Shape::IntOrString, NodeValue::Int(_) | NodeValue::Float(_)) => {
                 integer(value, i32::MIN.into(), i32::MAX.into())
             }
-            (Shape::Int64, Value::Int(_) | Value::Float(_)) => integer(value, i64::MIN, i64::MAX),
-            (Shape::Time, Value::String(text)) => Time::parse(text).err().map(ShapeKind::Time),
-            (Shape::Duration, Value::String(text)) => {
+            (Shape::Int64, NodeValue::Int(_) | NodeValue::Float(_)) => {
+                integer(value, i64::MIN, i64::MAX)
+            }
+            (Shape::Time, NodeValue::String(text)) => Time::parse(text).err().map(ShapeKind::Time),
+            (Shape::Duration, NodeValue::String(text)) => {
                 Duration::parse(text).err().map(ShapeKind::Duration)
             }
-            (Shape::Quantity, Value::String(text)) => {
+            (Shape::Quantity, NodeValue::String(text)) => {
                 Quantity::decode(text).err().map(ShapeKind::Quantity)
             }
-            (Shape::Quantity, Value::Int(_) | Value::Float(_)) => None,
-            (Shape::List(inner), Value::Sequence) => return self.list(node, inner, path),
-            (Shape::Map(inner), Value::Mapping) => return self.map(node, inner, path),
-            (Shape::Object(of), Value::Mapping) => return self.object(node, of, path),
+            (Shape::Quantity, NodeValue::Int(_) | NodeValue::Float(_)) => None,
+            (Shape::List(inner), NodeValue::Sequence) => return self.list(node, inner, path),
+            (Shape::Map(inner), NodeValue::Mapping) => return self.map(node, inner, path),
+            (Shape::Object(of), NodeValue::Mapping) => return self.object(node, of, path),
             _ => Some(ShapeKind::WrongType {
                 expected: expected(shape),
                 found: found(value),
@@ -166,7 +171,7 @@ impl Walker<'_> {
         };
         // The type of a templated or encrypted value is unknown until it is substituted.
         if let Some(kind) = kind
-            && !matches!(value, Value::String(text) if template(text).is_some())
+            && !matches!(value, NodeValue::String(text) if template(text).is_some())
         {
             self.problem(kind, node, key, self.tree.span(node), path);
         }
@@ -246,15 +251,15 @@ impl Walker<'_> {
     }
 }
 
-fn integer(value: Value<'_>, min: i64, max: i64) -> Option<ShapeKind> {
+fn integer(value: NodeValue<'_>, min: i64, max: i64) -> Option<ShapeKind> {
     let whole = match value {
-        Value::Int(value) => value,
+        NodeValue::Int(value) => value,
         // Beyond 2⁵³ a float has no fraction, and beyond 2⁶³ the range check answers.
-        Value::Float(value) if value.fract() == 0.0 => value as i128,
+        NodeValue::Float(value) if value.fract() == 0.0 => value as i128,
         _ => {
             return Some(ShapeKind::WrongType {
-                expected: Expected::Integer,
-                found: Found::Number,
+                expected: ExpectedType::Integer,
+                found: ActualValue::Number,
             });
         }
     };
@@ -262,29 +267,33 @@ fn integer(value: Value<'_>, min: i64, max: i64) -> Option<ShapeKind> {
         .then_some(ShapeKind::OutOfRange { range: (min, max) })
 }
 
-fn expected(shape: &Shape) -> Expected {
+fn expected(shape: &Shape) -> ExpectedType {
     match shape {
-        Shape::String => Expected::String,
-        Shape::Bool => Expected::Bool,
-        Shape::Int32 | Shape::Int64 => Expected::Integer,
-        Shape::Float64 => Expected::Number,
-        Shape::Quantity => Expected::Quantity,
-        Shape::Time => Expected::Time,
-        Shape::Duration => Expected::Duration,
-        Shape::IntOrString => Expected::IntOrString,
-        Shape::List(_) => Expected::List,
-        Shape::Map(_) => Expected::Map,
+        Shape::String => ExpectedType::String,
+        Shape::Bool => ExpectedType::Bool,
+        Shape::Int32 | Shape::Int64 => ExpectedType::Integer,
+        Shape::Float64 => ExpectedType::Number,
+        Shape::Quantity => ExpectedType::Quantity,
+        Shape::Time => ExpectedType::Time,
+        Shape::Duration => ExpectedType::Duration,
+        Shape::IntOrString => ExpectedType::IntOrString,
+        Shape::List(_) => ExpectedType::List,
+        Shape::Map(_) => ExpectedType::Map,
         // Raw takes everything; nothing is ever unexpected there.
-        Shape::Raw | Shape::Object(_) => Expected::Object,
+        Shape::Raw | Shape::Object(_) => ExpectedType::Object,
     }
 }
 
-fn found(value: Value<'_>) -> Found {
+fn found(value: NodeValue<'_>) -> ActualValue {
     match value {
-        Value::Bool(value) => Found::Bool(value),
-        Value::Int(_) | Value::Float(_) => Found::Number,
-        Value::Sequence => Found::List,
-        Value::Mapping => Found::Map,
-        Value::String(_) | Value::Null | Value::Invalid => Found::String,
+        NodeValue::Bool(value) => ActualValue::Bool(value),
+        NodeValue::Int(_) | NodeValue::Float(_) => ActualValue::Number,
+        NodeValue::Sequence => ActualValue::List,
+        NodeValue::Mapping => ActualValue::Map,
+        NodeValue::String(_) | NodeValue::Null | NodeValue::Invalid => ActualValue::String,
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{ActualValue as Found, ExpectedType as Expected};

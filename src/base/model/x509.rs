@@ -23,8 +23,8 @@ const CONSTRUCTED: u8 = 0xA0;
 ///
 /// # Errors
 /// If it would not.
-pub(super) fn check(der: &[u8]) -> Result<(), String> {
-    let mut whole = Elements(der);
+pub(super) fn validate_certificate(der: &[u8]) -> Result<(), String> {
+    let mut whole = DerReader(der);
     let mut parts = whole.list(SEQUENCE).ok_or_else(|| {
         let cut = header(der).is_some_and(|(_, start, length)| der.len() - start < length);
         let reason = if cut || der.len() < 2 {
@@ -46,9 +46,9 @@ pub(super) fn check(der: &[u8]) -> Result<(), String> {
 }
 
 /// What the signature covers.
-fn check_signed(mut signed: Elements<'_>, algorithm: &[u8]) -> Result<(), String> {
+fn check_signed(mut signed: DerReader<'_>, algorithm: &[u8]) -> Result<(), String> {
     let version = if signed.has(CONSTRUCTED) {
-        let only = |mut version: Elements<'_>| {
+        let only = |mut version: DerReader<'_>| {
             let number = version.integer()?.to_owned();
             version.0.is_empty().then_some(number)
         };
@@ -66,7 +66,7 @@ fn check_signed(mut signed: Elements<'_>, algorithm: &[u8]) -> Result<(), String
     }
     let inner = signed
         .read(SEQUENCE)
-        .filter(|inner| Elements(inner).algorithm().is_some())
+        .filter(|inner| DerReader(inner).algorithm().is_some())
         .ok_or("its signature algorithm cannot be read")?;
     if inner != algorithm {
         return Err("it names two different signature algorithms".to_owned());
@@ -96,9 +96,9 @@ fn check_signed(mut signed: Elements<'_>, algorithm: &[u8]) -> Result<(), String
 
 /// Elements that follow one another and are read in order.
 #[derive(Clone, Copy)]
-struct Elements<'a>(&'a [u8]);
+struct DerReader<'a>(&'a [u8]);
 
-impl<'a> Elements<'a> {
+impl<'a> DerReader<'a> {
     /// The tag and the contents of the next element.
     fn any(&mut self) -> Option<(u8, &'a [u8])> {
         let (tag, start, length) = header(self.0)?;
@@ -211,7 +211,7 @@ fn is_positive(number: &[u8]) -> bool {
     !is_negative(number) && number != [0]
 }
 
-fn check_name(signed: &mut Elements<'_>) -> Result<(), String> {
+fn check_name(signed: &mut DerReader<'_>) -> Result<(), String> {
     let unread = || "its issuer or subject cannot be read".to_owned();
     let mut sets = signed.list(SEQUENCE).ok_or_else(unread)?;
     while !sets.0.is_empty() {
@@ -303,16 +303,16 @@ const CURVES: [(&[u8], usize); 4] = [
 ];
 
 /// Go refuses malformed keys of the sorts that it knows and does not look at others.
-fn check_key(signed: &mut Elements<'_>) -> Result<(), String> {
+fn check_key(signed: &mut DerReader<'_>) -> Result<(), String> {
     const UNREAD: &str = "its key cannot be read";
     const UNREAD_RSA: &str = "its RSA key cannot be read";
     let mut parts = signed.list(SEQUENCE).ok_or(UNREAD)?;
-    let algorithm = parts.list(SEQUENCE).and_then(Elements::algorithm);
+    let algorithm = parts.list(SEQUENCE).and_then(DerReader::algorithm);
     let (id, mut parameters) = algorithm.ok_or(UNREAD)?;
     let data = parts.bits().ok_or(UNREAD)?;
     match id {
         RSA => {
-            let mut numbers = Elements(data).list(SEQUENCE).ok_or(UNREAD_RSA)?;
+            let mut numbers = DerReader(data).list(SEQUENCE).ok_or(UNREAD_RSA)?;
             let modulus = numbers.integer().ok_or(UNREAD_RSA)?;
             let exponent = numbers.integer().ok_or(UNREAD_RSA)?;
             if !parameters.0.starts_with(&[5, 0])
@@ -345,10 +345,10 @@ fn check_key(signed: &mut Elements<'_>) -> Result<(), String> {
 }
 
 /// Whether the value of an extension can be read.
-type Readable = fn(Elements<'_>) -> bool;
+type ExtensionValidator = fn(DerReader<'_>) -> bool;
 
 /// The extensions that Go reads. Of others it takes no notice.
-const EXTENSIONS: [(&[u8], &str, Readable); 10] = [
+const EXTENSIONS: [(&[u8], &str, ExtensionValidator); 10] = [
     (b"\x55\x1d\x0e", "2.5.29.14", |mut value| {
         value.read(OCTET_STRING).is_some()
     }),
@@ -393,11 +393,11 @@ const EXTENSIONS: [(&[u8], &str, Readable); 10] = [
     ),
 ];
 
-fn is_list(mut value: Elements<'_>, is_fine: impl Fn(&mut Elements<'_>) -> bool) -> bool {
+fn is_list(mut value: DerReader<'_>, is_fine: impl Fn(&mut DerReader<'_>) -> bool) -> bool {
     value.list(SEQUENCE).is_some_and(|list| list.all(is_fine))
 }
 
-fn is_list_of_lists(value: Elements<'_>, is_fine: impl Fn(&mut Elements<'_>) -> bool) -> bool {
+fn is_list_of_lists(value: DerReader<'_>, is_fine: impl Fn(&mut DerReader<'_>) -> bool) -> bool {
     is_list(value, |list| {
         list.list(SEQUENCE)
             .is_some_and(|mut entry| is_fine(&mut entry))
@@ -405,7 +405,7 @@ fn is_list_of_lists(value: Elements<'_>, is_fine: impl Fn(&mut Elements<'_>) -> 
 }
 
 /// Whether all URIs before the first other name can be read.
-fn is_uris(mut names: Elements<'_>) -> bool {
+fn is_uris(mut names: DerReader<'_>) -> bool {
     while names.has(SIMPLE + 6) {
         if names.any().is_none() {
             return false;
@@ -432,7 +432,7 @@ fn is_network(data: &[u8]) -> bool {
     matches!(data.len(), 8 | 32) && zeros & zeros.wrapping_add(1) == 0
 }
 
-fn is_basic_constraints(mut value: Elements<'_>) -> bool {
+fn is_basic_constraints(mut value: DerReader<'_>) -> bool {
     let Some(mut parts) = value.list(SEQUENCE) else {
         return false;
     };
@@ -447,7 +447,7 @@ fn is_flag((_, value): (u8, &[u8])) -> bool {
     matches!(value, [0x00 | 0xFF])
 }
 
-fn is_name_constraints(mut value: Elements<'_>) -> bool {
+fn is_name_constraints(mut value: DerReader<'_>) -> bool {
     let Some(mut lists) = value.list(SEQUENCE).filter(|_| value.0.is_empty()) else {
         return false;
     };
@@ -458,7 +458,7 @@ fn is_name_constraints(mut value: Elements<'_>) -> bool {
                 return false;
             };
             found |= !list.0.is_empty();
-            let is_subtree = |subtrees: &mut Elements<'_>| {
+            let is_subtree = |subtrees: &mut DerReader<'_>| {
                 let name = subtrees
                     .list(SEQUENCE)
                     .and_then(|mut subtree| subtree.any());
@@ -472,7 +472,7 @@ fn is_name_constraints(mut value: Elements<'_>) -> bool {
     found && lists.0.is_empty()
 }
 
-fn check_extensions(mut part: Elements<'_>) -> Result<(), String> {
+fn check_extensions(mut part: DerReader<'_>) -> Result<(), String> {
     let unread = || "its extensions cannot be read".to_owned();
     let mut list = part.list(SEQUENCE).ok_or_else(unread)?;
     let mut found: Vec<(&[u8], &[u8])> = Vec::new();
@@ -491,7 +491,7 @@ fn check_extensions(mut part: Elements<'_>) -> Result<(), String> {
     for (id, value) in found {
         let read = EXTENSIONS.iter().find(|(known, ..)| *known == id);
         if let Some((_, name, is_readable)) = read
-            && !is_readable(Elements(value))
+            && !is_readable(DerReader(value))
         {
             return Err(format!("its extension {name} cannot be read"));
         }

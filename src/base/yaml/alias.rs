@@ -1,16 +1,16 @@
 //! Enforces go-yaml's alias expansion budget (`docs/gardener/reading.md#aliases`), which bounds
 //! every tree traversal.
 
-use super::tree::{Kind, NodeId, Tree};
-use super::{Problem, ProblemKind, merge};
+use super::tree::{NodeId, NodeKind, Tree};
+use super::{ProblemKind, SyntaxProblem, merge};
 
 /// The maximum nesting depth with aliases expanded.
 const MAX_EFFECTIVE_DEPTH: usize = 200;
 
 /// Disconnects all aliases if they exceed the budget, so that nothing can follow them.
-pub(super) fn limit(tree: &mut Tree<'_>, problems: &mut Vec<Problem>) {
+pub(super) fn enforce_budget(tree: &mut Tree<'_>, problems: &mut Vec<SyntaxProblem>) {
     let Some(root) = tree.root else { return };
-    let mut walk = Walk {
+    let mut walk = ExpansionCounter {
         tree,
         decoded: 1,
         aliased: 0,
@@ -20,28 +20,33 @@ pub(super) fn limit(tree: &mut Tree<'_>, problems: &mut Vec<Problem>) {
     };
     let span = tree.span(at);
     tree.cut_aliases();
-    problems.push(Problem {
+    problems.push(SyntaxProblem {
         kind,
         span,
         related: None,
     });
 }
 
-struct Walk<'t, 's> {
+struct ExpansionCounter<'t, 's> {
     tree: &'t Tree<'s>,
     decoded: u64,
     aliased: u64,
 }
 
-type Exceeded = (ProblemKind, NodeId);
+type ExceededLimit = (ProblemKind, NodeId);
 
-impl Walk<'_, '_> {
-    fn visit(&mut self, id: NodeId, depth: usize, through_alias: bool) -> Result<(), Exceeded> {
+impl ExpansionCounter<'_, '_> {
+    fn visit(
+        &mut self,
+        id: NodeId,
+        depth: usize,
+        through_alias: bool,
+    ) -> Result<(), ExceededLimit> {
         self.decoded += 1;
         self.aliased += u64::from(through_alias);
         if self.aliased > 100
             && self.decoded > 1000
-            && ratio(self.aliased, self.decoded) > allowed(self.decoded)
+            && ratio(self.aliased, self.decoded) > allowed_alias_ratio(self.decoded)
         {
             return Err((ProblemKind::AliasBudget, id));
         }
@@ -50,23 +55,23 @@ impl Walk<'_, '_> {
         }
         let tree = self.tree;
         match tree.node(id).kind {
-            Kind::Scalar { .. } | Kind::Alias(None) => {}
-            Kind::Alias(Some(target)) => {
+            NodeKind::Scalar { .. } | NodeKind::Alias(None) => {}
+            NodeKind::Alias(Some(target)) => {
                 self.visit(target, depth + 1, true).map_err(|(kind, at)| {
                     // Report the outermost alias, because inner ones can be reached by many paths.
                     (kind, if through_alias { at } else { id })
                 })?;
             }
-            Kind::Sequence(items) => {
+            NodeKind::Sequence(items) => {
                 for item in items {
                     self.visit(*item, depth + 1, through_alias)?;
                 }
             }
-            Kind::Mapping(pairs) => {
+            NodeKind::Mapping(pairs) => {
                 for (key, value) in pairs {
                     if merge::is_merge_key(tree, *key) {
                         match tree.node(*value).kind {
-                            Kind::Sequence(items) => {
+                            NodeKind::Sequence(items) => {
                                 for item in items.iter().rev() {
                                     self.visit(*item, depth + 1, through_alias)?;
                                 }
@@ -91,7 +96,7 @@ fn ratio(part: u64, whole: u64) -> f64 {
 
 /// The share of nodes that may come through aliases: almost all of a small document, few of a large
 /// one.
-fn allowed(decoded: u64) -> f64 {
+fn allowed_alias_ratio(decoded: u64) -> f64 {
     const LOW: u64 = 400_000;
     const HIGH: u64 = 4_000_000;
     match decoded {

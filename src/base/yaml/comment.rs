@@ -1,7 +1,7 @@
 //! Finds comments. The parser drops them, so they are located as `#` characters outside scalar
 //! spans.
 
-use super::{Document, Kind, NodeId, Style, Tree};
+use super::{NodeId, NodeKind, Style, Tree, YamlDocument};
 use crate::base::source::Span;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,18 +15,18 @@ pub struct Comment {
 /// Finds comments of the form `# word …`, even after another comment on the line. Costs one search
 /// if `word` does not occur.
 #[must_use]
-pub fn comments(text: &str, documents: &[Document<'_>], word: &str) -> Vec<Comment> {
+pub fn comments(text: &str, documents: &[YamlDocument<'_>], word: &str) -> Vec<Comment> {
     let hits: Vec<usize> = memchr::memmem::find_iter(text.as_bytes(), word)
         .filter_map(|at| hash_before(text, at))
         .collect();
-    among(hits, text, documents).collect()
+    filter_comments(hits, text, documents).collect()
 }
 
 /// Finds all comments, each extending to the end of its line.
 #[must_use]
-pub fn all_comments(text: &str, documents: &[Document<'_>]) -> Vec<Comment> {
+pub fn all_comments(text: &str, documents: &[YamlDocument<'_>]) -> Vec<Comment> {
     let hits = memchr::memchr_iter(b'#', text.as_bytes())
-        .filter(|hash| opens(text, *hash))
+        .filter(|hash| starts_comment(text, *hash))
         .collect();
     let mut end = 0;
     let is_first = |comment: &Comment| {
@@ -34,19 +34,21 @@ pub fn all_comments(text: &str, documents: &[Document<'_>]) -> Vec<Comment> {
         end = comment.span.end.max(end);
         first
     };
-    among(hits, text, documents).filter(is_first).collect()
+    filter_comments(hits, text, documents)
+        .filter(is_first)
+        .collect()
 }
 
 /// Keeps the candidate `#` positions that are outside scalars.
-fn among<'t>(
+fn filter_comments<'t>(
     hits: Vec<usize>,
     text: &'t str,
-    documents: &[Document<'_>],
+    documents: &[YamlDocument<'_>],
 ) -> impl Iterator<Item = Comment> + use<'t> {
     let read = if hits.is_empty() { &[] } else { documents };
     let mut texts: Vec<Span> = read
         .iter()
-        .flat_map(|document| texts(document, text))
+        .flat_map(|document| scalar_spans(document, text))
         .collect();
     texts.sort_unstable();
     let is_comment = move |hash: &usize| {
@@ -57,25 +59,25 @@ fn among<'t>(
     };
     hits.into_iter()
         .filter(is_comment)
-        .map(|hash| comment(text, hash))
+        .map(|hash| comment_at(text, hash))
 }
 
 /// The comment-opening `#` that precedes `word`, separated only by whitespace.
 fn hash_before(text: &str, word: usize) -> Option<usize> {
     let before = text[..word].trim_end_matches([' ', '\t']);
     let hash = before.strip_suffix('#')?.len();
-    opens(text, hash).then_some(hash)
+    starts_comment(text, hash).then_some(hash)
 }
 
 /// A `#` starts a comment only after whitespace.
-fn opens(text: &str, hash: usize) -> bool {
+fn starts_comment(text: &str, hash: usize) -> bool {
     text[..hash]
         .chars()
         .next_back()
         .is_none_or(|c| c.is_whitespace() || c == '#' || c == '\u{feff}')
 }
 
-fn comment(text: &str, hash: usize) -> Comment {
+fn comment_at(text: &str, hash: usize) -> Comment {
     let end = text[hash..]
         .find(['\n', '\r'])
         .map_or(text.len(), |length| hash + length);
@@ -88,16 +90,18 @@ fn comment(text: &str, hash: usize) -> Comment {
 }
 
 /// The spans in which `#` is not a comment: all scalars, or the whole document for JSON.
-fn texts(document: &Document<'_>, text: &str) -> Vec<Span> {
+fn scalar_spans(document: &YamlDocument<'_>, text: &str) -> Vec<Span> {
     if document.json {
         return vec![document.span];
     }
     let tree = &document.tree;
-    tree.ids().filter_map(|id| scalar(tree, id, text)).collect()
+    tree.ids()
+        .filter_map(|id| scalar_content_span(tree, id, text))
+        .collect()
 }
 
-fn scalar(tree: &Tree<'_>, id: NodeId, text: &str) -> Option<Span> {
-    let Kind::Scalar { style, .. } = tree.node(id).kind else {
+fn scalar_content_span(tree: &Tree<'_>, id: NodeId, text: &str) -> Option<Span> {
+    let NodeKind::Scalar { style, .. } = tree.node(id).kind else {
         return None;
     };
     let span = tree.span(id);

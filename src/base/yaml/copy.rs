@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use serde_json::Value as Json;
 
 use crate::base::source::Span;
-use crate::base::yaml::tree::{Kind, NodeId, Style, Tree, Value};
+use crate::base::yaml::tree::{NodeId, NodeKind, NodeValue, Style, Tree};
 
 /// A step of the path of a [`ValueEdit`].
 pub trait EditStep: PartialEq {
@@ -35,7 +35,7 @@ impl Tree<'_> {
         let span = self.span(root);
         let mut copier = TreeCopier {
             original: self,
-            copy: Tree::of(text, span.len(), self.json),
+            copy: Tree::with_capacity(text, span.len(), self.json),
         };
         copier.copy.root = copier.copy_value(Some(root), span, edits, 0);
         copier.copy
@@ -65,9 +65,9 @@ impl TreeCopier<'_, '_> {
             _ => edits,
         };
         let is_sequence = match (node.map(|node| original.value(node)), nested.first()) {
-            (Some(Value::Sequence), _) => true,
-            (Some(Value::Mapping), _) => false,
-            (None | Some(Value::Null), Some((path, _))) => path[depth].index().is_some(),
+            (Some(NodeValue::Sequence), _) => true,
+            (Some(NodeValue::Mapping), _) => false,
+            (None | Some(NodeValue::Null), Some((path, _))) => path[depth].index().is_some(),
             _ => return node.map(|node| self.copy_scalar(node)),
         };
         let collection = self.copy.push_collection(is_sequence, span);
@@ -138,7 +138,7 @@ impl TreeCopier<'_, '_> {
         let original = self.original;
         let (target, span) = (original.target(node), original.span(node));
         match original.node(target).kind {
-            Kind::Scalar { text, style } if original.tag(target).is_none() => {
+            NodeKind::Scalar { text, style } if original.tag(target).is_none() => {
                 self.copy.push_scalar(text.into(), style, span)
             }
             _ => self.add(&original.to_json(target), span),

@@ -4,9 +4,9 @@
 use std::borrow::Cow;
 
 use super::build::MAX_DEPTH;
-use super::resolve::{Scalar, json_literal};
+use super::resolve::{ResolvedScalar, json_literal};
 use super::tree::{NodeId, Style, Tree};
-use super::{Document, Problem, ProblemKind, merge};
+use super::{ProblemKind, SyntaxProblem, YamlDocument, merge};
 use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 
@@ -21,33 +21,33 @@ fn skip_preamble(text: &str) -> &str {
 }
 
 /// How a stream that began like JSON ended.
-pub(super) enum End {
+pub(super) enum JsonStreamEnd {
     Done,
     /// A YAML separator follows the JSON values; from this offset on the text is YAML.
     Separator(usize),
     /// The first value is not valid JSON.
-    NotJson(Problem),
+    NotJson(SyntaxProblem),
 }
 
 /// Parses a stream of JSON values.
-pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<Document<'s>>) -> End {
+pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<YamlDocument<'s>>) -> JsonStreamEnd {
     let mut at = 0;
     // The file may start with characters that are not JSON whitespace.
     let mut first = Some(text.len() - skip_preamble(text).len());
     loop {
         let start = first.take().unwrap_or_else(|| blanks(text.as_bytes(), at));
         if start == text.len() {
-            return End::Done;
+            return JsonStreamEnd::Done;
         }
         // Estimate the size of the next value from the previous one.
         let rest = text.len() - start;
         let bytes = documents
             .last()
-            .map_or(rest, |last: &Document<'_>| last.span.len().min(rest));
-        let mut reader = Reader {
+            .map_or(rest, |last: &YamlDocument<'_>| last.span.len().min(rest));
+        let mut reader = JsonParser {
             text,
             at: start,
-            tree: Tree::of(text, bytes, true),
+            tree: Tree::with_capacity(text, bytes, true),
             problems: Vec::new(),
             pending: Vec::new(),
         };
@@ -55,10 +55,10 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<Document<'s>>) -> End 
         let incomplete = failure.is_some();
         if let Some(problem) = failure {
             if documents.is_empty() && at == 0 {
-                return End::NotJson(problem);
+                return JsonStreamEnd::NotJson(problem);
             }
             if text[at..].trim_start().starts_with("---") {
-                return End::Separator(at);
+                return JsonStreamEnd::Separator(at);
             }
             reader.problems.push(problem);
         }
@@ -73,7 +73,7 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<Document<'s>>) -> End 
                 .order_by_key(|problem| (problem.span.start, problem.span.end));
             let (mut tree, problems) = (reader.tree, reader.problems);
             tree.trim();
-            documents.push(Document {
+            documents.push(YamlDocument {
                 index: documents.len(),
                 span: Span::new(start, end),
                 tree,
@@ -84,7 +84,7 @@ pub(super) fn read<'s>(text: &'s str, documents: &mut Vec<Document<'s>>) -> End 
             });
         }
         if incomplete {
-            return End::Done;
+            return JsonStreamEnd::Done;
         }
         at = end;
     }
@@ -97,16 +97,16 @@ fn blanks(bytes: &[u8], from: usize) -> usize {
         .count()
 }
 
-struct Reader<'s> {
+struct JsonParser<'s> {
     text: &'s str,
     at: usize,
     tree: Tree<'s>,
-    problems: Vec<Problem>,
+    problems: Vec<SyntaxProblem>,
     /// Children of all open collections, in order.
     pending: Vec<NodeId>,
 }
 
-impl<'s> Reader<'s> {
+impl<'s> JsonParser<'s> {
     fn peek(&self) -> Option<u8> {
         self.text.as_bytes().get(self.at).copied()
     }
@@ -116,12 +116,12 @@ impl<'s> Reader<'s> {
     }
 
     /// Reports an unexpected character, as Go does.
-    fn unexpected(&self, context: &str) -> Problem {
+    fn unexpected(&self, context: &str) -> SyntaxProblem {
         let reason = match self.text[self.at..].chars().next() {
             None => "unexpected end of JSON input".to_owned(),
             Some(found) => format!("invalid character {found:?} {context}"),
         };
-        Problem {
+        SyntaxProblem {
             kind: ProblemKind::JsonSyntax(reason),
             span: Span::at(self.at),
             related: None,
@@ -140,7 +140,7 @@ impl<'s> Reader<'s> {
     }
 
     /// Depth is bounded, so recursion is too.
-    fn value(&mut self, depth: usize) -> Result<NodeId, Problem> {
+    fn value(&mut self, depth: usize) -> Result<NodeId, SyntaxProblem> {
         let start = self.at;
         match self.peek() {
             Some(b'"') => {
@@ -149,7 +149,7 @@ impl<'s> Reader<'s> {
             }
             Some(open @ (b'{' | b'[')) => {
                 if depth >= MAX_DEPTH {
-                    return Err(Problem {
+                    return Err(SyntaxProblem {
                         kind: ProblemKind::Depth,
                         span: Span::at(start),
                         related: None,
@@ -165,7 +165,7 @@ impl<'s> Reader<'s> {
                     self.pairs(depth)
                 };
                 if result.is_err() {
-                    self.tree.beside_mut().open.push(id);
+                    self.tree.side_tables_mut().open.push(id);
                     let last = self.tree.ids().next_back();
                     self.at = last
                         .map_or(self.at, |last| self.tree.span(last).end as usize)
@@ -176,14 +176,15 @@ impl<'s> Reader<'s> {
                 self.tree.set_children(id, children, span);
                 self.pending.truncate(first);
                 // JSON has no merge keys, so this always succeeds.
-                merge::settle(&mut self.tree, id, &mut self.problems);
+                merge::check_keys(&mut self.tree, id, &mut self.problems);
                 result.map(|()| id)
             }
             Some(b'-' | b'0'..=b'9') => {
                 self.number()?;
                 let text = &self.text[start..self.at];
-                if matches!(json_literal(text), Scalar::Float(value) if !value.is_finite()) {
-                    self.problems.push(Problem {
+                if matches!(json_literal(text), ResolvedScalar::Float(value) if !value.is_finite())
+                {
+                    self.problems.push(SyntaxProblem {
                         kind: ProblemKind::NotFinite,
                         span: Span::new(start, self.at),
                         related: None,
@@ -212,7 +213,7 @@ impl<'s> Reader<'s> {
         }
     }
 
-    fn items(&mut self, depth: usize) -> Result<(), Problem> {
+    fn items(&mut self, depth: usize) -> Result<(), SyntaxProblem> {
         self.each(b']', "after array element", |reader| {
             // The node of a broken element is kept too.
             let next = reader.tree.next();
@@ -224,7 +225,7 @@ impl<'s> Reader<'s> {
         })
     }
 
-    fn pairs(&mut self, depth: usize) -> Result<(), Problem> {
+    fn pairs(&mut self, depth: usize) -> Result<(), SyntaxProblem> {
         self.each(b'}', "after object key:value pair", |reader| {
             if reader.peek() != Some(b'"') {
                 return Err(reader.unexpected("looking for beginning of object key string"));
@@ -258,8 +259,8 @@ impl<'s> Reader<'s> {
         &mut self,
         close: u8,
         after: &str,
-        mut element: impl FnMut(&mut Self) -> Result<(), Problem>,
-    ) -> Result<(), Problem> {
+        mut element: impl FnMut(&mut Self) -> Result<(), SyntaxProblem>,
+    ) -> Result<(), SyntaxProblem> {
         self.skip();
         if self.peek() == Some(close) {
             self.at += 1;
@@ -280,7 +281,7 @@ impl<'s> Reader<'s> {
         }
     }
 
-    fn number(&mut self) -> Result<(), Problem> {
+    fn number(&mut self) -> Result<(), SyntaxProblem> {
         self.at += usize::from(self.peek() == Some(b'-'));
         if self.peek() == Some(b'0') {
             self.at += 1;
@@ -299,7 +300,7 @@ impl<'s> Reader<'s> {
         Ok(())
     }
 
-    fn digits(&mut self, context: &str) -> Result<(), Problem> {
+    fn digits(&mut self, context: &str) -> Result<(), SyntaxProblem> {
         let start = self.at;
         while matches!(self.peek(), Some(b'0'..=b'9')) {
             self.at += 1;
@@ -312,7 +313,7 @@ impl<'s> Reader<'s> {
     }
 
     /// A string; borrowed unless it holds escapes.
-    fn string(&mut self) -> Result<Cow<'s, str>, Problem> {
+    fn string(&mut self) -> Result<Cow<'s, str>, SyntaxProblem> {
         self.at += 1;
         let mut text = Cow::Borrowed("");
         loop {
@@ -342,7 +343,7 @@ impl<'s> Reader<'s> {
         }
     }
 
-    fn escape(&mut self) -> Result<char, Problem> {
+    fn escape(&mut self) -> Result<char, SyntaxProblem> {
         let character = match self.peek() {
             Some(byte @ (b'"' | b'\\' | b'/')) => char::from(byte),
             Some(b'b') => '\u{8}',
@@ -373,7 +374,7 @@ impl<'s> Reader<'s> {
         Ok(character)
     }
 
-    fn unit(&mut self) -> Result<u16, Problem> {
+    fn unit(&mut self) -> Result<u16, SyntaxProblem> {
         let mut unit = 0;
         for _ in 0..4 {
             let Some(digit) = self.peek().and_then(|byte| char::from(byte).to_digit(16)) else {

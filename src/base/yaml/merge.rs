@@ -4,17 +4,17 @@
 use std::borrow::Cow;
 use std::collections::HashMap;
 
-use super::resolve::{self, Scalar};
-use super::tree::{Entry, Kind, NodeId, Style, Tree};
-use super::view::is_same;
-use super::{Problem, ProblemKind, number};
+use super::resolve::{self, ResolvedScalar};
+use super::tree::{MappingEntry, NodeId, NodeKind, Style, Tree};
+use super::view::strings_equal;
+use super::{ProblemKind, SyntaxProblem, number};
 
 /// Up to this many keys are compared pair by pair; more are hashed.
 const FEW: usize = 16;
 
 /// The Go type of a key. Keys of different types collide only after conversion to strings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Sort {
+enum KeyType {
     Text,
     Bool,
     Int,
@@ -24,37 +24,41 @@ enum Sort {
 }
 
 /// Checks the keys of a complete map. Returns `false` without doing so if it has a merge key; see
-/// [`apply`].
-pub(super) fn settle(tree: &mut Tree<'_>, mapping: NodeId, problems: &mut Vec<Problem>) -> bool {
-    let Kind::Mapping(pairs) = tree.node(mapping).kind else {
+/// [`apply_merge_keys`].
+pub(super) fn check_keys(
+    tree: &mut Tree<'_>,
+    mapping: NodeId,
+    problems: &mut Vec<SyntaxProblem>,
+) -> bool {
+    let NodeKind::Mapping(pairs) = tree.node(mapping).kind else {
         return true;
     };
-    if distinct(tree, pairs) {
+    if has_distinct_keys(tree, pairs) {
         return true;
     }
     if !tree.json && pairs.iter().any(|(key, _)| is_merge_key(tree, *key)) {
         return false;
     }
-    apply(tree, mapping, problems);
+    apply_merge_keys(tree, mapping, problems);
     true
 }
 
 /// The allocation-free common case: a few distinct string keys.
-fn distinct(tree: &Tree<'_>, pairs: &[(NodeId, NodeId)]) -> bool {
+fn has_distinct_keys(tree: &Tree<'_>, pairs: &[(NodeId, NodeId)]) -> bool {
     if pairs.len() > FEW {
         return false;
     }
     let mut seen = [""; FEW];
     for (at, (key, _)) in pairs.iter().enumerate() {
-        let Kind::Scalar { text, style } = tree.node(*key).kind else {
+        let NodeKind::Scalar { text, style } = tree.node(*key).kind else {
             return false;
         };
         let typed = !tree.json
             && style == Style::Plain
-            && (resolve::plain(text) != Scalar::Text || text == "<<");
+            && (resolve::resolve_plain(text) != ResolvedScalar::Text || text == "<<");
         if typed
-            || tree.beside().tags.contains_key(key)
-            || seen[..at].iter().any(|other| is_same(other, text))
+            || tree.side_tables().tags.contains_key(key)
+            || seen[..at].iter().any(|other| strings_equal(other, text))
         {
             return false;
         }
@@ -65,11 +69,11 @@ fn distinct(tree: &Tree<'_>, pairs: &[(NodeId, NodeId)]) -> bool {
 
 /// Whether a key means "merge": `<<`, plain and untagged, or tagged as one.
 pub(super) fn is_merge_key(tree: &Tree<'_>, key: NodeId) -> bool {
-    let Kind::Scalar { text, style } = tree.node(key).kind else {
+    let NodeKind::Scalar { text, style } = tree.node(key).kind else {
         return false;
     };
     text == "<<"
-        && match tree.beside().tags.get(&key) {
+        && match tree.side_tables().tags.get(&key) {
             None => style == Style::Plain,
             // `!` alone makes any style count as plain for go-yaml.
             Some(tag) => tag.name == "!" || resolve::core_type(&tag.name) == Some("merge"),
@@ -77,33 +81,35 @@ pub(super) fn is_merge_key(tree: &Tree<'_>, key: NodeId) -> bool {
 }
 
 /// Converts a key to the string that the API server receives.
-fn stringify<'t>(tree: &'t Tree<'_>, id: NodeId) -> Result<(Sort, Cow<'t, str>), &'static str> {
+fn stringify<'t>(tree: &'t Tree<'_>, id: NodeId) -> Result<(KeyType, Cow<'t, str>), &'static str> {
     let target = tree.target(id);
     let (text, style) = match tree.node(target).kind {
-        Kind::Scalar { text, style } => (text, style),
-        Kind::Alias(_) => return Ok((Sort::None, Cow::Borrowed(""))),
+        NodeKind::Scalar { text, style } => (text, style),
+        NodeKind::Alias(_) => return Ok((KeyType::None, Cow::Borrowed(""))),
         _ => return Err("a list or a map cannot be a key"),
     };
     // JSON keys are strings.
     if tree.json {
-        return Ok((Sort::Text, Cow::Borrowed(text)));
+        return Ok((KeyType::Text, Cow::Borrowed(text)));
     }
     Ok(match tree.scalar(target, text, style) {
-        None => (Sort::None, Cow::Borrowed("")),
-        Some(Scalar::Null) => return Err("null cannot be a key"),
-        Some(Scalar::Bool(value)) => (
-            Sort::Bool,
+        None => (KeyType::None, Cow::Borrowed("")),
+        Some(ResolvedScalar::Null) => return Err("null cannot be a key"),
+        Some(ResolvedScalar::Bool(value)) => (
+            KeyType::Bool,
             Cow::Borrowed(if value { "true" } else { "false" }),
         ),
-        Some(Scalar::Int(value)) if value > i128::from(i64::MAX) => {
+        Some(ResolvedScalar::Int(value)) if value > i128::from(i64::MAX) => {
             return Err("an integer above 9223372036854775807 cannot be a key");
         }
-        Some(Scalar::Int(value)) => (Sort::Int, Cow::Owned(value.to_string())),
-        Some(Scalar::Float(value)) => (Sort::Float, Cow::Owned(number::key_float(value))),
-        Some(Scalar::Text) => (
-            Sort::Text,
+        Some(ResolvedScalar::Int(value)) => (KeyType::Int, Cow::Owned(value.to_string())),
+        Some(ResolvedScalar::Float(value)) => {
+            (KeyType::Float, Cow::Owned(number::key_float(value)))
+        }
+        Some(ResolvedScalar::Text) => (
+            KeyType::Text,
             Cow::Borrowed(
-                tree.beside()
+                tree.side_tables()
                     .decoded
                     .get(&target)
                     .map_or(text, String::as_str),
@@ -113,8 +119,8 @@ fn stringify<'t>(tree: &'t Tree<'_>, id: NodeId) -> Result<(Sort, Cow<'t, str>),
 }
 
 /// Where a collected entry came from.
-struct Known {
-    sort: Sort,
+struct EntryOrigin {
+    sort: KeyType,
     text: String,
     /// The key that set it first.
     first: NodeId,
@@ -124,16 +130,16 @@ struct Known {
 
 /// The entries of a map while they are collected.
 #[derive(Default)]
-struct Collected {
-    entries: Vec<Entry>,
-    known: Vec<Known>,
+struct CollectedEntries {
+    entries: Vec<MappingEntry>,
+    known: Vec<EntryOrigin>,
     /// Positions by key, once there are many.
     index: HashMap<String, usize>,
     /// Whether they differ from the written ones.
     changed: bool,
 }
 
-impl Collected {
+impl CollectedEntries {
     fn find(&self, key: &str) -> Option<usize> {
         if self.index.is_empty() {
             self.known.iter().position(|known| known.text == key)
@@ -142,7 +148,7 @@ impl Collected {
         }
     }
 
-    fn add(&mut self, entry: Entry, known: Known) {
+    fn add(&mut self, entry: MappingEntry, known: EntryOrigin) {
         if self.entries.len() == FEW {
             self.index = self
                 .known
@@ -159,11 +165,16 @@ impl Collected {
     }
 
     /// Adds an entry of the map itself; returns the one that it repeats.
-    fn set(&mut self, entry: Entry, sort: Sort, text: Cow<'_, str>) -> Option<(NodeId, bool)> {
+    fn set(
+        &mut self,
+        entry: MappingEntry,
+        sort: KeyType,
+        text: Cow<'_, str>,
+    ) -> Option<(NodeId, bool)> {
         let Some(at) = self.find(&text) else {
             self.add(
                 entry,
-                Known {
+                EntryOrigin {
                     sort,
                     text: text.into_owned(),
                     first: entry.key,
@@ -184,11 +195,11 @@ impl Collected {
     }
 
     /// Adds an entry of a merge; returns the explicit key that overrides it.
-    fn merge(&mut self, entry: Entry, sort: Sort, text: &str) -> Option<NodeId> {
+    fn merge(&mut self, entry: MappingEntry, sort: KeyType, text: &str) -> Option<NodeId> {
         let Some(at) = self.find(text) else {
             self.add(
                 entry,
-                Known {
+                EntryOrigin {
                     sort,
                     text: text.to_owned(),
                     first: entry.key,
@@ -207,11 +218,15 @@ impl Collected {
 
 /// Computes the effective entries of a map and reports invalid keys. The maps that it merges must
 /// have been processed first.
-pub(super) fn apply(tree: &mut Tree<'_>, mapping: NodeId, problems: &mut Vec<Problem>) {
-    let Kind::Mapping(pairs) = tree.node(mapping).kind else {
+pub(super) fn apply_merge_keys(
+    tree: &mut Tree<'_>,
+    mapping: NodeId,
+    problems: &mut Vec<SyntaxProblem>,
+) {
+    let NodeKind::Mapping(pairs) = tree.node(mapping).kind else {
         return;
     };
-    let mut collected = Collected::default();
+    let mut collected = CollectedEntries::default();
     let mut texts = Vec::new();
     for &(key, value) in pairs {
         if !tree.json && is_merge_key(tree, key) {
@@ -220,13 +235,13 @@ pub(super) fn apply(tree: &mut Tree<'_>, mapping: NodeId, problems: &mut Vec<Pro
             continue;
         }
         let (sort, text) = match stringify(tree, key) {
-            Ok((Sort::None, _)) => {
+            Ok((KeyType::None, _)) => {
                 collected.changed = true;
                 continue;
             }
             Ok(found) => found,
             Err(reason) => {
-                problems.push(Problem {
+                problems.push(SyntaxProblem {
                     kind: ProblemKind::Key(reason),
                     span: tree.span(key),
                     related: None,
@@ -235,15 +250,17 @@ pub(super) fn apply(tree: &mut Tree<'_>, mapping: NodeId, problems: &mut Vec<Pro
                 continue;
             }
         };
-        if sort != Sort::Text {
+        if sort != KeyType::Text {
             texts.push((key, text.to_string()));
         }
-        if let Some((first, random)) = collected.set(Entry { key, value }, sort, text.clone()) {
+        if let Some((first, random)) =
+            collected.set(MappingEntry { key, value }, sort, text.clone())
+        {
             let kind = ProblemKind::DuplicateKey {
                 key: text.into_owned(),
                 random,
             };
-            problems.push(Problem {
+            problems.push(SyntaxProblem {
                 kind,
                 span: tree.span(key),
                 related: Some(tree.span(first)),
@@ -251,10 +268,10 @@ pub(super) fn apply(tree: &mut Tree<'_>, mapping: NodeId, problems: &mut Vec<Pro
         }
     }
     if !texts.is_empty() {
-        tree.beside_mut().key_texts.extend(texts);
+        tree.side_tables_mut().key_texts.extend(texts);
     }
     if collected.changed {
-        tree.beside_mut()
+        tree.side_tables_mut()
             .effective
             .insert(mapping, collected.entries);
     }
@@ -264,23 +281,23 @@ fn merge(
     tree: &Tree<'_>,
     key: NodeId,
     value: NodeId,
-    collected: &mut Collected,
-    problems: &mut Vec<Problem>,
+    collected: &mut CollectedEntries,
+    problems: &mut Vec<SyntaxProblem>,
 ) {
     let mut overridden = Vec::new();
     let mut first = None;
     let sources: Vec<NodeId> = match tree.node(value).kind {
         // The earlier element wins: go-yaml applies them backwards.
-        Kind::Sequence(items) => items.iter().rev().copied().collect(),
+        NodeKind::Sequence(items) => items.iter().rev().copied().collect(),
         _ => vec![value],
     };
     for source in sources {
         match tree.node(tree.target(source)).kind {
-            Kind::Mapping(_) => {}
+            NodeKind::Mapping(_) => {}
             // An undefined or disconnected alias, which has been reported.
-            Kind::Alias(_) => continue,
+            NodeKind::Alias(_) => continue,
             _ => {
-                problems.push(Problem {
+                problems.push(SyntaxProblem {
                     kind: ProblemKind::MergeValue,
                     span: tree.span(source),
                     related: Some(tree.span(key)),
@@ -292,7 +309,7 @@ fn merge(
             let Ok((sort, text)) = stringify(tree, entry.key) else {
                 continue;
             };
-            if sort == Sort::None {
+            if sort == KeyType::None {
                 continue;
             }
             if let Some(explicit) = collected.merge(entry, sort, &text) {
@@ -302,7 +319,7 @@ fn merge(
         }
     }
     if !overridden.is_empty() {
-        problems.push(Problem {
+        problems.push(SyntaxProblem {
             kind: ProblemKind::LateMerge { keys: overridden },
             span: tree.span(key),
             related: first,

@@ -7,21 +7,21 @@ mod comment;
 mod copy;
 mod decode;
 mod json;
+mod locate;
 mod merge;
 mod number;
-mod place;
 mod portable;
 mod problem;
 mod quick;
 mod repair;
 mod resolve;
-mod send;
 mod split;
 mod template;
 mod text;
+mod to_json;
+mod tokens;
 mod tree;
 mod view;
-mod way;
 mod write;
 
 #[cfg(test)]
@@ -32,29 +32,29 @@ pub use copy::{EditStep, ValueEdit};
 pub use decode::decode_text;
 pub(crate) use decode::decode_with_encoding;
 pub(crate) use json::looks_like_json;
-pub use problem::{Problem, ProblemKind};
+pub use locate::TreeStep;
+pub use problem::{ProblemKind, SyntaxProblem};
 pub use resolve::base64;
-pub use send::Sizes;
-pub use template::{Engine, Template, may_be_template, template, templates};
+pub use template::{TemplateEngine, TemplateMarker, may_be_template, template, templates};
 pub use text::TextError;
-pub use tree::{Anchor, Entry, Kind, Node, NodeId, Style, Tag, Tree, Value};
-pub use view::Entries;
-pub(crate) use view::is_same;
-pub use way::Turn;
-pub use write::{Step, annotate, write};
+pub use to_json::JsonSizes;
+pub use tree::{Anchor, MappingEntry, Node, NodeId, NodeKind, NodeValue, Style, Tag, Tree};
+pub use view::MappingEntries;
+pub(crate) use view::strings_equal;
+pub use write::{AnnotationStep, annotate, write};
 
 use crate::base::source::Span;
 
 /// One YAML or JSON document.
 #[derive(Debug, PartialEq)]
-pub struct Document<'s> {
+pub struct YamlDocument<'s> {
     /// The zero-based index in the file, not counting empty chunks.
     pub index: usize,
     /// Its bytes: the whole chunk between two separator lines, or the JSON value.
     pub span: Span,
     pub tree: Tree<'s>,
     /// Syntax problems, in source order.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<SyntaxProblem>,
     /// Read as JSON. The server then sees duplicate keys itself; in YAML kubectl silently keeps the
     /// last.
     pub json: bool,
@@ -64,7 +64,7 @@ pub struct Document<'s> {
     pub quick: bool,
 }
 
-impl<'s> Document<'s> {
+impl<'s> YamlDocument<'s> {
     /// An empty document that represents a file with an encoding error.
     #[must_use]
     pub fn undecodable(text: &'s str, fault: TextError) -> Self {
@@ -73,7 +73,7 @@ impl<'s> Document<'s> {
             TextError::Utf8 { offset } => Span::at(offset),
             TextError::Utf16 { .. } => Span::at(0),
         };
-        let problem = Problem {
+        let problem = SyntaxProblem {
             kind: ProblemKind::Encoding(fault),
             span: at,
             related: None,
@@ -100,7 +100,7 @@ impl<'s> Document<'s> {
 /// the input starts with `{`, otherwise as YAML. Never fails: problems are recorded in each
 /// document, and parsing continues with the next.
 #[must_use]
-pub fn read(text: &str) -> Vec<Document<'_>> {
+pub fn read(text: &str) -> Vec<YamlDocument<'_>> {
     read_with(text, |text, chunk| {
         quick::read(text, chunk).unwrap_or_else(|_| build::build(text, chunk))
     })
@@ -109,22 +109,22 @@ pub fn read(text: &str) -> Vec<Document<'_>> {
 /// Parses with the general parser only. Tests use it as the reference for the fast parser.
 #[doc(hidden)]
 #[must_use]
-pub fn read_by_parser(text: &str) -> Vec<Document<'_>> {
+pub fn read_by_parser(text: &str) -> Vec<YamlDocument<'_>> {
     read_with(text, build::build)
 }
 
 fn read_with<'s>(
     text: &'s str,
-    chunk_reader: impl Fn(&'s str, Span) -> Document<'s>,
-) -> Vec<Document<'s>> {
+    chunk_reader: impl Fn(&'s str, Span) -> YamlDocument<'s>,
+) -> Vec<YamlDocument<'s>> {
     let mut documents = Vec::new();
     let mut rest = 0;
     let mut json_error = None;
     if looks_like_json(text) {
         match json::read(text, &mut documents) {
-            json::End::Done => return documents,
-            json::End::Separator(at) => rest = at,
-            json::End::NotJson(problem) => json_error = Some(problem),
+            json::JsonStreamEnd::Done => return documents,
+            json::JsonStreamEnd::Separator(at) => rest = at,
+            json::JsonStreamEnd::NotJson(problem) => json_error = Some(problem),
         }
     }
     for chunk in split::chunks(text, rest) {
@@ -137,7 +137,7 @@ fn read_with<'s>(
                 .iter_mut()
                 .find(|problem| matches!(problem.kind, ProblemKind::Syntax(_)))
             {
-                *problem = Problem {
+                *problem = SyntaxProblem {
                     related: Some(problem.span),
                     ..json
                 };
@@ -157,7 +157,7 @@ fn read_with<'s>(
         let empty = document
             .tree
             .root()
-            .is_none_or(|root| document.tree.value(root) == Value::Null);
+            .is_none_or(|root| document.tree.value(root) == NodeValue::Null);
         if empty && document.problems.is_empty() {
             continue;
         }

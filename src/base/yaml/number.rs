@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 /// Go's `ParseInt(text, 0, 64)`, else `ParseUint(text, 0, 64)`: sign, base prefix, a leading `0`
 /// means octal.
-pub(super) fn integer(text: &str) -> Option<i128> {
+pub(super) fn parse_integer(text: &str) -> Option<i128> {
     let (negative, signed, digits) = match text.as_bytes().first()? {
         b'-' => (true, true, &text[1..]),
         b'+' => (false, true, &text[1..]),
@@ -19,22 +19,22 @@ pub(super) fn integer(text: &str) -> Option<i128> {
         [b'0', ..] => (8, &digits[1..]),
         _ => (10, digits),
     };
-    let magnitude = magnitude(digits, radix)?;
-    fit(negative, signed, magnitude)
+    let magnitude = parse_magnitude(digits, radix)?;
+    apply_sign(negative, signed, magnitude)
 }
 
 /// Go's `ParseInt(text, 2, 64)`, else `ParseUint(text, 2, 64)`: no base prefix, a sign allowed.
-pub(super) fn binary(text: &str) -> Option<i128> {
+pub(super) fn parse_binary(text: &str) -> Option<i128> {
     let (negative, signed, digits) = match text.as_bytes().first()? {
         b'-' => (true, true, &text[1..]),
         b'+' => (false, true, &text[1..]),
         _ => (false, false, text),
     };
-    fit(negative, signed, magnitude(digits, 2)?)
+    apply_sign(negative, signed, parse_magnitude(digits, 2)?)
 }
 
 /// Digits without sign or prefix. `u64::from_str_radix` alone would take a sign.
-fn magnitude(digits: &str, radix: u32) -> Option<u64> {
+fn parse_magnitude(digits: &str, radix: u32) -> Option<u64> {
     if !digits.as_bytes().first()?.is_ascii_alphanumeric() {
         return None;
     }
@@ -42,7 +42,7 @@ fn magnitude(digits: &str, radix: u32) -> Option<u64> {
 }
 
 /// A signed integer has 63 bits, an unsigned one 64.
-fn fit(negative: bool, signed: bool, magnitude: u64) -> Option<i128> {
+fn apply_sign(negative: bool, signed: bool, magnitude: u64) -> Option<i128> {
     let magnitude = i128::from(magnitude);
     let value = if negative { -magnitude } else { magnitude };
     let limit = if signed {
@@ -150,10 +150,16 @@ mod tests {
             ("00", 0),
             ("-0x10", -16),
         ] {
-            assert_eq!(integer(text), Some(value), "{text}");
+            assert_eq!(parse_integer(text), Some(value), "{text}");
         }
-        assert_eq!(integer("18446744073709551615"), Some(i128::from(u64::MAX)));
-        assert_eq!(integer("-9223372036854775808"), Some(i128::from(i64::MIN)));
+        assert_eq!(
+            parse_integer("18446744073709551615"),
+            Some(i128::from(u64::MAX))
+        );
+        assert_eq!(
+            parse_integer("-9223372036854775808"),
+            Some(i128::from(i64::MIN))
+        );
         for text in [
             "",
             "+",
@@ -169,10 +175,15 @@ mod tests {
             "-9223372036854775809",
             "18446744073709551616",
         ] {
-            assert_eq!(integer(text), None, "{text}");
+            assert_eq!(parse_integer(text), None, "{text}");
         }
         assert_eq!(
-            (binary("-1"), binary("+1"), binary("--1"), binary("")),
+            (
+                parse_binary("-1"),
+                parse_binary("+1"),
+                parse_binary("--1"),
+                parse_binary("")
+            ),
             (Some(-1), Some(1), None, None)
         );
     }

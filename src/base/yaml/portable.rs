@@ -3,16 +3,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::tree::{Kind, NodeId, Style, Tree};
-use super::{Problem, ProblemKind, place};
+use super::tree::{NodeId, NodeKind, Style, Tree};
+use super::{ProblemKind, SyntaxProblem, tokens};
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 
 /// The maximum number of these problems per document. One is enough for kubectl to reject it.
 const SHOWN: usize = 100;
 
-fn unportable(what: &'static str, span: Span) -> Problem {
-    Problem {
+fn unportable(what: &'static str, span: Span) -> SyntaxProblem {
+    SyntaxProblem {
         kind: ProblemKind::Unportable(what),
         span,
         related: None,
@@ -26,12 +26,12 @@ pub(super) fn scalar(
     style: Style,
     flow: bool,
     span: Span,
-    problems: &mut Vec<Problem>,
+    problems: &mut Vec<SyntaxProblem>,
 ) {
     match style {
         // A string without escapes or line breaks is as long as its source.
         Style::DoubleQuoted if raw.len() != text.len() + 2 => {
-            escapes(raw, span.start as usize, problems);
+            check_escapes(raw, span.start as usize, problems);
         }
         Style::Plain if flow && text.starts_with(':') => {
             problems.push(unportable(
@@ -51,7 +51,7 @@ pub(super) fn scalar(
 
 /// Reports a tab that starts the content of the block scalar whose header is at `header`. Without
 /// an indentation indicator, kubectl takes that tab for indentation.
-pub(super) fn leading_tab_in_block(text: &str, header: usize) -> Option<Problem> {
+pub(super) fn leading_tab_in_block(text: &str, header: usize) -> Option<SyntaxProblem> {
     let (header_line, body) = text.get(header..)?.split_once(['\n', '\r'])?;
     let indicators = header_line
         .strip_prefix(['|', '>'])?
@@ -69,7 +69,7 @@ pub(super) fn leading_tab_in_block(text: &str, header: usize) -> Option<Problem>
 }
 
 /// Escapes that YAML 1.1 does not know.
-fn escapes(raw: &str, start: usize, problems: &mut Vec<Problem>) {
+fn check_escapes(raw: &str, start: usize, problems: &mut Vec<SyntaxProblem>) {
     let bytes = raw.as_bytes();
     let mut at = 0;
     while let Some(found) = memchr::memchr(b'\\', &bytes[at..]) {
@@ -100,7 +100,7 @@ fn escapes(raw: &str, start: usize, problems: &mut Vec<Problem>) {
 }
 
 /// For kubectl, a tag extends to the next whitespace, including brackets and commas.
-pub(super) fn tag(bytes: &[u8], span: Span) -> Option<Problem> {
+pub(super) fn check_tag(bytes: &[u8], span: Span) -> Option<SyntaxProblem> {
     let end = span.end as usize;
     let blank = bytes.get(end).is_none_or(u8::is_ascii_whitespace);
     // The character that follows may have several bytes.
@@ -111,13 +111,13 @@ pub(super) fn tag(bytes: &[u8], span: Span) -> Option<Problem> {
 
 /// The root's first key, when it is an empty flow collection.
 pub(super) fn empty_collection_as_key(tree: &Tree<'_>) -> Option<NodeId> {
-    let Kind::Mapping(pairs) = tree.node(tree.root?).kind else {
+    let NodeKind::Mapping(pairs) = tree.node(tree.root?).kind else {
         return None;
     };
     let (key, _) = *pairs.first()?;
     let empty = match tree.node(key).kind {
-        Kind::Sequence(items) => items.is_empty(),
-        Kind::Mapping(pairs) => pairs.is_empty(),
+        NodeKind::Sequence(items) => items.is_empty(),
+        NodeKind::Mapping(pairs) => pairs.is_empty(),
         _ => false,
     };
     // go-yaml accepts such a key in a flow map, or after an anchor or tag.
@@ -126,14 +126,19 @@ pub(super) fn empty_collection_as_key(tree: &Tree<'_>) -> Option<NodeId> {
 }
 
 /// Reports characters that kubectl rejects.
-pub(super) fn characters(text: &str, chunk: Span, tree: &Tree<'_>, problems: &mut Vec<Problem>) {
-    let (breaks, refused) = unusual(text, chunk);
+pub(super) fn check_characters(
+    text: &str,
+    chunk: Span,
+    tree: &Tree<'_>,
+    problems: &mut Vec<SyntaxProblem>,
+) {
+    let (breaks, refused) = find_unusual_characters(text, chunk);
     if let Some((span, character)) = refused {
         // The parser may have stopped at the same character with a vaguer reason.
         problems.retain(|problem| {
             !(matches!(problem.kind, ProblemKind::Syntax(_)) && problem.span.start == span.start)
         });
-        problems.push(Problem {
+        problems.push(SyntaxProblem {
             kind: ProblemKind::ControlCharacter(character),
             span,
             related: None,
@@ -159,19 +164,19 @@ pub(super) fn line_ends(text: &str, chunk: Span, tree: &Tree<'_>) -> Vec<Span> {
     if text[chunk.range()].is_ascii() {
         return Vec::new();
     }
-    outside_quotes(unusual(text, chunk).0, tree)
+    outside_quotes(find_unusual_characters(text, chunk).0, tree)
         .into_iter()
         .map(|(span, _)| span)
         .collect()
 }
 
 /// A character and its span.
-type Placed = (Span, char);
+type LocatedChar = (Span, char);
 
 /// Finds YAML 1.1 line breaks, and the first forbidden character, at which kubectl stops.
-fn unusual(text: &str, chunk: Span) -> (Vec<Placed>, Option<Placed>) {
+fn find_unusual_characters(text: &str, chunk: Span) -> (Vec<LocatedChar>, Option<LocatedChar>) {
     let bytes = &text.as_bytes()[..chunk.end as usize];
-    let mut breaks: Vec<Placed> = Vec::new();
+    let mut breaks: Vec<LocatedChar> = Vec::new();
     let mut at = chunk.start as usize;
     while let Some(found) = bytes[at..]
         .iter()
@@ -198,11 +203,11 @@ fn unusual(text: &str, chunk: Span) -> (Vec<Placed>, Option<Placed>) {
 }
 
 /// Keeps the line breaks outside quoted scalars, each with whether it is inside a plain scalar.
-fn outside_quotes(mut breaks: Vec<Placed>, tree: &Tree<'_>) -> Vec<(Span, bool)> {
+fn outside_quotes(mut breaks: Vec<LocatedChar>, tree: &Tree<'_>) -> Vec<(Span, bool)> {
     let mut outside = Vec::new();
     let mut next = 0;
     for id in tree.ids() {
-        if let Kind::Scalar { style, .. } = tree.node(id).kind {
+        if let NodeKind::Scalar { style, .. } = tree.node(id).kind {
             let span = tree.span(id);
             let quoted = matches!(style, Style::SingleQuoted | Style::DoubleQuoted);
             while let Some((place, character)) = breaks
@@ -227,7 +232,7 @@ fn outside_quotes(mut breaks: Vec<Placed>, tree: &Tree<'_>) -> Vec<(Span, bool)>
 }
 
 /// A tab preceded on its line only by whitespace and block indicators.
-struct Tab {
+struct LeadingTab {
     at: usize,
     /// Inside quotes, a block scalar or a flow collection, where tabs are content or blanks.
     harmless: bool,
@@ -237,7 +242,12 @@ struct Tab {
 }
 
 /// Tabs where go-yaml expects indentation or the first token of a line.
-pub(super) fn tabs(text: &str, chunk: Span, tree: &Tree<'_>, problems: &mut Vec<Problem>) {
+pub(super) fn check_tabs(
+    text: &str,
+    chunk: Span,
+    tree: &Tree<'_>,
+    problems: &mut Vec<SyntaxProblem>,
+) {
     let bytes = &text.as_bytes()[..chunk.end as usize];
     let mut tabs = leading_tabs(bytes, chunk.start as usize);
     if tabs.is_empty() {
@@ -247,7 +257,7 @@ pub(super) fn tabs(text: &str, chunk: Span, tree: &Tree<'_>, problems: &mut Vec<
     for id in tree.ids() {
         let span = tree.span(id).range();
         match tree.node(id).kind {
-            Kind::Scalar { style, .. } => {
+            NodeKind::Scalar { style, .. } => {
                 let plain = style == Style::Plain && !span.is_empty();
                 while let Some(tab) = tabs.get_mut(next).filter(|tab| tab.at < span.end) {
                     let inside = tab.at >= span.start;
@@ -257,7 +267,7 @@ pub(super) fn tabs(text: &str, chunk: Span, tree: &Tree<'_>, problems: &mut Vec<
                 }
                 last = plain.then_some(id);
             }
-            Kind::Sequence(_) | Kind::Mapping(_)
+            NodeKind::Sequence(_) | NodeKind::Mapping(_)
                 if matches!(bytes.get(span.start), Some(b'[' | b'{')) =>
             {
                 let first = tabs.partition_point(|tab| tab.at < span.start);
@@ -280,7 +290,7 @@ pub(super) fn tabs(text: &str, chunk: Span, tree: &Tree<'_>, problems: &mut Vec<
             follows
                 && columns
                     .get(&scalar)
-                    .is_none_or(|column| place::column(bytes, tab.at) > *column)
+                    .is_none_or(|column| tokens::column(bytes, tab.at) > *column)
         });
         if !deep {
             let span = Span::new(tab.at, tab.at + 1);
@@ -292,12 +302,12 @@ pub(super) fn tabs(text: &str, chunk: Span, tree: &Tree<'_>, problems: &mut Vec<
     }
 }
 
-fn leading_tabs(bytes: &[u8], start: usize) -> Vec<Tab> {
+fn leading_tabs(bytes: &[u8], start: usize) -> Vec<LeadingTab> {
     let mut tabs = Vec::new();
     let mut from = start;
     while let Some(found) = memchr::memchr(b'\t', &bytes[from..]) {
         let tab = from + found;
-        let mut at = (tab - place::column(bytes, tab)).max(start);
+        let mut at = (tab - tokens::column(bytes, tab)).max(start);
         // A byte follows each of these, at the latest the tab.
         while at < tab
             && (bytes[at] == b' '
@@ -307,7 +317,7 @@ fn leading_tabs(bytes: &[u8], start: usize) -> Vec<Tab> {
             at += 1;
         }
         if at == tab {
-            tabs.push(Tab {
+            tabs.push(LeadingTab {
                 at,
                 harmless: false,
                 behind: None,
@@ -325,7 +335,7 @@ fn leading_tabs(bytes: &[u8], start: usize) -> Vec<Tab> {
 }
 
 /// The columns of the collections that hold the scalars before tabs.
-fn parent_columns(bytes: &[u8], tree: &Tree<'_>, tabs: &[Tab]) -> BTreeMap<NodeId, usize> {
+fn parent_columns(bytes: &[u8], tree: &Tree<'_>, tabs: &[LeadingTab]) -> BTreeMap<NodeId, usize> {
     let wanted: BTreeSet<NodeId> = tabs
         .iter()
         .filter(|tab| !tab.harmless)
@@ -336,15 +346,15 @@ fn parent_columns(bytes: &[u8], tree: &Tree<'_>, tabs: &[Tab]) -> BTreeMap<NodeI
         return columns;
     }
     for id in tree.ids() {
-        let column = || place::column(bytes, tree.span(id).start as usize);
+        let column = || tokens::column(bytes, tree.span(id).start as usize);
         let mut note = |child: &NodeId| {
             if wanted.contains(child) {
                 columns.insert(*child, column());
             }
         };
         match tree.node(id).kind {
-            Kind::Sequence(items) => items.iter().for_each(note),
-            Kind::Mapping(pairs) => pairs
+            NodeKind::Sequence(items) => items.iter().for_each(note),
+            NodeKind::Mapping(pairs) => pairs
                 .iter()
                 .for_each(|(key, value)| [key, value].into_iter().for_each(&mut note)),
             _ => {}

@@ -5,7 +5,7 @@ use crate::base::source::Span;
 
 /// A problem found while parsing.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Problem {
+pub struct SyntaxProblem {
     pub kind: ProblemKind,
     pub span: Span,
     /// A related location, such as the first of two duplicate keys.

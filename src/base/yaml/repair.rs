@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use granit_parser::ErrorKind;
 
-use super::place;
+use super::tokens;
 use crate::base::source::Span;
 
 /// Maximum number of bytes parsed again for repairs; after them the text stays as it is.
@@ -14,12 +14,12 @@ const BUDGET: usize = 32 << 20;
 
 /// A replacement of a byte range.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Edit {
+pub(super) struct SyntaxRepair {
     span: Span,
     with: &'static str,
 }
 
-impl Edit {
+impl SyntaxRepair {
     fn insert(at: usize, with: &'static str) -> Self {
         Self {
             span: Span::at(at),
@@ -37,24 +37,24 @@ impl Edit {
 
 /// The repairs of a chunk, by position.
 #[derive(Debug, Default)]
-pub(super) struct Repairs {
-    edits: BTreeMap<u32, Edit>,
+pub(super) struct RepairSet {
+    edits: BTreeMap<u32, SyntaxRepair>,
     spent: usize,
     /// There was more to repair than the budget allows.
     pub(super) gave_up: bool,
 }
 
 /// The repaired input that is passed to the parser.
-pub(super) struct Repaired<'s> {
+pub(super) struct RepairedInput<'s> {
     pub(super) text: Cow<'s, str>,
     base: usize,
     /// The beginning of each edit in the repaired text, and the edit.
-    edits: Vec<(usize, Edit)>,
+    edits: Vec<(usize, SyntaxRepair)>,
 }
 
-impl Repairs {
+impl RepairSet {
     /// Adds repairs, and returns whether to parse again.
-    pub(super) fn take(&mut self, edits: Vec<Edit>, bytes: usize) -> bool {
+    pub(super) fn take(&mut self, edits: Vec<SyntaxRepair>, bytes: usize) -> bool {
         let before = self.edits.len();
         for edit in edits {
             self.edits.entry(edit.span.start).or_insert(edit);
@@ -66,10 +66,10 @@ impl Repairs {
     }
 
     /// Returns `range` with the repairs applied.
-    pub(super) fn apply<'s>(&self, text: &'s str, range: Span) -> Repaired<'s> {
+    pub(super) fn apply<'s>(&self, text: &'s str, range: Span) -> RepairedInput<'s> {
         let base = range.start as usize;
         if self.edits.is_empty() {
-            return Repaired {
+            return RepairedInput {
                 text: Cow::Borrowed(&text[range.range()]),
                 base,
                 edits: Vec::new(),
@@ -88,7 +88,7 @@ impl Repairs {
             at = edit.span.end as usize;
         }
         repaired.push_str(&text[at..range.end as usize]);
-        Repaired {
+        RepairedInput {
             text: Cow::Owned(repaired),
             base,
             edits,
@@ -96,7 +96,7 @@ impl Repairs {
     }
 }
 
-impl Repaired<'_> {
+impl RepairedInput<'_> {
     /// Maps a parser offset back to the original file.
     pub(super) fn original(&self, at: usize) -> usize {
         let Some((start, edit)) = self
@@ -116,45 +116,48 @@ impl Repaired<'_> {
 }
 
 /// The repairs for a parse error. `flow` is set inside a flow collection.
-pub(super) fn of_failure(
+pub(super) fn repair_parse_error(
     text: &str,
     kind: &ErrorKind,
     at: usize,
     end: usize,
     flow: bool,
-) -> Vec<Edit> {
+) -> Vec<SyntaxRepair> {
     let bytes = &text.as_bytes()[..end];
     match kind {
         // A comment may follow a closing quote or bracket, a comma or the header of a block scalar
         // directly.
         ErrorKind::CommentNotSeparated if bytes.get(at) == Some(&b'#') => {
-            vec![Edit::insert(at, " ")]
+            vec![SyntaxRepair::insert(at, " ")]
         }
         ErrorKind::PlainScalarStartsWithDashFlowIndicator if bytes.get(at) == Some(&b'-') => {
-            vec![Edit::insert(at, "'"), Edit::insert(at + 1, "'")]
+            vec![
+                SyntaxRepair::insert(at, "'"),
+                SyntaxRepair::insert(at + 1, "'"),
+            ]
         }
-        ErrorKind::InvalidTagTerminator => tag(bytes, at),
-        ErrorKind::UnknownQuotedScalarEscape => apostrophes(bytes, at),
+        ErrorKind::InvalidTagTerminator => repair_tag(bytes, at),
+        ErrorKind::UnknownQuotedScalarEscape => repair_escaped_apostrophes(bytes, at),
         ErrorKind::TabInBlockIndentation if flow => {
-            let line = at.min(end) - place::column(bytes, at.min(end));
+            let line = at.min(end) - tokens::column(bytes, at.min(end));
             let indentation = bytes[line..]
                 .iter()
                 .take_while(|byte| matches!(byte, b' ' | b'\t'))
                 .count();
             (line..line + indentation)
                 .filter(|at| bytes[*at] == b'\t')
-                .map(|at| Edit::replace(at, 1, " "))
+                .map(|at| SyntaxRepair::replace(at, 1, " "))
                 .collect()
         }
         // Names of aliases end before a colon.
-        ErrorKind::SimpleKeyExpected if bytes.get(at) == Some(&b'*') => alias_key(bytes, at),
+        ErrorKind::SimpleKeyExpected if bytes.get(at) == Some(&b'*') => repair_alias_key(bytes, at),
         _ => Vec::new(),
     }
 }
 
 /// For kubectl, a tag extends over brackets and commas. No meaningful tag contains them, so they
 /// can be replaced.
-fn tag(bytes: &[u8], at: usize) -> Vec<Edit> {
+fn repair_tag(bytes: &[u8], at: usize) -> Vec<SyntaxRepair> {
     let known =
         |byte: &u8| byte.is_ascii_alphanumeric() || b"_-;/?:@&=+$,.!~*'()[]%".contains(byte);
     let Some(rest) = bytes.get(at..).filter(|rest| rest.starts_with(b"!")) else {
@@ -166,12 +169,12 @@ fn tag(bytes: &[u8], at: usize) -> Vec<Edit> {
     }
     (at..at + length)
         .filter(|at| matches!(bytes[*at], b'[' | b']' | b','))
-        .map(|at| Edit::replace(at, 1, "_"))
+        .map(|at| SyntaxRepair::replace(at, 1, "_"))
         .collect()
 }
 
 /// Repairs `\'` in the double-quoted scalar at `at`.
-fn apostrophes(bytes: &[u8], at: usize) -> Vec<Edit> {
+fn repair_escaped_apostrophes(bytes: &[u8], at: usize) -> Vec<SyntaxRepair> {
     let mut edits = Vec::new();
     let mut next = at + 1;
     while let Some(found) = bytes
@@ -183,7 +186,7 @@ fn apostrophes(bytes: &[u8], at: usize) -> Vec<Edit> {
             break;
         }
         if bytes.get(place + 1) == Some(&b'\'') {
-            edits.push(Edit::replace(place, 1, ""));
+            edits.push(SyntaxRepair::replace(place, 1, ""));
         }
         next = place + 2;
     }
@@ -191,31 +194,31 @@ fn apostrophes(bytes: &[u8], at: usize) -> Vec<Edit> {
 }
 
 /// Inserts a space before the colon of `*name: value`.
-pub(super) fn alias_key(bytes: &[u8], at: usize) -> Vec<Edit> {
-    let colon = behind_name(bytes, at + 1);
+pub(super) fn repair_alias_key(bytes: &[u8], at: usize) -> Vec<SyntaxRepair> {
+    let colon = anchor_name_end(bytes, at + 1);
     let is_key =
         colon > at + 1 && bytes.get(colon) == Some(&b':') && is_blank(bytes.get(colon + 1));
     if is_key {
-        vec![Edit::insert(colon, " ")]
+        vec![SyntaxRepair::insert(colon, " ")]
     } else {
         Vec::new()
     }
 }
 
 /// `&name:text`, outside of brackets: the name ends where kubectl's ends, and text follows.
-pub(super) fn anchor(bytes: &[u8], at: usize) -> Vec<Edit> {
-    let end = behind_name(bytes, at + 1);
+pub(super) fn repair_anchor(bytes: &[u8], at: usize) -> Vec<SyntaxRepair> {
+    let end = anchor_name_end(bytes, at + 1);
     let text_follows = end > at + 1
         && matches!(bytes.get(end), Some(b':' | b'?'))
         && !is_blank(bytes.get(end + 1));
     if text_follows {
-        vec![Edit::insert(end, " ")]
+        vec![SyntaxRepair::insert(end, " ")]
     } else {
         Vec::new()
     }
 }
 
-fn behind_name(bytes: &[u8], from: usize) -> usize {
+fn anchor_name_end(bytes: &[u8], from: usize) -> usize {
     let rest = bytes.get(from..).unwrap_or_default();
     from + rest
         .iter()
@@ -225,11 +228,11 @@ fn behind_name(bytes: &[u8], from: usize) -> usize {
 
 /// Repairs a plain scalar in flow context. For kubectl, a leading `?` is always an indicator, and a
 /// colon without a following space is content.
-pub(super) fn in_flow(bytes: &[u8], span: Span) -> Vec<Edit> {
+pub(super) fn repair_flow_scalar(bytes: &[u8], span: Span) -> Vec<SyntaxRepair> {
     let (start, end) = (span.start as usize, span.end as usize);
     if bytes[start] == b'?' {
         return if end > start + 1 {
-            vec![Edit::insert(start + 1, " ")]
+            vec![SyntaxRepair::insert(start + 1, " ")]
         } else {
             Vec::new()
         };
@@ -257,12 +260,17 @@ pub(super) fn in_flow(bytes: &[u8], span: Span) -> Vec<Edit> {
         (true, false) => "\"",
         (true, true) => return Vec::new(),
     };
-    vec![Edit::insert(start, quote), Edit::insert(behind, quote)]
+    vec![
+        SyntaxRepair::insert(start, quote),
+        SyntaxRepair::insert(behind, quote),
+    ]
 }
 
 /// Characters that end a line in YAML 1.1.
-pub(super) fn line_ends(places: impl Iterator<Item = Span>) -> Vec<Edit> {
-    places.map(|span| Edit { span, with: "\n" }).collect()
+pub(super) fn repair_line_breaks(places: impl Iterator<Item = Span>) -> Vec<SyntaxRepair> {
+    places
+        .map(|span| SyntaxRepair { span, with: "\n" })
+        .collect()
 }
 
 /// Whether this is whitespace or the end of the input.
@@ -277,12 +285,12 @@ mod tests {
     #[test]
     fn offsets_lead_back_to_the_text() {
         let text = "a: [-, b]#c";
-        let mut repairs = Repairs::default();
+        let mut repairs = RepairSet::default();
         assert!(repairs.take(
             vec![
-                Edit::insert(4, "'"),
-                Edit::insert(5, "'"),
-                Edit::insert(9, " ")
+                SyntaxRepair::insert(4, "'"),
+                SyntaxRepair::insert(5, "'"),
+                SyntaxRepair::insert(9, " ")
             ],
             text.len()
         ));
@@ -292,14 +300,14 @@ mod tests {
             .map(|at| repaired.original(at))
             .collect();
         assert_eq!(original, [0, 1, 2, 3, 4, 4, 5, 5, 6, 7, 8, 9, 9, 10, 11]);
-        assert!(!repairs.take(vec![Edit::insert(9, " ")], text.len()));
+        assert!(!repairs.take(vec![SyntaxRepair::insert(9, " ")], text.len()));
     }
 
     #[test]
     fn parts_of_a_text_keep_their_offsets() {
         let text = "---\na: \"\"#\u{2028}b";
-        let mut repairs = Repairs::default();
-        repairs.take(line_ends([Span::new(10, 13)].into_iter()), 1);
+        let mut repairs = RepairSet::default();
+        repairs.take(repair_line_breaks([Span::new(10, 13)].into_iter()), 1);
         let repaired = repairs.apply(text, Span::new(4, text.len()));
         assert_eq!(repaired.text, "a: \"\"#\nb");
         assert_eq!(

@@ -7,7 +7,7 @@ use super::number;
 
 /// The resolved type of a scalar.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Scalar {
+pub(super) enum ResolvedScalar {
     /// `null`, `~`, nothing.
     Null,
     /// A boolean, in any of its spellings.
@@ -39,48 +39,48 @@ pub(super) fn may_be_typed(text: &str) -> bool {
 }
 
 /// A JSON number, `true`, `false` or `null`.
-pub(super) fn json_literal(text: &str) -> Scalar {
+pub(super) fn json_literal(text: &str) -> ResolvedScalar {
     match text.as_bytes().first() {
-        Some(b't') => return Scalar::Bool(true),
-        Some(b'f') => return Scalar::Bool(false),
-        None | Some(b'n') => return Scalar::Null,
+        Some(b't') => return ResolvedScalar::Bool(true),
+        Some(b'f') => return ResolvedScalar::Bool(false),
+        None | Some(b'n') => return ResolvedScalar::Null,
         _ => {}
     }
-    number::integer(text).map_or_else(
-        || Scalar::Float(text.parse().unwrap_or(f64::NAN)),
-        Scalar::Int,
+    number::parse_integer(text).map_or_else(
+        || ResolvedScalar::Float(text.parse().unwrap_or(f64::NAN)),
+        ResolvedScalar::Int,
     )
 }
 
 /// A plain scalar without a tag.
-pub(super) fn plain(text: &str) -> Scalar {
+pub(super) fn resolve_plain(text: &str) -> ResolvedScalar {
     if !may_be_typed(text) {
-        return Scalar::Text;
+        return ResolvedScalar::Text;
     }
     match text {
-        "" | "~" | "null" | "Null" | "NULL" => return Scalar::Null,
+        "" | "~" | "null" | "Null" | "NULL" => return ResolvedScalar::Null,
         "y" | "Y" | "yes" | "Yes" | "YES" | "true" | "True" | "TRUE" | "on" | "On" | "ON" => {
-            return Scalar::Bool(true);
+            return ResolvedScalar::Bool(true);
         }
         "n" | "N" | "no" | "No" | "NO" | "false" | "False" | "FALSE" | "off" | "Off" | "OFF" => {
-            return Scalar::Bool(false);
+            return ResolvedScalar::Bool(false);
         }
-        ".nan" | ".NaN" | ".NAN" => return Scalar::Float(f64::NAN),
+        ".nan" | ".NaN" | ".NAN" => return ResolvedScalar::Float(f64::NAN),
         ".inf" | ".Inf" | ".INF" | "+.inf" | "+.Inf" | "+.INF" => {
-            return Scalar::Float(f64::INFINITY);
+            return ResolvedScalar::Float(f64::INFINITY);
         }
-        "-.inf" | "-.Inf" | "-.INF" => return Scalar::Float(f64::NEG_INFINITY),
+        "-.inf" | "-.Inf" | "-.INF" => return ResolvedScalar::Float(f64::NEG_INFINITY),
         _ => {}
     }
     match text.as_bytes().first() {
         Some(b'.') => underscored_fraction(text),
-        Some(b'+' | b'-' | b'0'..=b'9') => numeric(text),
-        _ => Scalar::Text,
+        Some(b'+' | b'-' | b'0'..=b'9') => resolve_numeric(text),
+        _ => ResolvedScalar::Text,
     }
 }
 
 /// `.5`, `.1_0`: underscores are allowed only between digits.
-fn underscored_fraction(text: &str) -> Scalar {
+fn underscored_fraction(text: &str) -> ResolvedScalar {
     let bytes = text.as_bytes();
     let digit = |at: Option<usize>| {
         at.and_then(|at| bytes.get(at))
@@ -89,39 +89,39 @@ fn underscored_fraction(text: &str) -> Scalar {
     let placed =
         memchr::memchr_iter(b'_', bytes).all(|at| digit(at.checked_sub(1)) && digit(Some(at + 1)));
     if placed {
-        float(&without_underscores(text))
+        parse_float(&without_underscores(text))
     } else {
-        Scalar::Text
+        ResolvedScalar::Text
     }
 }
 
 /// Resolves a scalar that starts with a digit or sign, ignoring all underscores.
-fn numeric(text: &str) -> Scalar {
+fn resolve_numeric(text: &str) -> ResolvedScalar {
     let text = without_underscores(text);
-    if let Some(value) = number::integer(&text) {
-        return Scalar::Int(value);
+    if let Some(value) = number::parse_integer(&text) {
+        return ResolvedScalar::Int(value);
     }
-    match float(&text) {
-        Scalar::Text => {}
+    match parse_float(&text) {
+        ResolvedScalar::Text => {}
         found => return found,
     }
     let oddity = if let Some(digits) = text.strip_prefix("0b") {
-        number::binary(digits)
+        number::parse_binary(digits)
     } else if let Some(digits) = text.strip_prefix("-0b") {
-        number::binary(&format!("-{digits}"))
+        number::parse_binary(&format!("-{digits}"))
     } else {
         None
     };
-    oddity.map_or(Scalar::Text, Scalar::Int)
+    oddity.map_or(ResolvedScalar::Text, ResolvedScalar::Int)
 }
 
-fn float(text: &str) -> Scalar {
+fn parse_float(text: &str) -> ResolvedScalar {
     if !number::is_float(text) {
-        return Scalar::Text;
+        return ResolvedScalar::Text;
     }
     match text.parse::<f64>() {
-        Ok(value) if value.is_finite() => Scalar::Float(value),
-        _ => Scalar::Text,
+        Ok(value) if value.is_finite() => ResolvedScalar::Float(value),
+        _ => ResolvedScalar::Text,
     }
 }
 
@@ -134,38 +134,38 @@ fn without_underscores(text: &str) -> std::borrow::Cow<'_, str> {
 }
 
 /// Resolves a scalar with an explicit tag (`docs/gardener/reading.md#tags`). On a mismatch, the
-/// error is the tag's type. `!!binary` counts as a string; see [`binary`].
-pub(super) fn tagged<'t>(tag: &'t str, text: &str) -> Result<Scalar, &'t str> {
+/// error is the tag's type. `!!binary` counts as a string; see [`decode_binary`].
+pub(super) fn resolve_tagged<'t>(tag: &'t str, text: &str) -> Result<ResolvedScalar, &'t str> {
     let Some(name) = core_type(tag) else {
-        return Ok(Scalar::Text);
+        return Ok(ResolvedScalar::Text);
     };
     let meaning = match name {
-        "int" | "bool" | "null" | "float" => plain(text),
+        "int" | "bool" | "null" | "float" => resolve_plain(text),
         "timestamp" => {
             return if is_timestamp(text) {
-                Ok(Scalar::Text)
+                Ok(ResolvedScalar::Text)
             } else {
                 Err(name)
             };
         }
-        _ => return Ok(Scalar::Text),
+        _ => return Ok(ResolvedScalar::Text),
     };
     match (name, meaning) {
-        ("int", Scalar::Int(_))
-        | ("bool", Scalar::Bool(_))
-        | ("null", Scalar::Null)
-        | ("float", Scalar::Float(_)) => Ok(meaning),
+        ("int", ResolvedScalar::Int(_))
+        | ("bool", ResolvedScalar::Bool(_))
+        | ("null", ResolvedScalar::Null)
+        | ("float", ResolvedScalar::Float(_)) => Ok(meaning),
         // go-yaml widens only integers that fit its signed type.
         #[allow(clippy::cast_precision_loss, reason = "as Go does")]
-        ("float", Scalar::Int(value)) if i64::try_from(value).is_ok() => {
-            Ok(Scalar::Float(value as f64))
+        ("float", ResolvedScalar::Int(value)) if i64::try_from(value).is_ok() => {
+            Ok(ResolvedScalar::Float(value as f64))
         }
         _ => Err(name),
     }
 }
 
 /// Decodes `!!binary`. Each invalid UTF-8 byte becomes U+FFFD, as in Go's JSON encoder.
-pub(super) fn binary(text: &str) -> Option<String> {
+pub(super) fn decode_binary(text: &str) -> Option<String> {
     let bytes = base64(text.bytes().filter(|byte| !matches!(byte, b'\n' | b'\r')))?;
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {

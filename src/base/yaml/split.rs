@@ -1,7 +1,7 @@
 //! Splits a file at `---` lines as kubectl does, without parsing YAML
 //! (`docs/gardener/reading.md#documents`).
 
-use super::{Problem, ProblemKind};
+use super::{ProblemKind, SyntaxProblem};
 use crate::base::source::Span;
 
 /// The input for one document.
@@ -10,7 +10,7 @@ pub(super) struct Chunk {
     /// Its bytes in the text.
     pub(super) span: Span,
     /// An invalid separator line that makes kubectl reject the chunk.
-    pub(super) separator: Option<Problem>,
+    pub(super) separator: Option<SyntaxProblem>,
 }
 
 /// Returns the non-empty chunks, starting at `from`.
@@ -27,7 +27,7 @@ pub(super) fn chunks(text: &str, from: usize) -> Vec<Chunk> {
             // A separator line that nothing precedes becomes part of the chunk after it.
             let closes = line > start || bad;
             if bad {
-                let problem = Problem {
+                let problem = SyntaxProblem {
                     kind: ProblemKind::Separator,
                     span: Span::new(line, line + text[line..next].trim_end().len()),
                     related: None,

@@ -6,7 +6,7 @@ use crate::base::source::Span;
 
 /// The kind of template.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Engine {
+pub enum TemplateEngine {
     /// `{{ … }}`: Helm and other Go templates; Jinja writes values like that, too.
     Go,
     /// `{% … %}`
@@ -17,7 +17,7 @@ pub enum Engine {
     Erb,
 }
 
-impl fmt::Display for Engine {
+impl fmt::Display for TemplateEngine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Go => "a Helm, Go or Jinja template",
@@ -32,8 +32,8 @@ impl fmt::Display for Engine {
 const LONGEST: usize = 1024;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Template {
-    pub engine: Engine,
+pub struct TemplateMarker {
+    pub engine: TemplateEngine,
     /// The marker, including its delimiters.
     pub span: Span,
 }
@@ -50,14 +50,18 @@ pub fn may_be_template(text: &str) -> bool {
 /// The start of a value that SOPS has encrypted.
 const ENCRYPTED: &str = "ENC[AES256_GCM,";
 
-fn encrypted_value(line: &str) -> Option<(Engine, usize, usize)> {
+fn encrypted_value(line: &str) -> Option<(TemplateEngine, usize, usize)> {
     let start = line.find(ENCRYPTED)?;
-    Some((Engine::Shell, start, start + line[start..].find(']')? + 1))
+    Some((
+        TemplateEngine::Shell,
+        start,
+        start + line[start..].find(']')? + 1,
+    ))
 }
 
 /// Finds an upper-case `$NAME` that makes up a whole value. Within longer text, such as a script, it
 /// is probably meant literally.
-fn bare_variable(text: &str) -> Option<(Engine, usize, usize)> {
+fn bare_variable(text: &str) -> Option<(TemplateEngine, usize, usize)> {
     memchr::memchr_iter(b'$', text.as_bytes()).find_map(|start| {
         let after = text[start + 1..]
             .strip_prefix(|first: char| first.is_ascii_uppercase())?
@@ -67,30 +71,30 @@ fn bare_variable(text: &str) -> Option<(Engine, usize, usize)> {
         let next = after.trim_start_matches(padding).chars().next();
         let is_whole = matches!(previous, None | Some(':' | '-' | '[' | ',' | '\n'))
             && matches!(next, None | Some(',' | ']' | '}' | '#' | '\r' | '\n'));
-        is_whole.then_some((Engine::Shell, start, text.len() - after.len()))
+        is_whole.then_some((TemplateEngine::Shell, start, text.len() - after.len()))
     })
 }
 
 /// The first unrendered template marker outside of comments. `{{a: b}: c}` is a flow map in a map,
 /// not a marker.
 #[must_use]
-pub fn template(text: &str) -> Option<Template> {
+pub fn template(text: &str) -> Option<TemplateMarker> {
     templates(text).next()
 }
 
 /// The first marker of each line that has one, in order.
-pub fn templates(text: &str) -> impl Iterator<Item = Template> {
+pub fn templates(text: &str) -> impl Iterator<Item = TemplateMarker> {
     // Most files need no line-by-line search.
     let lines = may_be_template(text).then(|| text.split_inclusive('\n'));
     let mut start = 0;
     lines.into_iter().flatten().filter_map(move |line| {
         let begin = start;
         start += line.len();
-        let code = &line[..comment(line)];
-        let (engine, from, to) = marker(code)
+        let code = &line[..comment_start(line)];
+        let (engine, from, to) = find_marker(code)
             .or_else(|| bare_variable(code))
             .or_else(|| encrypted_value(code))?;
-        Some(Template {
+        Some(TemplateMarker {
             engine,
             span: Span::new(begin + from, begin + to),
         })
@@ -99,7 +103,7 @@ pub fn templates(text: &str) -> impl Iterator<Item = Template> {
 
 /// The beginning of a line's comment. Quotes count where a value may begin, so that an apostrophe
 /// inside a word does not.
-fn comment(line: &str) -> usize {
+fn comment_start(line: &str) -> usize {
     let bytes = line.as_bytes();
     let mut quote = None;
     let mut at = 0;
@@ -119,14 +123,14 @@ fn comment(line: &str) -> usize {
     line.len()
 }
 
-fn marker(line: &str) -> Option<(Engine, usize, usize)> {
+fn find_marker(line: &str) -> Option<(TemplateEngine, usize, usize)> {
     memchr::memchr3_iter(b'{', b'$', b'<', line.as_bytes()).find_map(|at| {
         let rest = &line[at..];
         let (engine, close) = match rest.as_bytes() {
-            [b'{', b'{', ..] => (Engine::Go, "}}"),
-            [b'{', b'%', ..] => (Engine::Jinja, "%}"),
-            [b'$', b'{', ..] => (Engine::Shell, "}"),
-            [b'<', b'%', ..] => (Engine::Erb, "%>"),
+            [b'{', b'{', ..] => (TemplateEngine::Go, "}}"),
+            [b'{', b'%', ..] => (TemplateEngine::Jinja, "%}"),
+            [b'$', b'{', ..] => (TemplateEngine::Shell, "}"),
+            [b'<', b'%', ..] => (TemplateEngine::Erb, "%>"),
             _ => return None,
         };
         // A longer action is unlikely to be a typo.
@@ -136,13 +140,13 @@ fn marker(line: &str) -> Option<(Engine, usize, usize)> {
         let inner = &rest[2..cut];
         let end = inner.find(close);
         let action = match engine {
-            Engine::Go => go_action(&inner[..end.unwrap_or(inner.len())], end.is_some()),
-            Engine::Shell => {
+            TemplateEngine::Go => go_action(&inner[..end.unwrap_or(inner.len())], end.is_some()),
+            TemplateEngine::Shell => {
                 inner.starts_with(|first: char| {
                     first.is_ascii_alphabetic() || matches!(first, '_' | '{')
                 }) && end.is_some()
             }
-            Engine::Jinja | Engine::Erb => true,
+            TemplateEngine::Jinja | TemplateEngine::Erb => true,
         };
         // An action may go on in the next line.
         let length = end.map_or(rest.trim_end().len(), |end| 2 + end + close.len());
@@ -196,35 +200,43 @@ fn outside_quotes(text: &str) -> impl Iterator<Item = char> + '_ {
 mod tests {
     use super::*;
 
-    fn found(text: &str) -> Option<(Engine, &str)> {
+    fn found(text: &str) -> Option<(TemplateEngine, &str)> {
         template(text).map(|found| (found.engine, &text[found.span.range()]))
     }
 
     #[test]
     fn markers_are_found() {
         for (text, engine, marker) in [
-            ("a: {{ .Values.x }}\n", Engine::Go, "{{ .Values.x }}"),
+            (
+                "a: {{ .Values.x }}\n",
+                TemplateEngine::Go,
+                "{{ .Values.x }}",
+            ),
             (
                 "a: \"{{ .Values.x | quote }}\"\n",
-                Engine::Go,
+                TemplateEngine::Go,
                 "{{ .Values.x | quote }}",
             ),
             (
                 "{{- if .x }}\na: 1\n{{- end }}\n",
-                Engine::Go,
+                TemplateEngine::Go,
                 "{{- if .x }}",
             ),
             (
                 "a: {{ printf \"a: {b}\" }}",
-                Engine::Go,
+                TemplateEngine::Go,
                 "{{ printf \"a: {b}\" }}",
             ),
-            ("{{/* note */}}", Engine::Go, "{{/* note */}}"),
-            ("a: {{x}}", Engine::Go, "{{x}}"),
-            ("{% for x in y %}", Engine::Jinja, "{% for x in y %}"),
-            ("ü: ${HOME}/x", Engine::Shell, "${HOME}"),
-            ("a: <%= b %>", Engine::Erb, "<%= b %>"),
-            ("a: it's # no\nb: '# ${c}'", Engine::Shell, "${c}"),
+            ("{{/* note */}}", TemplateEngine::Go, "{{/* note */}}"),
+            ("a: {{x}}", TemplateEngine::Go, "{{x}}"),
+            (
+                "{% for x in y %}",
+                TemplateEngine::Jinja,
+                "{% for x in y %}",
+            ),
+            ("ü: ${HOME}/x", TemplateEngine::Shell, "${HOME}"),
+            ("a: <%= b %>", TemplateEngine::Erb, "<%= b %>"),
+            ("a: it's # no\nb: '# ${c}'", TemplateEngine::Shell, "${c}"),
         ] {
             assert_eq!(found(text), Some((engine, marker)), "{text}");
         }

@@ -42,7 +42,7 @@ pub struct Anchor {
 
 /// The content of a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Kind<'t> {
+pub enum NodeKind<'t> {
     /// A scalar with its text after unescaping and folding.
     Scalar {
         text: &'t str,
@@ -58,7 +58,7 @@ pub enum Kind<'t> {
 /// The public view of a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Node<'t> {
-    pub kind: Kind<'t>,
+    pub kind: NodeKind<'t>,
     /// Its bytes: a quoted scalar with its quotes; a block collection up to the end of its last
     /// child; a missing value is empty.
     pub span: Span,
@@ -66,19 +66,19 @@ pub struct Node<'t> {
 
 /// The compact storage of a node. Its contents are kept in side tables.
 #[derive(Clone, Copy, Debug)]
-struct Kept {
+struct PackedNode {
     start: u32,
-    holds: Holds,
+    holds: PackedContent,
 }
 
 /// A landscape has millions of them.
-const _: () = assert!(size_of::<Kept>() == 8);
+const _: () = assert!(size_of::<PackedNode>() == 8);
 
 /// A node's kind in the upper bits, and an index or length in the rest.
 #[derive(Clone, Copy, Debug)]
-struct Holds(u32);
+struct PackedContent(u32);
 
-impl Holds {
+impl PackedContent {
     const BITS: u32 = 29;
     /// The largest index. Reaching it would take over 0.5 GB of input and 6 GB of tree.
     const MOST: u32 = (1 << Self::BITS) - 1;
@@ -100,7 +100,7 @@ impl Holds {
         Self(sort << Self::BITS | number.min(Self::MOST))
     }
 
-    /// `length`: less than [`Holds::LONG`].
+    /// `length`: less than [`PackedContent::LONG`].
     fn source(style: Style, length: u32) -> Self {
         let style = match style {
             Style::Plain => 0,
@@ -139,7 +139,7 @@ impl Holds {
 
 /// A collection's range in the shared child list, and its end offset in the source.
 #[derive(Clone, Copy, Debug, Default)]
-struct Range {
+struct ChildRange {
     first: u32,
     count: u32,
     end: u32,
@@ -147,7 +147,7 @@ struct Range {
 
 /// A scalar whose length or text does not fit into its node.
 #[derive(Debug)]
-struct Own {
+struct OwnedScalar {
     style: Style,
     /// `None` if the value is borrowed from the source.
     text: Option<Box<str>>,
@@ -156,7 +156,7 @@ struct Own {
 
 /// The data of an alias that does not fit in its node.
 #[derive(Debug)]
-struct Alias {
+struct AliasData {
     target: Option<NodeId>,
     end: u32,
 }
@@ -173,7 +173,7 @@ impl Style {
 
 /// The meaning of a node for kubectl and the API server, after aliases, tags and scalar typing.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Value<'t> {
+pub enum NodeValue<'t> {
     /// `null`, `~` or nothing.
     Null,
     /// A boolean: `true`, but also plain `yes`, `on`, `y`.
@@ -193,7 +193,7 @@ pub enum Value<'t> {
 
 /// A mapping entry after merge keys and duplicates are resolved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Entry {
+pub struct MappingEntry {
     pub key: NodeId,
     /// The value's node (maybe an alias).
     pub value: NodeId,
@@ -201,20 +201,20 @@ pub struct Entry {
 
 /// Side tables for rarely used YAML features.
 #[derive(Debug, Default, PartialEq)]
-pub(super) struct Beside {
+pub(super) struct SideTables {
     pub(super) tags: BTreeMap<NodeId, Tag>,
     pub(super) anchors: BTreeMap<NodeId, Anchor>,
     /// The decoded text of `!!binary` scalars.
     pub(super) decoded: BTreeMap<NodeId, String>,
     /// Effective entries of the mappings in which they differ from the written ones.
-    pub(super) effective: BTreeMap<NodeId, Vec<Entry>>,
+    pub(super) effective: BTreeMap<NodeId, Vec<MappingEntry>>,
     /// Keys whose text differs from what the server reads (`yes:` is `"true"`).
     pub(super) key_texts: BTreeMap<NodeId, String>,
     /// The nodes left incomplete by truncated input.
     pub(super) open: Vec<NodeId>,
 }
 
-static NOTHING: Beside = Beside {
+static NOTHING: SideTables = SideTables {
     tags: BTreeMap::new(),
     anchors: BTreeMap::new(),
     decoded: BTreeMap::new(),
@@ -227,25 +227,25 @@ static NOTHING: Beside = Beside {
 pub struct Tree<'s> {
     /// The source that spans refer to.
     text: &'s str,
-    nodes: Vec<Kept>,
+    nodes: Vec<PackedNode>,
     /// The items of all sequences, contiguous per sequence.
     items: Vec<NodeId>,
     /// The entries of all mappings in the same way.
     pairs: Vec<(NodeId, NodeId)>,
-    ranges: Vec<Range>,
-    own: Vec<Own>,
-    aliases: Vec<Alias>,
+    ranges: Vec<ChildRange>,
+    own: Vec<OwnedScalar>,
+    aliases: Vec<AliasData>,
     pub(crate) root: Option<NodeId>,
     /// Read as JSON: numbers keep their text, and no plain scalar is typed by YAML's rules.
     pub(crate) json: bool,
-    beside: Option<Box<Beside>>,
+    beside: Option<Box<SideTables>>,
     /// Caches [`Tree::has_null_items`].
     pub(super) null_items: OnceLock<bool>,
 }
 
 /// Releases spare capacity. Short vectors are reallocated, because shrinking thousands of them in
 /// place fragments the heap.
-fn fit<T: Copy>(list: &mut Vec<T>) {
+fn release_capacity<T: Copy>(list: &mut Vec<T>) {
     if list.len() < list.capacity() && size_of_val(list.as_slice()) < 1 << 16 {
         *list = list.as_slice().to_vec();
     } else {
@@ -254,13 +254,13 @@ fn fit<T: Copy>(list: &mut Vec<T>) {
 }
 
 /// The position of the next element.
-fn position<T>(list: &[T]) -> u32 {
+fn next_index<T>(list: &[T]) -> u32 {
     Span::at(list.len()).start
 }
 
 impl<'s> Tree<'s> {
     /// Creates an empty tree with capacity for `bytes` of input.
-    pub(super) fn of(text: &'s str, bytes: usize, json: bool) -> Self {
+    pub(super) fn with_capacity(text: &'s str, bytes: usize, json: bool) -> Self {
         Self {
             text,
             json,
@@ -279,33 +279,33 @@ impl<'s> Tree<'s> {
     }
 
     #[inline]
-    pub(super) fn beside(&self) -> &Beside {
+    pub(super) fn side_tables(&self) -> &SideTables {
         self.beside.as_deref().unwrap_or(&NOTHING)
     }
 
-    pub(super) fn beside_mut(&mut self) -> &mut Beside {
+    pub(super) fn side_tables_mut(&mut self) -> &mut SideTables {
         self.beside.get_or_insert_default()
     }
 
     /// Releases spare capacity.
     pub(super) fn trim(&mut self) {
-        fit(&mut self.nodes);
-        fit(&mut self.items);
-        fit(&mut self.pairs);
-        fit(&mut self.ranges);
+        release_capacity(&mut self.nodes);
+        release_capacity(&mut self.items);
+        release_capacity(&mut self.pairs);
+        release_capacity(&mut self.ranges);
         self.own.shrink_to_fit();
         self.aliases.shrink_to_fit();
     }
 
-    fn push(&mut self, holds: Holds, start: u32) -> NodeId {
+    fn push(&mut self, holds: PackedContent, start: u32) -> NodeId {
         let id = self.next();
-        self.nodes.push(Kept { start, holds });
+        self.nodes.push(PackedNode { start, holds });
         id
     }
 
     /// The id of the node that comes next.
     pub(super) fn next(&self) -> NodeId {
-        NodeId(position(&self.nodes))
+        NodeId(next_index(&self.nodes))
     }
 
     pub(super) fn push_scalar(&mut self, text: Cow<'_, str>, style: Style, span: Span) -> NodeId {
@@ -324,33 +324,43 @@ impl<'s> Tree<'s> {
     /// Adds a scalar borrowed from the source.
     pub(super) fn push_written(&mut self, style: Style, span: Span) -> NodeId {
         let length = span.end - span.start;
-        if length >= Holds::LONG {
+        if length >= PackedContent::LONG {
             return self.push_own(style, None, span);
         }
-        self.push(Holds::source(style, length), span.start)
+        self.push(PackedContent::source(style, length), span.start)
     }
 
     fn push_own(&mut self, style: Style, text: Option<Box<str>>, span: Span) -> NodeId {
         let end = span.end;
-        self.own.push(Own { style, text, end });
-        self.push(Holds::new(Holds::OWN, position(&self.own) - 1), span.start)
+        self.own.push(OwnedScalar { style, text, end });
+        self.push(
+            PackedContent::new(PackedContent::OWN, next_index(&self.own) - 1),
+            span.start,
+        )
     }
 
     /// A collection whose children come later: see [`Tree::set_children`].
     pub(super) fn push_collection(&mut self, sequence: bool, span: Span) -> NodeId {
-        let sort = if sequence { Holds::ITEMS } else { Holds::PAIRS };
-        self.ranges.push(Range {
+        let sort = if sequence {
+            PackedContent::ITEMS
+        } else {
+            PackedContent::PAIRS
+        };
+        self.ranges.push(ChildRange {
             end: span.end,
-            ..Range::default()
+            ..ChildRange::default()
         });
-        self.push(Holds::new(sort, position(&self.ranges) - 1), span.start)
+        self.push(
+            PackedContent::new(sort, next_index(&self.ranges) - 1),
+            span.start,
+        )
     }
 
     pub(super) fn push_alias(&mut self, target: Option<NodeId>, span: Span) -> NodeId {
         let end = span.end;
-        self.aliases.push(Alias { target, end });
-        let number = position(&self.aliases) - 1;
-        self.push(Holds::new(Holds::ALIAS, number), span.start)
+        self.aliases.push(AliasData { target, end });
+        let number = next_index(&self.aliases) - 1;
+        self.push(PackedContent::new(PackedContent::ALIAS, number), span.start)
     }
 
     /// Fills a collection: a mapping with keys and values in turn.
@@ -364,16 +374,16 @@ impl<'s> Tree<'s> {
         };
         range.end = span.end;
         match node.holds.sort() {
-            Holds::ITEMS => {
-                range.first = position(&self.items);
-                range.count = position(children);
+            PackedContent::ITEMS => {
+                range.first = next_index(&self.items);
+                range.count = next_index(children);
                 self.items.extend_from_slice(children);
             }
-            Holds::PAIRS => {
+            PackedContent::PAIRS => {
                 let pairs = children.chunks_exact(2).map(|pair| (pair[0], pair[1]));
-                range.first = position(&self.pairs);
+                range.first = next_index(&self.pairs);
                 self.pairs.extend(pairs);
-                range.count = position(&self.pairs) - range.first;
+                range.count = next_index(&self.pairs) - range.first;
             }
             _ => {}
         }
@@ -401,29 +411,29 @@ impl<'s> Tree<'s> {
     #[inline(always)] // Asked for millions of times, and most who ask need one part of the answer.
     pub fn node(&self, id: NodeId) -> Node<'_> {
         let span = self.span(id);
-        if let Some((text, style)) = self.written(id) {
-            let kind = Kind::Scalar { text, style };
+        if let Some((text, style)) = self.borrowed_scalar(id) {
+            let kind = NodeKind::Scalar { text, style };
             return Node { kind, span };
         }
         let holds = self.nodes[id.0 as usize].holds;
         let range = || self.ranges.get(holds.number() as usize).copied();
         let kind = match holds.sort() {
-            Holds::OWN => self.own_scalar(holds, span),
-            Holds::ITEMS => Kind::Sequence(part(&self.items, range())),
-            Holds::PAIRS => Kind::Mapping(part(&self.pairs, range())),
-            _ => Kind::Alias(self.alias(holds)),
+            PackedContent::OWN => self.own_scalar(holds, span),
+            PackedContent::ITEMS => NodeKind::Sequence(part(&self.items, range())),
+            PackedContent::PAIRS => NodeKind::Mapping(part(&self.pairs, range())),
+            _ => NodeKind::Alias(self.alias(holds)),
         };
         Node { kind, span }
     }
 
-    fn own_scalar(&self, holds: Holds, span: Span) -> Kind<'_> {
+    fn own_scalar(&self, holds: PackedContent, span: Span) -> NodeKind<'_> {
         let own = self.own.get(holds.number() as usize);
         let style = own.map_or(Style::Plain, |own| own.style);
         let text = match own.and_then(|own| own.text.as_deref()) {
             Some(text) => text,
             None => self.inside(span, style),
         };
-        Kind::Scalar { text, style }
+        NodeKind::Scalar { text, style }
     }
 
     /// The text of the source between the quotes of a scalar.
@@ -438,24 +448,24 @@ impl<'s> Tree<'s> {
 
     /// Whether a node is a list or a map, and which.
     #[inline]
-    pub(super) fn collection(&self, id: NodeId) -> Option<Value<'static>> {
+    pub(super) fn collection(&self, id: NodeId) -> Option<NodeValue<'static>> {
         match self.nodes[id.0 as usize].holds.sort() {
-            Holds::ITEMS => Some(Value::Sequence),
-            Holds::PAIRS => Some(Value::Mapping),
+            PackedContent::ITEMS => Some(NodeValue::Sequence),
+            PackedContent::PAIRS => Some(NodeValue::Mapping),
             _ => None,
         }
     }
 
     /// The target of an alias.
-    fn alias(&self, holds: Holds) -> Option<NodeId> {
+    fn alias(&self, holds: PackedContent) -> Option<NodeId> {
         self.aliases.get(holds.number() as usize)?.target
     }
 
     /// The value and style of a scalar borrowed from the source, which is the common case.
     #[inline]
-    pub(super) fn written(&self, id: NodeId) -> Option<(&'s str, Style)> {
-        let Kept { start, holds } = self.nodes[id.0 as usize];
-        if holds.sort() != Holds::SOURCE {
+    pub(super) fn borrowed_scalar(&self, id: NodeId) -> Option<(&'s str, Style)> {
+        let PackedNode { start, holds } = self.nodes[id.0 as usize];
+        if holds.sort() != PackedContent::SOURCE {
             return None;
         }
         let end = start + holds.length();
@@ -472,7 +482,7 @@ impl<'s> Tree<'s> {
     pub fn target(&self, id: NodeId) -> NodeId {
         // An alias cannot have an anchor, so one step is enough.
         let holds = self.nodes[id.0 as usize].holds;
-        if holds.sort() == Holds::ALIAS {
+        if holds.sort() == PackedContent::ALIAS {
             self.alias(holds).unwrap_or(id)
         } else {
             id
@@ -486,12 +496,12 @@ impl<'s> Tree<'s> {
     #[must_use]
     #[inline]
     pub fn span(&self, id: NodeId) -> Span {
-        let Kept { start, holds } = self.nodes[id.0 as usize];
+        let PackedNode { start, holds } = self.nodes[id.0 as usize];
         let at = holds.number() as usize;
         let end = match holds.sort() {
-            Holds::SOURCE => Some(start + holds.length()),
-            Holds::OWN => self.own.get(at).map(|own| own.end),
-            Holds::ALIAS => self.aliases.get(at).map(|alias| alias.end),
+            PackedContent::SOURCE => Some(start + holds.length()),
+            PackedContent::OWN => self.own.get(at).map(|own| own.end),
+            PackedContent::ALIAS => self.aliases.get(at).map(|alias| alias.end),
             _ => self.ranges.get(at).map(|range| range.end),
         };
         Span {
@@ -505,7 +515,7 @@ impl<'s> Tree<'s> {
     pub(super) fn has_other_length(&self, id: NodeId, text: &str) -> bool {
         let holds = self.nodes[id.0 as usize].holds;
         let quotes = 2 * holds.style().quote() as usize;
-        holds.sort() == Holds::SOURCE && holds.length() as usize != text.len() + quotes
+        holds.sort() == PackedContent::SOURCE && holds.length() as usize != text.len() + quotes
     }
 
     /// How many nodes there are.
@@ -527,12 +537,12 @@ impl<'s> Tree<'s> {
 
     /// All nodes, every collection before what it contains. Keys are nodes too.
     pub fn ids(&self) -> impl DoubleEndedIterator<Item = NodeId> + use<> {
-        (0..position(&self.nodes)).map(NodeId)
+        (0..next_index(&self.nodes)).map(NodeId)
     }
 }
 
-fn part<T>(list: &[T], range: Option<Range>) -> &[T] {
-    let Range { first, count, .. } = range.unwrap_or_default();
+fn part<T>(list: &[T], range: Option<ChildRange>) -> &[T] {
+    let ChildRange { first, count, .. } = range.unwrap_or_default();
     let first = first as usize;
     list.get(first..first + count as usize).unwrap_or_default()
 }
@@ -545,7 +555,7 @@ impl PartialEq for Tree<'_> {
             (root, json, tree.nodes.len())
         };
         beside(self) == beside(other)
-            && self.beside() == other.beside()
+            && self.side_tables() == other.side_tables()
             && self.ids().all(|id| self.node(id) == other.node(id))
     }
 }

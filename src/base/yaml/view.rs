@@ -2,24 +2,26 @@
 
 use std::slice;
 
-use super::resolve::{self, Scalar};
-use super::tree::{Anchor, Entry, Kind, NodeId, Style, Tag, Tree, Value};
+use super::resolve::{self, ResolvedScalar};
+use super::tree::{Anchor, MappingEntry, NodeId, NodeKind, NodeValue, Style, Tag, Tree};
 
 /// The effective entries of a mapping. See [`Tree::entries`].
 #[derive(Clone, Debug)]
-pub enum Entries<'t> {
+pub enum MappingEntries<'t> {
     /// They are the written ones.
     Written(slice::Iter<'t, (NodeId, NodeId)>),
     /// Merges were applied or duplicates dropped.
-    Effective(slice::Iter<'t, Entry>),
+    Effective(slice::Iter<'t, MappingEntry>),
 }
 
-impl Iterator for Entries<'_> {
-    type Item = Entry;
+impl Iterator for MappingEntries<'_> {
+    type Item = MappingEntry;
 
-    fn next(&mut self) -> Option<Entry> {
+    fn next(&mut self) -> Option<MappingEntry> {
         match self {
-            Self::Written(pairs) => pairs.next().map(|&(key, value)| Entry { key, value }),
+            Self::Written(pairs) => pairs
+                .next()
+                .map(|&(key, value)| MappingEntry { key, value }),
             Self::Effective(entries) => entries.next().copied(),
         }
     }
@@ -32,7 +34,7 @@ impl Iterator for Entries<'_> {
     }
 }
 
-impl ExactSizeIterator for Entries<'_> {}
+impl ExactSizeIterator for MappingEntries<'_> {}
 
 impl Tree<'_> {
     /// The outermost node; none when nothing was read.
@@ -50,27 +52,27 @@ impl Tree<'_> {
     /// The explicit tag of the node as written.
     #[must_use]
     pub fn tag(&self, id: NodeId) -> Option<&Tag> {
-        self.beside().tags.get(&id)
+        self.side_tables().tags.get(&id)
     }
 
     /// The anchor of the node as written.
     #[must_use]
     pub fn anchor(&self, id: NodeId) -> Option<&Anchor> {
-        self.beside().anchors.get(&id)
+        self.side_tables().anchors.get(&id)
     }
 
     /// Whether the input is truncated inside this value.
     #[must_use]
     pub fn is_open(&self, id: NodeId) -> bool {
-        self.beside().open.contains(&id)
+        self.side_tables().open.contains(&id)
     }
 
     /// The meaning of the node, with aliases followed.
     #[must_use]
     #[inline]
-    pub fn value(&self, id: NodeId) -> Value<'_> {
+    pub fn value(&self, id: NodeId) -> NodeValue<'_> {
         match self.sure_text(id) {
-            Some(text) => Value::String(text),
+            Some(text) => NodeValue::String(text),
             None => self.any_value(id),
         }
     }
@@ -78,7 +80,7 @@ impl Tree<'_> {
     /// The fast path for nodes that are obviously strings.
     #[inline]
     pub(super) fn sure_text(&self, id: NodeId) -> Option<&str> {
-        let (text, style) = self.written(id)?;
+        let (text, style) = self.borrowed_scalar(id)?;
         self.is_text(text, style).then_some(text)
     }
 
@@ -86,48 +88,51 @@ impl Tree<'_> {
     #[inline]
     fn is_text(&self, text: &str, style: Style) -> bool {
         (style != Style::Plain || !self.json && !resolve::may_be_typed(text))
-            && self.beside().tags.is_empty()
+            && self.side_tables().tags.is_empty()
     }
 
     #[inline(never)]
-    fn any_value(&self, id: NodeId) -> Value<'_> {
+    fn any_value(&self, id: NodeId) -> NodeValue<'_> {
         let id = self.target(id);
         if let Some(value) = self.collection(id) {
             return value;
         }
         let (text, style) = match self.node(id).kind {
-            Kind::Scalar { text, style } => (text, style),
-            Kind::Sequence(_) => return Value::Sequence,
-            Kind::Mapping(_) => return Value::Mapping,
-            Kind::Alias(_) => return Value::Invalid,
+            NodeKind::Scalar { text, style } => (text, style),
+            NodeKind::Sequence(_) => return NodeValue::Sequence,
+            NodeKind::Mapping(_) => return NodeValue::Mapping,
+            NodeKind::Alias(_) => return NodeValue::Invalid,
         };
         if self.is_text(text, style) {
-            return Value::String(text);
+            return NodeValue::String(text);
         }
         match self.scalar(id, text, style) {
-            None => Value::Invalid,
-            Some(Scalar::Null) => Value::Null,
-            Some(Scalar::Bool(value)) => Value::Bool(value),
-            Some(Scalar::Int(value)) => Value::Int(value),
-            Some(Scalar::Float(value)) if value.is_finite() => Value::Float(value),
-            Some(Scalar::Float(_)) => Value::Invalid,
-            Some(Scalar::Text) => {
-                Value::String(self.beside().decoded.get(&id).map_or(text, String::as_str))
-            }
+            None => NodeValue::Invalid,
+            Some(ResolvedScalar::Null) => NodeValue::Null,
+            Some(ResolvedScalar::Bool(value)) => NodeValue::Bool(value),
+            Some(ResolvedScalar::Int(value)) => NodeValue::Int(value),
+            Some(ResolvedScalar::Float(value)) if value.is_finite() => NodeValue::Float(value),
+            Some(ResolvedScalar::Float(_)) => NodeValue::Invalid,
+            Some(ResolvedScalar::Text) => NodeValue::String(
+                self.side_tables()
+                    .decoded
+                    .get(&id)
+                    .map_or(text, String::as_str),
+            ),
         }
     }
 
     /// Resolves a scalar. Returns `None` if its tag does not match.
-    pub(super) fn scalar(&self, id: NodeId, text: &str, style: Style) -> Option<Scalar> {
-        if let Some(tag) = self.beside().tags.get(&id) {
-            let meaning = resolve::tagged(&tag.name, text).ok()?;
+    pub(super) fn scalar(&self, id: NodeId, text: &str, style: Style) -> Option<ResolvedScalar> {
+        if let Some(tag) = self.side_tables().tags.get(&id) {
+            let meaning = resolve::resolve_tagged(&tag.name, text).ok()?;
             let binary = resolve::core_type(&tag.name) == Some("binary");
-            return (!binary || self.beside().decoded.contains_key(&id)).then_some(meaning);
+            return (!binary || self.side_tables().decoded.contains_key(&id)).then_some(meaning);
         }
         Some(match style {
             Style::Plain if self.json => resolve::json_literal(text),
-            Style::Plain => resolve::plain(text),
-            _ => Scalar::Text,
+            Style::Plain => resolve::resolve_plain(text),
+            _ => ResolvedScalar::Text,
         })
     }
 
@@ -136,7 +141,7 @@ impl Tree<'_> {
     #[must_use]
     #[inline]
     pub fn key(&self, id: NodeId) -> &str {
-        match self.written(id) {
+        match self.borrowed_scalar(id) {
             Some((text, _)) if self.has_usual_keys() => text,
             _ => self.any_key(id),
         }
@@ -145,18 +150,19 @@ impl Tree<'_> {
     /// Whether no key needs conversion, which is the common case.
     #[inline]
     fn has_usual_keys(&self) -> bool {
-        self.is_plain() || self.beside().key_texts.is_empty() && self.beside().decoded.is_empty()
+        self.is_plain()
+            || self.side_tables().key_texts.is_empty() && self.side_tables().decoded.is_empty()
     }
 
     #[inline(never)]
     fn any_key(&self, id: NodeId) -> &str {
-        if let Some(text) = self.beside().key_texts.get(&id) {
+        if let Some(text) = self.side_tables().key_texts.get(&id) {
             return text;
         }
         let target = self.target(id);
         match self.node(target).kind {
-            Kind::Scalar { text, .. } => self
-                .beside()
+            NodeKind::Scalar { text, .. } => self
+                .side_tables()
                 .decoded
                 .get(&target)
                 .map_or(text, String::as_str),
@@ -168,7 +174,7 @@ impl Tree<'_> {
     #[must_use]
     pub fn items(&self, id: NodeId) -> &[NodeId] {
         match self.node(self.target(id)).kind {
-            Kind::Sequence(items) => items,
+            NodeKind::Sequence(items) => items,
             _ => &[],
         }
     }
@@ -180,61 +186,62 @@ impl Tree<'_> {
         *self.null_items.get_or_init(|| {
             self.all_items()
                 .iter()
-                .any(|item| self.value(*item) == Value::Null)
+                .any(|item| self.value(*item) == NodeValue::Null)
         })
     }
 
     /// The entries of a map, with aliases, merge keys and duplicates resolved. Empty for other
     /// nodes.
     #[must_use]
-    pub fn entries(&self, id: NodeId) -> Entries<'_> {
+    pub fn entries(&self, id: NodeId) -> MappingEntries<'_> {
         let id = self.target(id);
         if !self.is_plain()
-            && let Some(entries) = self.beside().effective.get(&id)
+            && let Some(entries) = self.side_tables().effective.get(&id)
         {
-            return Entries::Effective(entries.iter());
+            return MappingEntries::Effective(entries.iter());
         }
         match self.node(id).kind {
-            Kind::Mapping(pairs) => Entries::Written(pairs.iter()),
-            _ => Entries::Written([].iter()),
+            NodeKind::Mapping(pairs) => MappingEntries::Written(pairs.iter()),
+            _ => MappingEntries::Written([].iter()),
         }
     }
 
     /// The entries that are overridden by a duplicate key.
-    pub fn replaced(&self, id: NodeId) -> impl Iterator<Item = Entry> {
+    pub fn replaced(&self, id: NodeId) -> impl Iterator<Item = MappingEntry> {
         let effective = self
-            .beside()
+            .side_tables()
             .effective
             .get(&self.target(id))
             .map_or(&[][..], Vec::as_slice);
         let pairs = match self.node(self.target(id)).kind {
-            Kind::Mapping(pairs) if !effective.is_empty() => pairs,
+            NodeKind::Mapping(pairs) if !effective.is_empty() => pairs,
             _ => &[],
         };
-        let is_replaced = |entry: &Entry| {
+        let is_replaced = |entry: &MappingEntry| {
             effective
                 .iter()
                 .any(|kept| kept.key != entry.key && self.key(kept.key) == self.key(entry.key))
         };
         pairs
             .iter()
-            .map(|&(key, value)| Entry { key, value })
+            .map(|&(key, value)| MappingEntry { key, value })
             .filter(is_replaced)
     }
 
     /// The effective entry of a map under a key, as the server sees keys.
     #[must_use]
-    pub fn get(&self, mapping: NodeId, key: &str) -> Option<Entry> {
+    pub fn get(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
         let usual = self.has_usual_keys();
         self.entries(mapping).find(|entry| {
-            !(usual && self.has_other_length(entry.key, key)) && is_same(self.key(entry.key), key)
+            !(usual && self.has_other_length(entry.key, key))
+                && strings_equal(self.key(entry.key), key)
         })
     }
 }
 
 /// String equality that compares the ends first, which usually avoids a call to `memcmp`.
 #[inline]
-pub(crate) fn is_same(one: &str, other: &str) -> bool {
+pub(crate) fn strings_equal(one: &str, other: &str) -> bool {
     let (one, other) = (one.as_bytes(), other.as_bytes());
     one.len() == other.len()
         && one.first() == other.first()

@@ -5,11 +5,11 @@ use serde_json::Value as Json;
 
 use super::{NodeId, Tree, read};
 use crate::base::ordering::Order as _;
-use crate::base::source::is_unseen;
+use crate::base::source::is_invisible_or_control;
 
 /// A step from a collection to one of its values.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum AnnotationStep {
     /// The value of a key.
     Key(String),
     /// The element of a list.
@@ -23,10 +23,10 @@ pub enum Step {
 /// Never in practice: every JSON value can be written.
 pub fn write(value: &Json) -> std::io::Result<String> {
     let text = serialized(value)?;
-    if !text.contains(is_unseen) {
+    if !text.contains(is_invisible_or_control) {
         return Ok(text);
     }
-    let escaped = serialized(&marked(value))?.replace(ESCAPED_MARK, "\\U");
+    let escaped = serialized(&mark_invisible_characters(value))?.replace(ESCAPED_MARK, "\\U");
     // Skip escaping if the input itself contains the marker.
     Ok(if whole(&escaped) == whole(&text) {
         escaped
@@ -37,13 +37,13 @@ pub fn write(value: &Json) -> std::io::Result<String> {
 
 fn serialized(value: &Json) -> std::io::Result<String> {
     let options = serde_yaml::ser_options! { folded_wrap_chars: usize::MAX };
-    let text = serde_yaml::to_string_with_options(&Written(value), options)
+    let text = serde_yaml::to_string_with_options(&SerializableValue(value), options)
         .map_err(std::io::Error::other)?;
-    Ok(without_separators(text))
+    Ok(quote_separator_lines(text))
 }
 
 /// Quotes lines that start with `---`, such as `---a: b`, which kubectl would take for separators.
-fn without_separators(text: String) -> String {
+fn quote_separator_lines(text: String) -> String {
     if !text.lines().any(|line| line.starts_with("---")) {
         return text;
     }
@@ -63,12 +63,12 @@ const MARK: char = '\u{fffe}';
 const ESCAPED_MARK: &str = "\\uFFFE";
 
 /// Replaces each invisible character with the marker and eight digits.
-fn marked(value: &Json) -> Json {
+fn mark_invisible_characters(value: &Json) -> Json {
     let mark = |text: &str| -> String {
         let mut marked = String::with_capacity(text.len());
         for character in text.chars() {
             // The serializer escapes controls itself.
-            if !character.is_control() && is_unseen(character) {
+            if !character.is_control() && is_invisible_or_control(character) {
                 let code = u32::from(character);
                 marked.push_str(&format!("{MARK}{code:08X}"));
             } else {
@@ -79,11 +79,11 @@ fn marked(value: &Json) -> Json {
     };
     match value {
         Json::String(text) => Json::String(mark(text)),
-        Json::Array(items) => items.iter().map(marked).collect(),
+        Json::Array(items) => items.iter().map(mark_invisible_characters).collect(),
         Json::Object(entries) => {
             let marked = entries
                 .iter()
-                .map(|(key, value)| (mark(key), marked(value)));
+                .map(|(key, value)| (mark(key), mark_invisible_characters(value)));
             Json::Object(marked.collect())
         }
         Json::Null | Json::Bool(_) | Json::Number(_) => value.clone(),
@@ -93,14 +93,14 @@ fn marked(value: &Json) -> Json {
 /// Appends each comment to the line of its key or dash. Returns the text unchanged if the comments
 /// would alter its meaning.
 #[must_use]
-pub fn annotate(text: String, comments: &[(Vec<Step>, String)]) -> String {
+pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> String {
     let value = whole(&text);
     let mut places: Vec<(usize, &str)> = Vec::new();
     if let Some(document) = read(&text).first()
         && let Some(root) = document.tree.root()
     {
         for (path, comment) in comments {
-            if let Some(at) = find(&document.tree, root, path) {
+            if let Some(at) = find_value_offset(&document.tree, root, path) {
                 places.push((
                     text[at..].find('\n').map_or(text.len(), |end| at + end),
                     comment,
@@ -114,7 +114,7 @@ pub fn annotate(text: String, comments: &[(Vec<Step>, String)]) -> String {
     for (at, comment) in places {
         annotated.push_str(&text[done..at]);
         annotated.push_str(" # ");
-        let hides = |character: char| character.is_control() || is_unseen(character);
+        let hides = |character: char| character.is_control() || is_invisible_or_control(character);
         annotated.push_str(&comment.replace(hides, " "));
         done = at;
     }
@@ -134,14 +134,14 @@ fn whole(text: &str) -> Vec<Option<Json>> {
 }
 
 /// An offset on the line on which a value begins.
-fn find(tree: &Tree<'_>, root: NodeId, path: &[Step]) -> Option<usize> {
+fn find_value_offset(tree: &Tree<'_>, root: NodeId, path: &[AnnotationStep]) -> Option<usize> {
     let (mut node, mut at) = (root, 0);
     for step in path {
         (node, at) = match step {
-            Step::Key(name) => tree
+            AnnotationStep::Key(name) => tree
                 .get(node, name)
                 .map(|entry| (entry.value, tree.span(entry.key).start))?,
-            Step::Item(index) => tree
+            AnnotationStep::Item(index) => tree
                 .items(node)
                 .get(*index)
                 .map(|item| (*item, tree.span(*item).start))?,
@@ -151,9 +151,9 @@ fn find(tree: &Tree<'_>, root: NodeId, path: &[Step]) -> Option<usize> {
 }
 
 /// A value for the serializer, which does not know `serde_json`'s numbers.
-struct Written<'v>(&'v Json);
+struct SerializableValue<'v>(&'v Json);
 
-impl Serialize for Written<'_> {
+impl Serialize for SerializableValue<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self.0 {
             Json::Null => serializer.serialize_unit(),
@@ -168,14 +168,14 @@ impl Serialize for Written<'_> {
                 let mut list = serializer.serialize_seq(Some(items.len()))?;
                 items
                     .iter()
-                    .try_for_each(|item| list.serialize_element(&Written(item)))?;
+                    .try_for_each(|item| list.serialize_element(&SerializableValue(item)))?;
                 list.end()
             }
             Json::Object(entries) => {
                 let mut map = serializer.serialize_map(Some(entries.len()))?;
-                entries
-                    .iter()
-                    .try_for_each(|(key, value)| map.serialize_entry(key, &Written(value)))?;
+                entries.iter().try_for_each(|(key, value)| {
+                    map.serialize_entry(key, &SerializableValue(value))
+                })?;
                 map.end()
             }
         }

@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::Landscape;
-use crate::analysis::landscape::pairing::{Known, Stored};
+use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
 use crate::check::apply::object::MergedRequest;
 use crate::check::lint;
-use crate::check::rules::{self, Role};
+use crate::check::rules::{self, RuleRole};
 
 /// Whether a finding means that the object is not stored.
 #[must_use]
@@ -26,8 +26,8 @@ pub fn is_rejection(finding: &Finding) -> bool {
 /// Whether a finding describes the change, or says what could not be checked.
 fn describes_change(finding: &Finding, operation: Operation) -> bool {
     match rules::role(finding.rule) {
-        Some(Role::Dropped) => operation == Operation::Create,
-        Some(Role::Change | Role::Withdrawal | Role::Unchecked) => true,
+        Some(RuleRole::Dropped) => operation == Operation::Create,
+        Some(RuleRole::Change | RuleRole::Withdrawal | RuleRole::Unchecked) => true,
         _ => false,
     }
 }
@@ -49,13 +49,13 @@ pub(super) fn admit(
         .iter()
         .zip(requests)
         .filter(|(_, request)| request.previous.is_some());
-    let mut known = Known::default();
+    let mut known = KnownPairing::default();
     known.stored.extend(
         updated
             .zip(&stored.items)
             .map(|((new, _), old)| (new.standing(), old.standing())),
     );
-    let pairs = Stored::known(&input, &stored, &known);
+    let pairs = StoredObjects::known(&input, &stored, &known);
     let snapshot = Snapshot::new(&input, context, sources, &settings.provider_rules)
         .with_preview(settings.preview);
 

@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
@@ -77,7 +77,7 @@ pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store:
             if response.status != ApplyStatus::Rejected && result.pass > 0 {
                 set_help(
                     &mut result.findings,
-                    "make this part of the change in a second pull request",
+                    "move this edit to a second pull request",
                 );
                 circular_dependency::report(result.request.manifest, &mut result.findings);
             }
@@ -169,7 +169,7 @@ pub(super) fn explain_retained_fields<'a>(results: &mut [AppliedObject<'a>], sto
                 {
                     finding.help = Some(format!(
                         "`kubectl apply` keeps stored values that the manifest omits; set {}",
-                        messages::first(fields, 3, 3)
+                        messages::join_truncated(fields, 3, 3)
                     ));
                 }
             }
@@ -285,7 +285,7 @@ pub(super) fn report_order<'a>(
             .referenced_profile()
             .is_some_and(|name| name.0 == child_kind)
     });
-    let steps: Vec<Vec<&Item<'_>>> = steps
+    let steps: Vec<Vec<&DecodedObject<'_>>> = steps
         .iter()
         .map(|step| step.iter().map(|request| request.manifest).collect())
         .collect();

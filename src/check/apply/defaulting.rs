@@ -4,9 +4,11 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::{Body, Item, Landscape};
-use crate::analysis::resolution::provided::Provided;
-use crate::analysis::resolution::usable::{DECISIVE, first_unread};
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::analysis::resolution::effective_profile::{
+    SHOOT_RELEVANT_FIELDS, first_unreadable_field,
+};
+use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::config::Settings;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::Sources;
@@ -14,8 +16,8 @@ use crate::check::apply::object::{MergedRequest, StoredObject};
 use crate::gardener::apply::{
     FieldOverlay, add_profile_defaults, add_shoot_defaults, remove_dropped_versions,
 };
-use crate::gardener::merge::{Before, Dropped};
-use crate::gardener::shoot::{self, Known, Offer, Request};
+use crate::gardener::merge::{DroppedVersions, PreviousState};
+use crate::gardener::shoot::{self, ProfileAvailability, ProfileCatalog, ShootRequest};
 
 /// Defaults each request. Objects that `already_exist` keep their expired versions.
 pub(super) fn default_objects<'a>(
@@ -45,12 +47,15 @@ pub(super) fn default_objects<'a>(
         } else if let Some(offer) =
             readable_profile(&snapshot, item).and_then(|index| offers.get(&index))
         {
-            let (sent, profile) = (Shoot::read(item.cursor()), Known::Offer(offer));
+            let (sent, profile) = (
+                Shoot::read(item.cursor()),
+                ProfileAvailability::Offer(offer),
+            );
             let stored = match &request.previous {
                 Some(previous) if needs_previous(&sent) => {
                     default_update(&sent, &Shoot::read(previous.cursor()), offer, settings)
                 }
-                _ => shoot::stored(&sent, profile).shoot,
+                _ => shoot::default_shoot(&sent, profile).shoot,
             };
             add_shoot_defaults(&mut overlay, &sent, &stored, offer);
         }
@@ -68,51 +73,58 @@ pub(super) fn default_objects<'a>(
 }
 
 /// The index of a Shoot's profile, provided that it is unambiguous and both can be read.
-pub(super) fn readable_profile<'a>(snapshot: &Snapshot<'a>, shoot: &Item<'a>) -> Option<usize> {
+pub(super) fn readable_profile<'a>(
+    snapshot: &Snapshot<'a>,
+    shoot: &DecodedObject<'a>,
+) -> Option<usize> {
     snapshot.require_unambiguous(shoot).ok()?;
     let (index, profile) = snapshot.referred().of(shoot)?;
-    let is_readable =
-        first_unread(shoot).is_none() && profile.as_ref().ok()?.unread(DECISIVE).is_none();
+    let is_readable = first_unreadable_field(shoot).is_none()
+        && profile
+            .as_ref()
+            .ok()?
+            .unread(SHOOT_RELEVANT_FIELDS)
+            .is_none();
     is_readable.then_some(index)
 }
 
 /// Whether an update is defaulted differently from a create, which is much cheaper to compute.
 fn needs_previous(shoot: &Shoot<'_>) -> bool {
-    shoot.cloud_profile_name.is_some() || !crate::analysis::uses::in_use::names_all(shoot)
+    shoot.cloud_profile_name.is_some() || !crate::analysis::uses::in_use::has_full_versions(shoot)
 }
 
 fn default_update<'a>(
     sent: &Shoot<'a>,
     previous: &Shoot<'a>,
-    offer: &Offer<'a>,
+    offer: &ProfileCatalog<'a>,
     settings: &Settings,
 ) -> Shoot<'a> {
-    let profile = Known::Offer(offer);
-    let request = Request {
+    let profile = ProfileAvailability::Offer(offer);
+    let request = ShootRequest {
         profile,
         old: Some((previous, profile)),
         create: false,
         gates: settings.gates,
     };
-    shoot::judge(sent, request).shoot
+    shoot::admit_shoot(sent, request).shoot
 }
 
 fn default_profile<'a>(
     overlay: &mut FieldOverlay,
-    item: &'a Item<'a>,
-    previous: Option<&Item<'_>>,
+    item: &'a DecodedObject<'a>,
+    previous: Option<&DecodedObject<'_>>,
     already_exists: bool,
     settings: &Settings,
 ) {
-    if first_unread(item).is_some() {
+    if first_unreadable_field(item).is_some() {
         return;
     }
     let previous = previous.and_then(|item| item.body.profile());
     match &item.body {
-        Body::CloudProfile(written) => {
+        ObjectSpec::CloudProfile(written) => {
             let mut sent = (**written).clone();
             if let Some(extension) =
-                Provided::new(item, *written.provider_type, &settings.provider_rules)
+                ProfileExtension::new(item, *written.provider_type, &settings.provider_rules)
             {
                 extension.mutate(&mut sent);
             }
@@ -120,16 +132,16 @@ fn default_profile<'a>(
                 previous.is_some_and(|profile| !profile.machine_capabilities.is_empty());
             add_profile_defaults(overlay, &sent, had_capabilities);
             if previous.is_none() && !already_exists {
-                remove_dropped_versions(overlay, &Dropped::on_create(&sent, settings.now));
+                remove_dropped_versions(overlay, &DroppedVersions::on_create(&sent, settings.now));
             }
         }
-        Body::NamespacedCloudProfile(child) if previous.is_some() || !already_exists => {
-            let before = previous.map_or(Before::Nothing, Before::Stored);
+        ObjectSpec::NamespacedCloudProfile(child) if previous.is_some() || !already_exists => {
+            let before = previous.map_or(PreviousState::Nothing, PreviousState::Stored);
             remove_dropped_versions(
                 overlay,
-                &Dropped::of_namespaced(&child.spec, before, settings.now),
+                &DroppedVersions::of_namespaced(&child.spec, before, settings.now),
             );
         }
-        Body::NamespacedCloudProfile(_) | Body::Shoot(_) => {}
+        ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => {}
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
@@ -13,7 +13,7 @@ use crate::check::rules::change::{implicit_update, rejected_on_reapply, version_
 use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
 
 /// An unreadable value may decide whether an apply changes the Shoot, and whether it is admitted.
-fn has_readable_spec(shoot: &Item<'_>) -> bool {
+fn has_readable_spec(shoot: &DecodedObject<'_>) -> bool {
     !shoot.unread.hides_any(["spec".into()])
 }
 
@@ -197,12 +197,12 @@ pub(super) fn explain_assumed_versions<'a>(results: &mut [AppliedObject<'a>], st
                         *text += &format!(
                             ": {} resolves to {version} in the old profile",
                             quoted(*written.version)
-                        )
+                        );
                     }
                     None => {
                         *text += &format!(
                             ": the omitted version is assumed to be {version}; confirm with `--stored`"
-                        )
+                        );
                     }
                 }
             }

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use crate::analysis::landscape::{Body, Item, Landscape};
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::FileId;
-use crate::base::yaml::Document;
+use crate::base::yaml::YamlDocument;
 use crate::gardener::apply::FieldOverlay;
 
 /// A manifest to apply.
@@ -15,13 +15,13 @@ pub struct ApplyRequest<'a> {
     /// The object's index in the store. Names are not enough, because landscapes can share them.
     pub id: usize,
     /// The manifest.
-    pub manifest: &'a Item<'a>,
+    pub manifest: &'a DecodedObject<'a>,
 }
 
 /// The kind, namespace and name of an object.
 pub(super) type ObjectName<'a> = (&'static str, &'a str, &'a str);
 
-pub(super) fn object_name<'a>(item: &'a Item<'a>) -> ObjectName<'a> {
+pub(super) fn object_name<'a>(item: &'a DecodedObject<'a>) -> ObjectName<'a> {
     let (kind, namespace, name) = item.key();
     (kind.as_str(), namespace, name)
 }
@@ -34,9 +34,11 @@ impl<'a> ApplyRequest<'a> {
     /// The profile of a Shoot, or the parent of a NamespacedCloudProfile.
     pub(super) fn referenced_profile(&self) -> Option<ObjectName<'a>> {
         let (kind, name) = match &self.manifest.body {
-            Body::Shoot(Some(reference)) => (reference.object_kind()?, *reference.name),
-            Body::NamespacedCloudProfile(child) => (ObjectKind::CloudProfile, *child.parent.name),
-            Body::Shoot(None) | Body::CloudProfile(_) => return None,
+            ObjectSpec::Shoot(Some(reference)) => (reference.object_kind()?, *reference.name),
+            ObjectSpec::NamespacedCloudProfile(child) => {
+                (ObjectKind::CloudProfile, *child.parent.name)
+            }
+            ObjectSpec::Shoot(None) | ObjectSpec::CloudProfile(_) => return None,
         };
         let namespace = if kind.namespaced() {
             self.manifest.object.namespace()
@@ -51,11 +53,11 @@ impl<'a> ApplyRequest<'a> {
 #[derive(Clone, Debug)]
 pub(super) struct StoredObject<'a> {
     /// The manifest or export that supplies most of the content, and all source locations.
-    pub base: &'a Item<'a>,
+    pub base: &'a DecodedObject<'a>,
     /// The differences from `base`. Most Shoots share theirs with many others.
     pub overlay: Option<Arc<FieldOverlay>>,
     /// The manifest that was applied last, if known.
-    pub last_applied: Option<&'a Item<'a>>,
+    pub last_applied: Option<&'a DecodedObject<'a>>,
     /// The file from which the nearest profile is looked up.
     pub home: FileId,
     /// The version fields that another field manager owns, such as the maintenance controller.
@@ -63,7 +65,7 @@ pub(super) struct StoredObject<'a> {
 }
 
 impl<'a> StoredObject<'a> {
-    pub fn from_manifest(manifest: &'a Item<'a>) -> Self {
+    pub fn from_manifest(manifest: &'a DecodedObject<'a>) -> Self {
         Self {
             base: manifest,
             overlay: None,
@@ -114,9 +116,9 @@ impl<'a> StoredObject<'a> {
 /// The YAML tree of a stored object. Trees are large, so they are built only while they are needed.
 #[derive(Debug)]
 pub(crate) struct ObjectContent<'a> {
-    base: &'a Item<'a>,
+    base: &'a DecodedObject<'a>,
     home: FileId,
-    edited: Option<Box<Document<'a>>>,
+    edited: Option<Box<YamlDocument<'a>>>,
 }
 
 impl ObjectContent<'_> {
@@ -126,7 +128,7 @@ impl ObjectContent<'_> {
         edited.unwrap_or_else(|| self.base.cursor())
     }
 
-    pub fn item(&self) -> Item<'_> {
+    pub fn item(&self) -> DecodedObject<'_> {
         let mut item = self.base.with_content(self.edited.as_deref());
         item.home = self.home;
         item

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
@@ -42,7 +42,11 @@ pub(super) fn merge_request<'a>(
                     document.tree.root()?,
                 ))
             })
-            .or_else(|| stored.last_applied.map(|manifest| manifest.cursor()));
+            .or_else(|| {
+                stored
+                    .last_applied
+                    .map(crate::analysis::landscape::DecodedObject::cursor)
+            });
         let mut overlay = retained_fields(previous.cursor(), last_applied, manifest.cursor(), mode);
         if mode.is_server_side() && !stored.foreign_fields.is_empty() {
             let current = ShootVersions::read(previous.cursor());
@@ -75,8 +79,8 @@ pub(super) fn merge_request<'a>(
 /// `kubectl get` omits `managedFields` by default. Without them, a version that differs from the
 /// complete version in the previous manifest must have been written by someone else.
 pub(super) fn foreign_fields<'a>(
-    export: &Item<'a>,
-    last_applied: Option<&Item<'a>>,
+    export: &DecodedObject<'a>,
+    last_applied: Option<&DecodedObject<'a>>,
 ) -> Vec<String> {
     let managers = export
         .cursor()
@@ -99,5 +103,7 @@ pub(super) fn foreign_fields<'a>(
                     applied.is_complete() && *applied.version != *field.version
                 })
     });
-    foreign.map(|field| field.managed_path()).collect()
+    foreign
+        .map(crate::gardener::apply::VersionField::managed_path)
+        .collect()
 }

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
@@ -19,8 +19,8 @@ use crate::gardener::apply::has_unresolved_versions;
 /// The manifests of one object in two revisions.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ObjectChange<'a> {
-    pub old: Option<&'a Item<'a>>,
-    pub new: Option<&'a Item<'a>>,
+    pub old: Option<&'a DecodedObject<'a>>,
+    pub new: Option<&'a DecodedObject<'a>>,
     /// Whether the manifest was added, removed or edited.
     pub is_changed: bool,
     /// Whether the user asked about this object, as opposed to supplying it as context.
@@ -29,7 +29,7 @@ pub(crate) struct ObjectChange<'a> {
 
 impl<'a> ObjectChange<'a> {
     /// An object that exists, and is the same in both revisions.
-    pub fn context(item: &'a Item<'a>) -> Self {
+    pub fn context(item: &'a DecodedObject<'a>) -> Self {
         Self {
             old: Some(item),
             new: Some(item),
@@ -57,7 +57,7 @@ pub(crate) struct Simulation<'a> {
 
 impl<'a> Simulation<'a> {
     /// The export that supplied the stored state of an object.
-    pub fn export(&self, id: usize) -> Option<&'a Item<'a>> {
+    pub fn export(&self, id: usize) -> Option<&'a DecodedObject<'a>> {
         self.before.export(id)
     }
 
@@ -98,7 +98,7 @@ impl<'a> Simulation<'a> {
 pub(crate) fn simulate<'a>(
     mut store: Store<'a>,
     changes: &[ObjectChange<'a>],
-    exports: &'a [Item<'a>],
+    exports: &'a [DecodedObject<'a>],
     is_incomplete: bool,
 ) -> Simulation<'a> {
     store.is_incomplete = is_incomplete;
@@ -167,13 +167,13 @@ pub(crate) fn simulate<'a>(
 fn load_exports<'a>(
     store: &mut Store<'a>,
     changes: &[ObjectChange<'a>],
-    exports: &'a [Item<'a>],
+    exports: &'a [DecodedObject<'a>],
     findings: &mut Vec<Finding>,
 ) {
     if exports.is_empty() {
         return;
     }
-    let mut manifests: HashMap<_, Vec<(usize, &Item<'a>)>> = HashMap::new();
+    let mut manifests: HashMap<_, Vec<(usize, &DecodedObject<'a>)>> = HashMap::new();
     for (id, change) in changes.iter().enumerate() {
         if let Some(manifest) = change.old.or(change.new) {
             manifests

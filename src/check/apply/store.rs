@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use serde_json::Value as Json;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
@@ -150,7 +150,7 @@ impl<'a> Store<'a> {
     }
 
     /// The export from which a stored object was loaded, if any.
-    pub(super) fn export(&self, id: usize) -> Option<&'a Item<'a>> {
+    pub(super) fn export(&self, id: usize) -> Option<&'a DecodedObject<'a>> {
         let base = self.get(id)?.base;
         base.is_stored_state(self.sources).then_some(base)
     }

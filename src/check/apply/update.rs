@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use crate::analysis::landscape::{Input, Item, ReadFile, read};
+use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
@@ -13,30 +13,30 @@ use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::object_name;
 use crate::check::apply::simulation::{ObjectChange, simulate};
 use crate::check::apply::store::{ApplyStatus, Store};
-use crate::check::lint::{self, LintedUpdate, Outcome};
-use crate::check::rules::{self, Check};
+use crate::check::lint::{self, LintOutcome, LintedUpdate};
+use crate::check::rules::{self, RuleCheck};
 
 /// Lints `input`. The rejections of objects that differ from `old` come from applying them.
 #[must_use]
 pub fn lint_applied(
     sources: &Sources,
-    input: &[Input],
-    context: &[Input],
-    old: &[Input],
+    input: &[InputFile],
+    context: &[InputFile],
+    old: &[InputFile],
     settings: &Settings,
     progress: &mut dyn FnMut(usize, usize),
-) -> Outcome {
-    let files = [input, context, old].map(|inputs| read(sources, inputs));
+) -> LintOutcome {
+    let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
     let [input, context, old] = files.each_ref().map(Vec::from_iter);
     lint_parsed(sources, [&input, &context, &old], settings, progress)
 }
 
 fn lint_parsed<'a>(
     sources: &'a Sources,
-    files: [&'a [&'a ReadFile<'a>]; 3],
+    files: [&'a [&'a ParsedFile<'a>]; 3],
     settings: &'a Settings,
     progress: &mut dyn FnMut(usize, usize),
-) -> Outcome {
+) -> LintOutcome {
     let deployment = sources.deployment();
     // The lint pipeline validates an update as a replacement by itself.
     let needs_store = settings.operation == Operation::Update
@@ -56,8 +56,8 @@ fn lint_parsed<'a>(
 #[must_use]
 pub fn rejections_caused_by(
     sources: &Sources,
-    files: &[ReadFile<'_>],
-    edited: &[&ReadFile<'_>],
+    files: &[ParsedFile<'_>],
+    edited: &[&ParsedFile<'_>],
     is_replaced: impl Fn(FileId) -> bool,
     settings: &Settings,
 ) -> Vec<Finding> {
@@ -66,9 +66,9 @@ pub fn rejections_caused_by(
         silences: false,
         ..settings.clone()
     };
-    let (old, context): (Vec<&ReadFile<'_>>, Vec<_>) =
+    let (old, context): (Vec<&ParsedFile<'_>>, Vec<_>) =
         files.iter().partition(|file| is_replaced(file.file));
-    let errors = |input: &[&ReadFile<'_>]| {
+    let errors = |input: &[&ParsedFile<'_>]| {
         let mut findings =
             lint_parsed(sources, [input, &context, &old], &settings, &mut |_, _| {}).findings;
         findings.retain(|finding| finding.severity == Severity::Error);
@@ -78,7 +78,7 @@ pub fn rejections_caused_by(
     if after.is_empty() {
         after
     } else {
-        lint::brought(&errors(&old), after)
+        lint::introduced_errors(&errors(&old), after)
     }
 }
 
@@ -99,7 +99,7 @@ fn replace_rejections(
     );
     let is_from_store = |finding: &Finding| {
         is_rejection(finding)
-            || rules::find(finding.rule).is_some_and(|rule| matches!(rule.check, Check::Apply))
+            || rules::find(finding.rule).is_some_and(|rule| matches!(rule.check, RuleCheck::Apply))
     };
     let validated = simulation.objects.iter().filter(|object| {
         object.status != ApplyStatus::Unchanged || simulation.export(object.request.id).is_some()
@@ -145,7 +145,7 @@ fn object_changes<'a>(update: &LintedUpdate<'a>) -> Vec<ObjectChange<'a>> {
     let mut changes = Vec::new();
     for new in &update.input.items {
         let old = update.pairs.of(new);
-        paired.extend(old.map(Item::standing));
+        paired.extend(old.map(DecodedObject::standing));
         let is_known = old.is_some()
             || old_kinds.contains(&new.object.kind)
             || exported.contains(&object_name(new));

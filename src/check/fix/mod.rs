@@ -1,26 +1,26 @@
 //! Applies lint fixes in memory. A fix is kept only if it resolves its finding, introduces no error
 //! and leaves the rest of the file unchanged.
 
-mod choose;
-mod links;
+mod dependencies;
 mod regressions;
+mod selection;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
 use crate::check::apply::lint_applied;
-use crate::check::lint::Outcome;
+use crate::check::lint::LintOutcome;
 
 pub use crate::edit::patch::Patch;
 pub use crate::edit::verify::is_kept;
-use choose::{Candidate, Key, choose, key};
-use links::{Links, Part};
+use dependencies::{FileDependencies, JobScope};
 use regressions::RegressionIndex;
+use selection::{FindingKey, FixCandidate, finding_key, select_fixes};
 
 /// The maximum number of rounds. One fix can enable another.
 const MAX_ROUNDS: usize = 8;
@@ -31,13 +31,13 @@ const MAX_PARSES: usize = 64;
 
 /// The files to lint and fix.
 #[derive(Clone, Copy, Debug)]
-pub struct Job<'a> {
+pub struct FixJob<'a> {
     /// The files to lint.
-    pub judged: &'a [Input],
+    pub judged: &'a [InputFile],
     /// The files that are only used to resolve references.
-    pub context: &'a [Input],
+    pub context: &'a [InputFile],
     /// The currently deployed objects.
-    pub old: &'a [Input],
+    pub old: &'a [InputFile],
     /// The linted files that may be modified.
     pub files: &'a BTreeSet<FileId>,
     /// The lint settings.
@@ -48,16 +48,16 @@ pub struct Job<'a> {
 
 /// The fixed files and their remaining findings.
 #[derive(Debug)]
-pub struct Fixed {
+pub struct FixResult {
     /// All files, with unchanged IDs.
     pub sources: Sources,
     /// The remaining findings.
-    pub outcome: Outcome,
+    pub outcome: LintOutcome,
     /// The fixed findings of each modified file.
     pub fixed: BTreeMap<FileId, Vec<Finding>>,
 }
 
-impl Fixed {
+impl FixResult {
     /// How many findings previous fixed.
     #[must_use]
     pub fn count(&self) -> usize {
@@ -65,11 +65,11 @@ impl Fixed {
     }
 
     /// Reverts `files` to their contents in `before`, and lints again.
-    pub fn take_back(&mut self, files: &BTreeSet<FileId>, before: &Sources, job: Job<'_>) {
+    pub fn take_back(&mut self, files: &BTreeSet<FileId>, before: &Sources, job: FixJob<'_>) {
         for file in files {
             self.sources.replace(*file, before.get(*file).text());
         }
-        self.outcome = judged(&self.sources, job);
+        self.outcome = lint_job(&self.sources, job);
         self.fixed.retain(|file, _| !files.contains(file));
     }
 
@@ -77,20 +77,20 @@ impl Fixed {
     /// current lint result, if available.
     fn revert_regressions(
         &mut self,
-        links: &Links,
+        links: &FileDependencies,
         before: &Sources,
-        job: Job<'_>,
-        known: Option<Outcome>,
+        job: FixJob<'_>,
+        known: Option<LintOutcome>,
     ) {
-        let previous = errors(&self.outcome);
-        self.outcome = known.unwrap_or_else(|| judged(&self.sources, job));
+        let previous = count_errors(&self.outcome);
+        self.outcome = known.unwrap_or_else(|| lint_job(&self.sources, job));
         for _ in 0..MAX_ROUNDS {
-            let more = errors(&self.outcome)
+            let more = count_errors(&self.outcome)
                 .into_iter()
                 .filter(|(key, count)| previous.get(key).is_none_or(|previous| count > previous));
             let worse: BTreeSet<FileId> = more.map(|((file, _), _)| file).collect();
             let blamed = links
-                .causes(&worse)
+                .dependencies(&worse)
                 .into_iter()
                 .filter(|file| self.fixed.contains_key(file))
                 .collect::<BTreeSet<_>>();
@@ -105,7 +105,7 @@ impl Fixed {
 /// Applies the fixes in a result of [`crate::check::lint::lint_among`]. Like that function, it validates
 /// an update as a replacement.
 #[must_use]
-pub fn fix(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
+pub fn fix(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
     if job.old.is_empty() {
         return fix_applied(sources, outcome, job);
     }
@@ -115,8 +115,8 @@ pub fn fix(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
 }
 
 /// Applies the fixes in a result of [`lint_applied`].
-pub(crate) fn fix_applied(sources: &Sources, outcome: Outcome, job: Job<'_>) -> Fixed {
-    let mut fixed = Fixed {
+pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
+    let mut fixed = FixResult {
         sources: sources.clone(),
         outcome,
         fixed: BTreeMap::new(),
@@ -141,15 +141,15 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: Outcome, job: Job<'_>) -> 
     if open.is_empty() {
         return fixed;
     }
-    let links = Links::new(sources, job);
+    let links = FileDependencies::new(sources, job);
     // Linting dominates the run time, so reuse the latest result.
-    let mut known: Option<(Part, Outcome)> = None;
+    let mut known: Option<(JobScope, LintOutcome)> = None;
     for round in 0..MAX_ROUNDS {
-        let part = links.part(&open, job);
+        let part = links.scope_for(&open, job);
         let scoped_job = part.job(job, &open);
         let later = (round > 0).then(|| match known.take() {
             Some((cached, outcome)) if cached == part => outcome,
-            _ => judged(&fixed.sources, scoped_job),
+            _ => lint_job(&fixed.sources, scoped_job),
         });
         let before = later.as_ref().unwrap_or(&fixed.outcome);
         let (done, after) = FixRound {
@@ -173,7 +173,7 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: Outcome, job: Job<'_>) -> 
         }
         // Retry rejected fixes only in files that this round affected.
         open = links
-            .concerned(&changed)
+            .dependents(&changed)
             .intersection(&changeable)
             .copied()
             .collect();
@@ -188,7 +188,7 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: Outcome, job: Job<'_>) -> 
     fixed
 }
 
-fn judged(sources: &Sources, job: Job<'_>) -> Outcome {
+fn lint_job(sources: &Sources, job: FixJob<'_>) -> LintOutcome {
     lint_applied(
         sources,
         job.judged,
@@ -200,7 +200,7 @@ fn judged(sources: &Sources, job: Job<'_>) -> Outcome {
 }
 
 /// Counts the errors per file and rule.
-fn errors(outcome: &Outcome) -> BTreeMap<(FileId, &'static str), usize> {
+fn count_errors(outcome: &LintOutcome) -> BTreeMap<(FileId, &'static str), usize> {
     let mut counts = BTreeMap::new();
     for finding in outcome
         .findings
@@ -225,8 +225,8 @@ struct FixedFile {
 #[derive(Clone, Copy)]
 struct FixRound<'a> {
     sources: &'a Sources,
-    before: &'a Outcome,
-    job: Job<'a>,
+    before: &'a LintOutcome,
+    job: FixJob<'a>,
 }
 
 /// The reason why a set of fixes failed verification.
@@ -238,8 +238,8 @@ struct FailedAttempt {
     texts: BTreeSet<FileId>,
 }
 
-fn by_file(candidates: Vec<Candidate<'_>>) -> BTreeMap<FileId, Vec<Candidate<'_>>> {
-    let mut by_file: BTreeMap<FileId, Vec<Candidate<'_>>> = BTreeMap::new();
+fn by_file(candidates: Vec<FixCandidate<'_>>) -> BTreeMap<FileId, Vec<FixCandidate<'_>>> {
+    let mut by_file: BTreeMap<FileId, Vec<FixCandidate<'_>>> = BTreeMap::new();
     for candidate in candidates {
         by_file.entry(candidate.file).or_default().push(candidate);
     }
@@ -247,26 +247,26 @@ fn by_file(candidates: Vec<Candidate<'_>>) -> BTreeMap<FileId, Vec<Candidate<'_>
 }
 
 impl<'a> FixRound<'a> {
-    fn reject(&self, candidate: &Candidate<'_>, rejected: &mut BTreeSet<Key>) {
+    fn reject(&self, candidate: &FixCandidate<'_>, rejected: &mut BTreeSet<FindingKey>) {
         rejected.extend(
             candidate
                 .findings
                 .iter()
-                .map(|index| key(&self.before.findings[*index])),
+                .map(|index| finding_key(&self.before.findings[*index])),
         );
     }
 
     /// Keeps the fixes that have no side effects on their file.
     fn without_side_effects(
         &self,
-        candidates: Vec<Candidate<'a>>,
-        rejected: &mut BTreeSet<Key>,
-    ) -> Vec<Candidate<'a>> {
+        candidates: Vec<FixCandidate<'a>>,
+        rejected: &mut BTreeSet<FindingKey>,
+    ) -> Vec<FixCandidate<'a>> {
         let mut all = Vec::new();
         for (file, candidates) in by_file(candidates) {
             let text = self.sources.get(file).text();
             let documents = yaml::read(text);
-            let kept = |fixes: &[Candidate<'_>]| {
+            let kept = |fixes: &[FixCandidate<'_>]| {
                 Patch::new(fixes.iter().flat_map(|candidate| candidate.edits))
                     .and_then(|patch| {
                         patch
@@ -275,7 +275,8 @@ impl<'a> FixRound<'a> {
                     })
                     .unwrap_or(false)
             };
-            let kept = |fixes: &[Candidate<'_>], _| kept(fixes).then_some(()).ok_or_else(Vec::new);
+            let kept =
+                |fixes: &[FixCandidate<'_>], _| kept(fixes).then_some(()).ok_or_else(Vec::new);
             all.append(&mut find_passing_subset(
                 candidates,
                 MAX_PARSES,
@@ -290,9 +291,9 @@ impl<'a> FixRound<'a> {
 
     /// Tries all fixes at once, and falls back to one file at a time. Also returns the lint result
     /// if it covers all of them.
-    fn fixes(self, links: &Links) -> (Vec<FixedFile>, Option<Outcome>) {
+    fn fixes(self, links: &FileDependencies) -> (Vec<FixedFile>, Option<LintOutcome>) {
         let mut rejected = BTreeSet::new();
-        let offered = choose(
+        let offered = select_fixes(
             &self.before.findings,
             self.sources,
             self.job.files,
@@ -302,7 +303,7 @@ impl<'a> FixRound<'a> {
         let texts: BTreeSet<FileId> = offered.iter().map(|candidate| candidate.file).collect();
         if let (Some(only), 1) = (texts.first(), texts.len()) {
             return FixRound {
-                job: Job {
+                job: FixJob {
                     files: &texts,
                     ..self.job
                 },
@@ -319,7 +320,7 @@ impl<'a> FixRound<'a> {
             match self.attempt(&together, 0) {
                 Ok(outcome) => after = Some(outcome),
                 Err(FailedAttempt { texts: worse, .. }) => {
-                    let causes = links.causes(&worse);
+                    let causes = links.dependencies(&worse);
                     let files = together.iter().map(|candidate| candidate.file);
                     let rest: BTreeSet<FileId> = files.collect();
                     let blamed: BTreeSet<FileId> = rest.intersection(&causes).copied().collect();
@@ -335,10 +336,10 @@ impl<'a> FixRound<'a> {
             .collect();
         for file in alone {
             let files = BTreeSet::from([file]);
-            let part = links.part(&files, self.job);
+            let part = links.scope_for(&files, self.job);
             let job = part.job(self.job, &files);
             let found = FixRound {
-                before: &judged(self.sources, job),
+                before: &lint_job(self.sources, job),
                 job,
                 sources: self.sources,
             }
@@ -349,10 +350,10 @@ impl<'a> FixRound<'a> {
     }
 
     /// Fixes one file and returns it with its lint result.
-    fn search(self, file: FileId) -> Option<(FixedFile, Outcome)> {
+    fn search(self, file: FileId) -> Option<(FixedFile, LintOutcome)> {
         let mut rejected = BTreeSet::new();
         for _ in 0..MAX_ROUNDS {
-            let candidates = choose(
+            let candidates = select_fixes(
                 &self.before.findings,
                 self.sources,
                 self.job.files,
@@ -364,7 +365,7 @@ impl<'a> FixRound<'a> {
             }
             let without_side_effects = self.without_side_effects(candidates, &mut rejected);
             let mut after = None;
-            let attempt = |fixes: &[Candidate<'_>], new| {
+            let attempt = |fixes: &[FixCandidate<'_>], new| {
                 let judged = self.attempt(fixes, new).map_err(|blame| blame.fixes);
                 judged.map(|outcome| after = Some(outcome))
             };
@@ -378,7 +379,7 @@ impl<'a> FixRound<'a> {
         None
     }
 
-    fn done(self, file: FileId, candidates: &[Candidate<'_>]) -> Option<FixedFile> {
+    fn done(self, file: FileId, candidates: &[FixCandidate<'_>]) -> Option<FixedFile> {
         let patch = Patch::new(candidates.iter().flat_map(|candidate| candidate.edits))?;
         let findings = candidates
             .iter()
@@ -395,7 +396,11 @@ impl<'a> FixRound<'a> {
     ///
     /// # Errors
     /// Fails if the fixes introduce findings.
-    fn attempt(&self, fixes: &[Candidate<'_>], new: usize) -> Result<Outcome, FailedAttempt> {
+    fn attempt(
+        &self,
+        fixes: &[FixCandidate<'_>],
+        new: usize,
+    ) -> Result<LintOutcome, FailedAttempt> {
         let mut edits: BTreeMap<FileId, Vec<_>> = BTreeMap::new();
         for candidate in fixes {
             edits
@@ -416,7 +421,7 @@ impl<'a> FixRound<'a> {
                     .ok_or_else(FailedAttempt::default)?,
             );
         }
-        let outcome = judged(&sources, self.job);
+        let outcome = lint_job(&sources, self.job);
         let fixed: BTreeSet<usize> = fixes
             .iter()
             .flat_map(|candidate| candidate.findings.iter().copied())
@@ -426,7 +431,7 @@ impl<'a> FixRound<'a> {
             return Ok(outcome);
         }
         let index = RegressionIndex::new(&regressions);
-        let to_blame = |candidate: &Candidate<'_>| {
+        let to_blame = |candidate: &FixCandidate<'_>| {
             let file = candidate.file;
             candidate
                 .edits
@@ -453,7 +458,7 @@ impl<'a> FixRound<'a> {
     /// matched by field and message, or else by position.
     fn new_findings<'o>(
         &self,
-        after: &'o Outcome,
+        after: &'o LintOutcome,
         patches: &BTreeMap<FileId, Patch<'_>>,
         fixed: &BTreeSet<usize>,
     ) -> Vec<&'o Finding> {
@@ -465,13 +470,13 @@ impl<'a> FixRound<'a> {
                 .filter(|(index, _)| !fixed.contains(index))
                 .map(|(_, finding)| finding)
         };
-        let mut counts: BTreeMap<Key, usize> = BTreeMap::new();
+        let mut counts: BTreeMap<FindingKey, usize> = BTreeMap::new();
         for finding in old() {
-            *counts.entry(key(finding)).or_default() += 1;
+            *counts.entry(finding_key(finding)).or_default() += 1;
         }
-        let take = |counts: &mut BTreeMap<Key, usize>, finding: &Finding| {
+        let take = |counts: &mut BTreeMap<FindingKey, usize>, finding: &Finding| {
             counts
-                .get_mut(&key(finding))
+                .get_mut(&finding_key(finding))
                 .filter(|count| **count > 0)
                 .map(|count| *count -= 1)
                 .is_some()
@@ -515,12 +520,12 @@ impl<'a> FixRound<'a> {
 /// Greedily finds a large subset of candidates that passes `try_all`, bisecting if a failure names
 /// no culprit. `try_all` receives the index of the first unverified candidate.
 fn find_passing_subset<'f>(
-    candidates: Vec<Candidate<'f>>,
+    candidates: Vec<FixCandidate<'f>>,
     tries: usize,
-    mut try_all: impl FnMut(&[Candidate<'f>], usize) -> Result<(), Vec<usize>>,
-    mut reject: impl FnMut(&Candidate<'f>),
-) -> Vec<Candidate<'f>> {
-    let mut kept: Vec<Candidate<'f>> = Vec::new();
+    mut try_all: impl FnMut(&[FixCandidate<'f>], usize) -> Result<(), Vec<usize>>,
+    mut reject: impl FnMut(&FixCandidate<'f>),
+) -> Vec<FixCandidate<'f>> {
+    let mut kept: Vec<FixCandidate<'f>> = Vec::new();
     let mut work = vec![candidates];
     let mut left = tries;
     while let Some(mut group) = work.pop() {
@@ -559,3 +564,7 @@ fn find_passing_subset<'f>(
     }
     kept
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{FixJob as Job, FixResult as Fixed};

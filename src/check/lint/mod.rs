@@ -1,67 +1,73 @@
 //! The lint pipeline: decodes the input, runs the rules on each object and collects the findings.
 
-mod answer;
-mod beside;
+mod conflicts;
+mod cross_object;
+mod decoding;
 pub mod namespaced;
 mod outcome;
+mod postprocess;
 mod provider;
-mod reading;
-mod references;
 mod shoot;
 mod shoot_validation;
-mod sink;
 mod stages;
 mod uncertainty;
-mod unread;
+mod unreadable;
 mod update;
 mod upgrade;
+mod verdicts;
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use crate::analysis::landscape::pairing::{Known, Rivals, Stored};
-use crate::analysis::landscape::refused::Refused;
-use crate::analysis::landscape::repeated;
-use crate::analysis::landscape::unread as hidden;
-use crate::analysis::landscape::{Body, Input, Item, Landscape, ReadFile, read};
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::provided::{self, Provided};
-use crate::analysis::uses::dependents::Dependents;
+use crate::analysis::landscape::duplicate_keys;
+use crate::analysis::landscape::pairing::{AmbiguousPairing, KnownPairing, StoredObjects};
+use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::analysis::landscape::unreadable_fields as hidden;
+use crate::analysis::landscape::{
+    DecodedObject, InputFile, Landscape, ObjectSpec, ParsedFile, parse_files,
+};
+use crate::analysis::resolution::extension::{self, ProfileExtension};
+use crate::analysis::resolution::parents::ParentIndex;
+use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
-use crate::base::model::shape::{Found, ShapeKind, ShapeProblem};
+use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources, Span};
 use crate::base::threads;
-use crate::base::yaml::Document;
-use crate::check::lint::reading::{broken_templates, documents, others};
-use crate::check::lint::references::References;
-use crate::check::lint::unread::Sight;
+use crate::base::yaml::YamlDocument;
+use crate::check::lint::conflicts::UpdateConflicts;
+use crate::check::lint::decoding::{broken_templates, run_document_rules, run_other_kind_rules};
+use crate::check::lint::unreadable::UnreadableParts;
 use crate::check::rules::{
-    self, Check, ObjectView, Part, ProfileView, Rule, StoredProfile, UsedView,
+    self, ObjectView, ProfileUsageView, ProfileView, Rule, RuleCheck, StoredProfile, ValidatedPart,
 };
 use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::effective;
 use crate::gardener::matching::Matcher;
-use crate::gardener::merge::Dropped;
+use crate::gardener::merge::DroppedVersions;
 
-pub use answer::{Answer, Answers, Hidden};
-pub use outcome::{FixCounts, Fixable, NotShown, Outcome, Readers, Skipped, Summary, UnreadUser};
-pub use reading::{Reading, texts, unknown};
+pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};
+pub use outcome::{
+    FixCounts, Fixable, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary,
+    UnreadableUser,
+};
+pub(crate) use postprocess::sort_findings;
 pub(crate) use shoot::{maintenance, offers};
-pub(crate) use sink::sort as sort_findings;
 pub use uncertainty::describe_uncertainty;
-pub(crate) use update::{brought, judged_as_update};
+pub(crate) use update::{introduced_errors, lint_as_update};
 pub(crate) use upgrade::take_upgrade_findings;
+pub use verdicts::{FilteredCounts, LintVerdict, LintVerdicts};
 
 /// The rules that apply to every kind, selected once rather than for each object.
-static OF_OBJECTS: LazyLock<Vec<&'static Rule>> =
-    LazyLock::new(|| rules::by_check(|check| matches!(check, Check::Object(_) | Check::Used(_))));
+static OBJECT_RULES: LazyLock<Vec<&'static Rule>> = LazyLock::new(|| {
+    rules::by_check(|check| matches!(check, RuleCheck::Object(_) | RuleCheck::Used(_)))
+});
 
 /// The number of objects that a thread validates per batch.
 const BATCH: usize = 64;
@@ -84,59 +90,64 @@ const BATCH: usize = 64;
 /// assert_eq!(sources.get(file).position(unknown.place.span.start).line, 4);
 /// ```
 #[must_use]
-pub fn lint(sources: &Sources, judged: &[Input], old: &[Input], settings: &Settings) -> Outcome {
-    lint_among(sources, judged, &[], old, settings)
+pub fn lint(
+    sources: &Sources,
+    judged: &[InputFile],
+    old: &[InputFile],
+    settings: &Settings,
+) -> LintOutcome {
+    lint_with_context(sources, judged, &[], old, settings)
 }
 
 /// Like [`lint`], with `context` files that resolve references but are not linted.
 #[must_use]
-pub fn lint_among(
+pub fn lint_with_context(
     sources: &Sources,
-    judged: &[Input],
-    context: &[Input],
-    old: &[Input],
+    judged: &[InputFile],
+    context: &[InputFile],
+    old: &[InputFile],
     settings: &Settings,
-) -> Outcome {
-    lint_watched(sources, judged, context, old, settings, &mut |_, _| {})
+) -> LintOutcome {
+    lint_with_progress(sources, judged, context, old, settings, &mut |_, _| {})
 }
 
-/// Like [`lint_among`], and periodically calls `watch(done, total)` with object counts.
+/// Like [`lint_with_context`], and periodically calls `watch(done, total)` with object counts.
 #[must_use]
-pub fn lint_watched(
+pub fn lint_with_progress(
     sources: &Sources,
-    judged: &[Input],
-    context: &[Input],
-    old: &[Input],
+    judged: &[InputFile],
+    context: &[InputFile],
+    old: &[InputFile],
     settings: &Settings,
     watch: &mut dyn FnMut(usize, usize),
-) -> Outcome {
-    let texts = [judged, context, old].map(|inputs| read(sources, inputs));
+) -> LintOutcome {
+    let texts = [judged, context, old].map(|inputs| parse_files(sources, inputs));
     let [judged, context, old] = texts
         .each_ref()
         .map(|files| files.iter().collect::<Vec<_>>());
-    lint_read(sources, [&judged, &context, &old], settings, watch)
+    lint_parsed(sources, [&judged, &context, &old], settings, watch)
 }
 
 /// Lints parsed files, given as `[input, context, stored]`.
 #[must_use]
-pub fn lint_read<'a>(
+pub fn lint_parsed<'a>(
     sources: &'a Sources,
-    files: [&'a [&'a ReadFile<'a>]; 3],
+    files: [&'a [&'a ParsedFile<'a>]; 3],
     settings: &'a Settings,
     watch: &mut dyn FnMut(usize, usize),
-) -> Outcome {
-    lint_known(sources, files, None, settings, watch)
+) -> LintOutcome {
+    lint_paired(sources, files, None, settings, watch)
 }
 
 /// Lints parsed files, optionally with a precomputed pairing of new and stored objects.
 #[must_use]
-pub fn lint_known<'a>(
+pub fn lint_paired<'a>(
     sources: &'a Sources,
-    files: [&'a [&'a ReadFile<'a>]; 3],
-    known: Option<&Known<'_>>,
+    files: [&'a [&'a ParsedFile<'a>]; 3],
+    known: Option<&KnownPairing<'_>>,
     settings: &'a Settings,
     watch: &mut dyn FnMut(usize, usize),
-) -> Outcome {
+) -> LintOutcome {
     lint_revised(sources, files, known, settings, watch, &|_, _| {})
 }
 
@@ -145,20 +156,20 @@ pub(crate) struct LintedUpdate<'a> {
     pub input: &'a Landscape<'a>,
     pub context: &'a Landscape<'a>,
     pub old: &'a Landscape<'a>,
-    pub pairs: &'a Stored<'a>,
+    pub pairs: &'a StoredObjects<'a>,
     /// The objects from `--stored` that also have a manifest.
-    pub exports: &'a [Item<'a>],
+    pub exports: &'a [DecodedObject<'a>],
 }
 
-/// Like [`lint_known`], but lets `revise` change the findings before they are filtered and counted.
+/// Like [`lint_paired`], but lets `revise` change the findings before they are filtered and counted.
 pub(crate) fn lint_revised<'a>(
     sources: &'a Sources,
-    [files, context_files, old_files]: [&'a [&'a ReadFile<'a>]; 3],
-    known: Option<&Known<'_>>,
+    [files, context_files, old_files]: [&'a [&'a ParsedFile<'a>]; 3],
+    known: Option<&KnownPairing<'_>>,
     settings: &'a Settings,
     watch: &mut dyn FnMut(usize, usize),
     revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
-) -> Outcome {
+) -> LintOutcome {
     // A file that is given both ways counts as input.
     let paths: BTreeSet<&str> = files
         .iter()
@@ -186,8 +197,8 @@ pub(crate) fn lint_revised<'a>(
         None => {}
     }
     let pairs = match known {
-        Some(known) => Stored::known(&manifests.input, &stored, known),
-        None => Stored::new(&manifests.input, &stored),
+        Some(known) => StoredObjects::known(&manifests.input, &stored, known),
+        None => StoredObjects::new(&manifests.input, &stored),
     };
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let mut checked = check_snapshot(&snapshot, &stored, &pairs, settings, watch);
@@ -206,10 +217,10 @@ pub(crate) fn lint_revised<'a>(
 pub(crate) fn lint_snapshot<'a>(
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
-    pairs: &Stored<'a>,
+    pairs: &StoredObjects<'a>,
     settings: &Settings,
     watch: &mut dyn FnMut(usize, usize),
-) -> Outcome {
+) -> LintOutcome {
     let checked = check_snapshot(snapshot, stored, pairs, settings, watch);
     summarize(checked, snapshot, stored, pairs, settings)
 }
@@ -218,7 +229,7 @@ pub(crate) fn lint_snapshot<'a>(
 pub(crate) fn validate_objects<'a>(
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
-    pairs: &Stored<'a>,
+    pairs: &StoredObjects<'a>,
     settings: &Settings,
 ) -> Vec<Finding> {
     check_snapshot(snapshot, stored, pairs, settings, &mut |_, _| {}).findings
@@ -227,10 +238,10 @@ pub(crate) fn validate_objects<'a>(
 fn check_snapshot<'a>(
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
-    pairs: &Stored<'a>,
+    pairs: &StoredObjects<'a>,
     settings: &Settings,
     watch: &mut dyn FnMut(usize, usize),
-) -> Judged {
+) -> BatchResult {
     let (landscape, context, sources) = (snapshot.input, snapshot.context, snapshot.sources);
     let files = landscape.files();
     let templates: BTreeSet<(FileId, usize)> = files
@@ -239,23 +250,23 @@ fn check_snapshot<'a>(
         .flat_map(broken_templates)
         .collect_ordered();
     let is_rendered =
-        |file: FileId, document: &Document<'_>| !templates.contains(&(file, document.index));
+        |file: FileId, document: &YamlDocument<'_>| !templates.contains(&(file, document.index));
     let mut findings = lint_documents(landscape, is_rendered, settings);
-    beside::ambiguous([landscape, stored], pairs, &mut findings);
-    beside::repeated(landscape, is_rendered, &mut findings);
+    cross_object::report_ambiguous_updates([landscape, stored], pairs, &mut findings);
+    cross_object::report_duplicates(landscape, is_rendered, &mut findings);
 
     let referred = snapshot.referred_including(&stored.items);
     let matchers = referred.matchers(settings.preview);
-    let hides = Hides {
+    let hides = UnreadableInputs {
         others: landscape.hides_objects || context.hides_objects,
         stored: stored.hides_objects,
     };
-    let run = Run {
+    let run = LintContext {
         sources,
         parents: snapshot.parents(),
-        dependents: &Dependents::from_snapshot(snapshot),
-        references: &References::new(snapshot, stored, pairs, settings),
-        shoots: shoot::Profiles {
+        dependents: &ShootsByProfile::from_snapshot(snapshot),
+        references: &UpdateConflicts::new(snapshot, stored, pairs, settings),
+        shoots: shoot::ShootLintContext {
             ties: snapshot.ties(),
             referred: &referred,
             offers: &shoot::offers(&matchers, settings.now),
@@ -268,14 +279,14 @@ fn check_snapshot<'a>(
     };
     let mut items = landscape.all();
     items.retain(|item| is_rendered(item.file, item.document));
-    let batches = threads::each(
+    let batches = threads::parallel_map(
         &items,
         threads::MOST,
         BATCH,
         |items| {
-            let mut out = Judged::default();
+            let mut out = BatchResult::default();
             for item in items {
-                if !object(item, pairs.of(item), run, &mut out.findings) {
+                if !lint_object(item, pairs.of(item), run, &mut out.findings) {
                     out.partial.push((item.file, item.document.index));
                 }
             }
@@ -291,7 +302,7 @@ fn check_snapshot<'a>(
     }
     rules::size::add_size_budgets(&mut findings, snapshot, settings.now);
 
-    Judged {
+    BatchResult {
         findings,
         partial,
         possible_users: run.references.possible_users.clone(),
@@ -300,15 +311,15 @@ fn check_snapshot<'a>(
 
 /// Filters, sorts and counts the findings.
 fn summarize<'a>(
-    checked: Judged,
+    checked: BatchResult,
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
-    pairs: &Stored<'a>,
+    pairs: &StoredObjects<'a>,
     settings: &Settings,
-) -> Outcome {
+) -> LintOutcome {
     let mut partial = BTreeSet::new();
     partial.extend(checked.partial);
-    let read = sink::Read {
+    let read = postprocess::LintedFiles {
         sources: snapshot.sources,
         landscape: snapshot.input,
         files: snapshot.input.files(),
@@ -318,31 +329,31 @@ fn summarize<'a>(
         provider_rules: &settings.provider_rules,
         partial: &partial,
     };
-    let mut outcome = sink::finish(read, checked.findings, settings);
-    outcome.unread_users = beside::unread_users(snapshot, pairs);
+    let mut outcome = postprocess::finish(read, checked.findings, settings);
+    outcome.unread_users = cross_object::find_unreadable_users(snapshot, pairs);
     outcome.unread_users.extend(checked.possible_users);
-    outcome.ambiguous = pairs.ambiguous.iter().map(Rivals::new).collect();
+    outcome.ambiguous = pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
     outcome
 }
 
 /// Checks YAML syntax, documents of other kinds and Kustomize patches.
 fn lint_documents(
     landscape: &Landscape<'_>,
-    is_rendered: impl Fn(FileId, &Document<'_>) -> bool,
+    is_rendered: impl Fn(FileId, &YamlDocument<'_>) -> bool,
     settings: &Settings,
 ) -> Vec<Finding> {
     let mut findings = Vec::new();
     for file in landscape.files() {
-        documents(file, &mut findings);
+        run_document_rules(file, &mut findings);
     }
     for other in landscape.others.iter().chain(&landscape.lists) {
         if is_rendered(other.file, other.document) {
-            others(other, &mut findings);
+            run_other_kind_rules(other, &mut findings);
         }
     }
     for item in &landscape.patches {
         if is_rendered(item.file, item.document) {
-            patch(item, settings, &mut findings);
+            lint_patch(item, settings, &mut findings);
         }
     }
     findings
@@ -370,16 +381,16 @@ fn partly_checked_documents(landscape: &Landscape<'_>) -> Vec<(FileId, usize)> {
 
 /// The result of one batch of objects.
 #[derive(Default)]
-struct Judged {
+struct BatchResult {
     findings: Vec<Finding>,
     /// The documents that were only partly validated.
     partial: Vec<(FileId, usize)>,
-    possible_users: Vec<UnreadUser>,
+    possible_users: Vec<UnreadableUser>,
 }
 
 /// Which sets of files may contain objects that could not be read.
 #[derive(Clone, Copy)]
-struct Hides {
+struct UnreadableInputs {
     /// The input and its context.
     others: bool,
     stored: bool,
@@ -387,18 +398,18 @@ struct Hides {
 
 /// The data shared by all objects in a lint run.
 #[derive(Clone, Copy)]
-struct Run<'a> {
+struct LintContext<'a> {
     sources: &'a Sources,
-    parents: &'a Parents<'a>,
-    dependents: &'a Dependents<'a>,
-    references: &'a References<'a>,
-    shoots: shoot::Profiles<'a>,
-    hides: Hides,
+    parents: &'a ParentIndex<'a>,
+    dependents: &'a ShootsByProfile<'a>,
+    references: &'a UpdateConflicts<'a>,
+    shoots: shoot::ShootLintContext<'a>,
+    hides: UnreadableInputs,
     settings: &'a Settings,
 }
 
 /// Checks the field names and types of a Kustomize patch. Omitted fields are not errors.
-fn patch(item: &Item<'_>, settings: &Settings, out: &mut Vec<Finding>) {
+fn lint_patch(item: &DecodedObject<'_>, settings: &Settings, out: &mut Vec<Finding>) {
     let view = ObjectView {
         item,
         old: None,
@@ -408,27 +419,27 @@ fn patch(item: &Item<'_>, settings: &Settings, out: &mut Vec<Finding>) {
     };
     let mut found = Vec::new();
     for rule in rules::all().filter(|rule| rule.applies(true)) {
-        if let Check::Object(check) = rule.check {
+        if let RuleCheck::Object(check) = rule.check {
             check(&view, &mut rule.reporter_of(item, &mut found));
         }
     }
-    drop_repetitions(&mut found, item, &item.refused);
+    drop_follow_up_errors(&mut found, item, &item.refused);
     out.append(&mut found);
 }
 
 /// Lints one object. Returns `false` if a rejection or missing information cut validation short.
-fn object<'a>(
-    item: &'a Item<'a>,
-    old: Option<&'a Item<'a>>,
-    run: Run<'a>,
+fn lint_object<'a>(
+    item: &'a DecodedObject<'a>,
+    old: Option<&'a DecodedObject<'a>>,
+    run: LintContext<'a>,
     out: &mut Vec<Finding>,
 ) -> bool {
     let settings = run.settings;
     let mut is_complete = true;
     let mut found = Vec::new();
     let parent = match &item.body {
-        Body::NamespacedCloudProfile(child) => run.parents.find(item, child, run.sources),
-        Body::CloudProfile(_) | Body::Shoot(_) => None,
+        ObjectSpec::NamespacedCloudProfile(child) => run.parents.find(item, child, run.sources),
+        ObjectSpec::CloudProfile(_) | ObjectSpec::Shoot(_) => None,
     };
     let provided = run.parents.provided(item, run.sources);
     let part = provided
@@ -442,10 +453,10 @@ fn object<'a>(
         settings,
     };
     let refused = run_object_rules(item, &view, run, &mut found);
-    let unread = provided::unread(item, provided.as_ref());
+    let unread = extension::unreadable_profile_fields(item, provided.as_ref());
     let unread_parent = parent.map(|found| found.parent.unread());
     let stored = old.map(|old| &old.unread);
-    let mut gaps = Sight {
+    let mut gaps = UnreadableParts {
         own: &unread,
         parent: unread_parent.as_ref(),
         stored,
@@ -453,24 +464,25 @@ fn object<'a>(
         item,
     };
     if old.is_none() && run.hides.stored {
-        gaps.stored = Some(&hidden::EVERYTHING);
+        gaps.stored = Some(&hidden::ALL_UNREADABLE);
     }
     // The parent is unknown if it is ambiguous or may be in an unreadable document.
     let is_open = parent.is_none() && run.hides.others || run.shoots.ties.of_user(item).is_some();
-    if is_open && matches!(item.body, Body::NamespacedCloudProfile(_)) {
-        gaps.parent = Some(&hidden::EVERYTHING);
+    if is_open && matches!(item.body, ObjectSpec::NamespacedCloudProfile(_)) {
+        gaps.parent = Some(&hidden::ALL_UNREADABLE);
     }
     let mut profile_findings = Vec::new();
     match &item.body {
-        Body::CloudProfile(written) => {
+        ObjectSpec::CloudProfile(written) => {
             let old = old.and_then(|item| match &item.body {
-                Body::CloudProfile(profile) => Some(StoredProfile { item, profile }),
-                Body::NamespacedCloudProfile(_) | Body::Shoot(_) => None,
+                ObjectSpec::CloudProfile(profile) => Some(StoredProfile { item, profile }),
+                ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => None,
             });
-            profile_findings = cloud_profile(item, written, provided.as_ref(), old, gaps, settings);
+            profile_findings =
+                lint_cloud_profile(item, written, provided.as_ref(), old, gaps, settings);
         }
-        Body::NamespacedCloudProfile(child) => {
-            let judged = namespaced::judge(
+        ObjectSpec::NamespacedCloudProfile(child) => {
+            let judged = namespaced::validate_child(
                 item,
                 child,
                 provided.as_ref(),
@@ -482,23 +494,23 @@ fn object<'a>(
             let texts = [Some(item), parent.map(|found| found.parent.item)];
             found.append(&mut judged.said_once(texts));
         }
-        Body::Shoot(_) => {
+        ObjectSpec::Shoot(_) => {
             if let Some(written) = item.shoot() {
                 is_complete = run.shoots.knows(item, &written);
                 let input = (run.sources.deployment(), &refused);
-                shoot::judge(item, &written, old, run.shoots, settings, input, &mut found);
+                shoot::lint_shoot(item, &written, old, run.shoots, settings, input, &mut found);
             }
         }
     }
-    drop_repetitions(&mut found, item, &refused);
-    gaps.keep_known(&mut found);
+    drop_follow_up_errors(&mut found, item, &refused);
+    gaps.retain_certain(&mut found);
     // Computed once, because it scans all decoding problems.
     let decoding_stage = provided
         .as_ref()
         .and_then(|provided| provided.stage_of_decoding(item, false));
     for finding in found
         .iter_mut()
-        .filter(|finding| reading::is_of_part(finding, item))
+        .filter(|finding| decoding::is_in_provider_config(finding, item))
     {
         finding.origin = Origin::Provider;
         finding.stage = decoding_stage;
@@ -506,54 +518,54 @@ fn object<'a>(
     found.append(&mut profile_findings);
 
     rules::change::repeated_merge_key::report(item, view.apply_mode, &mut found);
-    stages::put_off(found, out);
-    is_complete && gaps.is_whole()
+    stages::defer_later_stages(found, out);
+    is_complete && gaps.is_empty()
 }
 
 /// Runs the rules that apply to every kind, and returns the fields that could not be decoded.
 fn run_object_rules<'a>(
-    item: &'a Item<'a>,
+    item: &'a DecodedObject<'a>,
     view: &ObjectView<'_>,
-    run: Run<'a>,
+    run: LintContext<'a>,
     found: &mut Vec<Finding>,
-) -> Refused {
+) -> RejectedFields {
     let (incomplete, part) = (item.document.incomplete, view.part);
-    let used = UsedView {
+    let used = ProfileUsageView {
         item,
         shoots: run.dependents.shoots_of(item),
         now: run.settings.now,
         previous_release: run.sources.deployment().previous_release,
     };
-    for rule in OF_OBJECTS.iter().filter(|rule| rule.applies(incomplete)) {
+    for rule in OBJECT_RULES.iter().filter(|rule| rule.applies(incomplete)) {
         let mut reporter = rule.reporter_of(item, found);
         match rule.check {
-            Check::Object(check) => check(view, &mut reporter),
-            Check::Used(check) => check(&used, &mut reporter),
+            RuleCheck::Object(check) => check(view, &mut reporter),
+            RuleCheck::Used(check) => check(&used, &mut reporter),
             _ => {}
         }
     }
-    run.references.judge(item, found);
+    run.references.report(item, found);
     // Do not also report a misspelled field as missing.
     let misspelled = found
         .iter()
         .filter_map(|finding| finding.meant.as_ref())
-        .map(|path| own_path(path, item));
+        .map(|path| relative_path(path, item));
     let provider_fields = part
         .map_or(&[][..], |part| &part.problems)
         .iter()
         .map(|problem| problem.field.clone());
     // The same goes for a field that a duplicate key overwrites.
-    let replaced = repeated::replaced(item.document, item.object.node);
+    let replaced = duplicate_keys::overwritten_fields(item.document, item.object.node);
     item.refused
         .and(misspelled.chain(provider_fields).chain(replaced))
 }
 
-fn cloud_profile<'a>(
-    item: &'a Item<'a>,
+fn lint_cloud_profile<'a>(
+    item: &'a DecodedObject<'a>,
     written: &CloudProfile<'a>,
-    provided: Option<&Provided<'a>>,
+    provided: Option<&ProfileExtension<'a>>,
     old: Option<StoredProfile<'_>>,
-    gaps: Sight<'_>,
+    gaps: UnreadableParts<'_>,
     settings: &Settings,
 ) -> Vec<Finding> {
     let mut profile = written.clone();
@@ -569,7 +581,7 @@ fn cloud_profile<'a>(
     let (mut refused, mut unread) = (Cow::Borrowed(gaps.refused), Cow::Borrowed(gaps.own));
     effective::default(&mut profile);
     if settings.operation == Operation::Create {
-        let dropped = Dropped::on_create(&profile, settings.now);
+        let dropped = DroppedVersions::on_create(&profile, settings.now);
         dropped.take_from(&mut profile);
         refused = Cow::Owned(refused.without(&dropped));
         unread = Cow::Owned(unread.without(&dropped));
@@ -583,7 +595,7 @@ fn cloud_profile<'a>(
         worker::add_to(&mut stored);
     }
     let matcher = Matcher::new(&stored);
-    let (part, matcher) = (Part::CloudProfile, Some(&matcher));
+    let (part, matcher) = (ValidatedPart::CloudProfile, Some(&matcher));
     let (vocabulary, refused) = (&vocabulary, &*refused);
     let view = ProfileView {
         item,
@@ -599,7 +611,7 @@ fn cloud_profile<'a>(
     };
     let rewriting = provided.map(|provided| {
         let changed = mutated.as_ref().map(|mutated| (written, mutated));
-        provider::rewriting(provided, item, changed)
+        provider::describe_rewrite(provided, item, changed)
     });
     let mut found = Vec::new();
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
@@ -607,10 +619,15 @@ fn cloud_profile<'a>(
             .reporter_of(item, &mut found)
             .rewritten(rewriting.as_ref());
         match (&rule.check, old) {
-            (Check::CloudProfile(check) | Check::Effective(check) | Check::Spec(check), _) => {
+            (
+                RuleCheck::CloudProfile(check)
+                | RuleCheck::Effective(check)
+                | RuleCheck::Spec(check),
+                _,
+            ) => {
                 check(&view, &mut reporter);
             }
-            (Check::ProfileUpdate(check), Some(old)) => check(&view, &old, &mut reporter),
+            (RuleCheck::ProfileUpdate(check), Some(old)) => check(&view, &old, &mut reporter),
             _ => {}
         }
     }
@@ -625,37 +642,41 @@ fn cloud_profile<'a>(
                 vocabulary: &vocabulary,
                 ..view
             };
-            found.append(&mut provider::cloud_profile(
+            found.append(&mut provider::validate_profile_config(
                 &view,
                 provided,
                 mutated.as_ref(),
             ));
         } else {
-            found.append(&mut provider::cloud_profile(
+            found.append(&mut provider::validate_profile_config(
                 &view,
                 provided,
                 mutated.as_ref(),
             ));
         }
     }
-    drop_repetitions(&mut found, item, refused);
-    Sight {
+    drop_follow_up_errors(&mut found, item, refused);
+    UnreadableParts {
         own: &unread,
         ..gaps
     }
-    .keep_known(&mut found);
+    .retain_certain(&mut found);
     found
 }
 
 /// Drops follow-up errors of values that strict decoding rejects, such as "missing" for a list that
 /// was read as an empty string. A mistyped scalar is read as intended, so only findings on its own
 /// path are dropped.
-fn drop_repetitions(found: &mut Vec<Finding>, item: &Item<'_>, refused: &Refused) {
+fn drop_follow_up_errors(
+    found: &mut Vec<Finding>,
+    item: &DecodedObject<'_>,
+    refused: &RejectedFields,
+) {
     let unreadable = |problem: &&ShapeProblem| {
         matches!(
             problem.kind,
             ShapeKind::WrongType {
-                found: Found::List | Found::Map,
+                found: ActualValue::List | ActualValue::Map,
                 ..
             }
         )
@@ -666,7 +687,7 @@ fn drop_repetitions(found: &mut Vec<Finding>, item: &Item<'_>, refused: &Refused
         .filter(unreadable)
         .map(|problem| problem.span)
         .collect_ordered();
-    let covers = |path: &FieldPath| refused.covers(own_path(path, item).steps());
+    let covers = |path: &FieldPath| refused.covers(relative_path(path, item).steps());
     let follows = |finding: &Finding| {
         spans.contains(&finding.place.span)
             || covers(&finding.field)
@@ -676,6 +697,16 @@ fn drop_repetitions(found: &mut Vec<Finding>, item: &Item<'_>, refused: &Refused
 }
 
 /// Makes a path relative to its object by removing any `items[n]` prefix.
-fn own_path(path: &FieldPath, item: &Item<'_>) -> FieldPath {
+fn relative_path(path: &FieldPath, item: &DecodedObject<'_>) -> FieldPath {
     FieldPath::of(path.below(&item.object.prefix).unwrap_or(path.steps()))
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    DecodingCheck as Reading, FilteredCounts as Hidden, LintOutcome as Outcome,
+    LintVerdict as Answer, LintVerdicts as Answers, ParserCounts as Readers,
+    SkippedDocument as Skipped, UnreadableUser as UnreadUser, check_syntax as texts,
+    check_unknown_kinds as unknown, lint_paired as lint_known, lint_parsed as lint_read,
+    lint_with_context as lint_among, lint_with_progress as lint_watched,
+};

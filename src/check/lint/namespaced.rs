@@ -5,10 +5,10 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::provider;
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::parents::{Found, Parents, namespaced};
-use crate::analysis::resolution::provided::Provided;
-use crate::analysis::resolution::usable::first_unread;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::effective_profile::first_unreadable_field;
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::resolution::parents::{ParentIndex, ParentMatch, as_namespaced};
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{self, Finding, Origin, Severity};
 use crate::base::model::cloudprofile::CloudProfile;
@@ -16,17 +16,17 @@ use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Span};
 use crate::check::rules::namespaced::overrides;
-use crate::check::rules::namespaced::view::{Family, StoredNamespaced};
+use crate::check::rules::namespaced::view::{MergeResults, StoredNamespaced};
 use crate::check::rules::{
-    self, AdmissionView, Among, Check, NamespacedView, Part, ProfileView, Rule,
+    self, AdmissionView, NamespacedView, ParentContext, ProfileView, Rule, RuleCheck, ValidatedPart,
 };
 use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::matching::Matcher;
-use crate::gardener::merge::{Before, Dropped};
+use crate::gardener::merge::{DroppedVersions, PreviousState};
 
 /// The admission step that rejects a NamespacedCloudProfile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
+pub enum ChildAdmissionStep {
     /// The parent is not found.
     Parent,
     /// A Kubernetes version override is invalid.
@@ -39,7 +39,7 @@ pub enum Stage {
 
 /// The findings, by stage.
 #[derive(Debug, Default)]
-pub struct Judged {
+pub struct ChildFindings {
     /// From validating the object alone, including update checks.
     pub own: Vec<Finding>,
     /// From validating it against its parent.
@@ -47,19 +47,19 @@ pub struct Judged {
     /// From the stages that the API server reaches only once those errors are fixed.
     pub afterwards: Vec<Finding>,
     /// The failing admission step. It is only reached if the object alone is valid.
-    pub stage: Option<Stage>,
+    pub stage: Option<ChildAdmissionStep>,
 }
 
-impl Judged {
+impl ChildFindings {
     /// Combines the stages and drops findings that recur after merging. If the object alone is
     /// invalid, admission errors are marked as deferred. `texts` is `[object, parent]`.
     #[must_use]
-    pub fn said_once(self, texts: [Option<&Item<'_>>; 2]) -> Vec<Finding> {
-        let reported: BTreeSet<_> = self.own.iter().map(about).collect_ordered();
+    pub fn said_once(self, texts: [Option<&DecodedObject<'_>>; 2]) -> Vec<Finding> {
+        let reported: BTreeSet<_> = self.own.iter().map(finding_identity).collect_ordered();
         let new = self
             .admission
             .into_iter()
-            .filter(|finding| !reported.contains(&about(finding)));
+            .filter(|finding| !reported.contains(&finding_identity(finding)));
         let is_refused = self
             .own
             .iter()
@@ -72,7 +72,7 @@ impl Judged {
         let (late, new): (Vec<Finding>, Vec<Finding>) = new.partition(is_late);
         let mut all = self.own;
         all.extend(new);
-        let refused = RefusedValues::new(&all, texts);
+        let refused = RejectedValues::new(&all, texts);
         let mut later = BTreeSet::new();
         for finding in late
             .into_iter()
@@ -93,8 +93,10 @@ impl Judged {
                 && matches!(finding.origin, Origin::Static | Origin::Admission)
         };
         let keep = |found: &mut Vec<Finding>, certain: &[Finding]| {
-            let certain: BTreeSet<_> = certain.iter().map(about).collect_ordered();
-            found.retain(|finding| !refusal(finding) || certain.contains(&about(finding)));
+            let certain: BTreeSet<_> = certain.iter().map(finding_identity).collect_ordered();
+            found.retain(|finding| {
+                !refusal(finding) || certain.contains(&finding_identity(finding))
+            });
         };
         keep(&mut self.own, &created.own);
         keep(&mut self.afterwards, &created.afterwards);
@@ -111,19 +113,19 @@ impl Judged {
 
 /// Identifies a finding across stages. List indices differ between stages, and a missing field is
 /// reported at a sibling key, so this combines the location with the field name.
-fn about(finding: &Finding) -> (&'static str, Place, String) {
+fn finding_identity(finding: &Finding) -> (&'static str, Place, String) {
     let name = finding.field.last_name().to_owned();
     (finding.rule, finding.place, name)
 }
 
 /// The rejected values. Errors nested inside them may be mere consequences.
-struct RefusedValues {
+struct RejectedValues {
     values: BTreeSet<(Place, String)>,
-    inside: Vec<Bytes>,
+    inside: Vec<SpanSet>,
 }
 
-impl RefusedValues {
-    fn new(found: &[Finding], texts: [Option<&Item<'_>>; 2]) -> Self {
+impl RejectedValues {
+    fn new(found: &[Finding], texts: [Option<&DecodedObject<'_>>; 2]) -> Self {
         let refused = || found.iter().filter(|finding| finding.error_type.is_some());
         // A missing field is reported at the entry's first key, which is not itself invalid.
         let is_entry = |place: Place| {
@@ -140,7 +142,7 @@ impl RefusedValues {
         let files: BTreeSet<FileId> = places.iter().map(|place| place.file).collect_ordered();
         let inside = files.into_iter().map(|file| {
             let own = places.iter().filter(|place| place.file == file);
-            Bytes::new(file, own.map(|place| place.span))
+            SpanSet::new(file, own.map(|place| place.span))
         });
         Self {
             values: refused()
@@ -156,7 +158,7 @@ impl RefusedValues {
             || self
                 .inside
                 .iter()
-                .any(|bytes| bytes.hold_inside(finding.place))
+                .any(|bytes| bytes.strictly_contains(finding.place))
     }
 }
 
@@ -166,79 +168,83 @@ impl RefusedValues {
 /// The API server drops inactive versions unless the stored object has them. If the stored object
 /// is unknown, only errors that occur both with and without them are reported.
 #[must_use]
-pub fn judge<'a>(
-    item: &'a Item<'a>,
+pub fn validate_child<'a>(
+    item: &'a DecodedObject<'a>,
     child: &'a NamespacedCloudProfile<'a>,
-    provided: Option<&'a Provided<'a>>,
-    old: Option<&'a Item<'a>>,
-    parents: (Option<Found<'a, 'a>>, &'a Parents<'a>),
+    provided: Option<&'a ProfileExtension<'a>>,
+    old: Option<&'a DecodedObject<'a>>,
+    parents: (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
-) -> Judged {
-    let mut result = judge_by(item, child, provided, old, parents, settings);
+) -> ChildFindings {
+    let mut result = validate_operation(item, child, provided, old, parents, settings);
     let unknown = settings.operation == Operation::Update && old.is_none();
-    if unknown && Dropped::of_namespaced(&child.spec, Before::Nothing, settings.now).has_versions()
+    if unknown
+        && DroppedVersions::of_namespaced(&child.spec, PreviousState::Nothing, settings.now)
+            .has_versions()
     {
         let create = Settings {
             operation: Operation::Create,
             ..settings.clone()
         };
-        result.keep_certain(judge_by(item, child, provided, None, parents, &create));
+        result.keep_certain(validate_operation(
+            item, child, provided, None, parents, &create,
+        ));
     }
     result
 }
 
-fn judge_by<'a>(
-    item: &'a Item<'a>,
+fn validate_operation<'a>(
+    item: &'a DecodedObject<'a>,
     child: &'a NamespacedCloudProfile<'a>,
-    provided: Option<&'a Provided<'a>>,
-    old: Option<&'a Item<'a>>,
-    (parent, parents): (Option<Found<'a, 'a>>, &'a Parents<'a>),
+    provided: Option<&'a ProfileExtension<'a>>,
+    old: Option<&'a DecodedObject<'a>>,
+    (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
-) -> Judged {
+) -> ChildFindings {
     let stored = old.and_then(|item| {
         Some(StoredNamespaced {
             item,
-            child: namespaced(item)?,
+            child: as_namespaced(item)?,
         })
     });
     let spec = parent.map_or_else(
         || child.spec.clone(),
-        |found| Provided::spec_of_child(provided, child, &found.parent.vocabulary),
+        |found| ProfileExtension::spec_of_child(provided, child, &found.parent.vocabulary),
     );
-    let rewriting = provided.map(|provided| provider::rewriting(provided, item, None));
+    let rewriting = provided.map(|provided| provider::describe_rewrite(provided, item, None));
     let own = NamespacedView {
         rewriting,
         ..NamespacedView::new(item, child, spec.clone(), stored, settings)
     };
-    let mut result = Judged {
-        own: by_itself(&own),
-        ..Judged::default()
+    let mut result = ChildFindings {
+        own: validate_alone(&own),
+        ..ChildFindings::default()
     };
-    let broken = broken(item);
-    result.own.retain(|finding| !broken.hold(finding.place));
+    let broken = undecodable_spans(item);
+    result.own.retain(|finding| !broken.contains(finding.place));
     // Admission cannot be predicted if the object, its parent or the stored object is partly
     // unreadable.
-    let known = parent.is_none_or(|found| first_unread(found.parent.item).is_none())
+    let known = parent.is_none_or(|found| first_unreadable_field(found.parent.item).is_none())
         && old.is_none_or(|old| old.unread.is_settled() && item.unread.is_settled());
     if known && !item.document.incomplete {
         // The provider webhook revalidates on every update, except during deletion.
         let provided = provided.filter(|provided| !provided.in_deletion);
         if own.is_unchanged() {
-            result.admission = unchanged(&own, &spec, provided, parent);
+            result.admission = validate_unchanged(&own, &spec, provided, parent);
         } else {
-            with_parent(&own, &spec, provided, (parent, parents), &mut result);
+            validate_with_parent(&own, &spec, provided, (parent, parents), &mut result);
         }
     }
     result
 }
 
-fn by_itself(view: &NamespacedView<'_>) -> Vec<Finding> {
+fn validate_alone(view: &NamespacedView<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     let item = view.item;
-    let part = Part::Namespaced {
+    let part = ValidatedPart::Namespaced {
         update: view.old.is_some(),
     };
-    spec(
+    run_spec_rules(
         view,
         &view.prepared.profile,
         &Vocabulary::default(),
@@ -247,7 +253,7 @@ fn by_itself(view: &NamespacedView<'_>) -> Vec<Finding> {
         &mut found,
     );
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
-        if let Check::Namespaced(check) = rule.check {
+        if let RuleCheck::Namespaced(check) = rule.check {
             let reporter = rule.reporter_of(item, &mut found);
             check(view, &mut reporter.rewritten(view.rewriting.as_ref()));
         }
@@ -261,26 +267,26 @@ fn by_itself(view: &NamespacedView<'_>) -> Vec<Finding> {
     found
 }
 
-fn with_parent<'a>(
+fn validate_with_parent<'a>(
     own: &'a NamespacedView<'a>,
     mutated: &'a CloudProfile<'a>,
-    provided: Option<&'a Provided<'a>>,
-    (parent, parents): (Option<Found<'a, 'a>>, &'a Parents<'a>),
-    result: &mut Judged,
+    provided: Option<&'a ProfileExtension<'a>>,
+    (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
+    result: &mut ChildFindings,
 ) {
     let item = own.item;
     let view = AdmissionView {
         known: Some(parents.profiles()),
         ..AdmissionView::new(own, parent)
     };
-    let mut found = admission(&view);
+    let mut found = run_admission_rules(&view);
     let Some(family) = &view.family else {
-        (result.admission, result.stage) = (found, Some(Stage::Parent));
+        (result.admission, result.stage) = (found, Some(ChildAdmissionStep::Parent));
         return;
     };
-    let among = Among::new(family.parent.item, own.child.parent.name.span);
+    let among = ParentContext::new(family.parent.item, own.child.parent.name.span);
     if let Some(provided) = provided {
-        found.append(&mut provider::child(
+        found.append(&mut provider::validate_child_config(
             own,
             mutated,
             &family.new.uniform,
@@ -292,58 +298,59 @@ fn with_parent<'a>(
     let is_rejected = rules::older_releases::check_against_parent(own, family, &mut found);
     let additions = overrides::additions(family);
     let [mut added, mut merged] = [Vec::new(), Vec::new()];
-    spec(
+    run_spec_rules(
         own,
         &family.new.uniform,
         &family.parent.vocabulary,
-        Part::Additions(&additions),
+        ValidatedPart::Additions(&additions),
         Some(among.how("added to")),
         &mut added,
     );
-    spec(
+    run_spec_rules(
         own,
         &family.new.merged.profile,
         &family.parent.vocabulary,
-        Part::Merged,
+        ValidatedPart::Merged,
         Some(among.how("merged into")),
         &mut merged,
     );
-    let broken = [item, family.parent.item].map(broken);
+    let broken = [item, family.parent.item].map(undecodable_spans);
     let mut stage = None;
     let mut later = Vec::new();
     if view.kubernetes.is_some() {
-        stage = Some(Stage::Kubernetes);
+        stage = Some(ChildAdmissionStep::Kubernetes);
     } else if is_rejected || !view.overrides.is_empty() || !added.is_empty() {
-        stage = Some(Stage::Overrides);
+        stage = Some(ChildAdmissionStep::Overrides);
     } else if !merged.is_empty() {
-        stage = Some(Stage::Merged);
+        stage = Some(ChildAdmissionStep::Merged);
     }
     match stage {
-        Some(Stage::Kubernetes) => {
-            AdmissionView::new(own, parent).go_on(|view| later.append(&mut admission(view)));
+        Some(ChildAdmissionStep::Kubernetes) => {
+            AdmissionView::new(own, parent)
+                .go_on(|view| later.append(&mut run_admission_rules(view)));
             later.retain(|finding| finding.error_type.is_some() && !found.contains(finding));
             later.append(&mut added);
             later.append(&mut merged);
         }
-        Some(Stage::Overrides) => later.append(&mut merged),
-        None => found.append(&mut proofs(own, family, among)),
-        Some(Stage::Parent | Stage::Merged) => {}
+        Some(ChildAdmissionStep::Overrides) => later.append(&mut merged),
+        None => found.append(&mut run_effective_rules(own, family, among)),
+        Some(ChildAdmissionStep::Parent | ChildAdmissionStep::Merged) => {}
     }
     added.append(&mut merged);
     for refused in [&mut added, &mut later] {
-        refused.retain(|finding| !broken.iter().any(|broken| broken.hold(finding.place)));
+        refused.retain(|finding| !broken.iter().any(|broken| broken.contains(finding.place)));
     }
     found.append(&mut added);
     (result.admission, result.afterwards, result.stage) = (found, later, stage);
 }
 
 /// Runs the rules that compare a child with its parent.
-fn admission(view: &AdmissionView<'_>) -> Vec<Finding> {
+fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Finding> {
     let (own, item) = (view.own, view.own.item);
     let among = view
         .family
         .as_ref()
-        .map(|family| Among::new(family.parent.item, own.child.parent.name.span));
+        .map(|family| ParentContext::new(family.parent.item, own.child.parent.name.span));
     let mut found = Vec::new();
     // Size rules are the slowest and no other rule depends on them, so skip them when disabled.
     let wanted = |rule: &&Rule| {
@@ -353,7 +360,7 @@ fn admission(view: &AdmissionView<'_>) -> Vec<Finding> {
             || settings.choice.shows(rule.name, item.file)
     };
     for rule in rules::all().filter(wanted) {
-        if let Check::Admission(check) = rule.check {
+        if let RuleCheck::Admission(check) = rule.check {
             let reporter = rule.reporter_of(item, &mut found).among(among);
             check(view, &mut reporter.rewritten(own.rewriting.as_ref()));
         }
@@ -364,23 +371,27 @@ fn admission(view: &AdmissionView<'_>) -> Vec<Finding> {
 /// Validates an update with an unchanged spec. The API server skips admission and format
 /// conversion, but the provider webhooks still run
 /// (`docs/gardener/providers/README.md#namespacedcloudprofiles`).
-fn unchanged<'a>(
+fn validate_unchanged<'a>(
     own: &'a NamespacedView<'a>,
     mutated: &'a CloudProfile<'a>,
-    provided: Option<&'a Provided<'a>>,
-    parent: Option<Found<'a, 'a>>,
+    provided: Option<&'a ProfileExtension<'a>>,
+    parent: Option<ParentMatch<'a, 'a>>,
 ) -> Vec<Finding> {
     let view = AdmissionView::new(own, parent);
     let (Some(family), Some(provided)) = (&view.family, provided) else {
         return Vec::new();
     };
-    let among = Among::new(family.parent.item, own.child.parent.name.span);
-    provider::child(own, mutated, &own.prepared.profile, family, provided, among)
+    let among = ParentContext::new(family.parent.item, own.child.parent.name.span);
+    provider::validate_child_config(own, mutated, &own.prepared.profile, family, provided, among)
 }
 
-/// Runs [`Check::Effective`] rules on the merged profile and keeps the findings located in the
+/// Runs [`RuleCheck::Effective`] rules on the merged profile and keeps the findings located in the
 /// child; the rest are reported for the parent. A child without images or types cannot have any.
-fn proofs(own: &NamespacedView<'_>, family: &Family<'_>, among: Among<'_>) -> Vec<Finding> {
+fn run_effective_rules(
+    own: &NamespacedView<'_>,
+    family: &MergeResults<'_>,
+    among: ParentContext<'_>,
+) -> Vec<Finding> {
     let uniform = &family.new.uniform;
     if uniform.machine_types.is_empty()
         && uniform.volume_types.is_empty()
@@ -404,12 +415,12 @@ fn proofs(own: &NamespacedView<'_>, family: &Family<'_>, among: Among<'_>) -> Ve
         vocabulary: &family.parent.vocabulary,
         matcher: Some(&matcher),
         old: None,
-        part: Part::Merged,
+        part: ValidatedPart::Merged,
         settings: own.settings,
     };
     let mut found = Vec::new();
     for rule in rules::all() {
-        if let Check::Effective(check) = rule.check {
+        if let RuleCheck::Effective(check) = rule.check {
             let reporter = rule.reporter_of(item, &mut found);
             let reporter = reporter.among(Some(among.merged()));
             check(&view, &mut reporter.rewritten(own.rewriting.as_ref()));
@@ -420,12 +431,12 @@ fn proofs(own: &NamespacedView<'_>, family: &Family<'_>, among: Among<'_>) -> Ve
 }
 
 /// Runs the spec rules on one part of a profile.
-fn spec<'a>(
+fn run_spec_rules<'a>(
     own: &'a NamespacedView<'a>,
     profile: &'a CloudProfile<'a>,
     vocabulary: &'a Vocabulary<'a>,
-    part: Part<'a>,
-    among: Option<Among<'a>>,
+    part: ValidatedPart<'a>,
+    among: Option<ParentContext<'a>>,
     found: &mut Vec<Finding>,
 ) {
     let item = own.item;
@@ -442,7 +453,7 @@ fn spec<'a>(
         settings: own.settings,
     };
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
-        if let Check::Spec(check) = rule.check {
+        if let RuleCheck::Spec(check) = rule.check {
             let reporter = rule.reporter_of(item, found).among(among);
             check(&view, &mut reporter.rewritten(own.rewriting.as_ref()));
         }
@@ -450,18 +461,18 @@ fn spec<'a>(
 }
 
 /// The spans with decoding errors. Follow-up errors inside them are dropped.
-fn broken(item: &Item<'_>) -> Bytes {
-    Bytes::new(item.file, item.shape.iter().map(|problem| problem.span))
+fn undecodable_spans(item: &DecodedObject<'_>) -> SpanSet {
+    SpanSet::new(item.file, item.shape.iter().map(|problem| problem.span))
 }
 
 /// A set of spans in one file that supports containment queries.
-struct Bytes {
+struct SpanSet {
     file: FileId,
     /// Maps each start offset to the largest end of any span that starts there or earlier.
     ends: BTreeMap<u32, u32>,
 }
 
-impl Bytes {
+impl SpanSet {
     fn new(file: FileId, spans: impl Iterator<Item = Span>) -> Self {
         let mut spans: Vec<_> = spans.collect();
         spans.sort_unstable();
@@ -476,13 +487,13 @@ impl Bytes {
         }
     }
 
-    fn hold(&self, Place { file, span }: Place) -> bool {
+    fn contains(&self, Place { file, span }: Place) -> bool {
         let before = self.ends.range(..=span.start).next_back();
         file == self.file && before.is_some_and(|(_, end)| span.end <= *end)
     }
 
     /// Whether a strictly larger span contains this one.
-    fn hold_inside(&self, Place { file, span }: Place) -> bool {
+    fn strictly_contains(&self, Place { file, span }: Place) -> bool {
         let before = self.ends.range(..span.start).next_back();
         let here = self.ends.get(&span.start);
         file == self.file
@@ -490,3 +501,7 @@ impl Bytes {
                 || here.is_some_and(|end| span.end < *end))
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{ChildAdmissionStep as Stage, ChildFindings as Judged, validate_child as judge};

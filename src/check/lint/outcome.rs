@@ -5,16 +5,16 @@ use std::collections::{BTreeSet, HashSet};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::pairing::Rivals;
+use crate::analysis::landscape::pairing::AmbiguousPairing;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Severity};
 use crate::base::ordering::Order as _;
 use crate::base::source::{FileId, Place, Sources};
-use crate::check::lint::Answers;
+use crate::check::lint::LintVerdicts;
 
 /// The findings and statistics of a lint run.
 #[derive(Clone, Debug, Default)]
-pub struct Outcome {
+pub struct LintOutcome {
     /// The findings, sorted by file name, document, position and rule.
     pub findings: Vec<Finding>,
     /// How many findings of each severity there are.
@@ -24,18 +24,18 @@ pub struct Outcome {
     /// The files with several objects, in which a field path alone is ambiguous.
     pub crowded: BTreeSet<FileId>,
     /// The documents of unsupported kinds.
-    pub skipped: Vec<Skipped>,
+    pub skipped: Vec<SkippedDocument>,
     /// Which parsers were used.
-    pub readers: Readers,
+    pub readers: ParserCounts,
     /// The objects that match several stored objects. They are validated without one.
-    pub ambiguous: Vec<Rivals>,
+    pub ambiguous: Vec<AmbiguousPairing>,
     /// The unreadable objects that may use an entry that an update removes.
-    pub unread_users: Vec<UnreadUser>,
+    pub unread_users: Vec<UnreadableUser>,
     /// The verdict for each object, if `Settings::answers` is set.
-    pub answers: Answers,
+    pub answers: LintVerdicts,
 }
 
-impl Outcome {
+impl LintOutcome {
     /// Adds the result of another landscape. A finding in a shared file is kept once.
     pub(crate) fn merge(&mut self, other: Self) {
         self.findings.extend(other.findings);
@@ -110,7 +110,7 @@ impl Outcome {
 
 /// The number of YAML documents that each parser handled.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Readers {
+pub struct ParserCounts {
     /// Documents handled by the fast parser.
     pub quick: usize,
     /// Documents that needed the general parser.
@@ -119,7 +119,7 @@ pub struct Readers {
 
 /// A document of an unsupported kind.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Skipped {
+pub struct SkippedDocument {
     /// The file that contains the document.
     pub file: FileId,
     /// The zero-based document index.
@@ -208,7 +208,7 @@ pub struct FixCounts {
 
 /// An unreadable document or field that may refer to an entry that an update removes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct UnreadUser {
+pub struct UnreadableUser {
     /// Its location.
     pub place: Place,
     /// The reason, such as `cannot determine spec.kubernetes.version of Shoot garden-a/web`.

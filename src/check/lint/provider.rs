@@ -3,42 +3,47 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::provided::{Artifacts, Provided};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
 use crate::base::config::Operation;
 use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Place;
-use crate::check::rules::namespaced::view::{Family, NamespacedView};
-use crate::check::rules::provider::refusals;
-use crate::check::rules::{self, Among, Check, ProfileView, ProvidedView, Rewriting, Rule};
+use crate::check::rules::namespaced::view::{MergeResults, NamespacedView};
+use crate::check::rules::provider::errors;
+use crate::check::rules::{
+    self, ParentContext, ProfileView, ProviderConfigView, Rule, RuleCheck, WebhookMutation,
+};
 use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::part::Webhook;
 
 /// Describes how the mutating webhook rewrites flavors. `changed` is the CloudProfile before and
 /// after.
-pub(super) fn rewriting(
-    provided: &Provided<'_>,
-    item: &Item<'_>,
+pub(super) fn describe_rewrite(
+    provided: &ProfileExtension<'_>,
+    item: &DecodedObject<'_>,
     changed: Option<(&CloudProfile<'_>, &CloudProfile<'_>)>,
-) -> Rewriting {
+) -> WebhookMutation {
     let part = provided.part.as_ref().and_then(|part| part.cursor.node());
-    Rewriting {
+    WebhookMutation {
         title: provided.provider.title,
         part: part.map(|node| Place {
             file: item.file,
             span: item.document.tree.span(node),
         }),
         emptied: changed.map_or_else(BTreeSet::new, |(written, mutated)| {
-            emptied(written, mutated)
+            cleared_flavor_lists(written, mutated)
         }),
     }
 }
 
 /// The `capabilityFlavors` lists that the webhook clears.
-fn emptied(written: &CloudProfile<'_>, mutated: &CloudProfile<'_>) -> BTreeSet<FieldPath> {
+fn cleared_flavor_lists(
+    written: &CloudProfile<'_>,
+    mutated: &CloudProfile<'_>,
+) -> BTreeSet<FieldPath> {
     let mut emptied = BTreeSet::new();
     for (at, (before, after)) in written
         .machine_images
@@ -63,15 +68,15 @@ fn emptied(written: &CloudProfile<'_>, mutated: &CloudProfile<'_>) -> BTreeSet<F
 }
 
 /// Validates the `providerConfig` of a CloudProfile.
-pub(super) fn cloud_profile<'a>(
+pub(super) fn validate_profile_config<'a>(
     view: &ProfileView<'a>,
-    provided: &'a Provided<'a>,
+    provided: &'a ProfileExtension<'a>,
     mutated: Option<&'a CloudProfile<'a>>,
 ) -> Vec<Finding> {
     let (item, Some(matcher)) = (view.item, view.matcher) else {
         return Vec::new();
     };
-    let artifacts = Artifacts::of_profile(provided, view.profile);
+    let artifacts = ProfileImageReferences::of_profile(provided, view.profile);
     let faults = match provided.is_foreign() {
         true => Vec::new(),
         false => {
@@ -88,7 +93,7 @@ pub(super) fn cloud_profile<'a>(
                 .old
                 .filter(|_| view.settings.operation == Operation::Update)
             {
-                let stored = Provided::new(
+                let stored = ProfileExtension::new(
                     old.item,
                     *old.profile.provider_type,
                     &view.settings.provider_rules,
@@ -102,7 +107,7 @@ pub(super) fn cloud_profile<'a>(
             faults
         }
     };
-    let view = ProvidedView {
+    let view = ProviderConfigView {
         item,
         provided,
         undecodable: provided.undecodable(Webhook::Validator),
@@ -117,7 +122,7 @@ pub(super) fn cloud_profile<'a>(
         parent: None,
         settings: view.settings,
     };
-    run(&view, None)
+    run_provider_rules(&view, None)
 }
 
 /// Copies the legacy `architectures` from the defaulted profile `stored`. The API server sets them
@@ -146,13 +151,13 @@ fn with_architectures<'p, 'a>(
 
 /// Validates the `providerConfig` of a NamespacedCloudProfile. `spec` is the mutating webhook's
 /// output, and `core` the validating webhook's input.
-pub(super) fn child(
+pub(super) fn validate_child_config(
     own: &NamespacedView<'_>,
     spec: &CloudProfile<'_>,
     core: &CloudProfile<'_>,
-    family: &Family<'_>,
-    provided: &Provided<'_>,
-    among: Among<'_>,
+    family: &MergeResults<'_>,
+    provided: &ProfileExtension<'_>,
+    among: ParentContext<'_>,
 ) -> Vec<Finding> {
     let parent = family.parent;
     let (mut whole, mut parent_core) = (
@@ -167,7 +172,8 @@ pub(super) fn child(
     }
     let (whole, vocabulary) = (&*whole, &*vocabulary);
     let parent_provider = parent.provided.as_ref().unwrap_or(provided);
-    let artifacts = Artifacts::merged(parent_provider, Some(provided), whole, vocabulary);
+    let artifacts =
+        ProfileImageReferences::merged(parent_provider, Some(provided), whole, vocabulary);
     let faults = match provided.is_foreign() {
         true => Vec::new(),
         false => {
@@ -177,7 +183,7 @@ pub(super) fn child(
         }
     };
     let matcher = Matcher::new(whole);
-    let view = ProvidedView {
+    let view = ProviderConfigView {
         item: own.item,
         provided,
         undecodable: provided.undecodable(Webhook::Validator),
@@ -193,21 +199,24 @@ pub(super) fn child(
         parent: Some(parent),
         settings: own.settings,
     };
-    run(&view, Some(among))
+    run_provider_rules(&view, Some(among))
 }
 
-fn run(view: &ProvidedView<'_>, among: Option<Among<'_>>) -> Vec<Finding> {
+fn run_provider_rules(
+    view: &ProviderConfigView<'_>,
+    among: Option<ParentContext<'_>>,
+) -> Vec<Finding> {
     let item = view.item;
     let mut found = Vec::new();
     let applies = |rule: &Rule| rule.applies(item.document.incomplete);
-    for (rule, refusal) in refusals::all(view) {
+    for (rule, refusal) in errors::report_errors(view) {
         if applies(rule) {
             let mut reporter = rule.reporter_of(item, &mut found).among(among);
             reporter.report(refusal);
         }
     }
     for rule in rules::all().filter(|rule| applies(rule)) {
-        if let Check::Provided(check) = rule.check {
+        if let RuleCheck::Provided(check) = rule.check {
             check(view, &mut rule.reporter_of(item, &mut found).among(among));
         }
     }

@@ -4,44 +4,51 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use super::shoot_validation::{add_violations, is_stored};
-use crate::analysis::landscape::Item;
-use crate::analysis::landscape::refused::Refused;
-use crate::analysis::resolution::referred::{Matchers, Referred};
-use crate::analysis::resolution::tied::Ties;
-use crate::analysis::resolution::usable::{DECISIVE, NAMING, Usable};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
+use crate::analysis::resolution::effective_profile::{
+    EffectiveProfile, IDENTITY_FIELDS, SHOOT_RELEVANT_FIELDS,
+};
+use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::config::{Deployment, Operation, Settings};
 use crate::base::finding::{Finding, Stage};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
-use crate::check::rules::shoot::view::{Planned, Profile, ShootView};
-use crate::check::rules::{self, Check, Rule, refusals};
-use crate::gardener::maintenance::{Cluster, Maintenance, Plans};
-use crate::gardener::shoot::{self, Artifacts, Fault, Known, Offer, Request};
+use crate::check::rules::shoot::view::{PlannedMaintenance, ProfileLookup, ShootView};
+use crate::check::rules::{self, Rule, RuleCheck, shoot_errors};
+use crate::gardener::maintenance::{Cluster, Maintenance, PlanCache};
+use crate::gardener::shoot::{
+    self, ImageLookupCache, ProfileAvailability, ProfileCatalog, ShootError, ShootRequest,
+};
 
-static OF_SHOOTS: LazyLock<Vec<&'static Rule>> =
-    LazyLock::new(|| rules::by_check(|check| matches!(check, Check::Shoot(_))));
+static SHOOT_RULES: LazyLock<Vec<&'static Rule>> =
+    LazyLock::new(|| rules::by_check(|check| matches!(check, RuleCheck::Shoot(_))));
 
 /// The per-profile data needed to validate Shoots.
 #[derive(Clone, Copy)]
-pub(super) struct Profiles<'a> {
-    pub(super) referred: &'a Referred<'a>,
-    pub(super) offers: &'a BTreeMap<usize, Offer<'a>>,
-    pub(super) maintenance: &'a BTreeMap<usize, Plans<'a>>,
-    pub(super) artifacts: &'a BTreeMap<usize, Artifacts<'a, 'a>>,
-    pub(super) ties: &'a Ties<'a>,
+pub(super) struct ShootLintContext<'a> {
+    pub(super) referred: &'a ShootProfiles<'a>,
+    pub(super) offers: &'a BTreeMap<usize, ProfileCatalog<'a>>,
+    pub(super) maintenance: &'a BTreeMap<usize, PlanCache<'a>>,
+    pub(super) artifacts: &'a BTreeMap<usize, ImageLookupCache<'a, 'a>>,
+    pub(super) ties: &'a ProfileAmbiguities<'a>,
     /// Whether an unreadable document may contain a profile.
     pub(super) hidden: bool,
 }
 
 /// Builds the admission lookup tables of each referenced profile.
-pub(crate) fn offers<'a>(matchers: &'a Matchers<'a, 'a>, now: Time) -> BTreeMap<usize, Offer<'a>> {
+pub(crate) fn offers<'a>(
+    matchers: &'a ProfileMatchers<'a, 'a>,
+    now: Time,
+) -> BTreeMap<usize, ProfileCatalog<'a>> {
     matchers
         .iter()
         .map(|(at, (usable, matcher))| {
             (
                 *at,
-                Offer::for_release(usable.item.release(), matcher, usable.identity(), now),
+                ProfileCatalog::for_release(usable.item.release(), matcher, usable.identity(), now),
             )
         })
         .collect_ordered()
@@ -49,10 +56,10 @@ pub(crate) fn offers<'a>(matchers: &'a Matchers<'a, 'a>, now: Time) -> BTreeMap<
 
 /// Builds the maintenance planner of each referenced profile.
 pub(crate) fn maintenance<'a>(
-    matchers: &'a Matchers<'a, 'a>,
+    matchers: &'a ProfileMatchers<'a, 'a>,
     now: Time,
-) -> BTreeMap<usize, Plans<'a>> {
-    let planner = |matcher| Plans::new(Maintenance::new(matcher), now);
+) -> BTreeMap<usize, PlanCache<'a>> {
+    let planner = |matcher| PlanCache::new(Maintenance::new(matcher), now);
     matchers
         .iter()
         .map(|(at, (_, matcher))| (*at, planner(matcher)))
@@ -61,32 +68,39 @@ pub(crate) fn maintenance<'a>(
 
 /// Builds the image lookup of each profile with a supported provider. Other rules report a missing
 /// or undecodable `providerConfig`.
-pub(super) fn artifacts<'a>(referred: &'a Referred<'a>) -> BTreeMap<usize, Artifacts<'a, 'a>> {
-    let lookup = |(at, usable): (usize, &'a Usable<'a>)| {
+pub(super) fn artifacts<'a>(
+    referred: &'a ShootProfiles<'a>,
+) -> BTreeMap<usize, ImageLookupCache<'a, 'a>> {
+    let lookup = |(at, usable): (usize, &'a EffectiveProfile<'a>)| {
         let artifacts = usable.artifacts.as_ref()?;
         let is_usable = artifacts.is_there
             && usable.unread(&["spec.providerConfig"]).is_none()
             && artifacts.undecodable.is_none()
             && artifacts.provider.lookup.is_known();
-        is_usable.then(|| (at, Artifacts::new(artifacts.catalog(&usable.profile))))
+        is_usable.then(|| {
+            (
+                at,
+                ImageLookupCache::new(artifacts.catalog(&usable.profile)),
+            )
+        })
     };
     referred.profiles().filter_map(lookup).collect_ordered()
 }
 
-impl<'a> Profiles<'a> {
+impl<'a> ShootLintContext<'a> {
     /// Whether a Shoot's profile is available and readable.
-    pub(super) fn knows(self, item: &'a Item<'a>, shoot: &Shoot<'a>) -> bool {
-        matches!(self.of(item, shoot), Profile::Known(..))
+    pub(super) fn knows(self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>) -> bool {
+        matches!(self.of(item, shoot), ProfileLookup::Known(..))
     }
 
-    fn of(self, item: &'a Item<'a>, shoot: &Shoot<'a>) -> Profile<'a> {
+    fn of(self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>) -> ProfileLookup<'a> {
         let Some(reference) = shoot.profile() else {
-            return Profile::Nothing;
+            return ProfileLookup::Nothing;
         };
         if reference.object_kind().is_none() || reference.name.is_empty() {
-            return Profile::Nothing;
+            return ProfileLookup::Nothing;
         }
-        let unknown = Profile::Unread {
+        let unknown = ProfileLookup::Unread {
             family: None,
             rest: None,
         };
@@ -100,49 +114,49 @@ impl<'a> Profiles<'a> {
             {
                 unknown
             }
-            Some((at, Ok(usable))) if usable.unread(DECISIVE).is_some() => {
+            Some((at, Ok(usable))) if usable.unread(SHOOT_RELEVANT_FIELDS).is_some() => {
                 let name = usable.name();
-                Profile::Unread {
+                ProfileLookup::Unread {
                     family: Some(name.parent.unwrap_or(name.name)),
                     rest: self
                         .offers
                         .get(&at)
-                        .filter(|_| usable.unread(NAMING).is_none())
+                        .filter(|_| usable.unread(IDENTITY_FIELDS).is_none())
                         .map(|offer| (usable, offer)),
                 }
             }
-            None => Profile::Absent(reference),
-            Some((_, Err(no_parent))) => Profile::NoParent(reference, *no_parent),
+            None => ProfileLookup::Absent(reference),
+            Some((_, Err(no_parent))) => ProfileLookup::NoParent(reference, *no_parent),
             Some((at, Ok(usable))) => self
                 .offers
                 .get(&at)
-                .map_or(Profile::Absent(reference), |offer| {
-                    Profile::Known(usable, offer)
+                .map_or(ProfileLookup::Absent(reference), |offer| {
+                    ProfileLookup::Known(usable, offer)
                 }),
         }
     }
 }
 
-fn known<'a>(profile: Profile<'a>) -> Known<'a, 'a> {
+fn known<'a>(profile: ProfileLookup<'a>) -> ProfileAvailability<'a, 'a> {
     match profile {
-        Profile::Nothing => Known::Nothing,
-        Profile::Unread { family, .. } => Known::Absent { family },
-        Profile::Absent(_) => Known::Absent { family: None },
-        Profile::NoParent(_, child) => Known::Absent {
+        ProfileLookup::Nothing => ProfileAvailability::Nothing,
+        ProfileLookup::Unread { family, .. } => ProfileAvailability::Absent { family },
+        ProfileLookup::Absent(_) => ProfileAvailability::Absent { family: None },
+        ProfileLookup::NoParent(_, child) => ProfileAvailability::Absent {
             family: Some(child.parent).filter(|parent| !parent.is_empty()),
         },
-        Profile::Known(_, offer) => Known::Offer(offer),
+        ProfileLookup::Known(_, offer) => ProfileAvailability::Offer(offer),
     }
 }
 
 /// Validates a Shoot, as an update of `old` if given.
-pub(super) fn judge<'a>(
-    item: &'a Item<'a>,
+pub(super) fn lint_shoot<'a>(
+    item: &'a DecodedObject<'a>,
     written: &Shoot<'a>,
-    old: Option<&'a Item<'a>>,
-    profiles: Profiles<'a>,
+    old: Option<&'a DecodedObject<'a>>,
+    profiles: ShootLintContext<'a>,
     settings: &'a Settings,
-    (deployment, undecodable): (&Deployment, &Refused),
+    (deployment, undecodable): (&Deployment, &RejectedFields),
     found: &mut Vec<Finding>,
 ) {
     // Fields that look missing may follow the syntax error.
@@ -157,29 +171,28 @@ pub(super) fn judge<'a>(
     let stored =
         stored.or_else(|| (!create && is_stored(item, deployment)).then_some((item, written)));
     let profile = profiles.of(item, written);
-    let request = Request {
+    let request = ShootRequest {
         profile: known(profile),
         old: stored.map(|(item, shoot)| (shoot, known(profiles.of(item, shoot)))),
         create,
         gates: settings.gates,
     };
-    let mut judged = shoot::judge(written, request);
+    let mut judged = shoot::admit_shoot(written, request);
     let number = profiles
         .referred
         .of(item)
         .map(|(at, _)| at)
-        .filter(|_| !matches!(profile, Profile::Unread { .. }));
+        .filter(|_| !matches!(profile, ProfileLookup::Unread { .. }));
     let artifacts = number
         .and_then(|at| profiles.artifacts.get(&at))
         .filter(|_| !is_deleted);
-    let mut of_extension =
-        artifacts.map_or_else(Vec::new, |artifacts| shoot::artifacts(&judged, artifacts));
-    if let (Profile::Known(usable, _), false) = (profile, is_deleted) {
-        of_extension.extend(
-            usable
-                .terms()
-                .map_or_else(Vec::new, |terms| shoot::webhook(&judged, terms)),
-        );
+    let mut of_extension = artifacts.map_or_else(Vec::new, |artifacts| {
+        shoot::check_image_references(&judged, artifacts)
+    });
+    if let (ProfileLookup::Known(usable, _), false) = (profile, is_deleted) {
+        of_extension.extend(usable.terms().map_or_else(Vec::new, |terms| {
+            shoot::check_provider_constraints(&judged, terms)
+        }));
     }
     drop_repeated_errors(&mut judged);
     let maintained = number.and_then(|at| profiles.maintenance.get(&at));
@@ -188,9 +201,9 @@ pub(super) fn judge<'a>(
         .map(|plans| {
             let cluster = Cluster::new(&judged.shoot);
             let plan = plans.of(&cluster);
-            Planned { cluster, plan }
+            PlannedMaintenance { cluster, plan }
         });
-    let namesakes: Vec<&Item<'_>> = profiles.referred.namesakes(item).collect();
+    let namesakes: Vec<&DecodedObject<'_>> = profiles.referred.namesakes(item).collect();
     let view = ShootView {
         item,
         written,
@@ -201,52 +214,52 @@ pub(super) fn judge<'a>(
         namesakes: &namesakes,
         old: stored.map(|(item, _)| item),
         settings,
-        maintenance: maintained.map(Plans::maintenance),
+        maintenance: maintained.map(PlanCache::maintenance),
         planned,
     };
-    found.append(&mut worded(&view));
+    found.append(&mut errors_to_findings(&view));
 
     rules::older_releases::check_shoot(&view, found);
     add_violations(&view, undecodable, deployment, found);
 
-    for rule in OF_SHOOTS.iter() {
-        if let Check::Shoot(check) = rule.check {
+    for rule in SHOOT_RULES.iter() {
+        if let RuleCheck::Shoot(check) = rule.check {
             check(&view, &mut rule.reporter_of(item, found));
         }
     }
-    if let Profile::Unread {
+    if let ProfileLookup::Unread {
         rest: Some((usable, offer)),
         ..
     } = profile
     {
         // Default the stored Shoot the same way, so that unchanged pools still compare equal.
-        let request = Request {
-            profile: Known::Offer(offer),
+        let request = ShootRequest {
+            profile: ProfileAvailability::Offer(offer),
             old: stored.map(|(item, shoot)| (shoot, readable_part(profiles.of(item, shoot)))),
             ..request
         };
-        let mut judged = shoot::judge(written, request);
+        let mut judged = shoot::admit_shoot(written, request);
         judged.keep_parts(|parts| usable.unread(parts).is_none());
         let view = ShootView {
             judged: &judged,
             of_extension: &[],
-            profile: Profile::Known(usable, offer),
+            profile: ProfileLookup::Known(usable, offer),
             maintenance: None,
             planned: None,
             ..view
         };
-        add_new_errors(found, worded(&view));
+        add_new_errors(found, errors_to_findings(&view));
     }
 }
 
 /// Converts a Shoot's validation errors into findings, stage by stage.
-fn worded<'a>(view: &ShootView<'a>) -> Vec<Finding> {
+fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
     let item = view.item;
     let judged = view.judged;
     let mut found = Vec::new();
-    let convert = |faults: &mut dyn Iterator<Item = &'a Fault<'a>>| {
+    let convert = |faults: &mut dyn Iterator<Item = &'a ShootError<'a>>| {
         let mut found = Vec::new();
-        for (rule, report) in faults.filter_map(|fault| refusals::say(view, fault)) {
+        for (rule, report) in faults.filter_map(|fault| shoot_errors::report_error(view, fault)) {
             rule.reporter_of(item, &mut found).report(report);
         }
         found
@@ -270,12 +283,12 @@ fn worded<'a>(view: &ShootView<'a>) -> Vec<Finding> {
 }
 
 /// Like [`known`], but falls back to the readable fields of a partly unreadable profile.
-fn readable_part(profile: Profile<'_>) -> Known<'_, '_> {
+fn readable_part(profile: ProfileLookup<'_>) -> ProfileAvailability<'_, '_> {
     match profile {
-        Profile::Unread {
+        ProfileLookup::Unread {
             rest: Some((_, offer)),
             ..
-        } => Known::Offer(offer),
+        } => ProfileAvailability::Offer(offer),
         _ => known(profile),
     }
 }
@@ -292,7 +305,7 @@ fn add_new_errors(found: &mut Vec<Finding>, more: Vec<Finding>) {
 }
 
 /// Drops the admission errors that static validation already reports.
-fn drop_repeated_errors(judged: &mut shoot::Judged<'_>) {
+fn drop_repeated_errors(judged: &mut shoot::AdmittedShoot<'_>) {
     let reported: BTreeSet<_> = judged
         .statics
         .iter()

@@ -1,20 +1,20 @@
 //! Runs the Shoot checks that do not depend on the profile, and merges them with those that do.
 
-use crate::analysis::landscape::Item;
-use crate::analysis::landscape::refused::Refused;
-use crate::analysis::landscape::unread::Unread;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::analysis::landscape::unreadable_fields::UnreadableFields;
 use crate::base::config::{Deployment, Operation};
 use crate::base::finding::{Finding, Origin, Severity, Stage};
 use crate::base::model::path::FieldPath;
 use crate::check::rules::shoot::violations::report_violation;
 use crate::check::rules::{self, ShootView};
-use crate::gardener::shoot::Reason;
+use crate::gardener::shoot::ShootErrorReason;
 use crate::gardener::shoot::validation::{
     ShootRevision, UnknownValues, ValidationPhase, ValidationRequest, validate_shoot,
 };
 
 /// The values that are templated, undecodable or written under a misspelled key.
-struct ManifestGaps<'a>(&'a Unread, &'a Refused);
+struct ManifestGaps<'a>(&'a UnreadableFields, &'a RejectedFields);
 
 impl ManifestGaps<'_> {
     fn if_any(&self) -> Option<&dyn UnknownValues> {
@@ -37,7 +37,7 @@ impl UnknownValues for ManifestGaps<'_> {
 }
 
 /// Whether a manifest describes a Shoot that is already stored in this form.
-pub(super) fn is_stored(item: &Item<'_>, deployment: &Deployment) -> bool {
+pub(super) fn is_stored(item: &DecodedObject<'_>, deployment: &Deployment) -> bool {
     let root = item.cursor();
     deployment.objects_exist
         || item.object.meta.is_deleted()
@@ -48,7 +48,7 @@ pub(super) fn is_stored(item: &Item<'_>, deployment: &Deployment) -> bool {
 /// Adds the violations of a Shoot to `findings`, which holds its other findings.
 pub(super) fn add_violations(
     view: &ShootView<'_>,
-    undecodable: &Refused,
+    undecodable: &RejectedFields,
     deployment: &Deployment,
     findings: &mut Vec<Finding>,
 ) {
@@ -78,7 +78,7 @@ pub(super) fn add_violations(
             .filter(|_| {
                 !view
                     .faults()
-                    .any(|fault| matches!(fault.reason, Reason::ProviderType { .. }))
+                    .any(|fault| matches!(fault.reason, ShootErrorReason::ProviderType { .. }))
             }),
         image_rejected: view.of_extension.iter().any(|fault| fault.error.is_some()),
         deployment,

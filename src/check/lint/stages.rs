@@ -5,7 +5,7 @@ use crate::base::finding::{Finding, Severity, Stage};
 
 /// Appends an object's findings to `out`, marking those after the first failing stage. Decoding and
 /// profile metadata errors defer nothing: recorded responses list them with other errors.
-pub(super) fn put_off(found: Vec<Finding>, out: &mut Vec<Finding>) {
+pub(super) fn defer_later_stages(found: Vec<Finding>, out: &mut Vec<Finding>) {
     let failing_stage = |finding: &Finding| -> Option<Stage> {
         finding
             .stage

@@ -1,12 +1,12 @@
 //! Describes an [`Uncertainty`] in one line, for the commands that do not report findings.
 
-use crate::analysis::landscape::{Body, Item};
-use crate::analysis::resolution::usable::NoParent;
-use crate::analysis::uses::hidden;
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::resolution::effective_profile::MissingParent;
+use crate::analysis::uses::required_fields;
 use crate::analysis::{Uncertainty, messages};
 use crate::base::model::path::FieldPath;
 use crate::base::source::Sources;
-use crate::check::rules::yaml::stopped;
+use crate::check::rules::yaml::parse_failure;
 
 const SEE_LINT: &str = "run `cpcap lint` for details";
 
@@ -37,51 +37,52 @@ pub fn describe_uncertainty(uncertainty: &Uncertainty<'_>, sources: &Sources) ->
             sources.place_of(*place)
         ),
         Uncertainty::UnreadableField(object, path) => describe_field(object, path, sources),
-        Uncertainty::DuplicateObject(copies) => messages::unclear(copies, sources),
+        Uncertainty::DuplicateObject(copies) => messages::describe_duplicates(copies, sources),
         Uncertainty::MissingProfile(object) => describe_missing_profile(object),
-        Uncertainty::AmbiguousProfile(tie) => messages::tied(tie, sources),
+        Uncertainty::AmbiguousProfile(tie) => messages::describe_ambiguous_profile(tie, sources),
         Uncertainty::PartialVersion(shoot) => format!(
             "{} does not specify a full version, so the version it runs is unknown",
-            messages::object(shoot)
+            messages::describe_object(shoot)
         ),
         Uncertainty::NoShoots(profile) => format!(
             "the input has no Shoots for {}; add them with --with",
-            messages::object(profile)
+            messages::describe_object(profile)
         ),
     }
 }
 
-fn describe_field(object: &Item<'_>, path: &FieldPath, sources: &Sources) -> String {
-    let name = messages::object(object);
+fn describe_field(object: &DecodedObject<'_>, path: &FieldPath, sources: &Sources) -> String {
+    let name = messages::describe_object(object);
     // After a syntax error the field may simply be absent, so the error is the useful location.
     if object.document.incomplete
-        && let Some((span, reason)) = stopped(object.document, object.source.text())
+        && let Some((span, reason)) = parse_failure(object.document, object.source.text())
     {
         let place = object.source.place_of(span.start);
         return format!("{place}: cannot parse the rest of {name} ({reason}); {SEE_LINT}");
     }
-    let place = sources.place_of(hidden::place(object, path));
-    if object.unread.is_empty() && hidden::no_reference(object).as_ref() == Some(path) {
+    let place = sources.place_of(required_fields::field_location(object, path));
+    if object.unread.is_empty() && required_fields::invalid_reference(object).as_ref() == Some(path)
+    {
         return format!(
             "{place}: {name} has no valid profile reference at {path}, so it may use any profile"
         );
     }
-    let field = hidden::untold(object, path);
+    let field = required_fields::field_label(object, path);
     format!("{place}: cannot read {field} of {name}; {SEE_LINT}")
 }
 
-fn describe_missing_profile(object: &Item<'_>) -> String {
-    let name = messages::object(object);
+fn describe_missing_profile(object: &DecodedObject<'_>) -> String {
+    let name = messages::describe_object(object);
     match &object.body {
-        Body::NamespacedCloudProfile(child) => {
+        ObjectSpec::NamespacedCloudProfile(child) => {
             let parent = *child.parent.name;
-            NoParent {
+            MissingParent {
                 item: object,
                 parent,
             }
             .to_string()
         }
-        Body::Shoot(Some(reference)) if !reference.name.is_empty() => {
+        ObjectSpec::Shoot(Some(reference)) if !reference.name.is_empty() => {
             let kind = if reference.kind.is_empty() {
                 "CloudProfile"
             } else {
@@ -92,6 +93,8 @@ fn describe_missing_profile(object: &Item<'_>) -> String {
                 *reference.name
             )
         }
-        Body::Shoot(_) | Body::CloudProfile(_) => format!("{name} does not reference a profile"),
+        ObjectSpec::Shoot(_) | ObjectSpec::CloudProfile(_) => {
+            format!("{name} does not reference a profile")
+        }
     }
 }

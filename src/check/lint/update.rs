@@ -2,38 +2,38 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::ReadFile;
+use crate::analysis::landscape::ParsedFile;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::check::suppress::set_anchors;
 
-use super::{Outcome, lint_read};
+use super::{LintOutcome, lint_parsed};
 
 /// Lints `new` as an update of the `files` that `is_replaced` selects, with the others as context.
 /// Sets the findings' anchors.
-pub(crate) fn judged_as_update(
+pub(crate) fn lint_as_update(
     sources: &Sources,
-    files: &[ReadFile<'_>],
-    new: &[&ReadFile<'_>],
+    files: &[ParsedFile<'_>],
+    new: &[&ParsedFile<'_>],
     is_replaced: impl Fn(FileId) -> bool,
     settings: &Settings,
-) -> Outcome {
+) -> LintOutcome {
     let settings = Settings {
         operation: Operation::Update,
         silences: false,
         ..settings.clone()
     };
-    let (old, others): (Vec<&ReadFile<'_>>, Vec<&ReadFile<'_>>) =
+    let (old, others): (Vec<&ParsedFile<'_>>, Vec<&ParsedFile<'_>>) =
         files.iter().partition(|file| is_replaced(file.file));
-    let mut outcome = lint_read(sources, [new, &others, &old], &settings, &mut |_, _| {});
+    let mut outcome = lint_parsed(sources, [new, &others, &old], &settings, &mut |_, _| {});
     let files = new.iter().chain(&others).chain(&old);
     set_anchors(&mut outcome.findings, files.copied());
     outcome
 }
 
 /// The errors in `after` that have no counterpart with the same rule and anchor in `before`.
-pub(crate) fn brought(before: &[Finding], after: Vec<Finding>) -> Vec<Finding> {
+pub(crate) fn introduced_errors(before: &[Finding], after: Vec<Finding>) -> Vec<Finding> {
     let key = |finding: &Finding| (finding.rule, finding.anchor.clone());
     let mut known: BTreeMap<(&str, String), usize> = BTreeMap::new();
     for error in before {

@@ -1,40 +1,40 @@
 //! Attaches common fixes to findings.
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
-use crate::check::rules::Report;
+use crate::check::rules::FindingBuilder;
 use crate::edit::{remove_duplicate_item, replace_name};
 
 /// Adds an unsafe fix that replaces a name with the suggested one.
 pub(super) fn write_instead(
-    report: Report,
+    report: FindingBuilder,
     text: &str,
     old: Spanned<&str>,
     meant: Option<&str>,
-) -> Report {
+) -> FindingBuilder {
     offer(report, "write", text, old, meant)
 }
 
 /// Adds an unsafe fix that replaces a value with the suggested one.
 pub(super) fn replace_by(
-    report: Report,
+    report: FindingBuilder,
     text: &str,
     old: Spanned<&str>,
     meant: Option<&str>,
-) -> Report {
+) -> FindingBuilder {
     offer(report, "replace it by", text, old, meant)
 }
 
 fn offer(
-    report: Report,
+    report: FindingBuilder,
     verb: &str,
     text: &str,
     old: Spanned<&str>,
     meant: Option<&str>,
-) -> Report {
+) -> FindingBuilder {
     let edit =
         meant.and_then(|meant| Some((meant, replace_name(text, old.span, old.value, meant)?)));
     match edit {
@@ -45,11 +45,11 @@ fn offer(
 
 /// Adds a safe fix that removes a list item if it is identical to an earlier one.
 pub(super) fn without_repetition(
-    report: Report,
-    item: &Item<'_>,
+    report: FindingBuilder,
+    item: &DecodedObject<'_>,
     path: impl Into<FieldPath>,
     at: Span,
-) -> Report {
+) -> FindingBuilder {
     match remove_duplicate_item(item, &path.into(), at) {
         Some(edit) => report.safe_fix("remove the repetition", vec![edit]),
         None => report,

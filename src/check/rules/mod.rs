@@ -1,8 +1,8 @@
 //! Lint rules. Each rule has one file with its metadata and check, one page under `docs/rules`, and
 //! one entry in its group's list. Rules work on typed values; they do no parsing or I/O.
 
-/// Declares the file's `RULE` from its name, origin, severity, [`Check`] and one-sentence summary.
-/// The last argument is `Part` for a rule that validates values independently (see [`Scope`]), or
+/// Declares the file's `RULE` from its name, origin, severity, [`RuleCheck`] and one-sentence summary.
+/// The last argument is `Part` for a rule that validates values independently (see [`RuleScope`]), or
 /// `reads: ...` for one that depends on other fields (see [`FieldDependencies`]). The name must
 /// match the file's path, which is checked at compile time, and the path of its page under
 /// `docs/rules`.
@@ -28,14 +28,14 @@ macro_rules! rule {
         #[doc = $summary]
         pub static RULE: $crate::check::rules::Rule = {
             #[allow(unused_imports)]
-            use $crate::check::rules::{Check::*, FieldDependencies::*};
+            use $crate::check::rules::{FieldDependencies::*, RuleCheck::*};
             $crate::check::rules::Rule {
-                name: $crate::check::rules::name::of($name, module_path!()),
+                name: $crate::check::rules::name::checked_name($name, module_path!()),
                 origin: $crate::base::finding::Origin::$origin,
                 severity: $crate::base::finding::Severity::$severity,
                 summary: $summary,
                 since: "0.1.0",
-                scope: $crate::check::rules::Scope::$scope,
+                scope: $crate::check::rules::RuleScope::$scope,
                 reads: $reads,
                 docs: include_str!(concat!(
                     env!("CARGO_MANIFEST_DIR"),
@@ -56,16 +56,16 @@ pub mod cloudprofile;
 pub mod design;
 pub mod lifecycle;
 mod lookalike;
-pub mod meant;
 pub mod metadata;
 pub mod namespaced;
 pub(crate) mod older_releases;
 pub mod provider;
-pub mod refusals;
 pub mod schema;
 pub mod selection;
 pub mod shoot;
+pub mod shoot_errors;
 pub mod size;
+pub mod suggestions;
 pub mod suppression;
 pub mod yaml;
 
@@ -79,13 +79,13 @@ mod walk;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::analysis::landscape::pairing::Ambiguous;
-use crate::analysis::landscape::refused::Refused;
-use crate::analysis::landscape::{Item, Other, Unrendered};
+use crate::analysis::landscape::pairing::AmbiguousGroup;
+use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::analysis::landscape::{DecodedObject, OtherDocument, UnrenderedTemplate};
 use crate::analysis::messages;
-use crate::analysis::uses::in_use::InUse;
+use crate::analysis::uses::in_use::UsageConflict;
 use crate::base::config::Settings;
-use crate::base::config::baseline::Entry;
+use crate::base::config::baseline::BaselineEntry;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity, Stage, Subject};
 use crate::base::model::cloudprofile::CloudProfile;
@@ -93,18 +93,18 @@ use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::time::Time;
 use crate::base::release::GardenerRelease;
 use crate::base::source::{FileId, Source, Span};
-use crate::base::yaml::Document;
-use crate::check::suppress::Silence;
+use crate::base::yaml::YamlDocument;
+use crate::check::suppress::Suppression;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
-use crate::gardener::provider::part::Part as ProviderPart;
+use crate::gardener::provider::part::ProviderConfigSection as ProviderPart;
 
 pub use dependencies::FieldDependencies;
 pub use namespaced::admission::AdmissionView;
 pub use namespaced::view::NamespacedView;
-pub use provider::view::ProvidedView;
-use report::About;
-pub use report::{Among, Report, Reporter, Rewriting};
+pub use provider::view::ProviderConfigView;
+use report::FindingTarget;
+pub use report::{FindingBuilder, ParentContext, Reporter, WebhookMutation};
 pub use shoot::view::ShootView;
 
 /// A rule's metadata and check.
@@ -120,16 +120,16 @@ pub struct Rule {
     /// The cpcap version that introduced the rule.
     pub since: &'static str,
     /// Whether the rule is reliable on a truncated object.
-    pub scope: Scope,
-    /// The other fields that its findings depend on. Ignored for [`Scope::Part`].
+    pub scope: RuleScope,
+    /// The other fields that its findings depend on. Ignored for [`RuleScope::Part`].
     pub reads: FieldDependencies,
     pub docs: &'static str,
-    pub check: Check,
+    pub check: RuleCheck,
 }
 
 /// How commands other than `lint` treat a rule. Each group lists its rules by role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
+pub enum RuleRole {
     /// Applies only to updates, and reports a forbidden change.
     Update,
     /// Applies only to updates, and reports the effects of a change.
@@ -150,7 +150,7 @@ pub enum Role {
 
 /// How much of an object a rule must see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scope {
+pub enum RuleScope {
     /// The rule validates each value independently.
     Part,
     /// The rule depends on absent fields or on several fields together.
@@ -159,11 +159,11 @@ pub enum Scope {
 
 /// A rule's check function, by the input it receives.
 #[derive(Debug)]
-pub enum Check {
+pub enum RuleCheck {
     /// A document as text, before its kind is known.
     Document(fn(&DocumentView<'_>, &mut Reporter<'_>)),
     /// A document that is not a CloudProfile, NamespacedCloudProfile or Shoot.
-    Other(fn(&Other<'_>, &mut Reporter<'_>)),
+    Other(fn(&OtherDocument<'_>, &mut Reporter<'_>)),
     /// An object of any of the three kinds: its shape and metadata.
     Object(fn(&ObjectView<'_>, &mut Reporter<'_>)),
     CloudProfile(fn(&ProfileView<'_>, &mut Reporter<'_>)),
@@ -172,38 +172,38 @@ pub enum Check {
     /// are skipped, because these rules read no other list. A rule about Kubernetes versions would
     /// have to extend that condition in `lint::namespaced`.
     Effective(fn(&ProfileView<'_>, &mut Reporter<'_>)),
-    /// Anything that the API server validates as a CloudProfile spec: see [`Part`].
+    /// Anything that the API server validates as a CloudProfile spec: see [`ValidatedPart`].
     Spec(fn(&ProfileView<'_>, &mut Reporter<'_>)),
     /// A CloudProfile or NamespacedCloudProfile, and the Shoots that refer to it.
-    Used(fn(&UsedView<'_>, &mut Reporter<'_>)),
+    Used(fn(&ProfileUsageView<'_>, &mut Reporter<'_>)),
     Namespaced(fn(&NamespacedView<'_>, &mut Reporter<'_>)),
     /// A NamespacedCloudProfile and its parent.
     Admission(fn(&AdmissionView<'_>, &mut Reporter<'_>)),
-    /// A Shoot admission error, which [`refusals::say`] maps to its rule.
+    /// A Shoot admission error, which [`shoot_errors::say`] maps to its rule.
     Fault,
     /// A Shoot and its admission result.
     Shoot(fn(&ShootView<'_>, &mut Reporter<'_>)),
     /// A profile handled by a provider extension, and its `providerConfig`.
-    Provided(fn(&ProvidedView<'_>, &mut Reporter<'_>)),
-    /// A provider extension error, which [`provider::refusals`] maps to its rule.
+    Provided(fn(&ProviderConfigView<'_>, &mut Reporter<'_>)),
+    /// A provider extension error, which [`provider::shoot_errors`] maps to its rule.
     ProviderFault,
     /// A CloudProfile and the stored one that it replaces.
     ProfileUpdate(fn(&ProfileView<'_>, &StoredProfile<'_>, &mut Reporter<'_>)),
     /// A profile update, and the removed entries that are still in use.
     References(fn(&ReferencesView<'_>, &mut Reporter<'_>)),
     /// Objects that cannot be paired with one of several stored objects of the same name.
-    Pairing(fn(&Ambiguous<'_>, &mut Reporter<'_>)),
+    Pairing(fn(&AmbiguousGroup<'_>, &mut Reporter<'_>)),
     /// A duplicate object, and the last object with that name in the file.
-    Repeated(fn(&Item<'_>, &Item<'_>, &mut Reporter<'_>)),
+    Repeated(fn(&DecodedObject<'_>, &DecodedObject<'_>, &mut Reporter<'_>)),
     /// A suppression comment or annotation, and whether it matched.
-    Silence(fn(&SilenceView<'_>, &mut Reporter<'_>)),
+    Silence(fn(&SuppressionView<'_>, &mut Reporter<'_>)),
     /// Entries of a baseline that match no finding.
     Baseline(fn(&BaselineView<'_>, &mut Reporter<'_>)),
     /// The rule depends on the apply mode, and its module has functions that report it.
     Apply,
 }
 
-impl Check {
+impl RuleCheck {
     /// Returns the admission stage that rejects this check's findings.
     fn stage(&self, origin: Origin) -> Option<Stage> {
         match origin {
@@ -228,19 +228,19 @@ impl Check {
 
 #[derive(Debug)]
 pub struct DocumentView<'a> {
-    pub document: &'a Document<'a>,
+    pub document: &'a YamlDocument<'a>,
     pub text: &'a str,
     /// An unrendered template. Set for only one document per file, so that it is reported once.
-    pub template: Option<Unrendered>,
+    pub template: Option<UnrenderedTemplate>,
     /// Whether the document's syntax errors are caused by template markers.
     pub templated: bool,
 }
 
 /// A suppression comment or annotation.
 #[derive(Debug)]
-pub struct SilenceView<'a> {
+pub struct SuppressionView<'a> {
     /// The suppression, with the state of each selector.
-    pub silence: &'a Silence,
+    pub silence: &'a Suppression,
     /// The file that contains it.
     pub source: &'a Source,
 }
@@ -248,7 +248,7 @@ pub struct SilenceView<'a> {
 /// A baseline entry that matches fewer findings than it records.
 #[derive(Debug)]
 pub struct BaselineView<'a> {
-    pub entry: &'a Entry,
+    pub entry: &'a BaselineEntry,
     /// The number of findings that no longer occur.
     pub count: u64,
     /// The span of the entry in the baseline file.
@@ -258,9 +258,9 @@ pub struct BaselineView<'a> {
 /// An object of any kind.
 #[derive(Debug)]
 pub struct ObjectView<'a> {
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// The stored object, if any.
-    pub old: Option<&'a Item<'a>>,
+    pub old: Option<&'a DecodedObject<'a>>,
     /// `providerConfig`, if the provider is known.
     pub part: Option<&'a ProviderPart<'a>>,
     /// How the object is sent to the API server.
@@ -271,10 +271,10 @@ pub struct ObjectView<'a> {
 
 /// A profile and the Shoots that reference it.
 #[derive(Debug)]
-pub struct UsedView<'a> {
-    pub item: &'a Item<'a>,
+pub struct ProfileUsageView<'a> {
+    pub item: &'a DecodedObject<'a>,
     /// The referencing Shoots, in input order.
-    pub shoots: &'a [&'a Item<'a>],
+    pub shoots: &'a [&'a DecodedObject<'a>],
     pub now: Time,
     /// The release that the landscape moves from, if a Gardener upgrade is being checked.
     pub previous_release: Option<GardenerRelease>,
@@ -285,17 +285,17 @@ pub struct UsedView<'a> {
 pub struct ReferencesView<'a> {
     /// The spec of the profile, as written.
     pub profile: &'a CloudProfile<'a>,
-    pub stored: &'a Item<'a>,
+    pub stored: &'a DecodedObject<'a>,
     /// The added or removed entries that other objects use.
-    pub in_use: &'a [InUse<'a>],
+    pub in_use: &'a [UsageConflict<'a>],
     /// The worker pools whose own Kubernetes version is removed.
-    pub pinned_pools: &'a [InUse<'a>],
+    pub pinned_pools: &'a [UsageConflict<'a>],
 }
 
 /// A CloudProfile as the API server validates it.
 #[derive(Debug)]
 pub struct ProfileView<'a> {
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// The profile that the API server validates: defaulted, after preparation with
     /// `--operation create`, canonicalised against a stored one.
     pub profile: &'a CloudProfile<'a>,
@@ -304,14 +304,14 @@ pub struct ProfileView<'a> {
     /// create, after the extension's mutating webhook has run.
     pub lacking_flavors: usize,
     /// The paths of `profile` that strict decoding rejects.
-    pub refused: &'a Refused,
+    pub refused: &'a RejectedFields,
     pub vocabulary: &'a Vocabulary<'a>,
     /// The matcher for the stored form of `profile`. Set only when a complete profile is validated.
     pub matcher: Option<&'a Matcher<'a, 'a>>,
     /// The stored profile that it replaces, if any.
     pub old: Option<StoredProfile<'a>>,
     /// The part of `profile` to validate.
-    pub part: Part<'a>,
+    pub part: ValidatedPart<'a>,
     /// The settings of the run.
     pub settings: &'a Settings,
 }
@@ -327,7 +327,7 @@ impl ProfileView<'_> {
 /// A part of a profile. The API server validates parts of a NamespacedCloudProfile with the code
 /// for CloudProfiles.
 #[derive(Clone, Copy, Debug)]
-pub enum Part<'a> {
+pub enum ValidatedPart<'a> {
     CloudProfile,
     /// A NamespacedCloudProfile on its own, treated as a CloudProfile without capability
     /// definitions.
@@ -337,20 +337,20 @@ pub enum Part<'a> {
     },
     /// The images and image versions that a NamespacedCloudProfile adds to its parent, indexed by
     /// image.
-    Additions(&'a [Addition]),
+    Additions(&'a [ImageAddition]),
     /// The result of merging a NamespacedCloudProfile into its parent.
     Merged,
 }
 
 /// What a NamespacedCloudProfile's image entry adds to the parent.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Addition {
+pub enum ImageAddition {
     Image,
     /// The indices of the added versions.
     Versions(BTreeSet<usize>),
 }
 
-impl Part<'_> {
+impl ValidatedPart<'_> {
     /// The path of the validated spec.
     #[must_use]
     pub const fn root(self) -> Path<'static> {
@@ -377,7 +377,7 @@ impl Part<'_> {
     #[must_use]
     pub fn judges_image(self, index: usize) -> bool {
         match self {
-            Self::Additions(additions) => additions.get(index) == Some(&Addition::Image),
+            Self::Additions(additions) => additions.get(index) == Some(&ImageAddition::Image),
             _ => true,
         }
     }
@@ -387,8 +387,8 @@ impl Part<'_> {
     pub fn judges_version(self, image: usize, version: usize) -> bool {
         match self {
             Self::Additions(additions) => match additions.get(image) {
-                Some(Addition::Image) => true,
-                Some(Addition::Versions(versions)) => versions.contains(&version),
+                Some(ImageAddition::Image) => true,
+                Some(ImageAddition::Versions(versions)) => versions.contains(&version),
                 None => false,
             },
             _ => true,
@@ -404,7 +404,7 @@ impl Part<'_> {
 
 #[derive(Clone, Copy, Debug)]
 pub struct StoredProfile<'a> {
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     pub profile: &'a CloudProfile<'a>,
 }
 
@@ -431,12 +431,12 @@ pub fn all() -> impl Iterator<Item = &'static Rule> {
 
 /// Returns the rules whose check satisfies `wanted`.
 #[must_use]
-pub fn by_check(wanted: fn(&Check) -> bool) -> Vec<&'static Rule> {
+pub fn by_check(wanted: fn(&RuleCheck) -> bool) -> Vec<&'static Rule> {
     all().filter(|rule| wanted(&rule.check)).collect()
 }
 
 /// Rules that have a role, by group.
-fn with_roles() -> impl Iterator<Item = &'static (Role, &'static [&'static Rule])> {
+fn role_table() -> impl Iterator<Item = &'static (RuleRole, &'static [&'static Rule])> {
     [
         lifecycle::ROLES,
         namespaced::ROLES,
@@ -453,16 +453,16 @@ fn with_roles() -> impl Iterator<Item = &'static (Role, &'static [&'static Rule]
 }
 
 /// Returns the rules with this role.
-pub fn of_role(role: Role) -> impl Iterator<Item = &'static Rule> {
-    with_roles()
+pub fn with_role(role: RuleRole) -> impl Iterator<Item = &'static Rule> {
+    role_table()
         .filter(move |(candidate, _)| *candidate == role)
         .flat_map(|(_, rules)| rules.iter().copied())
 }
 
 /// Returns the role of the named rule, if it has one.
 #[must_use]
-pub fn role(name: &str) -> Option<Role> {
-    with_roles()
+pub fn role(name: &str) -> Option<RuleRole> {
+    role_table()
         .find(|(_, rules)| rules.iter().any(|rule| rule.name == name))
         .map(|(role, _)| *role)
 }
@@ -491,26 +491,26 @@ impl Rule {
     /// Whether the rule can run on an object that may be truncated.
     #[must_use]
     pub fn applies(&self, incomplete: bool) -> bool {
-        !incomplete || self.scope == Scope::Part
+        !incomplete || self.scope == RuleScope::Part
     }
 
     /// Whether the rule applies only to updates.
     #[must_use]
     pub fn needs_stored(&self) -> bool {
-        matches!(role(self.name), Some(Role::Update | Role::Change))
+        matches!(role(self.name), Some(RuleRole::Update | RuleRole::Change))
     }
 
     /// Creates a reporter for findings about a parsed object.
     #[must_use]
     pub fn reporter_of<'a>(
         &'static self,
-        item: &'a Item<'_>,
+        item: &'a DecodedObject<'_>,
         out: &'a mut Vec<Finding>,
     ) -> Reporter<'a> {
         Reporter::new(
             self,
             item.file,
-            About::Object(item),
+            FindingTarget::Object(item),
             &item.object.prefix,
             out,
         )
@@ -525,6 +525,16 @@ impl Rule {
         prefix: &'a FieldPath,
         out: &'a mut Vec<Finding>,
     ) -> Reporter<'a> {
-        Reporter::new(self, file, About::Text(subject), prefix, out)
+        Reporter::new(self, file, FindingTarget::Text(subject), prefix, out)
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    FindingBuilder as Report, ImageAddition as Addition, ParentContext as Among,
+    ProfileUsageView as UsedView, ProviderConfigView as ProvidedView, RuleCheck as Check,
+    RuleRole as Role, RuleScope as Scope, SuppressionView as SilenceView, ValidatedPart as Part,
+    WebhookMutation as Rewriting, shoot_errors as refusals, suggestions as meant,
+    with_role as of_role,
+};

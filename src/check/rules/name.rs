@@ -1,15 +1,18 @@
 //! Checks at compile time that a rule's name matches its module path.
 
 /// Returns `name`, or fails const evaluation if it does not match `module`.
-pub(in crate::check::rules) const fn of(name: &'static str, module: &'static str) -> &'static str {
+pub(in crate::check::rules) const fn checked_name(
+    name: &'static str,
+    module: &'static str,
+) -> &'static str {
     assert!(
-        ends(module.as_bytes(), name.as_bytes()),
+        path_ends_with(module.as_bytes(), name.as_bytes()),
         "a rule's name must match the path of its file"
     );
     name
 }
 
-const fn ends(module: &[u8], name: &[u8]) -> bool {
+const fn path_ends_with(module: &[u8], name: &[u8]) -> bool {
     let (mut at, mut remaining) = (module.len(), name.len());
     while remaining > 0 {
         remaining -= 1;
@@ -35,11 +38,11 @@ const fn ends(module: &[u8], name: &[u8]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::ends;
+    use super::path_ends_with;
 
     #[test]
     fn rule_names_match_module_paths() {
-        let ends = |module: &str, name: &str| ends(module.as_bytes(), name.as_bytes());
+        let ends = |module: &str, name: &str| path_ends_with(module.as_bytes(), name.as_bytes());
         assert!(ends("cpcap::rules::yaml::open_quote", "yaml/open-quote"));
         assert!(!ends("cpcap::rules::yaml::open_quote", "json/open-quote"));
         assert!(!ends("cpcap::rules::yaml::open_quote", "yaml/quote"));

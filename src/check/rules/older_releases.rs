@@ -4,16 +4,16 @@ use std::collections::{HashMap, HashSet};
 
 use crate::base::finding::{ErrorType, Finding, Origin};
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::cursor::Moment;
+use crate::base::model::cursor::TimestampField;
 use crate::base::model::path::{FieldPath, element};
 use crate::base::model::version::Version;
 use crate::base::release::{Behavior, CHANGES, ReleaseEffect};
-use crate::base::yaml::Value;
+use crate::base::yaml::NodeValue;
 use crate::check::rules::change::lowered_node_limit;
-use crate::check::rules::namespaced::view::Family;
+use crate::check::rules::namespaced::view::MergeResults;
 use crate::check::rules::namespaced::{changed_override, overridden_field, required_verbs};
 use crate::check::rules::shoot::{node_limit_exceeded, unavailable_in_version};
-use crate::check::rules::{NamespacedView, Report, ShootView, messages};
+use crate::check::rules::{FindingBuilder, NamespacedView, ShootView, messages};
 use crate::gardener::merge::Verb;
 use crate::gardener::release_fields::find_fields;
 
@@ -32,7 +32,7 @@ pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Fin
             "lowering the node limit from {from} to {to} {}",
             behavior.requirement()
         );
-        let report = Report::new(limit.span, "spec.limits.maxNodesTotal", message)
+        let report = FindingBuilder::new(limit.span, "spec.limits.maxNodesTotal", message)
             .error(ErrorType::Invalid)
             .value(to)
             .help(format!("keep at least {from}"));
@@ -45,7 +45,7 @@ pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Fin
 /// Checks a NamespacedCloudProfile against its parent. Returns whether it is rejected.
 pub(crate) fn check_against_parent(
     view: &NamespacedView<'_>,
-    family: &Family<'_>,
+    family: &MergeResults<'_>,
     findings: &mut Vec<Finding>,
 ) -> bool {
     let (release, parent, spec) = (
@@ -59,7 +59,7 @@ pub(crate) fn check_against_parent(
             verb.name,
             Behavior::RaiseLimitsWithoutVerb.since()
         );
-        let report = Report::new(spec.max_nodes_total.span, "spec.limits", message)
+        let report = FindingBuilder::new(spec.max_nodes_total.span, "spec.limits", message)
             .help("generate a Role with `cpcap verbs --rbac`");
         required_verbs::RULE
             .reporter_of(view.item, findings)
@@ -99,7 +99,7 @@ fn check_machine_type_overrides(
                 messages::quoted(*entry.name),
                 Behavior::MachineTypeOverride.requirement()
             );
-            let report = Report::new(
+            let report = FindingBuilder::new(
                 entry.name.span,
                 FieldPath::from("spec.machineTypes").index(index),
                 message,
@@ -113,7 +113,7 @@ fn check_machine_type_overrides(
     }
 }
 
-fn expiration_dates<'a>(profile: &CloudProfile<'a>) -> HashMap<(&'a str, &'a str), Moment> {
+fn expiration_dates<'a>(profile: &CloudProfile<'a>) -> HashMap<(&'a str, &'a str), TimestampField> {
     let images = profile.machine_images.iter();
     images
         .flat_map(|image| {
@@ -149,7 +149,7 @@ fn check_override_dates(
                     "changing the expiration date of an override {}",
                     Behavior::MutableOverrideExpiration.requirement()
                 );
-                let report = Report::new(date.span, path, message)
+                let report = FindingBuilder::new(date.span, path, message)
                     .error(ErrorType::Forbidden)
                     .value(key.1)
                     .help("keep the stored date");
@@ -235,7 +235,7 @@ fn check_pool_maximums(view: &ShootView<'_>, findings: &mut Vec<Finding>) {
                 "a `maximum` above the profile's node limit of {limit} {}",
                 Behavior::PoolMaximumAboveLimit.requirement()
             );
-            let report = Report::new(pool.maximum.span, path, message)
+            let report = FindingBuilder::new(pool.maximum.span, path, message)
                 .error(ErrorType::Forbidden)
                 .value(maximum)
                 .help(format!("lower it to {limit}"));
@@ -258,14 +258,15 @@ fn check_legacy_field(
         let version = pool_index(&field.path)
             .and_then(|index| shoot.workers.get(index)?.kubernetes_version())
             .unwrap_or(shoot.kubernetes_version);
-        if tree.value(field.value) != Value::Null
+        if tree.value(field.value) != NodeValue::Null
             && Version::parse(*version).is_some_and(|version| version.minor >= minor)
         {
             let message = format!(
                 "`{}` is forbidden in Kubernetes 1.{minor} and later",
                 field.path.last_name()
             );
-            let report = Report::new(tree.span(field.key), field.path, message).help("remove it");
+            let report =
+                FindingBuilder::new(tree.span(field.key), field.path, message).help("remove it");
             unavailable_in_version::RULE
                 .reporter_of(view.item, findings)
                 .report(report);

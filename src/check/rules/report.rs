@@ -1,10 +1,10 @@
-//! Builds findings. A rule fills in a [`Report`], and the [`Reporter`] adds the rule's metadata.
+//! Builds findings. A rule fills in a [`FindingBuilder`], and the [`Reporter`] adds the rule's metadata.
 
 use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::sync::Arc;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Place, Span};
@@ -12,7 +12,7 @@ use crate::check::rules::Rule;
 
 /// A finding under construction.
 #[derive(Clone, Debug)]
-pub struct Report {
+pub struct FindingBuilder {
     span: Span,
     field: FieldPath,
     message: String,
@@ -28,7 +28,7 @@ pub struct Report {
     follows: bool,
 }
 
-impl Report {
+impl FindingBuilder {
     /// Starts a finding. `field` is the path as the API server prints it, or empty for a problem
     /// with the file itself.
     #[must_use]
@@ -144,9 +144,9 @@ impl Report {
 
 /// What the findings of a rule are about.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum About<'a> {
+pub(super) enum FindingTarget<'a> {
     /// The subject is built lazily, because most objects have no findings.
-    Object(&'a Item<'a>),
+    Object(&'a DecodedObject<'a>),
     Text(&'a Arc<Subject>),
 }
 
@@ -155,16 +155,16 @@ pub(super) enum About<'a> {
 pub struct Reporter<'a> {
     rule: &'static Rule,
     file: FileId,
-    about: About<'a>,
+    about: FindingTarget<'a>,
     prefix: &'a FieldPath,
-    among: Option<Among<'a>>,
-    rewriting: Option<&'a Rewriting>,
+    among: Option<ParentContext<'a>>,
+    rewriting: Option<&'a WebhookMutation>,
     out: &'a mut Vec<Finding>,
 }
 
 /// The parent CloudProfile, when a NamespacedCloudProfile is validated against it.
 #[derive(Clone, Copy, Debug)]
-pub struct Among<'a> {
+pub struct ParentContext<'a> {
     /// The parent's file, which marked spans point into.
     pub file: FileId,
     pub parent: &'a str,
@@ -177,10 +177,10 @@ pub struct Among<'a> {
     merged: bool,
 }
 
-impl<'a> Among<'a> {
+impl<'a> ParentContext<'a> {
     /// Creates the context for a rule that is specific to NamespacedCloudProfiles.
     #[must_use]
-    pub fn new(parent: &'a Item<'a>, reference: Span) -> Self {
+    pub fn new(parent: &'a DecodedObject<'a>, reference: Span) -> Self {
         Self {
             file: parent.file,
             parent: *parent.object.meta.name,
@@ -211,7 +211,7 @@ impl<'a> Among<'a> {
 
 /// Changes that a mutating webhook makes to the flavors, which are not visible in the manifest.
 #[derive(Clone, Debug)]
-pub struct Rewriting {
+pub struct WebhookMutation {
     /// The provider's display name.
     pub title: &'static str,
     /// The `providerConfig` that the flavors are derived from, if any.
@@ -220,9 +220,9 @@ pub struct Rewriting {
     pub emptied: BTreeSet<FieldPath>,
 }
 
-impl Rewriting {
+impl WebhookMutation {
     /// Returns a message suffix if the webhook changed this field, or an empty string.
-    fn remark(&self, field: &FieldPath, at: Place) -> String {
+    fn message_suffix(&self, field: &FieldPath, at: Place) -> String {
         let title = self.title;
         let in_images = field.after(["spec", "machineImages"]).is_some() && field.steps().len() > 2;
         let in_part = self.part.is_some_and(|part| {
@@ -248,7 +248,7 @@ impl<'a> Reporter<'a> {
     pub(super) fn new(
         rule: &'static Rule,
         file: FileId,
-        about: About<'a>,
+        about: FindingTarget<'a>,
         prefix: &'a FieldPath,
         out: &'a mut Vec<Finding>,
     ) -> Self {
@@ -265,13 +265,13 @@ impl<'a> Reporter<'a> {
 
     /// Sets the parent that a NamespacedCloudProfile is validated against.
     #[must_use]
-    pub fn among(self, among: Option<Among<'a>>) -> Self {
+    pub fn among(self, among: Option<ParentContext<'a>>) -> Self {
         Self { among, ..self }
     }
 
     /// Sets the changes that a webhook made before validation.
     #[must_use]
-    pub fn rewritten(self, rewriting: Option<&'a Rewriting>) -> Self {
+    pub fn rewritten(self, rewriting: Option<&'a WebhookMutation>) -> Self {
         Self { rewriting, ..self }
     }
 
@@ -289,7 +289,7 @@ impl<'a> Reporter<'a> {
 
     /// Moves a report located in the parent to its first label in the child. Returns true if there
     /// is no such label, meaning that the problem is inherited.
-    fn turn_to_child(&self, report: &mut Report) -> bool {
+    fn relocate_to_child(&self, report: &mut FindingBuilder) -> bool {
         if !report.span.is_elsewhere() {
             return false;
         }
@@ -314,8 +314,8 @@ impl<'a> Reporter<'a> {
         }
     }
 
-    pub fn report(&mut self, mut report: Report) {
-        let inherited = self.turn_to_child(&mut report);
+    pub fn report(&mut self, mut report: FindingBuilder) {
+        let inherited = self.relocate_to_child(&mut report);
         let how = self
             .among
             .and_then(|among| Some((among.how?, among.parent)));
@@ -351,7 +351,7 @@ impl<'a> Reporter<'a> {
                 String::new()
             },
             self.rewriting.map_or_else(String::new, |rewriting| {
-                rewriting.remark(&own(report.field.clone()), place)
+                rewriting.message_suffix(&own(report.field.clone()), place)
             }),
         ]
         .concat();
@@ -361,8 +361,8 @@ impl<'a> Reporter<'a> {
             origin,
             stage: self.rule.check.stage(origin),
             subject: Arc::clone(match self.about {
-                About::Object(item) => item.subject(),
-                About::Text(subject) => subject,
+                FindingTarget::Object(item) => item.subject(),
+                FindingTarget::Text(subject) => subject,
             }),
             place,
             field: prefixed(report.field),

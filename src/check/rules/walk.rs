@@ -1,5 +1,5 @@
 //! Visitors over the entries of a CloudProfile, with the field paths that the API server prints.
-//! For a view, only the validated [`Part`] is visited.
+//! For a view, only the validated [`ValidatedPart`] is visited.
 
 use std::collections::BTreeSet;
 
@@ -8,18 +8,18 @@ use crate::base::model::cloudprofile::{
     VolumeType,
 };
 use crate::base::model::path::Path;
-use crate::check::rules::{Part, ProfileView, messages};
+use crate::check::rules::{ProfileView, ValidatedPart, messages};
 
 /// The list that contains a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Owner<'t> {
+pub(super) enum VersionOwner<'t> {
     /// `spec.kubernetes`
     Kubernetes,
     /// The image of that name.
     Image(&'t str),
 }
 
-impl Owner<'_> {
+impl VersionOwner<'_> {
     /// Describes a version of this list for a message.
     pub(super) fn version(self, version: &str) -> String {
         match self {
@@ -35,21 +35,21 @@ impl Owner<'_> {
 
 /// A profile and the part of it to visit.
 #[derive(Clone, Copy)]
-pub(super) struct Extent<'a, 't> {
+pub(super) struct VisitScope<'a, 't> {
     profile: &'a CloudProfile<'t>,
-    part: Part<'a>,
+    part: ValidatedPart<'a>,
 }
 
-impl<'a, 't> From<&'a CloudProfile<'t>> for Extent<'a, 't> {
+impl<'a, 't> From<&'a CloudProfile<'t>> for VisitScope<'a, 't> {
     fn from(profile: &'a CloudProfile<'t>) -> Self {
         Self {
             profile,
-            part: Part::CloudProfile,
+            part: ValidatedPart::CloudProfile,
         }
     }
 }
 
-impl<'a> From<&ProfileView<'a>> for Extent<'a, 'a> {
+impl<'a> From<&ProfileView<'a>> for VisitScope<'a, 'a> {
     fn from(view: &ProfileView<'a>) -> Self {
         Self {
             profile: view.profile,
@@ -60,16 +60,16 @@ impl<'a> From<&ProfileView<'a>> for Extent<'a, 'a> {
 
 /// Visits each version list as a whole, Kubernetes first, for rules that compare versions.
 pub(super) fn version_lists<'a, 't: 'a>(
-    scope: impl Into<Extent<'a, 't>>,
-    mut visit: impl FnMut(&Path<'_>, Owner<'t>, &[&'a ExpirableVersion<'t>]),
+    scope: impl Into<VisitScope<'a, 't>>,
+    mut visit: impl FnMut(&Path<'_>, VersionOwner<'t>, &[&'a ExpirableVersion<'t>]),
 ) {
-    let Extent { profile, part } = scope.into();
+    let VisitScope { profile, part } = scope.into();
     let spec = part.root();
     if part.is_whole() {
         let versions: Vec<_> = profile.kubernetes_versions.iter().collect();
         visit(
             &spec.field("kubernetes").field("versions"),
-            Owner::Kubernetes,
+            VersionOwner::Kubernetes,
             &versions,
         );
     }
@@ -87,7 +87,7 @@ pub(super) fn version_lists<'a, 't: 'a>(
             .collect();
         visit(
             &images.index(i).field("versions"),
-            Owner::Image(*image.name),
+            VersionOwner::Image(*image.name),
             &versions,
         );
     }
@@ -95,24 +95,24 @@ pub(super) fn version_lists<'a, 't: 'a>(
 
 /// Visits every version whose lifecycle is validated.
 pub(super) fn expirable_versions<'a, 't: 'a>(
-    scope: impl Into<Extent<'a, 't>>,
-    mut visit: impl FnMut(&Path<'_>, Owner<'t>, &'a ExpirableVersion<'t>),
+    scope: impl Into<VisitScope<'a, 't>>,
+    mut visit: impl FnMut(&Path<'_>, VersionOwner<'t>, &'a ExpirableVersion<'t>),
 ) {
     let extent = scope.into();
     kubernetes_versions(extent, |path, version| {
-        visit(path, Owner::Kubernetes, version);
+        visit(path, VersionOwner::Kubernetes, version);
     });
     additional_image_versions(extent, |path, image, version| {
-        visit(path, Owner::Image(image), &version.expirable);
+        visit(path, VersionOwner::Image(image), &version.expirable);
     });
 }
 
 /// Visits each Kubernetes version.
 pub(super) fn kubernetes_versions<'a, 't: 'a>(
-    scope: impl Into<Extent<'a, 't>>,
+    scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a ExpirableVersion<'t>),
 ) {
-    let Extent { profile, part } = scope.into();
+    let VisitScope { profile, part } = scope.into();
     if !part.has_all_lists() {
         return;
     }
@@ -126,10 +126,10 @@ pub(super) fn kubernetes_versions<'a, 't: 'a>(
 
 /// Visits each image whose name and update strategy are validated.
 pub(super) fn images<'a, 't: 'a>(
-    scope: impl Into<Extent<'a, 't>>,
+    scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineImage<'t>),
 ) {
-    let Extent { profile, part } = scope.into();
+    let VisitScope { profile, part } = scope.into();
     let spec = part.root();
     let images = spec.field("machineImages");
     for (i, image) in profile
@@ -144,26 +144,26 @@ pub(super) fn images<'a, 't: 'a>(
 
 /// Visits each version covered by the API server's image version rules.
 pub(super) fn image_versions<'a, 't: 'a>(
-    scope: impl Into<Extent<'a, 't>>,
+    scope: impl Into<VisitScope<'a, 't>>,
     visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
-    let Extent { profile, part } = scope.into();
-    versions_of(profile, part, |i, j| part.judges_version(i, j), visit);
+    let VisitScope { profile, part } = scope.into();
+    visit_versions(profile, part, |i, j| part.judges_version(i, j), visit);
 }
 
 /// Visits each version covered by the additional image version rules, which apply to complete
 /// images only.
 pub(super) fn additional_image_versions<'a, 't: 'a>(
-    scope: impl Into<Extent<'a, 't>>,
+    scope: impl Into<VisitScope<'a, 't>>,
     visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
-    let Extent { profile, part } = scope.into();
-    versions_of(profile, part, |i, _| part.judges_additional(i), visit);
+    let VisitScope { profile, part } = scope.into();
+    visit_versions(profile, part, |i, _| part.judges_additional(i), visit);
 }
 
-fn versions_of<'a, 't: 'a>(
+fn visit_versions<'a, 't: 'a>(
     profile: &'a CloudProfile<'t>,
-    part: Part<'_>,
+    part: ValidatedPart<'_>,
     is_validated: impl Fn(usize, usize) -> bool,
     mut visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
@@ -185,7 +185,7 @@ fn versions_of<'a, 't: 'a>(
 
 /// The flavors of all image versions.
 pub(super) fn flavors<'a, 't: 'a>(
-    scope: impl Into<Extent<'a, 't>>,
+    scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a Flavor<'t>),
 ) {
     image_versions(scope, |path, _, version| {
@@ -197,10 +197,10 @@ pub(super) fn flavors<'a, 't: 'a>(
 }
 
 pub(super) fn machine_types<'a, 't: 'a>(
-    scope: impl Into<Extent<'a, 't>>,
+    scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineType<'t>),
 ) {
-    let Extent { profile, part } = scope.into();
+    let VisitScope { profile, part } = scope.into();
     if !part.has_all_lists() {
         return;
     }
@@ -213,7 +213,7 @@ pub(super) fn machine_types<'a, 't: 'a>(
 
 /// Visits the first machine type of each name. The API server does not validate duplicates further.
 pub(super) fn first_machine_types<'a, 't: 'a>(
-    scope: impl Into<Extent<'a, 't>>,
+    scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineType<'t>),
 ) {
     let mut seen = BTreeSet::new();
@@ -226,11 +226,11 @@ pub(super) fn first_machine_types<'a, 't: 'a>(
 
 /// Visits the volume types before the first duplicate name, at which the API server stops
 /// validating.
-pub(super) fn judged_volume_types<'a, 't: 'a>(
-    scope: impl Into<Extent<'a, 't>>,
+pub(super) fn validated_volume_types<'a, 't: 'a>(
+    scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a VolumeType<'t>),
 ) {
-    let Extent { profile, part } = scope.into();
+    let VisitScope { profile, part } = scope.into();
     if !part.has_all_lists() {
         return;
     }

@@ -2,26 +2,26 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::ReadFile;
+use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::Finding;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Span};
-use crate::base::yaml::{Kind, NodeId, Tree, Turn};
+use crate::base::yaml::{NodeId, NodeKind, Tree, TreeStep};
 
 /// The keys that identify a list entry, in order of preference.
-const NAMES: [&str; 3] = ["name", "version", "key"];
+const NAME_KEYS: [&str; 3] = ["name", "version", "key"];
 /// Maximum number of keys of an entry searched for its name.
-const FIRST: usize = 50;
+const MAX_SEARCHED_KEYS: usize = 50;
 /// Maximum length of a name or excerpt, in characters.
-const LONGEST: usize = 100;
+const MAX_CHARS: usize = 100;
 
 /// Sets each finding's anchor: its key path, with list entries identified by name, and the source
 /// text. `files` must include every file that the findings point into.
 pub fn set_anchors<'f, 's: 'f>(
     findings: &mut [Finding],
-    files: impl Iterator<Item = &'f ReadFile<'s>>,
+    files: impl Iterator<Item = &'f ParsedFile<'s>>,
 ) {
-    let files: BTreeMap<FileId, &ReadFile<'_>> =
+    let files: BTreeMap<FileId, &ParsedFile<'_>> =
         files.map(|file| (file.file, file)).collect_ordered();
     for finding in findings {
         if let Some(file) = files.get(&finding.place.file) {
@@ -30,10 +30,10 @@ pub fn set_anchors<'f, 's: 'f>(
     }
 }
 
-fn anchor(file: &ReadFile<'_>, span: Span) -> String {
+fn anchor(file: &ParsedFile<'_>, span: Span) -> String {
     let document = file.document_at(span.start);
     let mut out = document.map_or_else(String::new, |document| {
-        way(&document.tree, file.text, span.start)
+        key_path(&document.tree, file.text, span.start)
     });
     let here = file
         .text
@@ -47,25 +47,25 @@ fn anchor(file: &ReadFile<'_>, span: Span) -> String {
         if !out.is_empty() {
             out.push_str(": ");
         }
-        out.extend(here.chars().take(LONGEST));
+        out.extend(here.chars().take(MAX_CHARS));
     }
     out
 }
 
 /// The key path to a byte offset.
-fn way(tree: &Tree<'_>, text: &str, at: u32) -> String {
+fn key_path(tree: &Tree<'_>, text: &str, at: u32) -> String {
     let mut out = String::new();
     for turn in tree.way_to(at) {
         match turn {
-            Turn::Key(key) => {
+            TreeStep::Key(key) => {
                 if !out.is_empty() {
                     out.push('.');
                 }
                 out.push_str(tree.key(key));
             }
-            Turn::Item(_, item) => {
+            TreeStep::Item(_, item) => {
                 out.push('[');
-                out.extend(called(tree, item, text).chars().take(LONGEST));
+                out.extend(entry_name(tree, item, text).chars().take(MAX_CHARS));
                 out.push(']');
             }
         }
@@ -74,17 +74,17 @@ fn way(tree: &Tree<'_>, text: &str, at: u32) -> String {
 }
 
 /// The name of a list entry, or an empty string.
-fn called<'t>(tree: &'t Tree<'_>, item: NodeId, text: &'t str) -> &'t str {
-    let scalar = |id: NodeId| matches!(tree.node(tree.target(id)).kind, Kind::Scalar { .. });
+fn entry_name<'t>(tree: &'t Tree<'_>, item: NodeId, text: &'t str) -> &'t str {
+    let scalar = |id: NodeId| matches!(tree.node(tree.target(id)).kind, NodeKind::Scalar { .. });
     if scalar(item) {
         return tree.raw(item, text);
     }
     let find = |name: &&str| {
         tree.entries(item)
-            .take(FIRST)
+            .take(MAX_SEARCHED_KEYS)
             .find(|entry| tree.key(entry.key) == *name && scalar(entry.value))
     };
-    let name = NAMES.iter().find_map(find);
+    let name = NAME_KEYS.iter().find_map(find);
     name.map_or("", |entry| tree.raw(entry.value, text))
         .trim_matches(['"', '\''])
 }

@@ -1,7 +1,7 @@
 //! Parses suppressions: `cpcap: ignore[rule, rule] reason` in comments, and `rule, rule` in
 //! annotations.
 
-use crate::base::model::near::near;
+use crate::base::model::spelling::near;
 use crate::base::source::Span;
 
 /// The prefix of a suppression comment, before the colon.
@@ -9,7 +9,7 @@ pub(super) const NAME: &str = "cpcap";
 const LINE: &str = "ignore";
 const FILE: &str = "ignore-file";
 /// Other linters' directives, recognized in order to suggest ours.
-pub const TOO_WORDS: [&str; 8] = [
+pub const FOREIGN_DIRECTIVES: [&str; 8] = [
     "allow",
     "disable",
     "disable-file",
@@ -22,15 +22,15 @@ pub const TOO_WORDS: [&str; 8] = [
 
 /// A rule, a group or `all`, as the user wrote it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Selector {
+pub struct SuppressionSelector {
     pub text: String,
     pub span: Span,
-    pub state: State,
+    pub state: SelectorState,
 }
 
 /// The effect of a selector.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum State {
+pub enum SelectorState {
     Used,
     /// The selected rules ran, but nothing was suppressed.
     Unused,
@@ -43,7 +43,7 @@ pub enum State {
 
 /// A syntax error in a suppression.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Fault {
+pub enum DirectiveError {
     /// An unknown directive, and the suggested one.
     Word(String, &'static str),
     /// The colon after `cpcap` is missing.
@@ -60,14 +60,14 @@ pub enum Fault {
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Directive {
     pub whole_file: bool,
-    pub selectors: Vec<Selector>,
+    pub selectors: Vec<SuppressionSelector>,
     pub reason: String,
-    pub fault: Option<Fault>,
+    pub fault: Option<DirectiveError>,
 }
 
 /// Parses the text after the colon, which is at offset `start`. Returns `None` if the comment
 /// merely mentions cpcap.
-pub(super) fn read(text: &str, start: usize) -> Option<Directive> {
+pub(super) fn parse_directive(text: &str, start: usize) -> Option<Directive> {
     let trimmed = text.trim_start();
     let start = start + text.len() - trimmed.len();
     let length = trimmed
@@ -80,31 +80,31 @@ pub(super) fn read(text: &str, start: usize) -> Option<Directive> {
     };
     if word != LINE && word != FILE {
         let meant = near(word, [LINE, FILE]).or_else(|| {
-            TOO_WORDS
+            FOREIGN_DIRECTIVES
                 .contains(&word)
                 .then_some(if word.ends_with("file") { FILE } else { LINE })
         });
-        directive.fault = Some(Fault::Word(word.to_owned(), meant?));
+        directive.fault = Some(DirectiveError::Word(word.to_owned(), meant?));
         return Some(directive);
     }
     let inner = rest.trim_start();
     let start = start + length + rest.len() - inner.len();
     let Some(inner) = inner.strip_prefix('[') else {
-        directive.fault = Some(Fault::NoBracket);
+        directive.fault = Some(DirectiveError::NoBracket);
         return Some(directive);
     };
     let Some((list, reason)) = inner.split_once(']') else {
-        directive.fault = Some(Fault::Open);
+        directive.fault = Some(DirectiveError::Open);
         return Some(directive);
     };
-    directive.selectors = selectors(list, start + 1);
+    directive.selectors = parse_selectors(list, start + 1);
     reason
         .trim()
         .trim_start_matches([':', '-', '–', '—'])
         .trim_start()
         .clone_into(&mut directive.reason);
     if directive.selectors.is_empty() {
-        directive.fault = Some(Fault::NoRules);
+        directive.fault = Some(DirectiveError::NoRules);
     }
     Some(directive)
 }
@@ -119,17 +119,17 @@ pub(super) fn lacks_colon(text: &str) -> bool {
 }
 
 /// Splits a comma-separated list that is at offset `start`.
-pub(super) fn selectors(list: &str, start: usize) -> Vec<Selector> {
+pub(super) fn parse_selectors(list: &str, start: usize) -> Vec<SuppressionSelector> {
     let mut at = start;
     let mut found = Vec::new();
     for part in list.split(',') {
         let text = part.trim();
         if !text.is_empty() {
             let from = at + part.len() - part.trim_start().len();
-            found.push(Selector {
+            found.push(SuppressionSelector {
                 text: text.to_owned(),
                 span: Span::new(from, from + text.len()),
-                state: State::default(),
+                state: SelectorState::default(),
             });
         }
         at += part.len() + 1;
@@ -144,7 +144,7 @@ mod tests {
     #[test]
     fn parses_comments() {
         let text = " ignore[a/b , c]: since then";
-        let directive = read(text, 0).unwrap();
+        let directive = parse_directive(text, 0).unwrap();
         let parts: Vec<(&str, &str)> = directive
             .selectors
             .iter()
@@ -159,28 +159,28 @@ mod tests {
             ),
             ("since then", false, &None)
         );
-        assert!(read("ignore-file [all]", 0).unwrap().whole_file);
-        assert_eq!(read("see the page", 0), None);
+        assert!(parse_directive("ignore-file [all]", 0).unwrap().whole_file);
+        assert_eq!(parse_directive("see the page", 0), None);
         assert!(lacks_colon(" ignore x") && lacks_colon(" ignore-file[a]"));
         assert!(
             !lacks_colon(" ignores it") && !lacks_colon(": ignore[a]") && !lacks_colon("ignore")
         );
-        let fault = |text: &str| read(text, 0).unwrap().fault.unwrap();
-        assert_eq!(fault("ignore"), Fault::NoBracket);
-        assert_eq!(fault("ignore: a/b"), Fault::NoBracket);
-        assert_eq!(fault("ignore[a"), Fault::Open);
-        assert_eq!(fault("ignore[ , ] x"), Fault::NoRules);
+        let fault = |text: &str| parse_directive(text, 0).unwrap().fault.unwrap();
+        assert_eq!(fault("ignore"), DirectiveError::NoBracket);
+        assert_eq!(fault("ignore: a/b"), DirectiveError::NoBracket);
+        assert_eq!(fault("ignore[a"), DirectiveError::Open);
+        assert_eq!(fault("ignore[ , ] x"), DirectiveError::NoRules);
         assert_eq!(
             fault("ignroe[a]"),
-            Fault::Word("ignroe".to_owned(), "ignore")
+            DirectiveError::Word("ignroe".to_owned(), "ignore")
         );
         assert_eq!(
             fault("ignore_file[a]"),
-            Fault::Word("ignore_file".to_owned(), "ignore-file")
+            DirectiveError::Word("ignore_file".to_owned(), "ignore-file")
         );
         assert_eq!(
             fault("disable[a]"),
-            Fault::Word("disable".to_owned(), "ignore")
+            DirectiveError::Word("disable".to_owned(), "ignore")
         );
     }
 }

@@ -3,8 +3,16 @@
 
 mod anchor;
 mod directive;
-mod silence;
+mod index;
 
 pub use anchor::set_anchors;
-pub use directive::{Fault, Selector, State, TOO_WORDS};
-pub use silence::{Reach, Silence, Silences};
+pub use directive::{DirectiveError, FOREIGN_DIRECTIVES, SelectorState, SuppressionSelector};
+pub use index::{Suppression, SuppressionIndex, SuppressionScope};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    DirectiveError as Fault, FOREIGN_DIRECTIVES as TOO_WORDS, SelectorState as State,
+    Suppression as Silence, SuppressionIndex as Silences, SuppressionScope as Reach,
+    SuppressionSelector as Selector,
+};

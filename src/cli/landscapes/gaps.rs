@@ -10,7 +10,7 @@ use crate::cli::landscapes::kustomize::Kustomization;
 use crate::cli::landscapes::loader::{ManifestLoader, UNRENDERED};
 use crate::cli::landscapes::proposal::helm_sources;
 use crate::cli::repository::{FileTree, is_manifest_name, is_within};
-use crate::cli::settings::relative;
+use crate::cli::settings::relative_path;
 
 const NOT_RENDERED: &str = "can affect Gardener objects, but was not rendered";
 const CONFIGURE_HELM: &str = "add the chart and its values files to `landscapes`";
@@ -162,7 +162,7 @@ impl ManifestLoader<'_> {
                     kustomization
                         .resources
                         .iter()
-                        .map(|path| inputs::full_name(&root.join(path))),
+                        .map(|path| inputs::absolute_name(&root.join(path))),
                 );
             }
         }
@@ -181,7 +181,7 @@ impl ManifestLoader<'_> {
             if search.mode != LoadMode::Plain {
                 let config_directory = tree.root.join(search.config_directory);
                 let sources = helm_sources(tree, chart, &|path| {
-                    inputs::name(&relative(&config_directory, &tree.root.join(path)))
+                    inputs::name(&relative_path(&config_directory, &tree.root.join(path)))
                 });
                 let landscapes: Vec<String> = sources
                     .iter()

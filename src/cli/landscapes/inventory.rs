@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::kustomize::NAMES;
+use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::model::object::ObjectKind;
 use crate::cli::landscapes::error::RenderError;
 use crate::cli::landscapes::helm::{CHART_FILE, chart_inputs};
@@ -81,7 +81,7 @@ impl SourceInventory {
         let (mut kustomizations, mut charts) = (Vec::new(), Vec::new());
         for file in tree.files_in(directory) {
             let (parent, name) = split_path(file);
-            if NAMES.contains(&name) && !is_excluded(file) {
+            if KUSTOMIZATION_FILE_NAMES.contains(&name) && !is_excluded(file) {
                 kustomizations.push(Kustomization::scan(tree, file));
             } else if name == CHART_FILE && !is_excluded(file) {
                 inventory

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use crate::analysis::landscape::kustomize::NAMES;
+use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::source::Source;
-use crate::base::yaml::{self, NodeId, Tree, Value};
+use crate::base::yaml::{self, NodeId, NodeValue, Tree};
 use crate::cli::landscapes::error::RenderError;
 use crate::cli::repository::{FileTree, join_path, split_path};
 
@@ -67,7 +67,7 @@ pub(super) struct Kustomization {
 impl Kustomization {
     /// Returns the kustomization file in `directory`.
     pub fn find(tree: &FileTree, directory: &str) -> Option<String> {
-        NAMES
+        KUSTOMIZATION_FILE_NAMES
             .iter()
             .filter_map(|name| join_path(directory, name))
             .find(|path| tree.contains(path))
@@ -150,7 +150,7 @@ impl ReferenceScanner<'_> {
                 objects.extend(select_nodes(tree, object, &["items"]));
                 for (field, role) in REFERENCE_FIELDS {
                     for node in select_nodes(tree, object, field) {
-                        if let Value::String(text) = tree.value(node) {
+                        if let NodeValue::String(text) = tree.value(node) {
                             // Generators accept `key=path`.
                             let keyed =
                                 text.split_once('=').filter(|_| field.ends_with(&["files"]));
@@ -218,7 +218,7 @@ impl ReferenceScanner<'_> {
 
 /// Returns the nodes at `field`, flattening lists. Like Kustomize, it ignores the case of keys.
 fn select_nodes(tree: &Tree<'_>, node: NodeId, field: &[&str]) -> Vec<NodeId> {
-    if tree.value(node) == Value::Sequence {
+    if tree.value(node) == NodeValue::Sequence {
         return tree
             .items(node)
             .iter()

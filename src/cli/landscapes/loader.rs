@@ -7,7 +7,7 @@ use std::sync::Arc;
 use ignore::gitignore::Gitignore;
 
 use crate::analysis::embedded::extract_manifests;
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::{LandscapeConfig, ManifestSource, NAME};
 use crate::base::source::{FileId, InputGap, Source, Sources};
@@ -16,9 +16,9 @@ use crate::cli::landscapes::error::{RenderError, SourceError};
 use crate::cli::landscapes::inventory::{SourceInventory, top_level_value};
 use crate::cli::landscapes::render::{RenderJob, RenderOptions, Renderer, resolve_path};
 use crate::cli::landscapes::variables::substitute_variables;
-use crate::cli::paths::is_matched;
+use crate::cli::paths::matches_patterns;
 use crate::cli::repository::{FileTree, SkipReason, is_manifest_name, is_within, split_path};
-use crate::cli::settings::relative;
+use crate::cli::settings::relative_path;
 
 pub(super) const UNRENDERED: &str = "input/not-rendered";
 pub(super) const SKIPPED: &str = "input/not-read";
@@ -28,8 +28,8 @@ pub(super) const SKIPPED: &str = "input/not-read";
 pub(in crate::cli) struct LandscapeManifests {
     /// `None` if no landscapes are configured.
     pub config: Option<LandscapeConfig>,
-    pub old: Vec<Input>,
-    pub new: Vec<Input>,
+    pub old: Vec<InputFile>,
+    pub new: Vec<InputFile>,
     pub gaps: Vec<InputGap>,
 }
 
@@ -39,7 +39,7 @@ impl LandscapeManifests {
     }
 
     /// Returns the files of `context` that are neither part of the landscape nor rendered into it.
-    pub fn additional_context(&self, context: &[Input], sources: &Sources) -> Vec<Input> {
+    pub fn additional_context(&self, context: &[InputFile], sources: &Sources) -> Vec<InputFile> {
         if context.is_empty() {
             return Vec::new();
         }
@@ -66,7 +66,7 @@ impl LandscapeManifests {
 
     /// Returns the manifests that are located in the absolute `path` or rendered from a file in it.
     pub fn files_in(&self, path: &Path, sources: &Sources) -> Vec<FileId> {
-        let path = inputs::full_name(path);
+        let path = inputs::absolute_name(path);
         let is_inside =
             |file: &FileId| is_within(sources.get(*file).path(), path.trim_end_matches('/'));
         let mut jobs = HashMap::new();
@@ -88,15 +88,15 @@ impl LandscapeManifests {
 #[derive(Default)]
 pub(super) struct LoaderCache {
     /// Files by whether they belong to the newer revision, and by path.
-    files: HashMap<(bool, String), Result<Input, SkipReason>>,
+    files: HashMap<(bool, String), Result<InputFile, SkipReason>>,
     /// The paths that were read as plain manifests, and the targets of links among them.
     pub loaded_paths: HashSet<String>,
     /// The paths that were passed to a renderer.
     pub rendered_paths: HashSet<String>,
     /// Rendered and substituted texts by path.
-    generated: HashMap<String, Vec<Input>>,
+    generated: HashMap<String, Vec<InputFile>>,
     /// The jobs that ran on the newer revision, with their landscape and output.
-    jobs: Vec<(RenderJob, String, Vec<Input>)>,
+    jobs: Vec<(RenderJob, String, Vec<InputFile>)>,
     gaps: Vec<InputGap>,
     gap_positions: HashMap<String, usize>,
 }
@@ -132,7 +132,8 @@ impl<'a> ManifestLoader<'a> {
     pub fn is_excluded(&self, path: &str) -> bool {
         split_path(path).1 == NAME
             || self.ignored.iter().any(|ignored| is_within(path, ignored))
-            || !self.exclude.is_empty() && is_matched(self.exclude, &self.head.root.join(path))
+            || !self.exclude.is_empty()
+                && matches_patterns(self.exclude, &self.head.root.join(path))
     }
 
     pub fn inventory(&self, tree: &FileTree, directory: &str) -> SourceInventory {
@@ -140,7 +141,7 @@ impl<'a> ManifestLoader<'a> {
     }
 
     fn display_name(&self, tree: &FileTree, path: &str) -> String {
-        let name = inputs::name(&relative(self.display_root, &tree.root.join(path)));
+        let name = inputs::name(&relative_path(self.display_root, &tree.root.join(path)));
         match tree.label.as_ref().filter(|_| !self.is_head(tree)) {
             Some(revision) => format!("{revision}:{name}"),
             None => name,
@@ -151,8 +152,8 @@ impl<'a> ManifestLoader<'a> {
     fn empty_source(&self, name: String, path: &str) -> Source {
         let root = &self.head.root;
         Source::new(name, "")
-            .at(inputs::full_name(&root.join(path)))
-            .below(Some(inputs::full_name(root)))
+            .at(inputs::absolute_name(&root.join(path)))
+            .below(Some(inputs::absolute_name(root)))
             .found(true)
     }
 
@@ -161,7 +162,7 @@ impl<'a> ManifestLoader<'a> {
         tree: &FileTree,
         path: &str,
         is_named: bool,
-    ) -> Result<Input, SkipReason> {
+    ) -> Result<InputFile, SkipReason> {
         let is_head = self.is_head(tree) || !self.is_changed(path);
         let key = (is_head, path.to_owned());
         if let Some(cached) = self.cache.files.get(&key) {
@@ -179,7 +180,7 @@ impl<'a> ManifestLoader<'a> {
     }
 
     /// Reads a manifest, or records why it was skipped.
-    pub fn read_or_skip(&mut self, tree: &FileTree, path: &str) -> Option<Input> {
+    pub fn read_or_skip(&mut self, tree: &FileTree, path: &str) -> Option<InputFile> {
         self.cache
             .loaded_paths
             .extend([path, tree.real_path(path)].map(str::to_owned));
@@ -241,7 +242,7 @@ impl<'a> ManifestLoader<'a> {
         directory: &str,
         landscape: &LandscapeConfig,
         allow_missing: bool,
-    ) -> Result<Vec<Input>, SourceError> {
+    ) -> Result<Vec<InputFile>, SourceError> {
         let mut manifests = Vec::new();
         for source in &landscape.sources {
             match self.load_source(tree, directory, source, &landscape.name) {
@@ -276,7 +277,7 @@ impl<'a> ManifestLoader<'a> {
     }
 
     /// Appends the manifests that are embedded in other objects.
-    pub fn add_embedded(&mut self, manifests: &mut Vec<Input>) {
+    pub fn add_embedded(&mut self, manifests: &mut Vec<InputFile>) {
         let mut seen = HashSet::new();
         for wrapper in manifests.clone() {
             for source in extract_manifests(wrapper, self.sources) {
@@ -294,7 +295,7 @@ impl<'a> ManifestLoader<'a> {
         directory: &str,
         source: &ManifestSource,
         landscape: &str,
-    ) -> Result<Vec<Input>, RenderError> {
+    ) -> Result<Vec<InputFile>, RenderError> {
         let job = match source {
             ManifestSource::Helm(release) => RenderJob::helm(tree, directory, release)?,
             ManifestSource::Kustomize(path) => {
@@ -322,7 +323,7 @@ impl<'a> ManifestLoader<'a> {
         tree: &FileTree,
         directory: &str,
         skipped: &HashSet<String>,
-    ) -> Vec<Input> {
+    ) -> Vec<InputFile> {
         let mut paths = tree.manifests_in(directory);
         paths.retain(|path| !skipped.contains(*path) && !self.is_excluded(path));
         paths
@@ -336,7 +337,7 @@ impl<'a> ManifestLoader<'a> {
         &mut self,
         tree: &FileTree,
         directory: &str,
-    ) -> Result<Vec<Input>, SourceError> {
+    ) -> Result<Vec<InputFile>, SourceError> {
         let SourceInventory {
             mut kustomizations,
             incomplete_kustomizations,
@@ -380,7 +381,7 @@ impl<'a> ManifestLoader<'a> {
         tree: &FileTree,
         job: RenderJob,
         landscape: &str,
-    ) -> Result<Vec<Input>, RenderError> {
+    ) -> Result<Vec<InputFile>, RenderError> {
         let cached = self
             .cache
             .jobs
@@ -434,7 +435,7 @@ impl<'a> ManifestLoader<'a> {
         Ok(manifests)
     }
 
-    fn add_generated(&mut self, source: Source) -> Input {
+    fn add_generated(&mut self, source: Source) -> InputFile {
         let known = self
             .cache
             .generated
@@ -446,7 +447,7 @@ impl<'a> ManifestLoader<'a> {
         {
             return *input;
         }
-        let input = Input {
+        let input = InputFile {
             file: self.sources.add(source),
             fault: None,
         };

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use crate::base::source::{FileId, Sources};
 use crate::cli::landscapes::loader::{LandscapeManifests, SKIPPED};
 use crate::cli::landscapes::workspace::{Workspace, open_work_tree};
-use crate::cli::paths::normal;
-use crate::cli::reader::Reader;
+use crate::cli::paths::normalize_path;
+use crate::cli::reader::InputReader;
 use crate::cli::{CliError, CliResult, Io};
 
 pub(in crate::cli) struct LandscapeSelection {
@@ -22,7 +22,7 @@ pub(in crate::cli) struct LandscapeSelection {
 /// Loads the landscapes that `paths` belong to. Returns `None` if the paths should be read as plain
 /// files: without `--landscape` or `--render`, only directories select a landscape.
 pub(in crate::cli) fn select_landscapes(
-    reader: &Reader<'_>,
+    reader: &InputReader<'_>,
     paths: &[PathBuf],
     io: &mut Io<'_>,
 ) -> CliResult<Option<LandscapeSelection>> {
@@ -31,8 +31,11 @@ pub(in crate::cli) fn select_landscapes(
     if !reader.renders() || !is_explicit && !paths.iter().all(|path| cwd.join(path).is_dir()) {
         return Ok(None);
     }
-    let config = reader.found().filter(|_| !reader.landscapes().is_empty());
-    let mut absolute: Vec<PathBuf> = paths.iter().map(|path| normal(&cwd.join(path))).collect();
+    let config = reader.config().filter(|_| !reader.landscapes().is_empty());
+    let mut absolute: Vec<PathBuf> = paths
+        .iter()
+        .map(|path| normalize_path(&cwd.join(path)))
+        .collect();
     let elsewhere = absolute
         .first()
         .filter(|path| path.is_dir() && !path.starts_with(&cwd));

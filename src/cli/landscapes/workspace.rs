@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::file::{Configuration, LandscapeConfig, NAME};
 use crate::base::source::{InputGap, Source, Sources};
 use crate::cli::flags::InputArgs;
@@ -12,9 +12,9 @@ use crate::cli::landscapes::gaps::{GapSearch, LoadMode};
 use crate::cli::landscapes::inventory::names_gardener_kind;
 use crate::cli::landscapes::loader::{LandscapeManifests, LoaderCache, ManifestLoader, SKIPPED};
 use crate::cli::landscapes::render::RenderOptions;
-use crate::cli::paths::normal;
+use crate::cli::paths::normalize_path;
 use crate::cli::process::ProcessLimits;
-use crate::cli::reader::Reader;
+use crate::cli::reader::InputReader;
 use crate::cli::repository::{FileTree, Repository, is_within};
 use crate::cli::{CliError, CliResult, Io, settings};
 
@@ -22,7 +22,7 @@ const DEFAULT_RENDER_TIMEOUT: u32 = 120;
 
 /// Lists the git work tree that contains `directory`, or else `directory` itself.
 pub(super) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<FileTree> {
-    let directory = normal(directory);
+    let directory = normalize_path(directory);
     if let Ok(repository) = Repository::discover(&directory) {
         let tree =
             FileTree::from_work_tree(&repository, max_file_size).map_err(CliError::operation)?;
@@ -53,13 +53,13 @@ impl<'a> Workspace<'a> {
     pub fn new(
         (base, head): (Option<&'a FileTree>, &'a FileTree),
         display_root: &'a Path,
-        reader: &'a Reader<'a>,
+        reader: &'a InputReader<'a>,
         sources: &'a mut Sources,
         io: &Io<'_>,
     ) -> Self {
-        let (args, config) = (reader.options(), reader.found());
+        let (args, config) = (reader.options(), reader.config());
         let config_file = match config {
-            Some(config) => head.relative_path(&normal(&io.cwd.join(config.name()))),
+            Some(config) => head.relative_path(&normalize_path(&io.cwd.join(config.name()))),
             None => (!args.file.no_config).then(|| NAME.to_owned()),
         };
         let options = RenderOptions {
@@ -89,7 +89,7 @@ impl<'a> Workspace<'a> {
             args,
             landscapes: reader.landscapes(),
             config_directory: config
-                .and_then(|config| head.relative_path(&normal(&config.dir)))
+                .and_then(|config| head.relative_path(&normalize_path(&config.dir)))
                 .unwrap_or_default(),
             base_config: base
                 .zip(config_file)
@@ -278,19 +278,23 @@ impl<'a> Workspace<'a> {
     /// Keeps untracked inputs and outputs that the command line names out of the landscapes.
     pub fn ignore_files<'p>(&mut self, paths: impl Iterator<Item = &'p PathBuf>, cwd: &Path) {
         let (head, base) = (self.loader.head, self.loader.base);
-        let paths = paths.filter_map(|path| head.relative_path(&normal(&cwd.join(path))));
+        let paths = paths.filter_map(|path| head.relative_path(&normalize_path(&cwd.join(path))));
         self.loader
             .ignored
             .extend(paths.filter(|path| base.is_none_or(|base| base.files_in(path).is_empty())));
     }
 
     /// Reads those `paths` that exist in the newer revision, and removes them from the list.
-    pub fn take_context(&mut self, paths: &mut Vec<PathBuf>, cwd: &Path) -> CliResult<Vec<Input>> {
+    pub fn take_context(
+        &mut self,
+        paths: &mut Vec<PathBuf>,
+        cwd: &Path,
+    ) -> CliResult<Vec<InputFile>> {
         let (head, mut files) = (self.loader.head, Vec::new());
         paths.retain(|path| {
             let count = files.len();
             files.extend(
-                head.relative_path(&normal(&cwd.join(path)))
+                head.relative_path(&normalize_path(&cwd.join(path)))
                     .iter()
                     .flat_map(|path| head.manifests_in(path)),
             );
@@ -315,6 +319,6 @@ impl<'a> Workspace<'a> {
 fn parse_config(text: String) -> (Configuration, String) {
     let mut sources = Sources::default();
     let file = sources.add(Source::new(NAME, &text));
-    let (config, _) = settings::checked(Input { file, fault: None }, &sources);
+    let (config, _) = settings::validate_config(InputFile { file, fault: None }, &sources);
     (config.unwrap_or_default(), text)
 }

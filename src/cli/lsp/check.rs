@@ -8,63 +8,63 @@ use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request::{self as ask, Request as _};
 use serde_json::{Value as Json, json};
 
-use super::folder::{Folder, World};
-use super::names;
-use super::server::Server;
+use super::folder::{LoadedFolder, ServerEnvironment};
+use super::server::LanguageServer;
+use super::uris;
 use crate::analysis::Manifests;
-use crate::analysis::landscape::{Body, Item, ReadFile, read};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile, parse_files};
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::FileId;
 use crate::check::lint::describe_uncertainty;
-use crate::cli::io::clock;
+use crate::cli::io::system_time;
 use crate::cli::lsp::args::LspArgs;
-use crate::cli::lsp::features::check::{Checked, Share};
-use crate::cli::values::When;
+use crate::cli::lsp::features::check::{FolderReport, SuccessCount};
+use crate::cli::values::TimeArg;
 use crate::cli::{Exit, Io};
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
-    let clock = || When::or_now(args.clock.now, clock());
+    let clock = || TimeArg::or_now(args.clock.now, system_time());
     let cwd = io.cwd.clone();
-    let server = Server::new(World {
+    let server = LanguageServer::new(ServerEnvironment {
         args,
         env: io.env,
         clock: &clock,
         cwd: &cwd,
     });
-    let mut client = Client {
+    let mut client = ProbeClient {
         server,
         asked: 0,
         faults: String::new(),
         published: BTreeSet::new(),
     };
-    let root = names::uri(&cwd);
-    client.ask(
+    let root = uris::from_path(&cwd);
+    client.request(
         ask::Initialize::METHOD,
         json!({"processId": null, "rootUri": root, "capabilities": {}}),
     );
-    client.tell(notifications::Initialized::METHOD, json!({}));
+    client.notify(notifications::Initialized::METHOD, json!({}));
     let Some(folder) = client.server.folders.first() else {
         io.complain(&format!("the name of {} is not UTF-8", cwd.display()));
         return Ok(Exit::Failure);
     };
-    let (mut checked, samples, found) = contents(folder, args, io);
+    let (mut checked, samples, found) = summarize_folder(folder, args, io);
     for (uri, text) in samples {
         checked.opened.all += 1;
         let document = json!({"uri": uri, "languageId": "yaml", "version": 1, "text": text});
-        client.tell(
+        client.notify(
             notifications::DidOpenTextDocument::METHOD,
             json!({"textDocument": document}),
         );
     }
-    client.server.tell();
-    client.listen();
+    client.server.publish_diagnostics();
+    client.receive();
     checked.opened.with = client.published.len();
-    client.ask(ask::Shutdown::METHOD, Json::Null);
+    client.request(ask::Shutdown::METHOD, Json::Null);
     // Forward the server's log messages.
     io.stderr.write_all(client.faults.as_bytes())?;
     checked.misses =
         !found || !client.faults.is_empty() || checked.opened.with < checked.opened.all;
-    let page = io.page(checked.document(), args.quiet, None);
+    let page = io.render(checked.document(), args.quiet, None);
     io.stdout.write_all(page.as_bytes())?;
     Ok(if checked.misses || checked.objects.is_empty() {
         Exit::Findings
@@ -74,8 +74,8 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
 }
 
 /// An in-process LSP client.
-struct Client<'a> {
-    server: Server<'a>,
+struct ProbeClient<'a> {
+    server: LanguageServer<'a>,
     asked: i32,
     /// Error responses and log messages, one per line.
     faults: String,
@@ -83,30 +83,31 @@ struct Client<'a> {
     published: BTreeSet<String>,
 }
 
-impl Client<'_> {
-    fn ask(&mut self, method: &str, params: Json) {
+impl ProbeClient<'_> {
+    fn request(&mut self, method: &str, params: Json) {
         self.asked += 1;
         let request = Request {
             id: self.asked.into(),
             method: method.to_owned(),
             params,
         };
-        self.server.take(Message::Request(request), |_| false);
-        self.listen();
+        self.server
+            .handle_message(Message::Request(request), |_| false);
+        self.receive();
     }
 
-    fn tell(&mut self, method: &str, params: Json) {
+    fn notify(&mut self, method: &str, params: Json) {
         let notification = Notification {
             method: method.to_owned(),
             params,
         };
         self.server
-            .take(Message::Notification(notification), |_| false);
-        self.listen();
+            .handle_message(Message::Notification(notification), |_| false);
+        self.receive();
     }
 
     /// Processes the server's pending messages.
-    fn listen(&mut self) {
+    fn receive(&mut self) {
         for message in self.server.outgoing() {
             match message {
                 Message::Response(Response {
@@ -131,20 +132,26 @@ impl Client<'_> {
 }
 
 /// The URIs and contents of the files to open.
-type Samples = Vec<(lsp_types::Uri, String)>;
+type SampleFiles = Vec<(lsp_types::Uri, String)>;
 
 /// Summarises a folder and prints its problems. Also returns one sample file per kind, and whether
 /// there were no problems.
-fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Samples, bool) {
+fn summarize_folder(
+    folder: &LoadedFolder,
+    args: &LspArgs,
+    io: &mut Io<'_>,
+) -> (FolderReport, SampleFiles, bool) {
     let sources = &folder.sources;
     let [inputs, context_inputs] = folder.inputs();
-    let [files, context_files] = [inputs, context_inputs].map(|inputs| read(sources, inputs));
-    let preview = args.preview.chosen();
+    let [files, context_files] =
+        [inputs, context_inputs].map(|inputs| parse_files(sources, inputs));
+    let preview = args.preview.enabled();
     let manifests = Manifests::with_preview(&files, &context_files, preview);
     let snapshot = manifests.snapshot(sources, folder.provider_rules());
     let landscape = snapshot.input;
 
-    let is_template = |file: &&ReadFile<'_>| file.template.is_some_and(|template| template.broken);
+    let is_template =
+        |file: &&ParsedFile<'_>| file.template.is_some_and(|template| template.broken);
     let templates: BTreeSet<FileId> = files
         .iter()
         .chain(&context_files)
@@ -166,7 +173,7 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
     let passed = files.iter().filter(|file| !file.strangers.is_empty());
     let passed = passed.map(|file| file.source.name().to_owned()).collect();
 
-    let (mut shoots, mut children) = (Share::default(), Share::default());
+    let (mut shoots, mut children) = (SuccessCount::default(), SuccessCount::default());
     let mut missing = BTreeSet::new();
     let mut count: BTreeMap<_, usize> = BTreeMap::new();
     let mut samples = BTreeMap::new();
@@ -178,9 +185,9 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
         *count.entry(item.object.kind).or_default() += 1;
         samples.entry(item.object.kind).or_insert(item);
         let share = match item.body {
-            Body::Shoot(_) => &mut shoots,
-            Body::NamespacedCloudProfile(_) => &mut children,
-            Body::CloudProfile(_) => continue,
+            ObjectSpec::Shoot(_) => &mut shoots,
+            ObjectSpec::NamespacedCloudProfile(_) => &mut children,
+            ObjectSpec::CloudProfile(_) => continue,
         };
         share.all += 1;
         match snapshot.profile_for(item) {
@@ -193,9 +200,9 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
     for why in &missing {
         io.complain(why);
     }
-    let text_of = |item: &Item<'_>| {
+    let text_of = |item: &DecodedObject<'_>| {
         let source = sources.get(item.file);
-        let uri = names::uri(source.path().as_ref())?;
+        let uri = uris::from_path(source.path().as_ref())?;
         Some((uri, source.text().to_owned()))
     };
     let samples: BTreeMap<String, _> = samples
@@ -203,9 +210,9 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
         .filter_map(text_of)
         .map(|(uri, text)| (uri.as_str().to_owned(), (uri, text)))
         .collect_ordered();
-    let checked = Checked {
+    let checked = FolderReport {
         folder: folder.root.display().to_string(),
-        configuration: folder.found().map(|found| found.name().to_owned()),
+        configuration: folder.config_file().map(|found| found.name().to_owned()),
         faulty: folder.is_config_faulty(),
         files: inputs.len(),
         unreadable,
@@ -215,7 +222,7 @@ fn contents(folder: &Folder, args: &LspArgs, io: &mut Io<'_>) -> (Checked, Sampl
         objects: count.into_iter().collect(),
         shoots,
         children,
-        opened: Share::default(),
+        opened: SuccessCount::default(),
         misses: false,
     };
     let complete = missing.is_empty() && unreadable == 0;

@@ -4,12 +4,12 @@ use std::path::Path;
 
 use lsp_types::{Diagnostic, DiagnosticSeverity};
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::file::{ConfigFile, NAME};
 use crate::base::config::{Gates, known_gate};
 use crate::base::source::{Source, Sources, Span};
-use crate::cli::lsp::features::{self, Encoding};
-use crate::cli::settings::{Fault, checked};
+use crate::cli::lsp::features::{self, PositionEncoding};
+use crate::cli::settings::{Fault, validate_config};
 
 /// Whether a file is a configuration file.
 pub(super) fn is_config(path: &Path) -> bool {
@@ -17,37 +17,42 @@ pub(super) fn is_config(path: &Path) -> bool {
 }
 
 /// Validates the buffer of a configuration file.
-pub(super) fn diagnostics(path: &Path, source: &Source, encoding: Encoding) -> Vec<Diagnostic> {
+pub(super) fn diagnostics(
+    path: &Path,
+    source: &Source,
+    encoding: PositionEncoding,
+) -> Vec<Diagnostic> {
     // Use a fresh source: syntax errors are ignored in non-manifests that a directory search found.
     let mut sources = Sources::default();
     let file = sources.add(Source::new(source.name(), source.text()));
-    let (config, mut faults) = checked(Input { file, fault: None }, &sources);
+    let (config, mut faults) = validate_config(InputFile { file, fault: None }, &sources);
     if let (Some(config), Some(dir)) = (&config, path.parent()) {
-        faults.extend(beyond(config, dir));
+        faults.extend(check_consistency(config, dir));
     }
     let convert = |fault: Fault| {
         let message = match fault.field.as_str() {
             "" => fault.message,
             field => format!("{field}: {}", fault.message),
         };
-        features::Fault {
+        features::ConfigDiagnostic {
             message,
             help: fault.help,
             span: fault.span,
         }
     };
-    let mut diagnostics = features::faults(faults.into_iter().map(convert), source, encoding);
+    let mut diagnostics =
+        features::config_diagnostics(faults.into_iter().map(convert), source, encoding);
     let unknown_gates = config
         .iter()
         .flat_map(|config| &config.feature_gates)
         .filter_map(|gate| {
-            Some(features::Fault {
+            Some(features::ConfigDiagnostic {
                 message: known_gate(&gate.value.0).err()?,
                 help: None,
                 span: gate.span,
             })
         });
-    for mut warning in features::faults(unknown_gates, source, encoding) {
+    for mut warning in features::config_diagnostics(unknown_gates, source, encoding) {
         warning.severity = Some(DiagnosticSeverity::WARNING);
         diagnostics.push(warning);
     }
@@ -55,7 +60,7 @@ pub(super) fn diagnostics(path: &Path, source: &Source, encoding: Encoding) -> V
 }
 
 /// Checks for conflicting feature gates and missing paths.
-fn beyond(config: &ConfigFile, dir: &Path) -> Vec<Fault> {
+fn check_consistency(config: &ConfigFile, dir: &Path) -> Vec<Fault> {
     let fault = |field: &str, span: Span, message: String| Fault {
         field: field.to_owned(),
         message,

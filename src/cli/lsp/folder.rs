@@ -3,26 +3,26 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::{Baseline, is_baseline};
 use crate::base::config::{Gates, ProviderRules, Settings};
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Source, Sources};
 use crate::base::yaml::decode_text;
-use crate::check::fix::{Job, fix};
-use crate::check::lint::{Outcome, lint_among};
-use crate::cli::inputs::{self, full_name};
+use crate::check::fix::{FixJob, fix};
+use crate::check::lint::{LintOutcome, lint_with_context};
+use crate::cli::inputs::{self, absolute_name};
 use crate::cli::lsp::args::LspArgs;
-use crate::cli::lsp::features::{Encoding, View, view};
-use crate::cli::paths::normal;
-use crate::cli::reader::Reader;
-use crate::cli::settings::Found;
+use crate::cli::lsp::features::{DocumentAnalysis, PositionEncoding, analyze_document};
+use crate::cli::paths::normalize_path;
+use crate::cli::reader::InputReader;
+use crate::cli::settings::LoadedConfig;
 use crate::cli::{Io, baseline, settings};
-use crate::ops::migrate::{Request, Texts, plan};
+use crate::ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
 
 /// The server's arguments and process environment.
 #[derive(Clone, Copy)]
-pub(super) struct World<'a> {
+pub(super) struct ServerEnvironment<'a> {
     pub args: &'a LspArgs,
     pub env: &'a dyn Fn(&str) -> Option<String>,
     /// Returns the current time. The server can run for days.
@@ -32,22 +32,22 @@ pub(super) struct World<'a> {
 }
 
 /// The files and settings of one workspace folder.
-pub(super) struct Folder {
+pub(super) struct LoadedFolder {
     pub root: PathBuf,
     /// Whether all files are loaded, rather than only the open ones.
     pub searched: bool,
     pub sources: Sources,
     /// The folder's files.
-    inputs: Vec<Input>,
+    inputs: Vec<InputFile>,
     /// The files that exist on disk, and so remain after they are closed.
     on_disk: BTreeSet<FileId>,
     /// The context files from `with`.
-    context_inputs: Vec<Input>,
+    context_inputs: Vec<InputFile>,
     /// The IDs of removed files. Reusing them keeps memory bounded in long sessions.
     unused: Vec<FileId>,
     /// The context paths outside the folder.
     with: BTreeSet<PathBuf>,
-    found: Option<Found>,
+    found: Option<LoadedConfig>,
     /// Whether the configuration file is invalid and ignored.
     faulty: bool,
     gates: Gates,
@@ -55,10 +55,10 @@ pub(super) struct Folder {
     settings: Settings,
 }
 
-impl Folder {
+impl LoadedFolder {
     /// Loads a folder's configuration and, if `searched`, its files. Also returns warnings for the
     /// user. An invalid configuration file is ignored.
-    pub fn read(root: &Path, searched: bool, environment: World<'_>) -> (Self, String) {
+    pub fn read(root: &Path, searched: bool, environment: ServerEnvironment<'_>) -> (Self, String) {
         let mut warnings = Vec::new();
         let mut io = Io {
             stdin: &mut std::io::empty(),
@@ -75,11 +75,11 @@ impl Folder {
         without.file.no_config = true;
         without.file.config = None;
         let mut faulty = false;
-        let reader = Reader::new(&environment.args.input, &mut io).or_else(|error| {
+        let reader = InputReader::new(&environment.args.input, &mut io).or_else(|error| {
             faulty = true;
             error.report(&mut io);
             io.complain("ignoring the configuration file until it is fixed");
-            Reader::new(&without, &mut io)
+            InputReader::new(&without, &mut io)
         });
         let mut folder = Self {
             root: root.to_owned(),
@@ -97,30 +97,30 @@ impl Folder {
             settings: Settings::at(io.now),
         };
         if let Ok(reader) = reader {
-            folder.fill(reader, environment.args, &mut io);
+            folder.load_files(reader, environment.args, &mut io);
         }
-        folder.settle(environment);
+        folder.update_settings(environment);
         (folder, String::from_utf8_lossy(&warnings).into_owned())
     }
 
-    fn fill(&mut self, reader: Reader<'_>, args: &LspArgs, io: &mut Io<'_>) {
+    fn load_files(&mut self, reader: InputReader<'_>, args: &LspArgs, io: &mut Io<'_>) {
         let chosen = &args.settings;
         let paths: &[PathBuf] = if self.searched { &[".".into()] } else { &[] };
         let (mut inputs, mut context_inputs, failures) =
-            reader.read_with(paths, &chosen.context.with, &mut self.sources, io);
+            reader.read_with_context(paths, &chosen.context.with, &mut self.sources, io);
         inputs.retain(|input| !is_baseline(self.sources.get(input.file).text()));
         // A folder without manifests is not an error.
         for failure in failures.iter().filter(|failure| failure.path != ".") {
             io.complain(&format!("cannot read {}: {}", failure.path, failure.reason));
         }
-        let found = reader.found();
+        let found = reader.config();
         // A folder has one release, so the settings of a landscape apply only if it is unambiguous.
         let landscape = match reader.landscapes() {
             [only] => Some(only.name.as_str()),
             _ => args.input.landscapes.landscape.as_deref(),
         };
         let all = [&inputs[..], &context_inputs[..]].concat();
-        match reader.for_landscape(landscape).server(
+        match reader.for_landscape(landscape).server_settings(
             &chosen.gates,
             &chosen.provider,
             io.now,
@@ -132,14 +132,14 @@ impl Folder {
                 error.report(io);
             }
         }
-        let with = reader.with_of_file(&io.cwd).into_iter();
+        let with = reader.configured_context_paths(&io.cwd).into_iter();
         let with = with.chain(chosen.context.with.iter().cloned());
         self.with = with
-            .map(|path| normal(&io.cwd.join(path)))
+            .map(|path| normalize_path(&io.cwd.join(path)))
             .filter(|path| !path.starts_with(&self.root))
             .collect();
 
-        self.baseline = baseline::path(chosen, found, &io.cwd).and_then(|path| {
+        self.baseline = baseline::configured_path(chosen, found, &io.cwd).and_then(|path| {
             let limit = args.input.max_file_size;
             baseline::load(&path, &all, limit, &mut self.sources, io)
                 .inspect_err(|error| error.report(io))
@@ -151,12 +151,12 @@ impl Folder {
         );
         self.on_disk = inputs.iter().map(|input| input.file).collect();
         (self.inputs, self.context_inputs) = (inputs, context_inputs);
-        self.found = reader.into_found();
+        self.found = reader.into_config();
     }
 
     /// Recomputes the settings after files were added or removed.
-    fn settle(&mut self, environment: World<'_>) {
-        let all: Vec<Input> = self
+    fn update_settings(&mut self, environment: ServerEnvironment<'_>) {
+        let all: Vec<InputFile> = self
             .inputs
             .iter()
             .chain(&self.context_inputs)
@@ -167,23 +167,23 @@ impl Folder {
         let texts = (&all[..], &self.sources);
         self.settings = Settings {
             baseline: self.baseline.clone(),
-            preview: environment.args.preview.chosen(),
-            ..settings::settings(chosen, found, self.gates, texts, place)
+            preview: environment.args.preview.enabled(),
+            ..settings::build_lint_settings(chosen, found, self.gates, texts, place)
         };
     }
 
     /// Whether a path is inside the folder.
-    pub fn holds(&self, path: &Path) -> bool {
+    pub fn contains(&self, path: &Path) -> bool {
         path.starts_with(&self.root)
     }
 
     /// The folder's files and the context files.
-    pub fn inputs(&self) -> [&[Input]; 2] {
+    pub fn inputs(&self) -> [&[InputFile]; 2] {
         [&self.inputs, &self.context_inputs]
     }
 
     /// The configuration file, if there is one.
-    pub fn found(&self) -> Option<&Found> {
+    pub fn config_file(&self) -> Option<&LoadedConfig> {
         self.found.as_ref()
     }
 
@@ -198,7 +198,7 @@ impl Folder {
     }
 
     /// The context paths outside the folder.
-    pub fn with(&self) -> impl Iterator<Item = PathBuf> + '_ {
+    pub fn external_paths(&self) -> impl Iterator<Item = PathBuf> + '_ {
         self.with.iter().cloned()
     }
 
@@ -208,8 +208,8 @@ impl Folder {
     }
 
     /// Looks up a loaded file, including context files.
-    pub fn known(&self, path: &Path) -> Option<FileId> {
-        let full = full_name(path);
+    pub fn find_file(&self, path: &Path) -> Option<FileId> {
+        let full = absolute_name(path);
         let mut all = self.inputs.iter().chain(&self.context_inputs);
         all.find(|input| self.sources.get(input.file).path() == full)
             .map(|input| input.file)
@@ -229,7 +229,12 @@ impl Folder {
     }
 
     /// Whether the loaded contents match the file on disk.
-    pub fn is_same(&self, file: FileId, path: &Path, environment: World<'_>) -> bool {
+    pub fn matches_disk(
+        &self,
+        file: FileId,
+        path: &Path,
+        environment: ServerEnvironment<'_>,
+    ) -> bool {
         let mut all = self.inputs.iter().chain(&self.context_inputs);
         let is_whole = all.any(|input| input.file == file && input.fault.is_none());
         let saved = inputs::read_path(path, environment.args.input.max_file_size).map(decode_text);
@@ -237,13 +242,13 @@ impl Folder {
     }
 
     /// Looks up a file, adding it as an empty one if needed.
-    pub fn file(&mut self, path: &Path, environment: World<'_>) -> FileId {
-        if let Some(file) = self.known(path) {
+    pub fn file(&mut self, path: &Path, environment: ServerEnvironment<'_>) -> FileId {
+        if let Some(file) = self.find_file(path) {
             return file;
         }
-        let full = full_name(path);
-        let name = full_name(&settings::relative(&self.root, path));
-        let root = full_name(&self.root);
+        let full = absolute_name(path);
+        let name = absolute_name(&settings::relative_path(&self.root, path));
+        let root = absolute_name(&self.root);
         let source = Source::new(name, "").at(full).found(true).below(Some(root));
         let file = match self.unused.pop() {
             Some(file) => {
@@ -252,13 +257,13 @@ impl Folder {
             }
             None => self.sources.add(source),
         };
-        self.inputs.push(Input { file, fault: None });
-        self.settle(environment);
+        self.inputs.push(InputFile { file, fault: None });
+        self.update_settings(environment);
         file
     }
 
     /// Replaces a file's contents with those of a buffer.
-    pub fn put(&mut self, file: FileId, text: &str) {
+    pub fn set_contents(&mut self, file: FileId, text: &str) {
         self.sources.replace(file, text);
         let all = self.inputs.iter_mut().chain(&mut self.context_inputs);
         for input in all.filter(|input| input.file == file) {
@@ -267,18 +272,20 @@ impl Folder {
     }
 
     /// Reloads a closed file from disk, or drops it if it was loaded only because it was open.
-    pub fn restore(&mut self, file: FileId, path: &Path, environment: World<'_>) {
+    pub fn restore(&mut self, file: FileId, path: &Path, environment: ServerEnvironment<'_>) {
         let is_context = self.context_inputs.iter().any(|input| input.file == file);
         let bytes = inputs::read_path(path, environment.args.input.max_file_size);
         match bytes.map(decode_text) {
-            Ok(Ok(text)) if is_context || self.on_disk.contains(&file) => self.put(file, &text),
+            Ok(Ok(text)) if is_context || self.on_disk.contains(&file) => {
+                self.set_contents(file, &text)
+            }
             _ => {
                 self.inputs.retain(|input| input.file != file);
                 self.context_inputs.retain(|input| input.file != file);
                 self.on_disk.remove(&file);
                 self.sources.reuse(file, Source::new("", ""));
                 self.unused.push(file);
-                self.settle(environment);
+                self.update_settings(environment);
             }
         }
     }
@@ -293,16 +300,16 @@ impl Folder {
     }
 
     /// Lints the open files, with the rest of the folder as context.
-    pub fn judged(&self, open: &[FileId], now: Time) -> Outcome {
-        let (judged, context) = self.parts(open);
+    pub fn lint_open_files(&self, open: &[FileId], now: Time) -> LintOutcome {
+        let (judged, context) = self.split_inputs(open);
         let settings = self.settings_at(now);
-        lint_among(&self.sources, &judged, &context, &[], &settings)
+        lint_with_context(&self.sources, &judged, &context, &[], &settings)
     }
 
     /// Lints all files.
-    pub fn judged_whole(&self, now: Time) -> Outcome {
+    pub fn lint_all_files(&self, now: Time) -> LintOutcome {
         let settings = self.settings_at(now);
-        lint_among(
+        lint_with_context(
             &self.sources,
             &self.inputs,
             &self.context_inputs,
@@ -317,10 +324,10 @@ impl Folder {
     }
 
     /// A file with all safe fixes applied, or `None` if there are none.
-    pub fn fixed(&self, file: FileId, outcome: Outcome, now: Time) -> Option<String> {
-        let (judged, context) = self.parts(&[file]);
+    pub fn fixed(&self, file: FileId, outcome: LintOutcome, now: Time) -> Option<String> {
+        let (judged, context) = self.split_inputs(&[file]);
         let files = [file].into();
-        let job = Job {
+        let job = FixJob {
             judged: &judged,
             context: &context,
             old: &[],
@@ -335,13 +342,14 @@ impl Folder {
     /// A file as `cpcap migrate --write` would write it, or `None` if migration or verification
     /// fails.
     pub fn migrated(&self, file: FileId, now: Time) -> Option<String> {
-        let (inputs, context) = self.parts(&[file]);
-        let texts = Texts {
+        let (inputs, context) = self.split_inputs(&[file]);
+        let texts = MigrationInputs {
             sources: &self.sources,
             inputs: &inputs,
             context: &context,
         };
-        let plan = plan(texts, Request::default(), &self.settings_at(now)).ok()?;
+        let plan =
+            plan_migration(texts, MigrationRequest::default(), &self.settings_at(now)).ok()?;
         let is_sound = plan.refused.is_empty() && plan.holds();
         let text = plan.texts.into_iter().next().filter(|_| is_sound)?;
         (text != self.sources.get(file).text()).then_some(text)
@@ -352,22 +360,22 @@ impl Folder {
         &self,
         file: FileId,
         whole: bool,
-        encoding: Encoding,
+        encoding: PositionEncoding,
         now: Time,
-        answer: impl FnOnce(&View<'_>) -> T,
+        answer: impl FnOnce(&DocumentAnalysis<'_>) -> T,
     ) -> Option<T> {
-        let own = [Input { file, fault: None }];
-        let inputs: [&[Input]; 2] = if whole {
+        let own = [InputFile { file, fault: None }];
+        let inputs: [&[InputFile]; 2] = if whole {
             [&self.inputs, &self.context_inputs]
         } else {
             [&own, &[]]
         };
         let settings = self.settings_at(now);
-        view(&self.sources, inputs, file, encoding, &settings, answer)
+        analyze_document(&self.sources, inputs, file, encoding, &settings, answer)
     }
 
-    fn parts(&self, open: &[FileId]) -> (Vec<Input>, Vec<Input>) {
-        let (judged, mut context): (Vec<Input>, Vec<Input>) = self
+    fn split_inputs(&self, open: &[FileId]) -> (Vec<InputFile>, Vec<InputFile>) {
+        let (judged, mut context): (Vec<InputFile>, Vec<InputFile>) = self
             .inputs
             .iter()
             .partition(|input| open.contains(&input.file));

@@ -2,21 +2,21 @@
 //! always reflect the latest edit.
 
 pub(super) mod args;
+mod capabilities;
 mod check;
-mod client;
 mod config;
+mod documents;
 #[doc(hidden)]
 pub mod features;
 mod folder;
-mod messages;
-mod names;
-mod pages;
+mod framing;
 mod plain_text;
+mod rule_docs;
 mod server;
 mod setup;
 #[cfg(test)]
 mod tests;
-mod texts;
+mod uris;
 mod workspace;
 
 use std::collections::VecDeque;
@@ -27,19 +27,19 @@ use std::time::Duration;
 
 use lsp_server::Message;
 
-use crate::cli::io::clock;
-use crate::cli::values::When;
+use crate::cli::io::system_time;
+use crate::cli::values::TimeArg;
 use crate::cli::{Exit, Io, disk};
 use args::LspArgs;
-use folder::World;
-use messages::Received;
-use server::{Server, Then};
+use folder::ServerEnvironment;
+use framing::IncomingFrame;
+use server::{LanguageServer, LoopControl};
 
 /// The delay before linting after an edit, so that a burst of keystrokes causes one run.
-const PAUSE: Duration = Duration::from_millis(60);
+const DEBOUNCE: Duration = Duration::from_millis(60);
 
 /// The maximum number of queued messages. Beyond it, the client blocks.
-const AHEAD: usize = 1024;
+const MAX_QUEUED_MESSAGES: usize = 1024;
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     if args.check {
@@ -48,40 +48,40 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let Io {
         stdout, env, cwd, ..
     } = io;
-    let clock = || When::or_now(args.clock.now, clock());
-    let mut server = Server::new(World {
+    let clock = || TimeArg::or_now(args.clock.now, system_time());
+    let mut server = LanguageServer::new(ServerEnvironment {
         args,
         env: *env,
         clock: &clock,
         cwd,
     });
-    let (incoming, messages) = mpsc::sync_channel(AHEAD);
+    let (incoming, messages) = mpsc::sync_channel(MAX_QUEUED_MESSAGES);
     // Never joined: a blocking read on stdin cannot be interrupted.
     let reading = thread::Builder::new().spawn(move || {
         let mut stdin = BufReader::new(io::stdin());
-        while let Ok(Some(message)) = messages::read(&mut stdin) {
+        while let Ok(Some(message)) = framing::read(&mut stdin) {
             if incoming.send(message).is_err() {
                 break;
             }
         }
     });
     if let Err(error) = reading {
-        let why = disk::reason(&error);
+        let why = disk::describe_io_error(&error);
         io.complain(&format!("cannot start a thread to read messages: {why}"));
         return Ok(Exit::Failure);
     }
-    let mut queue: VecDeque<Received> = VecDeque::new();
+    let mut queue: VecDeque<IncomingFrame> = VecDeque::new();
     loop {
         if queue.is_empty() {
             let next = if server.has_pending_diagnostics() {
-                messages.recv_timeout(PAUSE)
+                messages.recv_timeout(DEBOUNCE)
             } else {
                 messages.recv().map_err(|_| RecvTimeoutError::Disconnected)
             };
             match next {
                 Ok(message) => queue.push_back(message),
                 Err(RecvTimeoutError::Timeout) => {
-                    server.tell();
+                    server.publish_diagnostics();
                     send(server.outgoing(), stdout)?;
                     continue;
                 }
@@ -90,22 +90,26 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
             }
         }
         // Read ahead to detect requests that are already cancelled.
-        queue.extend(messages.try_iter().take(AHEAD - queue.len().min(AHEAD)));
+        queue.extend(
+            messages
+                .try_iter()
+                .take(MAX_QUEUED_MESSAGES - queue.len().min(MAX_QUEUED_MESSAGES)),
+        );
         let Some(received) = queue.pop_front() else {
             continue;
         };
         let then = match received {
-            Received::Message(message) => {
+            IncomingFrame::Message(message) => {
                 let is_cancelled = |id: &_| queue.iter().any(|next| next.cancels(id));
-                server.take(message, is_cancelled)
+                server.handle_message(message, is_cancelled)
             }
-            Received::Broken(why) => {
-                messages::write_unreadable(&why, stdout)?;
-                Then::Next
+            IncomingFrame::Broken(why) => {
+                framing::write_unreadable(&why, stdout)?;
+                LoopControl::Next
             }
         };
         send(server.outgoing(), stdout)?;
-        if let Then::End { in_order } = then {
+        if let LoopControl::End { in_order } = then {
             return Ok(if in_order {
                 Exit::Success
             } else {

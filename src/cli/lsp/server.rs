@@ -23,17 +23,17 @@ use serde_json::Value as Json;
 
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::Outcome;
-use crate::cli::lsp::client::Abilities;
-use crate::cli::lsp::features::{self, Names, Options};
-use crate::cli::lsp::folder::{Folder, World};
-use crate::cli::lsp::names;
-use crate::cli::lsp::pages::Pages;
+use crate::check::lint::LintOutcome;
+use crate::cli::lsp::capabilities::ClientSupport;
+use crate::cli::lsp::features::{self, DocumentUris, HintOptions};
+use crate::cli::lsp::folder::{LoadedFolder, ServerEnvironment};
 use crate::cli::lsp::plain_text::strip_markdown;
+use crate::cli::lsp::rule_docs::RuleDocFiles;
+use crate::cli::lsp::uris;
 
 /// What the main loop does after a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Then {
+pub(super) enum LoopControl {
     Next,
     /// Exit. This is orderly only if `shutdown` came first.
     End {
@@ -42,7 +42,7 @@ pub(super) enum Then {
 }
 
 /// A document that is open in the client.
-pub(super) struct Open {
+pub(super) struct OpenDocument {
     pub uri: Uri,
     pub version: i32,
     /// The index of its folder.
@@ -53,17 +53,17 @@ pub(super) struct Open {
 }
 
 /// The cached findings of a folder.
-pub(super) struct Known {
+pub(super) struct CachedFindings {
     /// The time at which they were computed.
     pub at: Time,
     /// The findings in open documents.
-    pub outcome: Outcome,
+    pub outcome: LintOutcome,
     /// The findings in all files, computed on request.
-    pub whole: Option<Outcome>,
+    pub whole: Option<LintOutcome>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Phase {
+enum ServerPhase {
     /// Before `initialize`.
     Uninitialized,
     Running,
@@ -71,24 +71,24 @@ enum Phase {
     Stopping,
 }
 
-pub(super) struct Server<'a> {
-    pub environment: World<'a>,
-    phase: Phase,
-    pub client: Abilities,
+pub(super) struct LanguageServer<'a> {
+    pub environment: ServerEnvironment<'a>,
+    phase: ServerPhase,
+    pub client: ClientSupport,
     /// The initial and the current client settings.
-    pub options: [Options; 2],
+    pub options: [HintOptions; 2],
     /// The pending `workspace/configuration` request.
     settings_request: Option<RequestId>,
     /// The watched paths outside the workspace.
     pub watched: BTreeSet<PathBuf>,
-    pub pages: Pages,
-    pub folders: Vec<Folder>,
+    pub pages: RuleDocFiles,
+    pub folders: Vec<LoadedFolder>,
     /// The open documents, by URI.
-    pub open: BTreeMap<String, Open>,
+    pub open: BTreeMap<String, OpenDocument>,
     /// The folders whose diagnostics need to be published.
     pub dirty_folders: BTreeSet<usize>,
     /// The findings by folder, valid until a file or the date changes.
-    pub known: BTreeMap<usize, Known>,
+    pub known: BTreeMap<usize, CachedFindings>,
     /// Whether files or settings changed. The folders are reloaded once, before the next response.
     stale: bool,
     /// Whether findings may have changed without an edit.
@@ -103,20 +103,20 @@ pub(super) struct Server<'a> {
 }
 
 /// A result or a JSON-RPC error.
-type Answer = Result<Json, (ErrorCode, String)>;
+type RequestResult = Result<Json, (ErrorCode, String)>;
 
 /// Maps files to URIs, keeping the client's spelling for open documents.
-pub(super) struct Texts<'s> {
+pub(super) struct ClientDocuments<'s> {
     pub open: BTreeMap<FileId, (&'s Uri, i32)>,
     pub versioned: bool,
     pub sources: &'s Sources,
 }
 
-impl Names for Texts<'_> {
+impl DocumentUris for ClientDocuments<'_> {
     fn uri(&self, file: FileId) -> Option<Uri> {
         match self.open.get(&file) {
             Some((uri, _)) => Some((*uri).clone()),
-            None => names::uri(self.sources.get(file).path().as_ref()),
+            None => uris::from_path(self.sources.get(file).path().as_ref()),
         }
     }
 
@@ -129,16 +129,16 @@ impl Names for Texts<'_> {
     }
 }
 
-impl<'a> Server<'a> {
-    pub fn new(environment: World<'a>) -> Self {
+impl<'a> LanguageServer<'a> {
+    pub fn new(environment: ServerEnvironment<'a>) -> Self {
         Self {
             environment,
-            phase: Phase::Uninitialized,
-            client: Abilities::default(),
-            options: [Options::default(); 2],
+            phase: ServerPhase::Uninitialized,
+            client: ClientSupport::default(),
+            options: [HintOptions::default(); 2],
             settings_request: None,
             watched: BTreeSet::new(),
-            pages: Pages::default(),
+            pages: RuleDocFiles::default(),
             folders: Vec::new(),
             open: BTreeMap::new(),
             dirty_folders: BTreeSet::new(),
@@ -164,36 +164,42 @@ impl<'a> Server<'a> {
     }
 
     /// Handles one message. A panic fails that request but not the server.
-    pub fn take(&mut self, message: Message, is_cancelled: impl Fn(&RequestId) -> bool) -> Then {
+    pub fn handle_message(
+        &mut self,
+        message: Message,
+        is_cancelled: impl Fn(&RequestId) -> bool,
+    ) -> LoopControl {
         match message {
             Message::Request(request) => {
                 let id = request.id.clone();
                 let answer = if is_cancelled(&id) {
                     Err((ErrorCode::RequestCanceled, "request cancelled".to_owned()))
                 } else {
-                    catch_unwind(AssertUnwindSafe(|| self.answer(request)))
-                        .unwrap_or_else(|_| Err((ErrorCode::InternalError, BROKEN.to_owned())))
+                    catch_unwind(AssertUnwindSafe(|| self.handle_request(request))).unwrap_or_else(
+                        |_| Err((ErrorCode::InternalError, INTERNAL_ERROR.to_owned())),
+                    )
                 };
                 self.outgoing.push(Message::Response(match answer {
                     Ok(value) => Response::new_ok(id, value),
                     Err((code, why)) => Response::new_err(id, code as i32, why),
                 }));
-                Then::Next
+                LoopControl::Next
             }
             Message::Notification(notification)
                 if notification.method == notifications::Exit::METHOD =>
             {
-                Then::End {
-                    in_order: self.phase == Phase::Stopping,
+                LoopControl::End {
+                    in_order: self.phase == ServerPhase::Stopping,
                 }
             }
             Message::Notification(notification) => {
-                if self.phase == Phase::Running
-                    && catch_unwind(AssertUnwindSafe(|| self.hear(notification))).is_err()
+                if self.phase == ServerPhase::Running
+                    && catch_unwind(AssertUnwindSafe(|| self.handle_notification(notification)))
+                        .is_err()
                 {
-                    self.log(MessageType::ERROR, BROKEN);
+                    self.log(MessageType::ERROR, INTERNAL_ERROR);
                 }
-                Then::Next
+                LoopControl::Next
             }
             // Only the response with the settings matters.
             Message::Response(response) => {
@@ -203,49 +209,49 @@ impl<'a> Server<'a> {
                         all.iter().for_each(|settings| self.configure(settings));
                     }
                 }
-                Then::Next
+                LoopControl::Next
             }
         }
     }
 
-    fn answer(&mut self, request: Request) -> Answer {
-        if self.phase == Phase::Running && request.method != ask::Shutdown::METHOD {
-            self.freshen();
-            self.forget_other_days();
+    fn handle_request(&mut self, request: Request) -> RequestResult {
+        if self.phase == ServerPhase::Running && request.method != ask::Shutdown::METHOD {
+            self.reload_if_stale();
+            self.invalidate_earlier_days();
         }
         match (self.phase, request.method.as_str()) {
-            (Phase::Uninitialized, ask::Initialize::METHOD) => {
+            (ServerPhase::Uninitialized, ask::Initialize::METHOD) => {
                 let raw = request.params["capabilities"].clone();
                 let answer = self.initialize(parse_params(request.params)?, &raw);
-                self.phase = Phase::Running;
-                value(answer)
+                self.phase = ServerPhase::Running;
+                to_response(answer)
             }
-            (Phase::Uninitialized, _) => Err((
+            (ServerPhase::Uninitialized, _) => Err((
                 ErrorCode::ServerNotInitialized,
                 "the server is not initialized".to_owned(),
             )),
-            (Phase::Stopping, _) => Err((
+            (ServerPhase::Stopping, _) => Err((
                 ErrorCode::InvalidRequest,
                 "the server is shutting down".to_owned(),
             )),
-            (Phase::Running, ask::Initialize::METHOD) => Err((
+            (ServerPhase::Running, ask::Initialize::METHOD) => Err((
                 ErrorCode::InvalidRequest,
                 "the server is already initialized".to_owned(),
             )),
-            (Phase::Running, ask::Shutdown::METHOD) => {
-                self.phase = Phase::Stopping;
+            (ServerPhase::Running, ask::Shutdown::METHOD) => {
+                self.phase = ServerPhase::Stopping;
                 Ok(Json::Null)
             }
-            (Phase::Running, ask::DocumentDiagnosticRequest::METHOD) => {
-                value(self.pulled(&parse_params(request.params)?))
+            (ServerPhase::Running, ask::DocumentDiagnosticRequest::METHOD) => {
+                to_response(self.document_report(&parse_params(request.params)?))
             }
-            (Phase::Running, ask::WorkspaceDiagnosticRequest::METHOD) => {
-                value(self.pulled_whole(&parse_params(request.params)?))
+            (ServerPhase::Running, ask::WorkspaceDiagnosticRequest::METHOD) => {
+                to_response(self.workspace_report(&parse_params(request.params)?))
             }
-            (Phase::Running, ask::CodeActionRequest::METHOD) => {
-                value(self.actions(&parse_params(request.params)?))
+            (ServerPhase::Running, ask::CodeActionRequest::METHOD) => {
+                to_response(self.actions(&parse_params(request.params)?))
             }
-            (Phase::Running, ask::ExecuteCommand::METHOD) => {
+            (ServerPhase::Running, ask::ExecuteCommand::METHOD) => {
                 let params: ExecuteCommandParams = parse_params(request.params)?;
                 let rule = params.arguments.first().and_then(Json::as_str);
                 match rule.filter(|_| params.command == features::SHOW_PAGE) {
@@ -254,17 +260,17 @@ impl<'a> Server<'a> {
                 }
                 Ok(Json::Null)
             }
-            (Phase::Running, _) => self.handle_position_request(request),
+            (ServerPhase::Running, _) => self.handle_position_request(request),
         }
     }
 
-    fn handle_position_request(&mut self, request: Request) -> Answer {
+    fn handle_position_request(&mut self, request: Request) -> RequestResult {
         match request.method.as_str() {
             ask::HoverRequest::METHOD => {
                 let params: HoverParams = parse_params(request.params)?;
                 let at = params.text_document_position_params;
                 let mut hover = self
-                    .at(&at, |view, byte, _| features::hover(view, byte))
+                    .at_position(&at, |view, byte, _| features::hover(view, byte))
                     .flatten();
                 if self.client.plain_hovers
                     && let Some(hover) = &mut hover
@@ -272,13 +278,13 @@ impl<'a> Server<'a> {
                 {
                     strip_markdown(content);
                 }
-                value(hover)
+                to_response(hover)
             }
             ask::Completion::METHOD => {
                 let params: CompletionParams = parse_params(request.params)?;
                 let at = params.text_document_position;
                 let with_placeholders = self.client.snippets;
-                let mut items = self.at(&at, |view, byte, _| {
+                let mut items = self.at_position(&at, |view, byte, _| {
                     features::completions(view, byte, with_placeholders)
                 });
                 for item in items.iter_mut().flatten() {
@@ -288,35 +294,35 @@ impl<'a> Server<'a> {
                         strip_markdown(content);
                     }
                 }
-                value(items)
+                to_response(items)
             }
             ask::GotoDefinition::METHOD => {
                 let params: GotoDefinitionParams = parse_params(request.params)?;
                 let at = params.text_document_position_params;
-                value(self.at(&at, features::definitions))
+                to_response(self.at_position(&at, features::definitions))
             }
             ask::References::METHOD => {
                 let params: ReferenceParams = parse_params(request.params)?;
                 let declared = params.context.include_declaration;
-                value(
-                    self.at(&params.text_document_position, |view, byte, names| {
+                to_response(
+                    self.at_position(&params.text_document_position, |view, byte, names| {
                         features::references(view, byte, declared, names)
                     }),
                 )
             }
             ask::PrepareRenameRequest::METHOD => {
                 let at: TextDocumentPositionParams = parse_params(request.params)?;
-                let found = self.at(&at, |view, byte, _| features::renamable(view, byte));
-                value(found.flatten().map(|(range, placeholder)| {
+                let found = self.at_position(&at, |view, byte, _| features::renamable(view, byte));
+                to_response(found.flatten().map(|(range, placeholder)| {
                     PrepareRenameResponse::RangeWithPlaceholder { range, placeholder }
                 }))
             }
             ask::Rename::METHOD => {
                 let params: RenameParams = parse_params(request.params)?;
-                let edit = self.at(&params.text_document_position, |view, byte, names| {
+                let edit = self.at_position(&params.text_document_position, |view, byte, names| {
                     features::rename(view, byte, &params.new_name, names)
                 });
-                value(
+                to_response(
                     edit.transpose()
                         .map_err(|error| (ErrorCode::RequestFailed, error.to_string()))?,
                 )
@@ -325,34 +331,34 @@ impl<'a> Server<'a> {
                 let params: DocumentHighlightParams = parse_params(request.params)?;
                 let at = params.text_document_position_params;
                 let highlight = |range| DocumentHighlight { range, kind: None };
-                let found = self.at(&at, |view, byte, _| features::highlights(view, byte));
+                let found = self.at_position(&at, |view, byte, _| features::highlights(view, byte));
                 let found = found.unwrap_or_default().into_iter();
-                value(found.map(highlight).collect::<Vec<_>>())
+                to_response(found.map(highlight).collect::<Vec<_>>())
             }
             _ => self.handle_document_request(request),
         }
     }
 
-    fn handle_document_request(&mut self, request: Request) -> Answer {
+    fn handle_document_request(&mut self, request: Request) -> RequestResult {
         match request.method.as_str() {
             ask::DocumentSymbolRequest::METHOD => {
                 let params: DocumentSymbolParams = parse_params(request.params)?;
-                value(self.view(&params.text_document.uri, false, features::symbols))
+                to_response(self.view(&params.text_document.uri, false, features::symbols))
             }
             ask::FoldingRangeRequest::METHOD => {
                 let params: FoldingRangeParams = parse_params(request.params)?;
-                value(self.view(&params.text_document.uri, false, features::folds))
+                to_response(self.view(&params.text_document.uri, false, features::folds))
             }
             ask::DocumentLinkRequest::METHOD => {
                 let params: DocumentLinkParams = parse_params(request.params)?;
-                value(self.links(&params.text_document.uri))
+                to_response(self.links(&params.text_document.uri))
             }
             ask::DocumentLinkResolve::METHOD => {
                 let mut link: DocumentLink = parse_params(request.params)?;
                 if let Some(rule) = link.data.as_ref().and_then(Json::as_str) {
                     link.target = self.pages.uri(rule);
                 }
-                value(link)
+                to_response(link)
             }
             ask::InlayHintRequest::METHOD => {
                 let params: InlayHintParams = parse_params(request.params)?;
@@ -360,7 +366,7 @@ impl<'a> Server<'a> {
                 let [_, options] = self.options;
                 // Hints for Shoots need their profiles from other files.
                 let has_shoots = self.view(&uri, false, features::has_shoots) == Some(true);
-                value(self.view(&uri, has_shoots, |view| {
+                to_response(self.view(&uri, has_shoots, |view| {
                     features::hints(view, params.range, options)
                 }))
             }
@@ -368,13 +374,13 @@ impl<'a> Server<'a> {
                 let params: CodeLensParams = parse_params(request.params)?;
                 let [_, options] = self.options;
                 if !options.uses {
-                    return value(Vec::<CodeLens>::new());
+                    return to_response(Vec::<CodeLens>::new());
                 }
-                value(self.view(&params.text_document.uri, true, features::lenses))
+                to_response(self.view(&params.text_document.uri, true, features::lenses))
             }
             ask::SelectionRangeRequest::METHOD => {
                 let params: SelectionRangeParams = parse_params(request.params)?;
-                value(self.view(&params.text_document.uri, false, |view| {
+                to_response(self.view(&params.text_document.uri, false, |view| {
                     features::selections(view, &params.positions)
                 }))
             }
@@ -385,15 +391,15 @@ impl<'a> Server<'a> {
         }
     }
 
-    fn hear(&mut self, notification: Notification) {
+    fn handle_notification(&mut self, notification: Notification) {
         if notification.method.starts_with("textDocument/") {
-            self.freshen();
+            self.reload_if_stale();
         }
         match notification.method.as_str() {
             notifications::Initialized::METHOD => {
                 self.watch();
                 self.watch_settings();
-                self.ask_settings();
+                self.request_settings();
             }
             notifications::DidOpenTextDocument::METHOD => {
                 if let Ok(params) = parse_params::<DidOpenTextDocumentParams>(notification.params) {
@@ -423,7 +429,7 @@ impl<'a> Server<'a> {
                     let mut roots: Vec<PathBuf> =
                         kept.filter(|root| !gone.contains(root)).collect();
                     roots.extend(paths(&params.event.added));
-                    self.resettle(&roots);
+                    self.set_folders(&roots);
                 }
             }
             notifications::DidChangeWatchedFiles::METHOD => {
@@ -436,7 +442,7 @@ impl<'a> Server<'a> {
             }
             notifications::DidChangeConfiguration::METHOD => {
                 if self.client.configures {
-                    self.ask_settings();
+                    self.request_settings();
                 } else if let Ok(params) =
                     parse_params::<DidChangeConfigurationParams>(notification.params)
                 {
@@ -461,7 +467,7 @@ impl<'a> Server<'a> {
     }
 
     /// Requests the client's settings, if it supports that.
-    fn ask_settings(&mut self) {
+    fn request_settings(&mut self) {
         if self.client.configures {
             let item = ConfigurationItem {
                 scope_uri: None,
@@ -484,7 +490,7 @@ impl<'a> Server<'a> {
     }
 
     pub(super) fn add_folder(&mut self, path: &Path, searched: bool) -> usize {
-        let (folder, warnings) = Folder::read(path, searched, self.environment);
+        let (folder, warnings) = LoadedFolder::read(path, searched, self.environment);
         // Do not repeat the same warnings on every reload.
         if self
             .warnings
@@ -500,14 +506,14 @@ impl<'a> Server<'a> {
     }
 
     /// Reloads the folders if anything changed on disk.
-    pub(super) fn freshen(&mut self) {
+    pub(super) fn reload_if_stale(&mut self) {
         if std::mem::take(&mut self.stale) {
-            self.read_again();
+            self.reload();
         }
     }
 
     /// Reloads all folders, keeping the open buffers.
-    fn read_again(&mut self) {
+    fn reload(&mut self) {
         let roots: Vec<PathBuf> = self
             .folders
             .iter()
@@ -515,12 +521,12 @@ impl<'a> Server<'a> {
             .map(|folder| folder.root.clone())
             .collect();
         self.needs_refresh = true;
-        self.resettle(&roots);
+        self.set_folders(&roots);
     }
 
     /// Replaces the set of workspace folders.
-    fn resettle(&mut self, roots: &[PathBuf]) {
-        let text_of = |open: &Open| {
+    fn set_folders(&mut self, roots: &[PathBuf]) {
+        let text_of = |open: &OpenDocument| {
             let source = self.folders.get(open.folder)?.sources.get(open.file);
             Some((open.uri.clone(), open.version, source.text().to_owned()))
         };
@@ -537,11 +543,11 @@ impl<'a> Server<'a> {
         for root in roots {
             self.add_folder(root, true);
         }
-        self.watch_around();
+        self.watch_external_files();
         for (uri, version, text) in texts {
             // A panic on one document must not lose the others.
             if catch_unwind(AssertUnwindSafe(|| self.open(uri, version, &text))).is_err() {
-                self.log(MessageType::ERROR, BROKEN);
+                self.log(MessageType::ERROR, INTERNAL_ERROR);
             }
         }
     }
@@ -550,20 +556,20 @@ impl<'a> Server<'a> {
 const NO_COMMAND: &str = "unknown command";
 
 /// The message that the client gets after a panic. The details go to stderr.
-pub(super) const BROKEN: &str =
+pub(super) const INTERNAL_ERROR: &str =
     "internal error in cpcap; please report it with the file and the server's stderr output";
 
 pub(super) fn parse_params<T: DeserializeOwned>(params: Json) -> Result<T, (ErrorCode, String)> {
     serde_json::from_value(params).map_err(|error| (ErrorCode::InvalidParams, error.to_string()))
 }
 
-fn value(answer: impl Serialize) -> Answer {
+fn to_response(answer: impl Serialize) -> RequestResult {
     serde_json::to_value(answer).map_err(|error| (ErrorCode::InternalError, error.to_string()))
 }
 
 pub(super) fn paths(folders: &[lsp_types::WorkspaceFolder]) -> Vec<PathBuf> {
     folders
         .iter()
-        .filter_map(|folder| names::path(&folder.uri))
+        .filter_map(|folder| uris::to_path(&folder.uri))
         .collect()
 }

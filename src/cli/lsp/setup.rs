@@ -12,22 +12,22 @@ use lsp_types::{
 };
 use serde_json::{Value as Json, json};
 
-use super::server::{Open, Server};
+use super::server::{LanguageServer, OpenDocument};
 use crate::analysis::garden::may_contain_garden;
 use crate::base::ordering::CollectOrdered as _;
-use crate::cli::lsp::client::Abilities;
-use crate::cli::lsp::folder::Folder;
-use crate::cli::lsp::{config, names};
+use crate::cli::lsp::capabilities::ClientSupport;
+use crate::cli::lsp::folder::LoadedFolder;
+use crate::cli::lsp::{config, uris};
 
 /// The files to watch.
 const FILES: &str = "**/*.{yaml,yml,json}";
 
 /// The registration ID of watchers outside the workspace.
-const AROUND: &str = "files around";
+const EXTERNAL_WATCHER_ID: &str = "files around";
 
-impl Server<'_> {
+impl LanguageServer<'_> {
     pub(super) fn initialize(&mut self, params: InitializeParams, raw: &Json) -> Json {
-        self.client = Abilities::of(&params.capabilities, raw);
+        self.client = ClientSupport::new(&params.capabilities, raw);
         if let Some(settings) = &params.initialization_options {
             self.configure(settings);
             self.options[0] = self.options[1];
@@ -38,7 +38,7 @@ impl Server<'_> {
             (None, root) => root.into_iter().collect(),
         };
         for root in &roots {
-            if let Some(path) = names::path(root) {
+            if let Some(path) = uris::to_path(root) {
                 self.add_folder(&path, true);
             } else {
                 let message = format!("cannot read {}: not a local folder", root.as_str());
@@ -46,7 +46,7 @@ impl Server<'_> {
             }
         }
         json!({
-            "capabilities": self.client.answered(),
+            "capabilities": self.client.server_capabilities(),
             "serverInfo": {"name": "cpcap", "version": env!("CARGO_PKG_VERSION")},
         })
     }
@@ -60,12 +60,12 @@ impl Server<'_> {
             self.log(MessageType::WARNING, &what);
         }
         if now != before {
-            self.refresh_remarks();
+            self.refresh_hints();
         }
     }
 
     /// Asks the client to refresh inlay hints and code lenses.
-    pub(super) fn refresh_remarks(&mut self) {
+    pub(super) fn refresh_hints(&mut self) {
         if self.client.refreshes_hints {
             self.request::<ask::InlayHintRefreshRequest>(&Json::Null);
         }
@@ -76,7 +76,7 @@ impl Server<'_> {
 
     /// Whether a file event needs no reload, such as when an open document is saved.
     pub(super) fn is_known(&self, change: &FileEvent) -> bool {
-        let Some(path) = names::path(&change.uri) else {
+        let Some(path) = uris::to_path(&change.uri) else {
             return false;
         };
         if change.typ != FileChangeType::CHANGED || config::is_config(&path) {
@@ -84,16 +84,16 @@ impl Server<'_> {
         }
         let mut known = false;
         for (at, folder) in self.folders.iter().enumerate() {
-            let Some(file) = folder.known(&path) else {
+            let Some(file) = folder.find_file(&path) else {
                 continue;
             };
             // An open buffer takes precedence over the file.
-            let is_open = |document: &Open| document.copies.contains(&(at, file));
+            let is_open = |document: &OpenDocument| document.copies.contains(&(at, file));
             let is_open = self.open.values().any(is_open);
             if folder.has_embedded_manifests()
                 || may_contain_garden(folder.sources.get(file).text())
                 || !folder.is_saved(file)
-                || !(is_open || folder.is_same(file, &path, self.environment))
+                || !(is_open || folder.matches_disk(file, &path, self.environment))
             {
                 return false;
             }
@@ -109,22 +109,24 @@ impl Server<'_> {
         }
         let patterns = [FILES, "**/.cpcap.yaml"].map(|glob| GlobPattern::String(glob.to_owned()));
         self.register_files("files", patterns.to_vec());
-        self.watch_around();
+        self.watch_external_files();
     }
 
     /// Registers watchers for context files outside the workspace.
-    pub(super) fn watch_around(&mut self) {
+    pub(super) fn watch_external_files(&mut self) {
         if !self.client.watches || !self.client.watches_anywhere {
             return;
         }
         let folders = self.folders.iter();
-        let context_inputs: BTreeSet<PathBuf> = folders.flat_map(Folder::with).collect_ordered();
+        let context_inputs: BTreeSet<PathBuf> = folders
+            .flat_map(LoadedFolder::external_paths)
+            .collect_ordered();
         if context_inputs == self.watched {
             return;
         }
         if !self.watched.is_empty() {
             let gone = Unregistration {
-                id: AROUND.to_owned(),
+                id: EXTERNAL_WATCHER_ID.to_owned(),
                 method: notifications::DidChangeWatchedFiles::METHOD.to_owned(),
             };
             self.request::<ask::UnregisterCapability>(&UnregistrationParams {
@@ -137,14 +139,14 @@ impl Server<'_> {
                 true => (path.parent()?, path.file_name()?.to_str()?),
                 false => (path.as_path(), FILES),
             };
-            let base_uri = OneOf::Right(names::uri(dir)?);
+            let base_uri = OneOf::Right(uris::from_path(dir)?);
             let pattern = pattern.to_owned();
             Some(GlobPattern::Relative(RelativePattern { base_uri, pattern }))
         };
         let patterns: Vec<GlobPattern> = context_inputs.iter().filter_map(pattern).collect();
         self.watched = context_inputs;
         if !patterns.is_empty() {
-            self.register_files(AROUND, patterns);
+            self.register_files(EXTERNAL_WATCHER_ID, patterns);
         }
     }
 

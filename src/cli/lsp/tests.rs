@@ -9,11 +9,11 @@ use lsp_server::{ErrorCode, Message, Notification, Request, Response};
 use serde_json::{Value as Json, json};
 
 use super::args::LspArgs;
-use super::folder::World;
-use super::names;
-use super::server::Server;
+use super::folder::ServerEnvironment;
+use super::server::LanguageServer;
+use super::uris;
 use crate::base::model::time::Time;
-use crate::cli::io::clock;
+use crate::cli::io::system_time;
 use crate::cli::lsp::features::READINGS;
 
 const PROFILE: &str = include_str!("../../../testdata/maintain/profile.yaml");
@@ -27,17 +27,17 @@ struct TestCommandLine {
 
 /// An in-process client.
 struct TestClient<'a> {
-    server: Server<'a>,
+    server: LanguageServer<'a>,
     asked: i32,
     edits: i32,
 }
 
 impl<'a> TestClient<'a> {
     /// Initialises a server with the working directory as its workspace.
-    fn new(environment: World<'a>) -> Self {
-        let root = names::uri(environment.cwd);
+    fn new(environment: ServerEnvironment<'a>) -> Self {
+        let root = uris::from_path(environment.cwd);
         let mut editor = Self {
-            server: Server::new(environment),
+            server: LanguageServer::new(environment),
             asked: 0,
             edits: 0,
         };
@@ -51,7 +51,7 @@ impl<'a> TestClient<'a> {
     fn tell(&mut self, method: &str, params: Json) {
         let method = method.to_owned();
         let message = Message::Notification(Notification { method, params });
-        self.server.take(message, |_| false);
+        self.server.handle_message(message, |_| false);
         self.server.outgoing();
     }
 
@@ -67,7 +67,7 @@ impl<'a> TestClient<'a> {
             method: method.to_owned(),
             params,
         });
-        self.server.take(message, |_| false);
+        self.server.handle_message(message, |_| false);
         let answer = self
             .server
             .outgoing()
@@ -114,7 +114,12 @@ impl<'a> TestClient<'a> {
             server.outgoing.len(),
             server.folders.len(),
         ];
-        kept.extend(server.folders.iter().flat_map(super::folder::Folder::kept));
+        kept.extend(
+            server
+                .folders
+                .iter()
+                .flat_map(super::folder::LoadedFolder::kept),
+        );
         kept
     }
 }
@@ -122,7 +127,7 @@ impl<'a> TestClient<'a> {
 /// Opens, edits, renames and closes files and changes settings, ending in the initial state. Each
 /// round uses some new file names.
 fn simulate_session(editor: &mut TestClient<'_>, round: usize, dir: &Path) {
-    let uri = |path: PathBuf| names::uri(&path).map(|uri| uri.as_str().to_owned());
+    let uri = |path: PathBuf| uris::from_path(&path).map(|uri| uri.as_str().to_owned());
     let texts = [
         (uri(dir.join("work/profile.yaml")), PROFILE),
         (uri(dir.join("work/shoots.yaml")), SHOOTS),
@@ -142,7 +147,7 @@ fn simulate_session(editor: &mut TestClient<'_>, round: usize, dir: &Path) {
             editor.edit(uri);
         }
     }
-    editor.server.tell();
+    editor.server.publish_diagnostics();
     editor.server.outgoing();
     let (uri, _) = &texts[round % texts.len()];
     let position = json!({"line": 3, "character": 4});
@@ -167,7 +172,7 @@ fn simulate_session(editor: &mut TestClient<'_>, round: usize, dir: &Path) {
             json!({"textDocument": {"uri": uri}}),
         );
     }
-    editor.server.tell();
+    editor.server.publish_diagnostics();
     editor.server.outgoing();
 }
 
@@ -181,10 +186,10 @@ fn memory_use_is_bounded_in_long_sessions() {
     fs::write(dir.join("work/.cpcap.yaml"), "").expect("a file");
     let line = TestCommandLine::parse_from(["cpcap"]);
     let work = dir.join("work");
-    let mut editor = TestClient::new(World {
+    let mut editor = TestClient::new(ServerEnvironment {
         args: &line.args,
         env: &|_| None,
-        clock: &clock,
+        clock: &system_time,
         cwd: &work,
     });
     let mut kept = Vec::new();
@@ -212,7 +217,7 @@ fn create_dir(name: &str, texts: &[(&str, &str)]) -> PathBuf {
 }
 
 fn uri(path: &Path) -> String {
-    names::uri(path).expect("a URI").as_str().to_owned()
+    uris::from_path(path).expect("a URI").as_str().to_owned()
 }
 
 #[test]
@@ -225,10 +230,10 @@ fn suppression_comments_are_verified_in_one_parse() {
     );
     let dir = create_dir("actions", &[]);
     let line = TestCommandLine::parse_from(["cpcap"]);
-    let mut editor = TestClient::new(World {
+    let mut editor = TestClient::new(ServerEnvironment {
         args: &line.args,
         env: &|_| None,
-        clock: &clock,
+        clock: &system_time,
         cwd: &dir,
     });
     editor.open("untitled:a", &text);
@@ -296,10 +301,10 @@ fn folders_reload_only_for_external_changes() {
         &[("profile.yaml", PROFILE), ("shoots.yaml", SHOOTS)],
     );
     let line = TestCommandLine::parse_from(["cpcap"]);
-    let mut editor = TestClient::new(World {
+    let mut editor = TestClient::new(ServerEnvironment {
         args: &line.args,
         env: &|_| None,
-        clock: &clock,
+        clock: &system_time,
         cwd: &dir,
     });
     let [profile, shoots, new] =
@@ -318,7 +323,7 @@ fn folders_reload_only_for_external_changes() {
             "textDocument/diagnostic",
             json!({"textDocument": {"uri": profile}}),
         );
-        editor.server.tell();
+        editor.server.publish_diagnostics();
         assert_eq!(editor.server.reloads - before, expected, "{changes:?}");
     };
     reloads(&mut editor, &[(&profile, 2)], 0);
@@ -347,7 +352,7 @@ fn findings_are_cached_until_the_date_changes() {
     let line = TestCommandLine::parse_from(["cpcap"]);
     let time = Cell::new("2027-02-28T10:00:00Z");
     let clock = || Time::parse(time.get()).expect("a time");
-    let mut editor = TestClient::new(World {
+    let mut editor = TestClient::new(ServerEnvironment {
         args: &line.args,
         env: &|_| None,
         clock: &clock,
@@ -398,10 +403,10 @@ fn ad_hoc_folders_close_with_their_last_document() {
     ];
     let dir = create_dir("leave", &texts);
     let (line, work) = (TestCommandLine::parse_from(["cpcap"]), dir.join("work"));
-    let mut editor = TestClient::new(World {
+    let mut editor = TestClient::new(ServerEnvironment {
         args: &line.args,
         env: &|_| None,
-        clock: &clock,
+        clock: &system_time,
         cwd: &work,
     });
     let [a, b] = ["a/y.yaml", "b/x.yaml"].map(|name| uri(&dir.join(name)));
@@ -413,7 +418,7 @@ fn ad_hoc_folders_close_with_their_last_document() {
         editor.tell("textDocument/didClose", document);
         assert_eq!(editor.server.folders.len(), left, "{uri}");
         editor.edit(&b);
-        editor.server.tell();
+        editor.server.publish_diagnostics();
     }
     fs::remove_dir_all(&dir).ok();
 }
@@ -427,9 +432,9 @@ fn a_panic_fails_only_one_request() {
     let broken = Cell::new(false);
     let clock = || {
         assert!(!broken.get(), "the clock is broken, as this test wants");
-        clock()
+        system_time()
     };
-    let mut editor = TestClient::new(World {
+    let mut editor = TestClient::new(ServerEnvironment {
         args: &line.args,
         env: &|_| None,
         clock: &clock,
@@ -454,7 +459,7 @@ fn a_panic_fails_only_one_request() {
             let code = error.map(|error| error.code);
             assert_eq!(code, Some(ErrorCode::InternalError as i32), "{method}");
         }
-        editor.server.tell();
+        editor.server.publish_diagnostics();
         let warnings = editor.server.outgoing();
         let logs = |message: &Message| matches!(message, Message::Notification(message) if message.method == "window/logMessage");
         assert!(

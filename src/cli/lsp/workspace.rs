@@ -9,14 +9,14 @@ use lsp_types::{
     WorkspaceFullDocumentDiagnosticReport, WorkspaceUnchangedDocumentDiagnosticReport,
 };
 
-use super::server::{Open, Server};
+use super::server::{LanguageServer, OpenDocument};
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::FileId;
-use crate::cli::lsp::features::{self, Names};
+use crate::cli::lsp::features::{self, DocumentUris};
 
-impl Server<'_> {
+impl LanguageServer<'_> {
     /// Reports each file that has or previously had diagnostics. Unchanged results are not resent.
-    pub(super) fn pulled_whole(
+    pub(super) fn workspace_report(
         &mut self,
         params: &WorkspaceDiagnosticParams,
     ) -> WorkspaceDiagnosticReport {
@@ -25,12 +25,12 @@ impl Server<'_> {
             .map(|previous| (previous.uri.as_str(), previous.value.as_str()))
             .collect_ordered();
         let mut items = Vec::new();
-        for (uri, version, found) in self.all_found() {
+        for (uri, version, found) in self.all_diagnostics() {
             let before = known.remove(uri.as_str());
             if before.is_none() && found.is_empty() {
                 continue;
             }
-            let id = id(&found);
+            let id = result_id_for(&found);
             items.push(if before == Some(&id) {
                 unchanged(uri, version, id)
             } else {
@@ -38,7 +38,7 @@ impl Server<'_> {
             });
         }
         // Clear the diagnostics of deleted files.
-        let nothing = id(&[]);
+        let nothing = result_id_for(&[]);
         known.retain(|_, id| *id != nothing);
         for uri in known.into_keys().filter_map(|uri| uri.parse().ok()) {
             items.push(full(uri, None, Vec::new(), nothing.clone()));
@@ -47,7 +47,7 @@ impl Server<'_> {
     }
 
     /// The diagnostics of every file, using the buffers of open documents.
-    fn all_found(&mut self) -> Vec<(Uri, Option<i64>, Vec<Diagnostic>)> {
+    fn all_diagnostics(&mut self) -> Vec<(Uri, Option<i64>, Vec<Diagnostic>)> {
         let mut all: BTreeMap<String, (Uri, Option<i64>, Vec<Diagnostic>)> = BTreeMap::new();
         for folder in 0..self.folders.len() {
             self.outcome(folder);
@@ -58,7 +58,7 @@ impl Server<'_> {
             let Some(known) = self.known.get_mut(&folder) else {
                 continue;
             };
-            let judged = || folders[folder].judged_whole(known.at);
+            let judged = || folders[folder].lint_all_files(known.at);
             let whole = known.whole.get_or_insert_with(judged);
             let mut of_file: BTreeMap<FileId, Vec<_>> = BTreeMap::new();
             for finding in &whole.findings {
@@ -76,7 +76,7 @@ impl Server<'_> {
                 all.insert(uri.as_str().to_owned(), (uri, None, found));
             }
         }
-        let of_open = |open: &Open| {
+        let of_open = |open: &OpenDocument| {
             let version = Some(i64::from(open.version));
             (open.uri.clone(), version, self.diagnostics(open))
         };
@@ -116,7 +116,7 @@ fn unchanged(
 }
 
 /// A result ID derived from the content, so that equal diagnostics have equal IDs.
-fn id(found: &[Diagnostic]) -> String {
+fn result_id_for(found: &[Diagnostic]) -> String {
     let mut hasher = DefaultHasher::new();
     let text = serde_json::to_string(found).unwrap_or_default();
     text.hash(&mut hasher);

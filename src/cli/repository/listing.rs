@@ -199,7 +199,7 @@ impl TreeBuilder {
                 );
             }
             Err(error) if error.kind() == std::io::ErrorKind::PermissionDenied => {
-                self.skip(path, error.into(), None)
+                self.skip(path, error.into(), None);
             }
             _ => return false,
         }

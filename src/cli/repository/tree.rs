@@ -41,7 +41,7 @@ impl SkipReason {
 impl fmt::Display for SkipReason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::TooLarge(limit) => write!(f, "it is larger than {}", values::sized(*limit)),
+            Self::TooLarge(limit) => write!(f, "it is larger than {}", values::format_size(*limit)),
             Self::MissingSubmodule => f.write_str("the submodule's commit is not available"),
             Self::UnresolvedLink => {
                 f.write_str("the symbolic link is broken or leaves the repository")
@@ -58,7 +58,7 @@ impl std::error::Error for SkipReason {}
 
 impl From<io::Error> for SkipReason {
     fn from(error: io::Error) -> Self {
-        Self::Unreadable(disk::reason(&error))
+        Self::Unreadable(disk::describe_io_error(&error))
     }
 }
 

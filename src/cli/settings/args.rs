@@ -16,28 +16,28 @@ pub(in crate::cli) struct SettingsArgs {
     ///
     /// [default: error]
     #[arg(long, value_enum, value_name = "LEVEL", help_heading = "Rules")]
-    pub deny: Option<Level>,
+    pub deny: Option<SeverityArg>,
     /// Minimum severity to show.
     ///
     /// Findings that fail the run (--deny) and findings of selected rules (--select) are always
     /// shown. Hidden findings are counted in the summary. [default: warning]
     #[arg(long, value_enum, value_name = "LEVEL", help_heading = "Rules")]
-    pub level: Option<Level>,
+    pub level: Option<SeverityArg>,
     /// Enable only these rules or groups.
     ///
     /// Takes a comma-separated list, or `all`. If a rule is both selected and ignored, the more
     /// specific selector wins. Can be repeated.
-    #[arg(long, value_name = "RULE", value_delimiter = ',', value_parser = values::selector, help_heading = "Rules")]
+    #[arg(long, value_name = "RULE", value_delimiter = ',', value_parser = values::parse_rule_selector, help_heading = "Rules")]
     pub select: Vec<String>,
     /// Disable these rules or groups.
     ///
     /// Takes a comma-separated list. Can be repeated.
-    #[arg(long, value_name = "RULE", value_delimiter = ',', value_parser = values::selector, help_heading = "Rules")]
+    #[arg(long, value_name = "RULE", value_delimiter = ',', value_parser = values::parse_rule_selector, help_heading = "Rules")]
     pub ignore: Vec<String>,
     /// Override the severity of a rule or group.
     ///
     /// Takes a comma-separated list. Can be repeated.
-    #[arg(long, value_name = "RULE=LEVEL", value_delimiter = ',', value_parser = values::severity, help_heading = "Rules")]
+    #[arg(long, value_name = "RULE=LEVEL", value_delimiter = ',', value_parser = values::parse_severity_override, help_heading = "Rules")]
     pub severity: Vec<(String, Severity)>,
     /// Suppress the findings recorded in FILE.
     ///
@@ -60,7 +60,7 @@ pub(in crate::cli) struct GateArgs {
     /// Set an API server feature gate.
     ///
     /// Takes a comma-separated list. Can be repeated.
-    #[arg(long = "feature-gate", value_name = "NAME=BOOL", value_delimiter = ',', value_parser = values::gate, help_heading = "Server")]
+    #[arg(long = "feature-gate", value_name = "NAME=BOOL", value_delimiter = ',', value_parser = values::parse_feature_gate, help_heading = "Server")]
     pub feature_gates: Vec<(String, bool)>,
     #[command(flatten)]
     pub release: ReleaseArgs,
@@ -87,7 +87,7 @@ impl From<ReleaseArgs> for GateArgs {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(in crate::cli) enum Level {
+pub(in crate::cli) enum SeverityArg {
     /// Errors.
     Error,
     /// Errors and warnings.
@@ -96,12 +96,12 @@ pub(in crate::cli) enum Level {
     Note,
 }
 
-impl From<Level> for Severity {
-    fn from(level: Level) -> Self {
+impl From<SeverityArg> for Severity {
+    fn from(level: SeverityArg) -> Self {
         match level {
-            Level::Error => Self::Error,
-            Level::Warning => Self::Warning,
-            Level::Note => Self::Note,
+            SeverityArg::Error => Self::Error,
+            SeverityArg::Warning => Self::Warning,
+            SeverityArg::Note => Self::Note,
         }
     }
 }

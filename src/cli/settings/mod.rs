@@ -8,26 +8,26 @@ use std::path::{Component, Path, PathBuf};
 
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
-use crate::analysis::landscape::{self, Input};
-use crate::base::config::file::{self, Configuration, NAME, RuleChoice, Words};
-use crate::base::config::{Choice, Gates, Layer, ProviderRules, Settings};
+use crate::analysis::landscape::{self, InputFile};
+use crate::base::config::file::{self, Configuration, NAME, RuleChoice, ValueParsers};
+use crate::base::config::{Gates, ProviderRules, RuleSelection, SelectionLayer, Settings};
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, LineColumn, Place, Sources};
 use crate::check::lint;
-use crate::cli::flags::{FileArgs, ProviderArgs};
-use crate::cli::paths::{is_matched, normal};
+use crate::cli::flags::{ConfigFileArgs, ProviderArgs};
+use crate::cli::paths::{matches_patterns, normalize_path};
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::{CliError, CliResult, Io, inputs, values};
-use crate::output::findings::{self, Look};
+use crate::output::findings::{self, FindingDisplayOptions};
 
 /// The maximum size of a configuration file.
 const MAX_FILE_SIZE: u64 = 1 << 20;
 
 /// A parsed configuration file.
 #[derive(Clone, Debug)]
-pub(super) struct Found {
+pub(super) struct LoadedConfig {
     /// The base directory for the paths in the file.
     pub dir: PathBuf,
     pub file: Configuration,
@@ -36,7 +36,7 @@ pub(super) struct Found {
     id: FileId,
 }
 
-impl Found {
+impl LoadedConfig {
     pub fn name(&self) -> &str {
         self.sources.get(self.id).name()
     }
@@ -48,7 +48,10 @@ impl Found {
 }
 
 /// Finds and parses the configuration file. Prints a source excerpt to stderr for each problem.
-pub(super) fn find(args: &FileArgs, io: &mut Io<'_>) -> CliResult<Option<Found>> {
+pub(super) fn load_config(
+    args: &ConfigFileArgs,
+    io: &mut Io<'_>,
+) -> CliResult<Option<LoadedConfig>> {
     let path = match &args.config {
         _ if args.no_config => return Ok(None),
         Some(path) => io.cwd.join(path),
@@ -68,7 +71,7 @@ pub(super) fn find(args: &FileArgs, io: &mut Io<'_>) -> CliResult<Option<Found>>
     let name = args
         .config
         .clone()
-        .unwrap_or_else(|| relative(&io.cwd, &path));
+        .unwrap_or_else(|| relative_path(&io.cwd, &path));
     let mut sources = Sources::default();
     let input = inputs::read_file(&path, &name, MAX_FILE_SIZE, &mut sources).map_err(|reason| {
         CliError::Config(format!(
@@ -76,11 +79,11 @@ pub(super) fn find(args: &FileArgs, io: &mut Io<'_>) -> CliResult<Option<Found>>
             name.display()
         ))
     })?;
-    let file = read(input, &sources, io)?;
+    let file = parse_or_report(input, &sources, io)?;
     let dir = path
         .parent()
         .map_or_else(|| io.cwd.clone(), Path::to_path_buf);
-    Ok(Some(Found {
+    Ok(Some(LoadedConfig {
         dir,
         file,
         sources,
@@ -96,7 +99,7 @@ fn warn_if_misnamed(io: &mut Io<'_>) {
         .map(|dir| dir.join(".cpcap.yml"))
         .find(|path| path.is_file())
     {
-        let name = relative(&io.cwd, &path);
+        let name = relative_path(&io.cwd, &path);
         io.complain(&format!(
             "warning: ignoring {}; rename it to {NAME} or pass it with --config",
             name.display()
@@ -114,10 +117,13 @@ pub(super) struct Fault {
 }
 
 /// Parses and validates a configuration file. Returns no configuration if the YAML is invalid.
-pub(super) fn checked(input: Input, sources: &Sources) -> (Option<Configuration>, Vec<Fault>) {
+pub(super) fn validate_config(
+    input: InputFile,
+    sources: &Sources,
+) -> (Option<Configuration>, Vec<Fault>) {
     // Reuse the lint rules for syntax errors and duplicate keys.
-    let files = landscape::read(sources, &[input]);
-    let findings = lint::texts(sources, files.iter());
+    let files = landscape::parse_files(sources, &[input]);
+    let findings = lint::check_syntax(sources, files.iter());
     if !findings.is_empty() {
         let errors = findings.into_iter().map(|finding| {
             // Drop the part about kubectl, which only applies to manifests.
@@ -132,10 +138,10 @@ pub(super) fn checked(input: Input, sources: &Sources) -> (Option<Configuration>
         });
         return (None, errors.collect());
     }
-    let words = Words {
-        selector: |text| values::selector(text).map_err(|error| error.to_string()),
-        provider: |text| values::provider_rules(text).map_err(|error| error.to_string()),
-        pattern: |text| values::path_pattern(text).map_err(|error| error.to_string()),
+    let words = ValueParsers {
+        selector: |text| values::parse_rule_selector(text).map_err(|error| error.to_string()),
+        provider: |text| values::parse_provider_rules(text).map_err(|error| error.to_string()),
+        pattern: |text| values::parse_path_pattern(text).map_err(|error| error.to_string()),
     };
     let (file, problems) = files.first().map_or_else(Default::default, |file| {
         file::read_configuration(&file.documents, file.text, words)
@@ -149,14 +155,18 @@ pub(super) fn checked(input: Input, sources: &Sources) -> (Option<Configuration>
     (Some(file), errors.collect())
 }
 
-fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> CliResult<Configuration> {
-    let look = Look {
+fn parse_or_report(
+    input: InputFile,
+    sources: &Sources,
+    io: &mut Io<'_>,
+) -> CliResult<Configuration> {
+    let look = FindingDisplayOptions {
         color: io.color(io.stderr_terminal, None),
         width: io.columns(),
-        ..Look::default()
+        ..FindingDisplayOptions::default()
     };
     let name = sources.get(input.file).name();
-    let (file, errors) = checked(input, sources);
+    let (file, errors) = validate_config(input, sources);
     for error in &errors {
         let what = match error.field.as_str() {
             "" => "error".to_owned(),
@@ -166,7 +176,7 @@ fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> CliResult<Configura
             file: input.file,
             span: error.span,
         };
-        drop(findings::failure(
+        drop(findings::write_fatal_error(
             &what,
             &error.message,
             error.help.as_deref(),
@@ -188,7 +198,7 @@ fn read(input: Input, sources: &Sources, io: &mut Io<'_>) -> CliResult<Configura
 }
 
 /// Returns the provider validation to apply.
-pub(super) fn provider_rules(args: &ProviderArgs, config: Option<&Found>) -> ProviderRules {
+pub(super) fn provider_rules(args: &ProviderArgs, config: Option<&LoadedConfig>) -> ProviderRules {
     let configured = || {
         config?
             .file
@@ -196,10 +206,10 @@ pub(super) fn provider_rules(args: &ProviderArgs, config: Option<&Found>) -> Pro
             .as_ref()
             .map(|rules| rules.value.clone())
     };
-    args.chosen().or_else(configured).unwrap_or_default()
+    args.rules().or_else(configured).unwrap_or_default()
 }
 
-pub(super) fn deny(args: &SettingsArgs, config: Option<&Found>) -> Severity {
+pub(super) fn failing_severity(args: &SettingsArgs, config: Option<&LoadedConfig>) -> Severity {
     let configured = || config?.file.deny.map(|deny| deny.value);
     args.deny
         .map(Severity::from)
@@ -208,30 +218,32 @@ pub(super) fn deny(args: &SettingsArgs, config: Option<&Found>) -> Severity {
 }
 
 /// Returns the minimum severity to show. Findings that fail the run are always shown.
-pub(super) fn level(args: &SettingsArgs, config: Option<&Found>) -> Severity {
+pub(super) fn minimum_severity(args: &SettingsArgs, config: Option<&LoadedConfig>) -> Severity {
     let configured = || config?.file.level.map(|level| level.value);
     args.level
         .map(Severity::from)
         .or_else(configured)
         .unwrap_or(Severity::Warning)
-        .min(deny(args, config))
+        .min(failing_severity(args, config))
 }
 
 /// Returns the `with` paths of the configuration file, relative to `cwd`.
-pub(super) fn context(config: Option<&Found>, cwd: &Path) -> Vec<PathBuf> {
-    context_at(config, cwd).map(|(path, _)| path).collect()
+pub(super) fn context(config: Option<&LoadedConfig>, cwd: &Path) -> Vec<PathBuf> {
+    context_paths_with_locations(config, cwd)
+        .map(|(path, _)| path)
+        .collect()
 }
 
 /// Returns each `with` path with its location in the configuration file.
-pub(super) fn context_at<'f>(
-    config: Option<&'f Found>,
+pub(super) fn context_paths_with_locations<'f>(
+    config: Option<&'f LoadedConfig>,
     cwd: &'f Path,
 ) -> impl Iterator<Item = (PathBuf, String)> + 'f {
     config.into_iter().flat_map(move |config| {
         config.file.with.iter().map(move |path| {
             let at = config.position(path.span);
             (
-                relative(cwd, &config.dir.join(&path.value)),
+                relative_path(cwd, &config.dir.join(&path.value)),
                 format!("{}:{}:{}", config.name(), at.line, at.column),
             )
         })
@@ -239,46 +251,47 @@ pub(super) fn context_at<'f>(
 }
 
 /// Returns the patterns that directory searches skip.
-pub(super) fn exclude(config: Option<&Found>) -> Gitignore {
+pub(super) fn exclude_patterns(config: Option<&LoadedConfig>) -> Gitignore {
     config.map_or_else(Gitignore::empty, |config| {
-        patterns(&config.dir, &config.file.exclude)
+        compile_patterns(&config.dir, &config.file.exclude)
     })
 }
 
 /// Builds the lint settings: feature gates, rule selection, level and provider validation.
-pub(super) fn settings(
+pub(super) fn build_lint_settings(
     args: &SettingsArgs,
-    config: Option<&Found>,
+    config: Option<&LoadedConfig>,
     gates: Gates,
-    (inputs, sources): (&[Input], &Sources),
+    (inputs, sources): (&[InputFile], &Sources),
     (cwd, now): (&Path, Time),
 ) -> Settings {
     Settings {
         gates,
         provider_rules: provider_rules(&args.provider, config),
-        choice: choice(args, config, inputs, sources, cwd),
-        level: level(args, config),
+        choice: build_rule_selection(args, config, inputs, sources, cwd),
+        level: minimum_severity(args, config),
         silences: true,
         ..Settings::at(now)
     }
 }
 
 /// Builds the rule selection from the configuration file, its overrides and the flags.
-pub(super) fn choice(
+pub(super) fn build_rule_selection(
     args: &SettingsArgs,
-    config: Option<&Found>,
-    inputs: &[Input],
+    config: Option<&LoadedConfig>,
+    inputs: &[InputFile],
     sources: &Sources,
     cwd: &Path,
-) -> Choice {
+) -> RuleSelection {
     let mut layers = Vec::new();
     if let Some(config) = config {
-        layers.push(layer(&config.file.rules, None));
+        layers.push(build_layer(&config.file.rules, None));
         for path_override in &config.file.overrides {
-            let patterns = patterns(&config.dir, &path_override.paths);
-            let matched =
-                |input: &&Input| is_matched(&patterns, &cwd.join(sources.get(input.file).name()));
-            layers.push(layer(
+            let patterns = compile_patterns(&config.dir, &path_override.paths);
+            let matched = |input: &&InputFile| {
+                matches_patterns(&patterns, &cwd.join(sources.get(input.file).name()))
+            };
+            layers.push(build_layer(
                 &path_override.rules,
                 Some(
                     inputs
@@ -290,16 +303,16 @@ pub(super) fn choice(
             ));
         }
     }
-    layers.push(Layer {
+    layers.push(SelectionLayer {
         files: None,
         select: args.select.clone(),
         ignore: args.ignore.clone(),
         severities: args.severity.iter().cloned().collect(),
     });
-    Choice { layers }
+    RuleSelection { layers }
 }
 
-fn layer(rules: &RuleChoice, files: Option<BTreeSet<FileId>>) -> Layer {
+fn build_layer(rules: &RuleChoice, files: Option<BTreeSet<FileId>>) -> SelectionLayer {
     let strings =
         |strings: &[Spanned<String>]| strings.iter().map(|text| text.value.clone()).collect();
     let severities = rules
@@ -307,7 +320,7 @@ fn layer(rules: &RuleChoice, files: Option<BTreeSet<FileId>>) -> Layer {
         .iter()
         .map(|severity| severity.value.clone())
         .collect();
-    Layer {
+    SelectionLayer {
         files,
         select: strings(&rules.select),
         ignore: strings(&rules.ignore),
@@ -316,7 +329,7 @@ fn layer(rules: &RuleChoice, files: Option<BTreeSet<FileId>>) -> Layer {
 }
 
 /// Compiles `.gitignore` patterns, which were validated when the file was parsed.
-fn patterns(dir: &Path, patterns: &[Spanned<String>]) -> Gitignore {
+fn compile_patterns(dir: &Path, patterns: &[Spanned<String>]) -> Gitignore {
     let mut builder = GitignoreBuilder::new(dir);
     for pattern in patterns {
         drop(builder.add_line(None, &pattern.value));
@@ -325,8 +338,8 @@ fn patterns(dir: &Path, patterns: &[Spanned<String>]) -> Gitignore {
 }
 
 /// Returns `to` relative to the directory `from`.
-pub(super) fn relative(from: &Path, to: &Path) -> PathBuf {
-    let to = normal(to);
+pub(super) fn relative_path(from: &Path, to: &Path) -> PathBuf {
+    let to = normalize_path(to);
     let shared = from
         .components()
         .zip(to.components())
@@ -352,7 +365,7 @@ mod tests {
     #[test]
     fn makes_paths_relative() {
         let relative_text = |from: &str, to: &str| {
-            relative(Path::new(from), Path::new(to))
+            relative_path(Path::new(from), Path::new(to))
                 .display()
                 .to_string()
         };

@@ -1,9 +1,9 @@
 //! Determines the Gardener release and the feature gates of a landscape.
 
-use super::Found;
+use super::LoadedConfig;
 use super::args::GateArgs;
 use crate::analysis::garden::{GardenGate, read_garden_gates};
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::{GATES, Gates, gate_names, known_gate};
 use crate::base::deployment::SHOOT_GATES;
 use crate::base::release::GardenerRelease;
@@ -11,7 +11,10 @@ use crate::base::source::Sources;
 use crate::cli::{CliError, CliResult};
 
 /// Returns the release that the flags or the configuration file select.
-pub(in crate::cli) fn selected_release(args: &GateArgs, config: Option<&Found>) -> GardenerRelease {
+pub(in crate::cli) fn selected_release(
+    args: &GateArgs,
+    config: Option<&LoadedConfig>,
+) -> GardenerRelease {
     args.release
         .gardener_version
         .or_else(|| config?.file.gardener_release)
@@ -23,8 +26,8 @@ pub(in crate::cli) fn selected_release(args: &GateArgs, config: Option<&Found>) 
 /// Flags override the configuration file, which overrides a Garden in `inputs`.
 pub(in crate::cli) fn configure_server(
     args: &GateArgs,
-    config: Option<&Found>,
-    inputs: &[Input],
+    config: Option<&LoadedConfig>,
+    inputs: &[InputFile],
     sources: &mut Sources,
 ) -> CliResult<(Gates, Vec<String>)> {
     let release = selected_release(args, config);

@@ -6,11 +6,11 @@ use crate::base::model::cloudprofile::{Capability, CloudProfile};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
-use crate::base::yaml::Step;
+use crate::base::yaml::AnnotationStep;
 use crate::gardener::apply::overlay::FieldOverlay;
 use crate::gardener::effective;
-use crate::gardener::merge::{Dropped, version_list};
-use crate::gardener::shoot::{FilledValue, Offer, filled};
+use crate::gardener::merge::{DroppedVersions, version_list};
+use crate::gardener::shoot::{DefaultedValue, ProfileCatalog, list_defaulted_fields};
 
 /// Records the architectures, flavors and capabilities that are derived for a CloudProfile.
 ///
@@ -84,7 +84,7 @@ fn capabilities_to_json(capabilities: &[Capability<'_>]) -> Json {
 }
 
 /// Records the inactive versions and empty images that the API server does not store.
-pub fn remove_dropped_versions(overlay: &mut FieldOverlay, dropped: &Dropped) {
+pub fn remove_dropped_versions(overlay: &mut FieldOverlay, dropped: &DroppedVersions) {
     for (image, index) in dropped.positions() {
         overlay.remove(version_list(image).index(index));
     }
@@ -98,20 +98,20 @@ pub fn add_shoot_defaults<'a>(
     overlay: &mut FieldOverlay,
     request: &Shoot<'a>,
     stored: &Shoot<'a>,
-    profile: &Offer<'a>,
+    profile: &ProfileCatalog<'a>,
 ) {
-    for default in filled(request, stored, profile) {
+    for default in list_defaulted_fields(request, stored, profile) {
         let path = default
             .path
             .iter()
             .fold(FieldPath::ROOT, |path, step| match step {
-                Step::Key(name) => path.field(name),
-                Step::Item(index) => path.index(*index),
+                AnnotationStep::Key(name) => path.field(name),
+                AnnotationStep::Item(index) => path.index(*index),
             });
         let value = match default.value {
-            FilledValue::Text(text) => text.into(),
-            FilledValue::Bool(flag) => flag.into(),
-            FilledValue::Int(number) => number.into(),
+            DefaultedValue::Text(text) => text.into(),
+            DefaultedValue::Bool(flag) => flag.into(),
+            DefaultedValue::Int(number) => number.into(),
         };
         overlay.set(path, value);
     }

@@ -9,7 +9,7 @@ use crate::base::deployment::ApplyMode;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::source::Span;
-use crate::base::yaml::Value;
+use crate::base::yaml::NodeValue;
 use crate::gardener::apply::overlay::FieldOverlay;
 
 /// The annotation in which client-side apply records the manifest.
@@ -119,7 +119,7 @@ impl ThreeWayMerge {
         manifest: Cursor<'t>,
         path: &Path<'_>,
     ) {
-        if manifest.value() != Value::Mapping {
+        if manifest.value() != NodeValue::Mapping {
             return;
         }
         let fields = |object: Cursor<'t>| object.map(|name, value| (*name, value)).value;
@@ -129,13 +129,13 @@ impl ThreeWayMerge {
             let (path, previous) = (path.field(name), previous.get(name).copied());
             match (wanted.get(name), merge_key(name)) {
                 (None, _) if previous.is_none_or(|value| !value.is_set()) => {
-                    self.retain(stored, &path)
+                    self.retain(stored, &path);
                 }
                 (Some(&list), Some(key)) if self.merges_lists => {
                     self.merge_entries(stored, previous, list, key, &path);
                 }
                 (Some(&value), None) if !is_opaque(name) => {
-                    self.merge_fields(stored, previous, value, &path)
+                    self.merge_fields(stored, previous, value, &path);
                 }
                 _ => {}
             }
@@ -150,7 +150,7 @@ impl ThreeWayMerge {
         key: &'static str,
         path: &Path<'_>,
     ) {
-        if manifest.value() != Value::Sequence {
+        if manifest.value() != NodeValue::Sequence {
             return;
         }
         let wanted = entries_by_key(manifest, key);

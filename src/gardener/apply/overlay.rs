@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::Value as Json;
 
 use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::yaml::{Document, EditStep, NodeId};
+use crate::base::yaml::{EditStep, NodeId, YamlDocument};
 
 /// Values that are added to, replaced in or removed from a manifest. List indexes refer to the
 /// manifest.
@@ -62,16 +62,16 @@ impl FieldOverlay {
     #[must_use]
     pub fn apply_to<'s>(
         &self,
-        document: &Document<'_>,
+        document: &YamlDocument<'_>,
         text: &'s str,
         object: NodeId,
-    ) -> Document<'s> {
+    ) -> YamlDocument<'s> {
         let edits: Vec<_> = self
             .0
             .iter()
             .map(|(path, value)| (path.steps(), value.as_ref()))
             .collect();
-        Document {
+        YamlDocument {
             index: document.index,
             span: document.span,
             tree: document.tree.edited_copy(text, object, &edits),

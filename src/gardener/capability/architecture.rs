@@ -30,7 +30,7 @@ pub fn of_version<'t>(
     let named = version
         .capability_flavors
         .iter()
-        .flat_map(|flavor| super::written(&flavor.capabilities, ARCHITECTURE));
+        .flat_map(|flavor| super::declared_values(&flavor.capabilities, ARCHITECTURE));
     let from_flavors = if version.capability_flavors.is_empty() {
         once_each(vocabulary.architectures())
     } else {
@@ -74,7 +74,7 @@ pub fn named_by_flavors<'t>(version: &MachineImageVersion<'t>) -> Vec<Spanned<&'
         version
             .capability_flavors
             .iter()
-            .flat_map(|flavor| super::written(&flavor.capabilities, ARCHITECTURE)),
+            .flat_map(|flavor| super::declared_values(&flavor.capabilities, ARCHITECTURE)),
     )
 }
 

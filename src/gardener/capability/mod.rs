@@ -8,10 +8,22 @@ pub mod traits;
 mod vocabulary;
 pub mod worker;
 
-pub use row::{Bit, Layout, Row, Rows};
-pub use select::{Selected, Selection, Step, choose, documented, documented_steps, select};
-pub use vocabulary::{ARCHITECTURE, ARCHITECTURES, Definition, Vocabulary, written};
-pub use worker::Demand;
+pub use row::{Bit, BitLayout, CapabilityRow, RowCache};
+pub use select::{
+    EliminationStep, FlavorSelection, SelectionOutcome, choose_flavor, documented_steps, select,
+    select_as_documented,
+};
+pub use vocabulary::{ARCHITECTURE, ARCHITECTURES, Definition, Vocabulary, declared_values};
+pub use worker::WorkerRequirements;
 
 /// Names of capabilities that begin with this belong to Gardener.
 pub const RESERVED_PREFIX: &str = "gardener-";
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    BitLayout as Layout, CapabilityRow as Row, EliminationStep as Step,
+    FlavorSelection as Selection, RowCache as Rows, SelectionOutcome as Selected,
+    WorkerRequirements as Demand, choose_flavor as choose, declared_values as written,
+    select_as_documented as documented,
+};

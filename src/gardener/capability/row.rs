@@ -1,5 +1,5 @@
 //! Capability maps as rows of bits: one bit for each (capability, value) of the vocabulary, in
-//! order. Compatibility is an intersection within each capability's bits, preference the order of
+//! order. Two rows are compatible if they share a bit in every capability. Preference compares
 //! the rows as binary numbers (`docs/gardener/capabilities.md#selection`).
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,11 +8,11 @@ use std::ptr;
 use crate::base::model::cloudprofile::Capabilities;
 use crate::gardener::capability::Vocabulary;
 
-/// Where each value of a vocabulary has its bit.
+/// Maps each capability value to its bit position.
 #[derive(Clone, Debug, Default)]
-pub struct Layout<'t> {
-    columns: Vec<Column<'t>>,
-    /// The position of each capability: look-ups are many.
+pub struct BitLayout<'t> {
+    columns: Vec<CapabilityColumn<'t>>,
+    /// The index of each capability, cached because lookups are frequent.
     positions: BTreeMap<&'t str, usize>,
     /// The bits of all values.
     all: Vec<u64>,
@@ -22,7 +22,7 @@ pub struct Layout<'t> {
 
 /// The bits of one capability.
 #[derive(Clone, Debug)]
-struct Column<'t> {
+struct CapabilityColumn<'t> {
     name: &'t str,
     /// The values, each once, most preferred first.
     values: Vec<&'t str>,
@@ -35,7 +35,7 @@ struct Column<'t> {
 /// A capability map after defaulting. Rows order as binary numbers whose first bit is the most
 /// preferred value of the most significant capability.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Row<'t> {
+pub struct CapabilityRow<'t> {
     known: Vec<u64>,
     /// Values that the vocabulary does not list, sorted: they are never preferred, but match each
     /// other.
@@ -44,9 +44,9 @@ pub struct Row<'t> {
 
 /// Rows of many capability maps, each map made into a row once. Equal rows have one number.
 #[derive(Debug)]
-pub struct Rows<'l, 'a, 't> {
-    layout: &'l Layout<'t>,
-    rows: Vec<Row<'t>>,
+pub struct RowCache<'l, 'a, 't> {
+    layout: &'l BitLayout<'t>,
+    rows: Vec<CapabilityRow<'t>>,
     numbers: Vec<(&'a Capabilities<'t>, usize)>,
 }
 
@@ -57,9 +57,9 @@ pub struct Bit<'t> {
     pub value: &'t str,
 }
 
-impl<'l, 'a, 't> Rows<'l, 'a, 't> {
+impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
     #[must_use]
-    pub fn new(layout: &'l Layout<'t>) -> Self {
+    pub fn new(layout: &'l BitLayout<'t>) -> Self {
         Self {
             layout,
             rows: Vec::new(),
@@ -90,13 +90,13 @@ impl<'l, 'a, 't> Rows<'l, 'a, 't> {
 
     /// The rows with these numbers.
     #[must_use]
-    pub fn of(&self, numbers: &[usize]) -> Vec<Row<'t>> {
+    pub fn of(&self, numbers: &[usize]) -> Vec<CapabilityRow<'t>> {
         let row = |number: &usize| self.rows.get(*number).cloned();
         numbers.iter().filter_map(row).collect()
     }
 }
 
-impl<'t> Layout<'t> {
+impl<'t> BitLayout<'t> {
     /// The layout of a vocabulary. A value that is listed twice has one bit, at its first place.
     #[must_use]
     pub fn new(vocabulary: &Vocabulary<'t>) -> Self {
@@ -123,7 +123,7 @@ impl<'t> Layout<'t> {
             let first_bit = bit;
             bit += values.len();
             positions.insert(*definition.name, columns.len());
-            columns.push(Column {
+            columns.push(CapabilityColumn {
                 name: *definition.name,
                 values,
                 positions: value_positions,
@@ -187,19 +187,19 @@ impl<'t> Layout<'t> {
 
     /// The row of a flavor, after defaulting.
     #[must_use]
-    pub fn row(&self, capabilities: &Capabilities<'t>) -> Row<'t> {
+    pub fn row(&self, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
         self.filled(self.bare.clone(), capabilities)
     }
 
     /// The row of a machine type or a worker pool, after defaulting: what it leaves out it does not
     /// restrict.
     #[must_use]
-    pub fn machine_row(&self, capabilities: &Capabilities<'t>) -> Row<'t> {
+    pub fn machine_row(&self, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
         self.filled(self.all.clone(), capabilities)
     }
 
-    fn filled(&self, known: Vec<u64>, capabilities: &Capabilities<'t>) -> Row<'t> {
-        let mut row = Row {
+    fn filled(&self, known: Vec<u64>, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
+        let mut row = CapabilityRow {
             known,
             unknown: Vec::new(),
         };
@@ -233,14 +233,14 @@ impl<'t> Layout<'t> {
 
     /// Whether two rows share a value in every capability.
     #[must_use]
-    pub fn compatible(&self, a: &Row<'t>, b: &Row<'t>) -> bool {
+    pub fn compatible(&self, a: &CapabilityRow<'t>, b: &CapabilityRow<'t>) -> bool {
         (0..self.columns.len()).all(|capability| self.shares(capability, &[a, b]))
     }
 
     /// The capabilities, by position, in which the rows have no value in common, all at once: rows
     /// that fit pairwise may still have none.
     #[must_use]
-    pub fn clashes(&self, rows: &[&Row<'t>]) -> Vec<usize> {
+    pub fn clashes(&self, rows: &[&CapabilityRow<'t>]) -> Vec<usize> {
         (0..self.columns.len())
             .filter(|capability| !self.shares(*capability, rows))
             .collect()
@@ -248,8 +248,8 @@ impl<'t> Layout<'t> {
 
     /// The capabilities, by position, in which two rows do not have the same values.
     #[must_use]
-    pub fn differing(&self, a: &Row<'t>, b: &Row<'t>) -> Vec<usize> {
-        let unknown = |row: &Row<'t>, capability| {
+    pub fn differing(&self, a: &CapabilityRow<'t>, b: &CapabilityRow<'t>) -> Vec<usize> {
+        let unknown = |row: &CapabilityRow<'t>, capability| {
             row.unknown
                 .iter()
                 .filter(|value| value.0 == capability)
@@ -268,13 +268,17 @@ impl<'t> Layout<'t> {
 
     /// The first value that decides between two rows: the winner lists it and the loser does not.
     #[must_use]
-    pub fn deciding(&self, winner: &Row<'t>, loser: &Row<'t>) -> Option<Bit<'t>> {
+    pub fn deciding(
+        &self,
+        winner: &CapabilityRow<'t>,
+        loser: &CapabilityRow<'t>,
+    ) -> Option<Bit<'t>> {
         self.bits()
             .find(|(at, _)| winner.has(*at) && !loser.has(*at))
             .map(|(_, bit)| bit)
     }
 
-    fn shares(&self, capability: usize, rows: &[&Row<'t>]) -> bool {
+    fn shares(&self, capability: usize, rows: &[&CapabilityRow<'t>]) -> bool {
         let Some((first, rest)) = rows.split_first() else {
             return true;
         };
@@ -289,7 +293,7 @@ impl<'t> Layout<'t> {
     }
 }
 
-impl Row<'_> {
+impl CapabilityRow<'_> {
     /// Whether a bit is set.
     #[must_use]
     pub fn has(&self, bit: usize) -> bool {

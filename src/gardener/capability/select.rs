@@ -1,11 +1,11 @@
 //! Selection: which one of several compatible flavors is taken, step by step, and by the rule that
 //! the operator guide describes instead (`docs/gardener/capabilities.md#selection`).
 
-use crate::gardener::capability::row::{Bit, Layout, Row};
+use crate::gardener::capability::row::{Bit, BitLayout, CapabilityRow};
 
 /// Which candidate a selection takes. Numbers are positions in the list of candidates.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Selected {
+pub enum SelectionOutcome {
     Nothing,
     One(usize),
     /// Selection cannot choose between these flavors: an error at run time that no admission
@@ -13,7 +13,7 @@ pub enum Selected {
     Ambiguous(Vec<usize>),
 }
 
-impl Selected {
+impl SelectionOutcome {
     /// The candidate that is taken, and those that it cannot choose between.
     #[must_use]
     pub fn parts(&self) -> (Option<usize>, &[usize]) {
@@ -27,16 +27,16 @@ impl Selected {
 
 /// A selection with its reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Selection<'t> {
+pub struct FlavorSelection<'t> {
     pub compatible: Vec<usize>,
     /// The eliminations, in order; values that eliminate nobody are left out.
-    pub steps: Vec<Step<'t>>,
-    pub selected: Selected,
+    pub steps: Vec<EliminationStep<'t>>,
+    pub selected: SelectionOutcome,
 }
 
 /// One elimination: some candidates list the value, those that do not drop out.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step<'t> {
+pub struct EliminationStep<'t> {
     /// The capability and its value.
     pub bit: Bit<'t>,
     pub kept: Vec<usize>,
@@ -45,7 +45,11 @@ pub struct Step<'t> {
 
 /// The outcome alone: the compatible row that is the largest binary number.
 #[must_use]
-pub fn choose<'t>(layout: &Layout<'t>, machine: &Row<'t>, candidates: &[Row<'t>]) -> Selected {
+pub fn choose_flavor<'t>(
+    layout: &BitLayout<'t>,
+    machine: &CapabilityRow<'t>,
+    candidates: &[CapabilityRow<'t>],
+) -> SelectionOutcome {
     let mut best: Vec<usize> = Vec::new();
     for (index, row) in candidates.iter().enumerate() {
         if !layout.compatible(machine, row) {
@@ -65,7 +69,11 @@ pub fn choose<'t>(layout: &Layout<'t>, machine: &Row<'t>, candidates: &[Row<'t>]
 
 /// The selection with every elimination, as the page walks it.
 #[must_use]
-pub fn select<'t>(layout: &Layout<'t>, machine: &Row<'t>, candidates: &[Row<'t>]) -> Selection<'t> {
+pub fn select<'t>(
+    layout: &BitLayout<'t>,
+    machine: &CapabilityRow<'t>,
+    candidates: &[CapabilityRow<'t>],
+) -> FlavorSelection<'t> {
     let compatible: Vec<usize> = (0..candidates.len())
         .filter(|index| layout.compatible(machine, &candidates[*index]))
         .collect();
@@ -79,10 +87,10 @@ pub fn select<'t>(layout: &Layout<'t>, machine: &Row<'t>, candidates: &[Row<'t>]
             left.iter().partition(|index| candidates[**index].has(at));
         if !kept.is_empty() && !dropped.is_empty() {
             left.clone_from(&kept);
-            steps.push(Step { bit, kept, dropped });
+            steps.push(EliminationStep { bit, kept, dropped });
         }
     }
-    Selection {
+    FlavorSelection {
         compatible,
         steps,
         selected: outcome(left),
@@ -92,17 +100,21 @@ pub fn select<'t>(layout: &Layout<'t>, machine: &Row<'t>, candidates: &[Row<'t>]
 /// The order of the operator guide: compare the most preferred value of each candidate, capability
 /// by capability; the first capability in which they differ decides. Gardener does not do so.
 #[must_use]
-pub fn documented<'t>(layout: &Layout<'t>, machine: &Row<'t>, candidates: &[Row<'t>]) -> Selected {
+pub fn select_as_documented<'t>(
+    layout: &BitLayout<'t>,
+    machine: &CapabilityRow<'t>,
+    candidates: &[CapabilityRow<'t>],
+) -> SelectionOutcome {
     documented_steps(layout, machine, candidates).selected
 }
 
 /// The selection that the operator guide describes, with every elimination.
 #[must_use]
 pub fn documented_steps<'t>(
-    layout: &Layout<'t>,
-    machine: &Row<'t>,
-    candidates: &[Row<'t>],
-) -> Selection<'t> {
+    layout: &BitLayout<'t>,
+    machine: &CapabilityRow<'t>,
+    candidates: &[CapabilityRow<'t>],
+) -> FlavorSelection<'t> {
     let compatible: Vec<usize> = (0..candidates.len())
         .filter(|index| layout.compatible(machine, &candidates[*index]))
         .collect();
@@ -123,20 +135,20 @@ pub fn documented_steps<'t>(
         decided = Some(bit.capability);
         if !dropped.is_empty() {
             left.clone_from(&kept);
-            steps.push(Step { bit, kept, dropped });
+            steps.push(EliminationStep { bit, kept, dropped });
         }
     }
-    Selection {
+    FlavorSelection {
         compatible,
         steps,
         selected: outcome(left),
     }
 }
 
-fn outcome(left: Vec<usize>) -> Selected {
+fn outcome(left: Vec<usize>) -> SelectionOutcome {
     match left[..] {
-        [] => Selected::Nothing,
-        [one] => Selected::One(one),
-        _ => Selected::Ambiguous(left),
+        [] => SelectionOutcome::Nothing,
+        [one] => SelectionOutcome::One(one),
+        _ => SelectionOutcome::Ambiguous(left),
     }
 }

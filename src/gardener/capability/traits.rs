@@ -54,7 +54,7 @@ const STAGES: [&str; 10] = [
 
 /// A capability that words of names and versions stand for.
 #[derive(Debug)]
-pub struct Familiar {
+pub struct WellKnownCapability {
     /// Its name.
     pub name: &'static str,
     /// Its values, the preferred one first.
@@ -68,8 +68,8 @@ pub struct Familiar {
 }
 
 /// The capabilities whose words are clear.
-pub static FAMILIAR: [Familiar; 6] = [
-    Familiar {
+pub static FAMILIAR: [WellKnownCapability; 6] = [
+    WellKnownCapability {
         name: super::ARCHITECTURE,
         values: &super::ARCHITECTURES,
         plain: "amd64",
@@ -83,7 +83,7 @@ pub static FAMILIAR: [Familiar; 6] = [
         ],
         of_machine_types: &[],
     },
-    Familiar {
+    WellKnownCapability {
         name: "generation",
         values: &["gen2", "gen1"],
         plain: "gen1",
@@ -95,7 +95,7 @@ pub static FAMILIAR: [Familiar; 6] = [
         ],
         of_machine_types: &["gen1", "gen2"],
     },
-    Familiar {
+    WellKnownCapability {
         name: "machineHostType",
         values: &["virtual", "metal"],
         plain: "virtual",
@@ -107,14 +107,14 @@ pub static FAMILIAR: [Familiar; 6] = [
         ],
         of_machine_types: &["metal", "baremetal"],
     },
-    Familiar {
+    WellKnownCapability {
         name: "bootMode",
         values: &["secureboot", "standard"],
         plain: "standard",
         words: &[("secureboot", "secureboot"), ("trusted", "secureboot")],
         of_machine_types: &["secureboot"],
     },
-    Familiar {
+    WellKnownCapability {
         name: "firmware",
         values: &["uefi", "bios"],
         plain: "bios",
@@ -126,7 +126,7 @@ pub static FAMILIAR: [Familiar; 6] = [
         ],
         of_machine_types: &["uefi", "bios"],
     },
-    Familiar {
+    WellKnownCapability {
         name: "storageAccess",
         values: &["NVMe", "SCSI"],
         plain: "SCSI",
@@ -147,3 +147,7 @@ pub fn words(text: &str) -> impl Iterator<Item = String> {
 pub fn is_trait(word: &str, values: &BTreeSet<String>) -> bool {
     !STAGES.contains(&word) && (TRAITS.contains(&word) || values.contains(word))
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::WellKnownCapability as Familiar;

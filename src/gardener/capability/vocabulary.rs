@@ -144,7 +144,10 @@ impl<'t> Vocabulary<'t> {
 
 /// The values that a capability map itself has for a capability; none where it leaves it out.
 #[must_use]
-pub fn written<'a, 't>(capabilities: &'a Capabilities<'t>, name: &str) -> &'a [Spanned<&'t str>] {
+pub fn declared_values<'a, 't>(
+    capabilities: &'a Capabilities<'t>,
+    name: &str,
+) -> &'a [Spanned<&'t str>] {
     capabilities
         .iter()
         .find(|capability| *capability.name == name)
@@ -198,6 +201,6 @@ mod tests {
         assert_eq!(vocabulary.defaulted(&map, "a").map(<[_]>::len), Some(0));
         assert_eq!(vocabulary.defaulted(&map, "b").map(<[_]>::len), Some(1));
         assert_eq!(vocabulary.defaulted(&map, "c").map(<[_]>::len), None);
-        assert!(written(&map, "b").is_empty());
+        assert!(declared_values(&map, "b").is_empty());
     }
 }

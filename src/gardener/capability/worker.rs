@@ -122,7 +122,7 @@ pub fn add_to(profile: &mut CloudProfile<'_>) {
 
 /// The capabilities that a worker pool asks of its image.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Demand {
+pub struct WorkerRequirements {
     /// It is to boot securely.
     pub secure_boot: bool,
     /// Its nodes are updated in place.
@@ -133,7 +133,7 @@ pub struct Demand {
     pub trusted_launch: bool,
 }
 
-impl Demand {
+impl WorkerRequirements {
     /// How many different ones there are.
     pub const COUNT: usize = 2 * 2 * 5 * 2;
 
@@ -217,3 +217,7 @@ impl Demand {
             + 2 * (usize::from(self.in_place) + 2 * (usize::from(self.trusted_launch) + 2 * gpu))
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::WorkerRequirements as Demand;

@@ -1,8 +1,8 @@
 //! The part of a Shoot that maintenance looks at.
 
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::Demand;
-use crate::gardener::maintenance::{AutoUpdate, Cluster, DEFAULT_CRI, Pool, PoolImage};
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::maintenance::{AutoUpdate, Cluster, DEFAULT_CRI, MaintainedPool, PoolImage};
 
 /// The architecture of a pool without one, whose machine type has none either.
 const DEFAULT_ARCHITECTURE: &str = "amd64";
@@ -35,7 +35,7 @@ impl<'t> Cluster<'t> {
     }
 }
 
-fn pool<'t>(worker: &Worker<'t>, provider_type: &str) -> Pool<'t> {
+fn pool<'t>(worker: &Worker<'t>, provider_type: &str) -> MaintainedPool<'t> {
     let image = worker.image.as_ref();
     let image = image.and_then(|image| {
         Some(PoolImage {
@@ -47,7 +47,7 @@ fn pool<'t>(worker: &Worker<'t>, provider_type: &str) -> Pool<'t> {
         .cri
         .iter()
         .flat_map(|cri| cri.container_runtimes.iter());
-    Pool {
+    MaintainedPool {
         name: *worker.name,
         machine_type: *worker.machine_type,
         architecture: worker.architecture.unwrap_or(DEFAULT_ARCHITECTURE),
@@ -59,6 +59,6 @@ fn pool<'t>(worker: &Worker<'t>, provider_type: &str) -> Pool<'t> {
             .kubernetes
             .as_ref()
             .and_then(|kubernetes| *kubernetes.version),
-        demand: Demand::of(worker, provider_type),
+        demand: WorkerRequirements::of(worker, provider_type),
     }
 }

@@ -2,15 +2,16 @@
 
 use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::Classification;
-use crate::base::model::normalised::Comparison;
+use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::gardener::maintenance::choose::{self, Candidate, InUse};
+use crate::gardener::maintenance::choose::{self, InUse, UpdateCandidate};
 use crate::gardener::maintenance::{
-    Absence, Aside, Cause, Cluster, Fault, How, Kubelet, Maintenance, Move, Outcome, Pool,
-    PoolImage, Stay, Strategy,
+    Absence, CandidateSkipReason, Cluster, KubeletConstraint, MaintainedPool, Maintenance,
+    NoUpdateReason, Outcome, PoolImage, Strategy, UpdateCause, UpdateFailure, UpdateMethod,
+    VersionUpdate,
 };
-use crate::gardener::matching::{self, Machine};
+use crate::gardener::matching::{self, IndexedMachineType};
 
 /// The next step for the image of a worker pool.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +37,7 @@ pub enum ImagesFault {
 
 /// The filter that removes a version.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Filter<'t> {
+pub enum ImageFilter<'t> {
     /// It does not support the pool's architecture, only these.
     Architecture(Vec<&'t str>),
     /// Its flavors are incompatible with the capabilities of the machine type.
@@ -67,7 +68,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     pub(super) fn image(
         &self,
         at: usize,
-        pool: &Pool<'t>,
+        pool: &MaintainedPool<'t>,
         cluster: &Cluster<'t>,
         now: Time,
     ) -> Result<ImageStep<'t>, ImagesFault> {
@@ -79,7 +80,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 image: None,
                 strategy: Strategy::Major,
                 current: None,
-                outcome: Outcome::Stays(Stay::Nothing),
+                outcome: Outcome::Stays(NoUpdateReason::Nothing),
             });
         };
         let images = &self.matcher.profile().machine_images;
@@ -93,7 +94,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .range_of(image)
             .find(|index| self.text(*index) == in_use.version);
         let kubelet = Version::parse(pool.kubernetes.unwrap_or(cluster.kubernetes));
-        let at_most = Comparison::new(Operator::LessEqual, in_use.version);
+        let at_most = NormalisedComparison::new(Operator::LessEqual, in_use.version);
         let filter =
             |index: usize| self.filter(index, machine, pool, (in_use, &at_most), kubelet.as_ref());
         let exists = *images[image].name == in_use.name;
@@ -106,12 +107,12 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let expired = current
             .is_some_and(|current| self.matcher.current(current, now) == Classification::Expired);
         let cause = match absence {
-            Some(absence) => Some(Cause::Missing(absence)),
-            None if expired => Some(Cause::Expired),
-            None if cluster.auto_update.images => Some(Cause::Automatic),
+            Some(absence) => Some(UpdateCause::Missing(absence)),
+            None if expired => Some(UpdateCause::Expired),
+            None if cluster.auto_update.images => Some(UpdateCause::Automatic),
             None => None,
         };
-        let passed = |above: Option<&Version<'_>>| -> Vec<Candidate<'t>> {
+        let passed = |above: Option<&Version<'_>>| -> Vec<UpdateCandidate<'t>> {
             let range = self.matcher.range_of(image);
             let higher = |index: &usize| {
                 above.is_none_or(|above| self.numbers[*index].is_some_and(|number| number > *above))
@@ -122,10 +123,10 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 .collect()
         };
         let outcome = match (cause, InUse::parse(in_use.version)) {
-            (None, _) => Outcome::Stays(Stay::NotAsked),
+            (None, _) => Outcome::Stays(NoUpdateReason::NotAsked),
             (Some(cause), None) => Outcome::Fails {
                 cause,
-                fault: Fault::NotAVersion,
+                fault: UpdateFailure::NotAVersion,
             },
             (Some(cause), Some(in_use)) => choose(passed, &in_use, strategy, cause),
         };
@@ -143,9 +144,9 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
     /// The version as a candidate. Text that is not a version is never one; the server admits no
     /// profile with such.
-    fn candidate(&self, index: usize, now: Time) -> Option<Candidate<'t>> {
+    fn candidate(&self, index: usize, now: Time) -> Option<UpdateCandidate<'t>> {
         let number = self.numbers[index]?;
-        Some(Candidate {
+        Some(UpdateCandidate {
             index,
             text: self.text(index),
             number,
@@ -159,15 +160,15 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     pub(super) fn filter(
         &self,
         index: usize,
-        machine: &Machine<'a, 't>,
-        pool: &Pool<'t>,
-        (in_use, at_most): (PoolImage<'_>, &Comparison),
+        machine: &IndexedMachineType<'a, 't>,
+        pool: &MaintainedPool<'t>,
+        (in_use, at_most): (PoolImage<'_>, &NormalisedComparison),
         kubelet: Option<&Version<'_>>,
-    ) -> Option<Filter<'t>> {
-        let listed: &matching::Version<'a, 't> = &self.matcher.versions()[index];
+    ) -> Option<ImageFilter<'t>> {
+        let listed: &matching::IndexedImageVersion<'a, 't> = &self.matcher.versions()[index];
         let version = listed.version;
         if !listed.architectures.contains(&pool.architecture) {
-            return Some(Filter::Architecture(listed.architectures.clone()));
+            return Some(ImageFilter::Architecture(listed.architectures.clone()));
         }
         if !self.matcher.vocabulary().is_empty()
             && !self
@@ -175,7 +176,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 .answer_for(machine, listed, pool.demand)
                 .compatible
         {
-            return Some(Filter::Capabilities);
+            return Some(ImageFilter::Capabilities);
         }
         let lacks = |cri: &crate::base::model::cloudprofile::Cri<'t>| -> Vec<&'t str> {
             let has = |wanted: &&'t str| {
@@ -197,22 +198,23 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .map(lacks)
             .min_by_key(Vec::len)
         {
-            None => return Some(Filter::Cri),
+            None => return Some(ImageFilter::Cri),
             Some(lacking) if !lacking.is_empty() => {
-                return Some(Filter::ContainerRuntimes(lacking));
+                return Some(ImageFilter::ContainerRuntimes(lacking));
             }
             Some(_) => {}
         }
-        if !kubelet.map_or(matches!(self.constraints[index], Kubelet::Any), |kubelet| {
-            self.admits(index, kubelet)
-        }) {
-            return Some(Filter::Kubelet(
+        if !kubelet.map_or(
+            matches!(self.constraints[index], KubeletConstraint::Any),
+            |kubelet| self.admits(index, kubelet),
+        ) {
+            return Some(ImageFilter::Kubelet(
                 version.kubelet_version_constraint.unwrap_or_default(),
             ));
         }
         if pool.in_place {
             self.in_place(index, in_use.version, at_most)
-                .map(Filter::InPlace)
+                .map(ImageFilter::InPlace)
         } else {
             None
         }
@@ -221,9 +223,9 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// Whether a version admits a kubelet.
     pub(super) fn admits(&self, index: usize, kubelet: &Version<'_>) -> bool {
         match &self.constraints[index] {
-            Kubelet::Any => true,
-            Kubelet::Constraint(constraint) => constraint.check(kubelet),
-            Kubelet::Unreadable => false,
+            KubeletConstraint::Any => true,
+            KubeletConstraint::Constraint(constraint) => constraint.check(kubelet),
+            KubeletConstraint::Unreadable => false,
         }
     }
 
@@ -231,7 +233,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         &self,
         index: usize,
         in_use: &str,
-        at_most: &Comparison,
+        at_most: &NormalisedComparison,
     ) -> Option<InPlaceFault<'t>> {
         let updates = self.matcher.versions()[index]
             .version
@@ -256,11 +258,11 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     #[must_use]
     pub fn explain(
         &self,
-        pool: &Pool<'t>,
+        pool: &MaintainedPool<'t>,
         cluster: &Cluster<'t>,
         step: &ImageStep<'t>,
         now: Time,
-    ) -> Vec<(usize, Option<Removed<'t>>)> {
+    ) -> Vec<(usize, Option<CandidateExclusion<'t>>)> {
         let (Some(machine), Some(in_use), Some(image)) =
             (self.machine(pool.machine_type), pool.image, step.image)
         else {
@@ -268,15 +270,16 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         };
         let kubelet = Version::parse(pool.kubernetes.unwrap_or(cluster.kubernetes));
         let number = InUse::parse(in_use.version);
-        let at_most = Comparison::new(Operator::LessEqual, in_use.version);
+        let at_most = NormalisedComparison::new(Operator::LessEqual, in_use.version);
         let removed = |index: usize| {
             if let Some(filter) =
                 self.filter(index, machine, pool, (in_use, &at_most), kubelet.as_ref())
             {
-                return Some(Removed::By(filter));
+                return Some(CandidateExclusion::By(filter));
             }
             let candidate = self.candidate(index, now)?;
-            choose::aside(&candidate, number.as_ref()?, step.strategy.reach()).map(Removed::Aside)
+            choose::skip_reason(&candidate, number.as_ref()?, step.strategy.reach())
+                .map(CandidateExclusion::Aside)
         };
         self.matcher
             .range_of(image)
@@ -287,9 +290,9 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
 /// The reason why maintenance does not choose a version automatically.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Removed<'t> {
-    By(Filter<'t>),
-    Aside(Aside),
+pub enum CandidateExclusion<'t> {
+    By(ImageFilter<'t>),
+    Aside(CandidateSkipReason),
 }
 
 /// Whether two names of images are one to maintenance.
@@ -300,33 +303,33 @@ pub(super) fn same_name(a: &str, b: &str) -> bool {
 /// `passed`: the versions that pass the filters, or of these the ones above some version: no other
 /// can be chosen automatically.
 fn choose<'t>(
-    passed: impl Fn(Option<&Version<'_>>) -> Vec<Candidate<'t>>,
+    passed: impl Fn(Option<&Version<'_>>) -> Vec<UpdateCandidate<'t>>,
     in_use: &InUse<'_>,
     strategy: Strategy,
-    cause: Cause<'t>,
+    cause: UpdateCause<'t>,
 ) -> Outcome<'t> {
     let automatic = || {
         let above = passed(Some(&in_use.number));
         strategy.reaches().find_map(|reach| {
             Some((
-                *choose::automatic(&above, in_use, reach)?,
-                How::Automatic(reach),
+                *choose::automatic_target(&above, in_use, reach)?,
+                UpdateMethod::Automatic(reach),
             ))
         })
     };
     let forced = || {
         let (next, fault) = strategy.forces()?;
-        choose::forced(&passed(None), in_use, next)
-            .map(|to| (*to, How::Forced(next)))
+        choose::forced_target(&passed(None), in_use, next)
+            .map(|to| (*to, UpdateMethod::Forced(next)))
             .ok_or(fault)
     };
     let found = match automatic() {
         Some(found) => Ok(found),
-        None if !cause.forces() => return Outcome::Stays(Stay::UpToDate),
+        None if !cause.forces() => return Outcome::Stays(NoUpdateReason::UpToDate),
         None => forced(),
     };
     match found {
-        Ok((to, how)) => Outcome::Moves(Move {
+        Ok((to, how)) => Outcome::Moves(VersionUpdate {
             to: to.text,
             state: Some(to.state),
             index: Some(to.index),

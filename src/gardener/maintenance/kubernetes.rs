@@ -2,12 +2,13 @@
 
 use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::Classification;
-use crate::base::model::normalised::{Comparison, normalised, number};
+use crate::base::model::normalised::{NormalisedComparison, normalised, number};
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::gardener::maintenance::choose::{Candidate, InUse, automatic, next_minor};
+use crate::gardener::maintenance::choose::{InUse, UpdateCandidate, automatic_target, next_minor};
 use crate::gardener::maintenance::{
-    Absence, Cause, Fault, How, Maintenance, Move, Next, Outcome, Reach, Stay,
+    Absence, ForcedUpdateScope, Maintenance, NoUpdateReason, Outcome, UpdateCause, UpdateFailure,
+    UpdateMethod, UpdateScope, VersionUpdate,
 };
 
 /// The next step for a Kubernetes version.
@@ -29,22 +30,22 @@ impl<'t> Maintenance<'_, '_, 't> {
         let listed = &self.matcher.profile().kubernetes_versions;
         let current = self.listed_kubernetes(version);
         let cause = match current.and_then(|current| listed.get(current)) {
-            None => Cause::Missing(Absence::Unlisted),
+            None => UpdateCause::Missing(Absence::Unlisted),
             Some(current) if current.classification_at(now) == Classification::Expired => {
-                Cause::Expired
+                UpdateCause::Expired
             }
-            Some(_) if auto_update => Cause::Automatic,
+            Some(_) if auto_update => UpdateCause::Automatic,
             Some(_) => {
                 return KubernetesStep {
                     current,
-                    outcome: Outcome::Stays(Stay::NotAsked),
+                    outcome: Outcome::Stays(NoUpdateReason::NotAsked),
                 };
             }
         };
         let outcome = match InUse::parse(version) {
             None => Outcome::Fails {
                 cause,
-                fault: Fault::NotAVersion,
+                fault: UpdateFailure::NotAVersion,
             },
             Some(in_use) => choose(&self.kubernetes_candidates(now), &in_use, cause),
         };
@@ -57,13 +58,13 @@ impl<'t> Maintenance<'_, '_, 't> {
         if let Some(number) = number(version).filter(|_| complete) {
             return self.kubernetes_by_number.get(&number).copied();
         }
-        let same = Comparison::new(Operator::Exact, version);
+        let same = NormalisedComparison::new(Operator::Exact, version);
         self.kubernetes
             .iter()
             .position(|number| number.is_some_and(|number| same.admits(&number)))
     }
 
-    fn kubernetes_candidates(&self, now: Time) -> Vec<Candidate<'t>> {
+    fn kubernetes_candidates(&self, now: Time) -> Vec<UpdateCandidate<'t>> {
         let listed = self
             .matcher
             .profile()
@@ -73,7 +74,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             .enumerate();
         listed
             .filter_map(|(index, (listed, number))| {
-                Some(Candidate {
+                Some(UpdateCandidate {
                     index,
                     text: *listed.version,
                     number: (*number)?,
@@ -94,7 +95,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         let Some(version) = version else {
             return KubernetesStep {
                 current: None,
-                outcome: Outcome::Stays(Stay::Nothing),
+                outcome: Outcome::Stays(NoUpdateReason::Nothing),
             };
         };
         let mut step = self.kubernetes(version, auto_update, now);
@@ -112,15 +113,19 @@ impl<'t> Maintenance<'_, '_, 't> {
                 .and_then(|index| listed.get(index))
                 .map(|listed| listed.classification_at(now));
             to.to = control_plane;
-            to.how = How::Capped;
+            to.how = UpdateMethod::Capped;
         }
         step
     }
 }
 
-fn choose<'t>(candidates: &[Candidate<'t>], in_use: &InUse<'_>, cause: Cause<'t>) -> Outcome<'t> {
-    let chosen = |to: &Candidate<'t>, cause, how| {
-        Outcome::Moves(Move {
+fn choose<'t>(
+    candidates: &[UpdateCandidate<'t>],
+    in_use: &InUse<'_>,
+    cause: UpdateCause<'t>,
+) -> Outcome<'t> {
+    let chosen = |to: &UpdateCandidate<'t>, cause, how| {
+        Outcome::Moves(VersionUpdate {
             to: to.text,
             state: Some(to.state),
             index: Some(to.index),
@@ -128,17 +133,17 @@ fn choose<'t>(candidates: &[Candidate<'t>], in_use: &InUse<'_>, cause: Cause<'t>
             how,
         })
     };
-    if let Some(to) = automatic(candidates, in_use, Reach::Minor) {
-        return chosen(to, cause, How::Automatic(Reach::Minor));
+    if let Some(to) = automatic_target(candidates, in_use, UpdateScope::Minor) {
+        return chosen(to, cause, UpdateMethod::Automatic(UpdateScope::Minor));
     }
     if !cause.forces() {
-        return Outcome::Stays(Stay::UpToDate);
+        return Outcome::Stays(NoUpdateReason::UpToDate);
     }
     match next_minor(candidates, in_use) {
-        Some(to) => chosen(to, cause, How::Forced(Next::Minor)),
+        Some(to) => chosen(to, cause, UpdateMethod::Forced(ForcedUpdateScope::Minor)),
         None => Outcome::Fails {
             cause,
-            fault: Fault::NoNextMinor,
+            fault: UpdateFailure::NoNextMinor,
         },
     }
 }

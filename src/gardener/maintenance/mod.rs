@@ -4,32 +4,32 @@
 
 mod choose;
 mod cluster;
+mod dead_ends;
+mod deprecated_targets;
 mod image;
-mod kinds;
 mod kubernetes;
-mod stuck;
+mod plan_cache;
 mod sweep;
 mod timeline;
-mod ways;
-mod withdrawn;
+mod upgrade_paths;
 
 use std::collections::BTreeMap;
 
 use crate::base::model::constraint::Constraint;
-use crate::base::model::lifecycle::Current;
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::normalised;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::gardener::capability::Demand;
-use crate::gardener::matching::{self, Machine, Matcher};
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::matching::{self, IndexedMachineType, Matcher};
 
-pub use image::{Filter, ImageStep, ImagesFault, InPlaceFault, Removed};
-pub use kinds::Plans;
+pub use dead_ends::{DeadEndVersion, StuckOn, Transition};
+pub use deprecated_targets::{AffectedPoolFilter, DeprecatedTarget};
+pub use image::{CandidateExclusion, ImageFilter, ImageStep, ImagesFault, InPlaceFault};
 pub use kubernetes::KubernetesStep;
-pub use stuck::{Stuck, StuckOn, Transition};
-pub use timeline::{Window, just_after};
-pub use ways::Way;
-pub use withdrawn::{Only, Withdrawn};
+pub use plan_cache::PlanCache;
+pub use timeline::{SimulatedWindow, just_after};
+pub use upgrade_paths::UpgradePath;
 
 /// The container runtime interface of a pool that names none.
 pub const DEFAULT_CRI: &str = "containerd";
@@ -41,7 +41,7 @@ pub struct Cluster<'t> {
     pub kubernetes: &'t str,
     /// The parts that maintenance moves before it must.
     pub auto_update: AutoUpdate,
-    pub pools: Vec<Pool<'t>>,
+    pub pools: Vec<MaintainedPool<'t>>,
 }
 
 /// The parts that move to better versions although nothing forces them.
@@ -52,7 +52,7 @@ pub struct AutoUpdate {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Pool<'t> {
+pub struct MaintainedPool<'t> {
     pub name: &'t str,
     pub machine_type: &'t str,
     pub architecture: &'t str,
@@ -64,7 +64,7 @@ pub struct Pool<'t> {
     pub in_place: bool,
     pub kubernetes: Option<&'t str>,
     /// The demand on its image, in the preview of worker capabilities.
-    pub demand: Demand,
+    pub demand: WorkerRequirements,
 }
 
 /// The image of a pool.
@@ -77,17 +77,17 @@ pub struct PoolImage<'t> {
 /// The outcome of a maintenance window for a version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome<'t> {
-    Stays(Stay),
-    Moves(Move<'t>),
+    Stays(NoUpdateReason),
+    Moves(VersionUpdate<'t>),
     /// It must move and cannot.
     Fails {
-        cause: Cause<'t>,
-        fault: Fault,
+        cause: UpdateCause<'t>,
+        fault: UpdateFailure,
     },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stay {
+pub enum NoUpdateReason {
     /// Nothing forces it to move, and automatic updates are off.
     NotAsked,
     /// There is no better version.
@@ -97,20 +97,20 @@ pub enum Stay {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Move<'t> {
+pub struct VersionUpdate<'t> {
     pub to: &'t str,
     /// How that is classified now; unknown for the control plane's version that a pool gets where
     /// the profile does not list it.
-    pub state: Option<Current<'t>>,
+    pub state: Option<CurrentClassification<'t>>,
     /// Position of the new version: among the Kubernetes versions, or in `Matcher::versions`.
     pub index: Option<usize>,
-    pub cause: Cause<'t>,
-    pub how: How,
+    pub cause: UpdateCause<'t>,
+    pub how: UpdateMethod,
 }
 
 /// Why a version is to move.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Cause<'t> {
+pub enum UpdateCause<'t> {
     /// The server does not know the version, so maintenance forces a move.
     Missing(Absence<'t>),
     /// The version is expired, so maintenance forces the move.
@@ -126,23 +126,23 @@ pub enum Absence<'t> {
     /// The profile writes the name of the image so, in another case.
     OtherCase(&'t str),
     /// The profile lists it, and this filter removes it.
-    Filtered(Filter<'t>),
+    Filtered(ImageFilter<'t>),
 }
 
 /// How a version was chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum How {
+pub enum UpdateMethod {
     /// A better version is within reach.
-    Automatic(Reach),
+    Automatic(UpdateScope),
     /// By force, as the best of the next minor or major that has any.
-    Forced(Next),
+    Forced(ForcedUpdateScope),
     /// It is the control plane's: no worker pool goes above it.
     Capped,
 }
 
 /// How far an automatic choice reaches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Reach {
+pub enum UpdateScope {
     /// Force leads to the patch versions of the same minor.
     Minor,
     /// Force leads to any version of the same major.
@@ -151,7 +151,7 @@ pub enum Reach {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Next {
+pub enum ForcedUpdateScope {
     /// Force leads to the next minor of the same major.
     Minor,
     Major,
@@ -170,7 +170,7 @@ pub enum Strategy {
 
 /// Why a version that must move cannot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Fault {
+pub enum UpdateFailure {
     /// The strategy `patch` forces a pool only to a higher minor of the same major, and there is
     /// none.
     NoHigherMinor,
@@ -186,7 +186,7 @@ pub enum Fault {
 
 /// Why a version that passes the filters is not chosen automatically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Aside {
+pub enum CandidateSkipReason {
     /// It is in use, or equal to what is.
     Current,
     /// It is lower than the one in use.
@@ -194,12 +194,12 @@ pub enum Aside {
     Preview,
     Expired,
     /// The strategy does not reach it.
-    Beyond(Reach),
+    Beyond(UpdateScope),
 }
 
 /// The plan of a maintenance window.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Plan<'t> {
+pub struct MaintenancePlan<'t> {
     /// The machine images, pool by pool. If one cannot even be looked up, nothing happens to any.
     pub images: Result<Vec<ImageStep<'t>>, ImagesFault>,
     /// The control plane's Kubernetes version.
@@ -225,14 +225,14 @@ pub struct Maintenance<'m, 'a, 't> {
     /// The first Kubernetes version of each number, normalised, by position.
     kubernetes_by_number: BTreeMap<Version<'static>, usize>,
     /// For each version of the matcher its constraint on the kubelet.
-    constraints: Vec<Kubelet>,
+    constraints: Vec<KubeletConstraint>,
     /// The first machine type of each name, by position.
     machines: BTreeMap<&'t str, usize>,
 }
 
 /// The constraint of a version on the kubelet.
 #[derive(Debug)]
-enum Kubelet {
+enum KubeletConstraint {
     Any,
     Constraint(Constraint),
     /// It cannot be read: nothing meets it.
@@ -251,31 +251,31 @@ impl Strategy {
     }
 
     /// How far automatic updates reach, one after the other.
-    fn reaches(self) -> impl Iterator<Item = Reach> {
+    fn reaches(self) -> impl Iterator<Item = UpdateScope> {
         let wider = match self {
             Self::Patch => None,
             Self::Minor | Self::Major => Some(self.reach()),
         };
-        std::iter::once(Reach::Minor).chain(wider)
+        std::iter::once(UpdateScope::Minor).chain(wider)
     }
 
     /// Where force leads, and the fault where it finds nothing there; only a fault where nothing is
     /// forced.
-    fn forces(self) -> Result<(Next, Fault), Fault> {
+    fn forces(self) -> Result<(ForcedUpdateScope, UpdateFailure), UpdateFailure> {
         match self {
-            Self::Patch => Ok((Next::Minor, Fault::NoHigherMinor)),
-            Self::Minor => Ok((Next::Major, Fault::NoHigherMajor)),
-            Self::Major => Err(Fault::CannotForce),
+            Self::Patch => Ok((ForcedUpdateScope::Minor, UpdateFailure::NoHigherMinor)),
+            Self::Minor => Ok((ForcedUpdateScope::Major, UpdateFailure::NoHigherMajor)),
+            Self::Major => Err(UpdateFailure::CannotForce),
         }
     }
 
     /// How far automatic updates reach in the end.
     #[must_use]
-    pub fn reach(self) -> Reach {
+    pub fn reach(self) -> UpdateScope {
         match self {
-            Self::Patch => Reach::Minor,
-            Self::Minor => Reach::Major,
-            Self::Major => Reach::Everything,
+            Self::Patch => UpdateScope::Minor,
+            Self::Minor => UpdateScope::Major,
+            Self::Major => UpdateScope::Everything,
         }
     }
 
@@ -289,7 +289,7 @@ impl Strategy {
     }
 }
 
-impl Cause<'_> {
+impl UpdateCause<'_> {
     /// Whether the version has to move, whatever the Shoot says.
     #[must_use]
     pub fn forces(&self) -> bool {
@@ -300,7 +300,7 @@ impl Cause<'_> {
 impl<'t> Outcome<'t> {
     /// The move, if there is one.
     #[must_use]
-    pub fn moves(&self) -> Option<&Move<'t>> {
+    pub fn moves(&self) -> Option<&VersionUpdate<'t>> {
         match self {
             Self::Moves(to) => Some(to),
             Self::Stays(_) | Self::Fails { .. } => None,
@@ -309,9 +309,9 @@ impl<'t> Outcome<'t> {
 
     /// Why it is to move; none where it stays.
     #[must_use]
-    pub fn cause(&self) -> Option<&Cause<'t>> {
+    pub fn cause(&self) -> Option<&UpdateCause<'t>> {
         match self {
-            Self::Moves(Move { cause, .. }) | Self::Fails { cause, .. } => Some(cause),
+            Self::Moves(VersionUpdate { cause, .. }) | Self::Fails { cause, .. } => Some(cause),
             Self::Stays(_) => None,
         }
     }
@@ -331,7 +331,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .iter()
             .map(|version| Version::parse(version.version.version().value))
             .collect();
-        let minimum = |version: &matching::Version<'a, 't>| {
+        let minimum = |version: &matching::IndexedImageVersion<'a, 't>| {
             let updates = version.version.in_place_updates.as_ref()?;
             normalised::number(updates.min_version_for_update.value?)
         };
@@ -349,8 +349,10 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 kubernetes_by_number.entry(*number).or_insert(at);
             }
         }
-        let constraint =
-            |text: &str| Constraint::parse(text).map_or(Kubelet::Unreadable, Kubelet::Constraint);
+        let constraint = |text: &str| {
+            Constraint::parse(text)
+                .map_or(KubeletConstraint::Unreadable, KubeletConstraint::Constraint)
+        };
         let constraints = matcher
             .versions()
             .iter()
@@ -358,7 +360,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 version
                     .version
                     .kubelet_version_constraint
-                    .map_or(Kubelet::Any, constraint)
+                    .map_or(KubeletConstraint::Any, constraint)
             })
             .collect();
         let mut machines = BTreeMap::new();
@@ -390,7 +392,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
     /// The machine type of that name; the first of several.
     #[must_use]
-    pub fn machine(&self, name: &str) -> Option<&'m Machine<'a, 't>> {
+    pub fn machine(&self, name: &str) -> Option<&'m IndexedMachineType<'a, 't>> {
         self.machines
             .get(name)
             .map(|index| &self.matcher.machines()[*index])
@@ -415,7 +417,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
 
     /// Plans the next window as if it were now.
     #[must_use]
-    pub fn plan(&self, cluster: &Cluster<'t>, now: Time) -> Plan<'t> {
+    pub fn plan(&self, cluster: &Cluster<'t>, now: Time) -> MaintenancePlan<'t> {
         // Images come first: they see the kubelet versions of before.
         let images = self.images(cluster, now);
         let kubernetes = self.kubernetes(cluster.kubernetes, cluster.auto_update.kubernetes, now);
@@ -423,7 +425,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .outcome
             .moves()
             .map_or(cluster.kubernetes, |to| to.to);
-        let worker = |pool: &Pool<'t>| {
+        let worker = |pool: &MaintainedPool<'t>| {
             self.worker_kubernetes(
                 pool.kubernetes,
                 control_plane,
@@ -432,7 +434,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             )
         };
         let workers_kubernetes = cluster.pools.iter().map(worker).collect();
-        Plan {
+        MaintenancePlan {
             images,
             kubernetes,
             workers_kubernetes,
@@ -440,7 +442,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     }
 }
 
-impl<'t> Plan<'t> {
+impl<'t> MaintenancePlan<'t> {
     /// All outcomes for versions.
     pub fn outcomes(&self) -> impl Iterator<Item = &Outcome<'t>> {
         let images = self.images.iter().flatten().map(|step| &step.outcome);
@@ -471,7 +473,7 @@ impl<'t> Plan<'t> {
 impl<'t> Cluster<'t> {
     /// The Shoot after a window.
     #[must_use]
-    pub fn after(&self, plan: &Plan<'t>) -> Self {
+    pub fn after(&self, plan: &MaintenancePlan<'t>) -> Self {
         let mut after = self.clone();
         let to = |outcome: &Outcome<'t>| outcome.moves().map(|to| to.to);
         if let Some(to) = to(&plan.kubernetes.outcome) {
@@ -488,3 +490,13 @@ impl<'t> Cluster<'t> {
         after
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AffectedPoolFilter as Only, CandidateExclusion as Removed, CandidateSkipReason as Aside,
+    DeadEndVersion as Stuck, DeprecatedTarget as Withdrawn, ForcedUpdateScope as Next,
+    ImageFilter as Filter, MaintainedPool as Pool, MaintenancePlan as Plan, NoUpdateReason as Stay,
+    PlanCache as Plans, SimulatedWindow as Window, UpdateCause as Cause, UpdateFailure as Fault,
+    UpdateMethod as How, UpdateScope as Reach, UpgradePath as Way, VersionUpdate as Move,
+};

@@ -7,22 +7,23 @@ use std::ops::Range;
 
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::constraint::Operator;
-use crate::base::model::lifecycle::{Classification, Current};
-use crate::base::model::normalised::Comparison;
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::ordering::Order as _;
-use crate::gardener::capability::Demand;
+use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::choose::InUse;
 use crate::gardener::maintenance::timeline::{expiry, just_after};
 use crate::gardener::maintenance::{
-    DEFAULT_CRI, Fault, Maintenance, Next, Outcome, Pool, PoolImage, Reach, Strategy,
+    DEFAULT_CRI, ForcedUpdateScope, MaintainedPool, Maintenance, Outcome, PoolImage, Strategy,
+    UpdateFailure, UpdateScope,
 };
 
 /// A version that expires: its position, the date (none: it is expired at the start), and the first
 /// second of it.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Expiring {
+pub(super) struct ExpiringVersion {
     pub entry: usize,
     pub date: Option<Time>,
     pub at: Time,
@@ -30,30 +31,30 @@ pub(super) struct Expiring {
 
 /// What the end of a version brings those who run it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum End {
+pub(super) enum ExpirationOutcome {
     Stays,
     /// The automatic choice, by position.
     Moves(usize),
     /// There is a version that maintenance forces them to; only of pools that are updated in place
     /// it is not said which.
     Forced,
-    Fails(Fault),
+    Fails(UpdateFailure),
 }
 
 /// A list of versions, and how they are classified from a time on.
-pub(super) struct Line<'t> {
+pub(super) struct VersionTimeline<'t> {
     /// The entries by their numbers; of equal ones the first comes last.
     order: Vec<(Version<'t>, usize)>,
     /// The place of each entry in the order; none for what is not a version.
     places: Vec<Option<usize>>,
-    start: Vec<Current<'t>>,
+    start: Vec<CurrentClassification<'t>>,
     /// From when on an entry has another classification.
-    changes: Vec<(Time, usize, Current<'t>)>,
+    changes: Vec<(Time, usize, CurrentClassification<'t>)>,
     /// What expires, in the order of time.
-    pub expiring: Vec<Expiring>,
+    pub expiring: Vec<ExpiringVersion>,
 }
 
-impl<'t> Line<'t> {
+impl<'t> VersionTimeline<'t> {
     pub fn new<'v>(
         versions: impl Iterator<Item = (&'v ExpirableVersion<'t>, Option<Version<'t>>)>,
         now: Time,
@@ -82,7 +83,7 @@ impl<'t> Line<'t> {
                     .push((at, entry, version.classification_at(at)));
             }
             if let Some((date, at)) = expiry(version, now, until) {
-                line.expiring.push(Expiring { entry, date, at });
+                line.expiring.push(ExpiringVersion { entry, date, at });
             }
         }
         line.order
@@ -108,10 +109,10 @@ impl<'t> Line<'t> {
 }
 
 /// Those of a list that can be chosen, by their classification at one time.
-pub(super) struct Crowd<'l, 't> {
-    line: &'l Line<'t>,
+pub(super) struct CandidateIndex<'l, 't> {
+    line: &'l VersionTimeline<'t>,
     fits: Vec<bool>,
-    states: Vec<Current<'t>>,
+    states: Vec<CurrentClassification<'t>>,
     /// How many of the changes have come.
     changed: usize,
     fresh: BTreeSet<usize>,
@@ -124,12 +125,12 @@ pub(super) struct Crowd<'l, 't> {
 
 /// What force goes through without leaving out any.
 #[derive(Clone, Copy)]
-enum Group {
+enum UpgradeGroup {
     Minor,
     Major,
 }
 
-impl Group {
+impl UpgradeGroup {
     fn of(self, number: &Version<'_>) -> u64 {
         match self {
             Self::Minor => number.minor,
@@ -138,9 +139,9 @@ impl Group {
     }
 }
 
-impl<'l, 't> Crowd<'l, 't> {
+impl<'l, 't> CandidateIndex<'l, 't> {
     /// `fits`: by entry, whether it can be chosen at all.
-    pub fn new(line: &'l Line<'t>, fits: Vec<bool>) -> Self {
+    pub fn new(line: &'l VersionTimeline<'t>, fits: Vec<bool>) -> Self {
         let mut crowd = Self {
             line,
             fits,
@@ -175,7 +176,7 @@ impl<'l, 't> Crowd<'l, 't> {
         }
     }
 
-    fn put(&mut self, entry: usize, state: Current<'t>) {
+    fn put(&mut self, entry: usize, state: CurrentClassification<'t>) {
         self.states[entry] = state;
         let Some(place) = self.line.places[entry].filter(|_| self.fits[entry]) else {
             return;
@@ -184,9 +185,11 @@ impl<'l, 't> Crowd<'l, 't> {
             set.remove(&place);
         }
         match state {
-            Current::Known(Classification::Preview) => false,
-            Current::Known(Classification::Deprecated) => self.deprecated.insert(place),
-            Current::Known(Classification::Expired) => self.expired.insert(place),
+            CurrentClassification::Known(Classification::Preview) => false,
+            CurrentClassification::Known(Classification::Deprecated) => {
+                self.deprecated.insert(place)
+            }
+            CurrentClassification::Known(Classification::Expired) => self.expired.insert(place),
             _ => self.fresh.insert(place),
         };
     }
@@ -208,15 +211,15 @@ impl<'l, 't> Crowd<'l, 't> {
     pub fn automatic(
         &self,
         in_use: &InUse<'_>,
-        reach: Reach,
+        reach: UpdateScope,
         takes: impl Fn(usize) -> bool,
     ) -> Option<usize> {
         let places = self.line.places(
             |number| *number <= in_use.number,
             |number| match reach {
-                Reach::Minor => in_use.is_same_minor(number),
-                Reach::Major => number.major == in_use.number.major,
-                Reach::Everything => true,
+                UpdateScope::Minor => in_use.is_same_minor(number),
+                UpdateScope::Major => number.major == in_use.number.major,
+                UpdateScope::Everything => true,
             },
         );
         let entry = |place: &usize| self.line.order[*place].1;
@@ -227,7 +230,12 @@ impl<'l, 't> Crowd<'l, 't> {
     }
 
     /// Whether `choose::forced` chooses any.
-    pub fn can_force(&self, in_use: &InUse<'_>, next: Next, takes: impl Fn(usize) -> bool) -> bool {
+    pub fn can_force(
+        &self,
+        in_use: &InUse<'_>,
+        next: ForcedUpdateScope,
+        takes: impl Fn(usize) -> bool,
+    ) -> bool {
         let places = self.forceable(in_use, next);
         [&self.fresh, &self.deprecated, &self.expired]
             .into_iter()
@@ -238,23 +246,23 @@ impl<'l, 't> Crowd<'l, 't> {
     }
 
     /// The places of what force may lead to.
-    fn forceable(&self, in_use: &InUse<'_>, next: Next) -> Range<usize> {
+    fn forceable(&self, in_use: &InUse<'_>, next: ForcedUpdateScope) -> Range<usize> {
         let (major, minor) = (in_use.number.major, in_use.number.minor);
         match next {
-            Next::Minor => self.line.places(
+            ForcedUpdateScope::Minor => self.line.places(
                 |number| (number.major, number.minor) <= (major, minor),
                 |number| number.major == major,
             ),
-            Next::Major => self.line.places(|number| number.major <= major, |_| true),
+            ForcedUpdateScope::Major => self.line.places(|number| number.major <= major, |_| true),
         }
     }
 
     /// The choice of `choose::forced`.
-    pub fn forced(&self, in_use: &InUse<'_>, next: Next) -> Option<usize> {
+    pub fn forced(&self, in_use: &InUse<'_>, next: ForcedUpdateScope) -> Option<usize> {
         let places = self.forceable(in_use, next);
         let (group, lowest) = match next {
-            Next::Minor => (Group::Minor, &self.lowest_of_minor),
-            Next::Major => (Group::Major, &self.lowest_of_major),
+            ForcedUpdateScope::Minor => (UpgradeGroup::Minor, &self.lowest_of_minor),
+            ForcedUpdateScope::Major => (UpgradeGroup::Major, &self.lowest_of_major),
         };
         let at = |place: usize| group.of(&self.line.order[place].0);
         let take = |sets: &[&BTreeSet<usize>]| {
@@ -314,53 +322,64 @@ impl<'l, 't> Crowd<'l, 't> {
 
 impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// The Kubernetes versions of the profile through time.
-    pub(super) fn kubernetes_line(&self, now: Time, until: Time) -> Line<'t> {
+    pub(super) fn kubernetes_line(&self, now: Time, until: Time) -> VersionTimeline<'t> {
         let listed = self.matcher.profile().kubernetes_versions.iter();
         let versions = listed.zip(self.kubernetes_numbers.iter().copied());
-        Line::new(versions, now, until)
+        VersionTimeline::new(versions, now, until)
     }
 
     /// The ends of the Kubernetes versions, in the order of time. One that is forced has its target.
-    pub(super) fn kubernetes_ends(&self, line: &Line<'t>) -> Vec<(Expiring, End)> {
+    pub(super) fn kubernetes_ends(
+        &self,
+        line: &VersionTimeline<'t>,
+    ) -> Vec<(ExpiringVersion, ExpirationOutcome)> {
         let mut crowd = self.kubernetes_crowd(line);
-        let end = |expiring: &Expiring| {
+        let end = |expiring: &ExpiringVersion| {
             crowd.advance(expiring.at);
             (*expiring, self.kubernetes_end(&crowd, expiring.entry))
         };
         line.expiring.iter().map(end).collect()
     }
 
-    pub(super) fn kubernetes_crowd<'l>(&self, line: &'l Line<'t>) -> Crowd<'l, 't> {
-        Crowd::new(line, vec![true; self.kubernetes_numbers.len()])
+    pub(super) fn kubernetes_crowd<'l>(
+        &self,
+        line: &'l VersionTimeline<'t>,
+    ) -> CandidateIndex<'l, 't> {
+        CandidateIndex::new(line, vec![true; self.kubernetes_numbers.len()])
     }
 
     /// What a window at the time of the crowd brings a control plane on a version, with automatic
     /// updates.
-    pub(super) fn kubernetes_end(&self, crowd: &Crowd<'_, 't>, entry: usize) -> End {
+    pub(super) fn kubernetes_end(
+        &self,
+        crowd: &CandidateIndex<'_, 't>,
+        entry: usize,
+    ) -> ExpirationOutcome {
         let listed = self.matcher.profile().kubernetes_versions.get(entry);
         let version = listed.map_or("", |of| *of.version);
         let Some(in_use) = InUse::parse(version) else {
-            return End::Fails(Fault::NotAVersion);
+            return ExpirationOutcome::Fails(UpdateFailure::NotAVersion);
         };
         let current = self.listed_kubernetes(version);
-        if let Some(to) = crowd.automatic(&in_use, Reach::Minor, |_| true) {
-            End::Moves(to)
+        if let Some(to) = crowd.automatic(&in_use, UpdateScope::Minor, |_| true) {
+            ExpirationOutcome::Moves(to)
         } else if current.is_some_and(|current| !crowd.is_expired(current)) {
-            End::Stays
+            ExpirationOutcome::Stays
         } else {
-            crowd
-                .next_minor(&in_use)
-                .map_or(End::Fails(Fault::NoNextMinor), End::Moves)
+            crowd.next_minor(&in_use).map_or(
+                ExpirationOutcome::Fails(UpdateFailure::NoNextMinor),
+                ExpirationOutcome::Moves,
+            )
         }
     }
 
     /// The versions of an image through time; entries count from the first version of it.
-    pub(super) fn image_line(&self, image: usize, now: Time, until: Time) -> Line<'t> {
+    pub(super) fn image_line(&self, image: usize, now: Time, until: Time) -> VersionTimeline<'t> {
         let versions = self.matcher.range_of(image).map(|index| {
             let listed = self.matcher.versions()[index].version;
             (&listed.expirable, self.numbers[index])
         });
-        Line::new(versions, now, until)
+        VersionTimeline::new(versions, now, until)
     }
 
     /// What windows bring pools of a machine type on versions of an image, with automatic updates;
@@ -368,21 +387,23 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     pub(super) fn image_ends(
         &self,
         image: usize,
-        (line, asked): (&Line<'t>, &[Expiring]),
+        (line, asked): (&VersionTimeline<'t>, &[ExpiringVersion]),
         machine: usize,
         kubelet: Option<&'t str>,
         in_place: bool,
-    ) -> Vec<Option<End>> {
+    ) -> Vec<Option<ExpirationOutcome>> {
         let range = self.matcher.range_of(image);
         let images = &self.matcher.profile().machine_images;
         let name = *images[image].name;
-        let one_by_one = |expiring: &Expiring| {
+        let one_by_one = |expiring: &ExpiringVersion| {
             let version = range.start + expiring.entry;
             let outcome = self.ask(version, machine, kubelet, in_place, expiring.at)?;
             Some(match outcome {
-                Outcome::Stays(_) => End::Stays,
-                Outcome::Moves(to) => to.index.map_or(End::Forced, End::Moves),
-                Outcome::Fails { fault, .. } => End::Fails(fault),
+                Outcome::Stays(_) => ExpirationOutcome::Stays,
+                Outcome::Moves(to) => to
+                    .index
+                    .map_or(ExpirationOutcome::Forced, ExpirationOutcome::Moves),
+                Outcome::Fails { fault, .. } => ExpirationOutcome::Fails(fault),
             })
         };
         let machine_type = &self.matcher.machines()[machine];
@@ -408,7 +429,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         };
         let supports = |entry: usize| !in_place || updates(entry).is_some();
         let crowd = |cri: &'t str| {
-            let pool = Pool {
+            let pool = MaintainedPool {
                 name: "",
                 machine_type: *machine_type.machine_type.name,
                 architecture,
@@ -418,23 +439,23 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 // What can be reached in place depends on the version in use.
                 in_place: false,
                 kubernetes: None,
-                demand: Demand {
+                demand: WorkerRequirements {
                     in_place,
-                    ..Demand::default()
+                    ..WorkerRequirements::default()
                 },
             };
             let any = PoolImage { name, version: "" };
-            let at_most = Comparison::new(Operator::LessEqual, "");
+            let at_most = NormalisedComparison::new(Operator::LessEqual, "");
             let fits = range.clone().map(|index| {
                 let filter =
                     self.filter(index, machine_type, &pool, (any, &at_most), number.as_ref());
                 filter.is_none()
             });
-            Crowd::new(line, fits.collect())
+            CandidateIndex::new(line, fits.collect())
         };
-        let mut crowds: BTreeMap<&str, Crowd<'_, 't>> = BTreeMap::new();
+        let mut crowds: BTreeMap<&str, CandidateIndex<'_, 't>> = BTreeMap::new();
         let strategy = Strategy::of(*images[image].update_strategy);
-        let end = |expiring: &Expiring| {
+        let end = |expiring: &ExpiringVersion| {
             let entry = expiring.entry;
             let listed = self.matcher.versions()[range.start + entry].version;
             let cri = listed.cri.first().map_or(DEFAULT_CRI, |cri| *cri.name);
@@ -444,9 +465,10 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 return None;
             }
             let Some(in_use) = InUse::parse(text(entry)) else {
-                return Some(End::Fails(Fault::NotAVersion));
+                return Some(ExpirationOutcome::Fails(UpdateFailure::NotAVersion));
             };
-            let at_most = in_place.then(|| Comparison::new(Operator::LessEqual, text(entry)));
+            let at_most =
+                in_place.then(|| NormalisedComparison::new(Operator::LessEqual, text(entry)));
             let takes = |to: usize| {
                 at_most.as_ref().is_none_or(|at_most| {
                     let minimum = self.minimums[range.start + to];
@@ -459,15 +481,17 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 .reaches()
                 .find_map(|reach| crowd.automatic(&in_use, reach, takes));
             Some(match (end, strategy.forces()) {
-                (Some(to), _) => End::Moves(range.start + to),
-                (None, _) if !forces => End::Stays,
+                (Some(to), _) => ExpirationOutcome::Moves(range.start + to),
+                (None, _) if !forces => ExpirationOutcome::Stays,
                 (None, Ok((next, _))) if in_place && crowd.can_force(&in_use, next, takes) => {
-                    End::Forced
+                    ExpirationOutcome::Forced
                 }
                 (None, Ok((next, fault))) if !in_place => crowd
                     .forced(&in_use, next)
-                    .map_or(End::Fails(fault), |to| End::Moves(range.start + to)),
-                (None, Ok((_, fault)) | Err(fault)) => End::Fails(fault),
+                    .map_or(ExpirationOutcome::Fails(fault), |to| {
+                        ExpirationOutcome::Moves(range.start + to)
+                    }),
+                (None, Ok((_, fault)) | Err(fault)) => ExpirationOutcome::Fails(fault),
             })
         };
         asked.iter().map(end).collect()

@@ -4,20 +4,20 @@
 use std::collections::BTreeSet;
 
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::maintenance::{Cluster, Maintenance, Plan};
+use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
 
 /// A window that was thought through.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Window<'t> {
+pub struct SimulatedWindow<'t> {
     /// The date in the profile that it follows; none for those at the start. What starts then has
     /// begun just after it.
     pub date: Option<Time>,
     pub at: Time,
     pub cluster: Cluster<'t>,
-    pub plan: Plan<'t>,
+    pub plan: MaintenancePlan<'t>,
 }
 
 impl<'t> Maintenance<'_, '_, 't> {
@@ -51,8 +51,13 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// The outcome of a window for the Shoot as it is, at every time in a range: the answer at its
     /// start, and one for each date at which the answer changes.
     #[must_use]
-    pub fn timeline(&self, cluster: &Cluster<'t>, from: Time, until: Time) -> Vec<Window<'t>> {
-        let window = |date: Option<Time>, at: Time| Window {
+    pub fn timeline(
+        &self,
+        cluster: &Cluster<'t>,
+        from: Time,
+        until: Time,
+    ) -> Vec<SimulatedWindow<'t>> {
+        let window = |date: Option<Time>, at: Time| SimulatedWindow {
             date,
             at,
             cluster: cluster.clone(),
@@ -75,13 +80,13 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// Versions only rise (but for a worker pool that falls in with its control plane), so there is
     /// an end.
     #[must_use]
-    pub fn settle(&self, cluster: &Cluster<'t>, at: Time) -> Vec<Window<'t>> {
+    pub fn settle(&self, cluster: &Cluster<'t>, at: Time) -> Vec<SimulatedWindow<'t>> {
         let mut windows = Vec::new();
         let mut cluster = cluster.clone();
         for _ in 0..=self.most_moves(&cluster) {
             let plan = self.plan(&cluster, at);
             let after = cluster.after(&plan);
-            windows.push(Window {
+            windows.push(SimulatedWindow {
                 date: None,
                 at,
                 cluster,
@@ -99,8 +104,13 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// then is. Windows that move nothing are left out, unless they are the first, or fail in
     /// another way than the one before.
     #[must_use]
-    pub fn settle_over(&self, cluster: &Cluster<'t>, from: Time, until: Time) -> Vec<Window<'t>> {
-        let mut windows: Vec<Window<'t>> = Vec::new();
+    pub fn settle_over(
+        &self,
+        cluster: &Cluster<'t>,
+        from: Time,
+        until: Time,
+    ) -> Vec<SimulatedWindow<'t>> {
+        let mut windows: Vec<SimulatedWindow<'t>> = Vec::new();
         let mut cluster = cluster.clone();
         let dates = self.dates(&cluster, from, until);
         for (date, at) in std::iter::once((None, from))
@@ -116,7 +126,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                     }
                 };
                 if news {
-                    windows.push(Window { date, ..window });
+                    windows.push(SimulatedWindow { date, ..window });
                 }
             }
         }
@@ -161,7 +171,7 @@ pub(super) fn expiry(
     if version.classification_at(now) == Classification::Expired {
         return Some((None, now));
     }
-    let expires = |(date, to): &(Time, Current<'_>)| {
+    let expires = |(date, to): &(Time, CurrentClassification<'_>)| {
         *to == Classification::Expired && (now..until).contains(date)
     };
     version

@@ -4,14 +4,15 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::lifecycle::Current;
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::base::model::version;
 use crate::base::ordering::{CollectOrdered as _, Order as _};
-use crate::gardener::capability::Demand;
+use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{
-    Answer, Default, DefaultFault, Machine, Matcher, Origins, ValuesOrigin, Version, Wanted,
-    default_image, without,
+    DefaultFault, DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType,
+    Matcher, PairCompatibility, ValueOrigins, ValuesOrigin, default_image,
+    regions_without_machine_type,
 };
 
 /// The architecture of a worker whose machine type has none that can be determined.
@@ -19,9 +20,9 @@ const DEFAULT_ARCHITECTURE: &str = "amd64";
 
 /// A question about a profile.
 #[derive(Clone, Debug)]
-pub struct Question<'q> {
+pub struct MatchRequest<'q> {
     /// Which side the question names.
-    pub asked: Asked,
+    pub asked: QueriedSide,
     /// The machine types, by position.
     pub machines: Vec<usize>,
     /// The images, by their position in the profile.
@@ -39,7 +40,7 @@ pub struct Question<'q> {
 
 /// Which side a question names, so that the answer lists the other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Asked {
+pub enum QueriedSide {
     /// Both: the pairs matter, whether they fit or not.
     Pairs,
     /// Machine types: the images that fit them matter.
@@ -50,9 +51,9 @@ pub enum Asked {
 
 /// The answer to a question.
 #[derive(Debug)]
-pub struct Answers<'m, 'a, 't> {
+pub struct MatchResults<'m, 'a, 't> {
     /// Which side the question names.
-    pub asked: Asked,
+    pub asked: QueriedSide,
     /// The time that decides which versions are active.
     pub now: Time,
     /// The machine types, in groups of equal ones.
@@ -69,7 +70,7 @@ pub struct MachineGroup<'m, 'a, 't> {
     /// The images, in the order of the profile.
     pub images: Vec<ImageAnswer<'m, 'a, 't>>,
     /// The image and version of a Shoot that names no image.
-    pub default: Result<Default<'m, 'a, 't>, DefaultFault>,
+    pub default: Result<DefaultImageVersion<'m, 'a, 't>, DefaultFault>,
 }
 
 /// Machine types and an image.
@@ -82,7 +83,7 @@ pub struct ImageAnswer<'m, 'a, 't> {
     /// The versions that a new worker pool can use now, the newest first.
     pub fitting: Vec<usize>,
     /// The version of a Shoot that names the image without one.
-    pub default: Result<Default<'m, 'a, 't>, DefaultFault>,
+    pub default: Result<DefaultImageVersion<'m, 'a, 't>, DefaultFault>,
 }
 
 /// Versions of an image with the same flavors, written or left out alike.
@@ -91,12 +92,12 @@ pub struct VersionGroup {
     /// The versions, by position; the newest first.
     pub versions: Vec<usize>,
     /// Whether admission would let the machine types use them, were they active.
-    pub verdict: Verdict,
+    pub verdict: PairVerdict,
 }
 
 /// The answer of admission for a machine type and an image version, whatever the time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Verdict {
+pub enum PairVerdict {
     /// The capabilities and the architecture fit.
     Fits,
     /// The capabilities (in the legacy format: the architectures) do not fit.
@@ -110,7 +111,7 @@ pub enum Verdict {
 impl<'a, 't> Matcher<'a, 't> {
     /// The classification of a version at a time.
     #[must_use]
-    pub fn current(&self, version: usize, now: Time) -> Current<'t> {
+    pub fn current(&self, version: usize, now: Time) -> CurrentClassification<'t> {
         self.versions()[version]
             .version
             .expirable
@@ -119,7 +120,11 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// The answer of admission for a pair, whatever the time.
     #[must_use]
-    pub fn verdict(&self, machine: &Machine<'_, '_>, version: &Version<'_, '_>) -> Verdict {
+    pub fn verdict(
+        &self,
+        machine: &IndexedMachineType<'_, '_>,
+        version: &IndexedImageVersion<'_, '_>,
+    ) -> PairVerdict {
         Self::verdict_of(self.answer(machine, version), machine, version)
     }
 
@@ -127,29 +132,29 @@ impl<'a, 't> Matcher<'a, 't> {
     #[must_use]
     pub fn verdict_for(
         &self,
-        machine: &Machine<'_, '_>,
-        version: &Version<'_, '_>,
-        demand: Demand,
-    ) -> Verdict {
+        machine: &IndexedMachineType<'_, '_>,
+        version: &IndexedImageVersion<'_, '_>,
+        demand: WorkerRequirements,
+    ) -> PairVerdict {
         Self::verdict_of(self.answer_for(machine, version, demand), machine, version)
     }
 
     fn verdict_of(
-        answer: &Answer,
-        machine: &Machine<'_, '_>,
-        version: &Version<'_, '_>,
-    ) -> Verdict {
+        answer: &PairCompatibility,
+        machine: &IndexedMachineType<'_, '_>,
+        version: &IndexedImageVersion<'_, '_>,
+    ) -> PairVerdict {
         let supported = |name: &str| version.architectures.contains(&name);
         if !answer.compatible {
-            Verdict::Incompatible
+            PairVerdict::Incompatible
         } else if let Some(architecture) = machine.architecture {
             if supported(architecture) {
-                Verdict::Fits
+                PairVerdict::Fits
             } else {
-                Verdict::OtherArchitecture
+                PairVerdict::OtherArchitecture
             }
         } else {
-            Verdict::UnknownArchitecture
+            PairVerdict::UnknownArchitecture
         }
     }
 }
@@ -190,9 +195,9 @@ impl<'a, 't> Matcher<'a, 't> {
 #[must_use]
 pub fn ask<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,
-    origins: Origins<'a, 't>,
-    question: &Question<'_>,
-) -> Answers<'m, 'a, 't> {
+    origins: ValueOrigins<'a, 't>,
+    question: &MatchRequest<'_>,
+) -> MatchResults<'m, 'a, 't> {
     let versions = version_groups(matcher, origins, &question.images, &question.versions);
     let active = |version: &usize| matcher.current(*version, question.now).is_active();
     let active: BTreeSet<usize> = question
@@ -206,7 +211,7 @@ pub fn ask<'m, 'a, 't>(
         .into_iter()
         .map(|machines| machine_group(matcher, machines, (&versions, &active), question))
         .collect();
-    Answers {
+    MatchResults {
         asked: question.asked,
         now: question.now,
         machines,
@@ -217,12 +222,12 @@ fn machine_group<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,
     machines: Vec<usize>,
     (versions, active): (&BTreeMap<usize, ImageVersions>, &BTreeSet<usize>),
-    question: &Question<'_>,
+    question: &MatchRequest<'_>,
 ) -> MachineGroup<'m, 'a, 't> {
     let machine = &matcher.machines()[machines[0]];
     let default = |image: Option<&str>| {
         let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-        let wanted = Wanted {
+        let wanted = ImageRequest {
             image,
             version: question.version,
             architecture,
@@ -242,7 +247,7 @@ fn machine_group<'m, 'a, 't>(
         };
         let groups: Vec<VersionGroup> = versions.groups.iter().map(group).collect();
         let fits = |version: &(&usize, usize)| {
-            usable && groups[version.1].verdict == Verdict::Fits && active.contains(version.0)
+            usable && groups[version.1].verdict == PairVerdict::Fits && active.contains(version.0)
         };
         let fitting = versions
             .all
@@ -269,8 +274,8 @@ fn machine_group<'m, 'a, 't>(
 /// Groups of equal machine types, in the order of their first ones.
 fn machine_groups<'a, 't>(
     matcher: &Matcher<'a, 't>,
-    origins: Origins<'a, 't>,
-    question: &Question<'_>,
+    origins: ValueOrigins<'a, 't>,
+    question: &MatchRequest<'_>,
 ) -> Vec<Vec<usize>> {
     let key = |index: usize| {
         let machine = &matcher.machines()[index];
@@ -279,10 +284,11 @@ fn machine_groups<'a, 't>(
             .iter()
             .map(|side| side.origin)
             .collect();
-        let lacking: Vec<&str> = without(matcher.profile(), *machine.machine_type.name)
-            .map(|region| *region.name)
-            .filter(|region| question.regions.contains(region))
-            .collect();
+        let lacking: Vec<&str> =
+            regions_without_machine_type(matcher.profile(), *machine.machine_type.name)
+                .map(|region| *region.name)
+                .filter(|region| question.regions.contains(region))
+                .collect();
         let usable = machine.machine_type.usable.value;
         (machine.class, usable, origins, lacking)
     };
@@ -301,7 +307,7 @@ struct ImageVersions {
 
 fn version_groups<'a, 't>(
     matcher: &Matcher<'a, 't>,
-    origins: Origins<'a, 't>,
+    origins: ValueOrigins<'a, 't>,
     images: &[usize],
     versions: &[usize],
 ) -> BTreeMap<usize, ImageVersions> {

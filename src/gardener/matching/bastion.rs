@@ -7,41 +7,41 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use crate::base::model::cloudprofile::MachineImageVersion;
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::quantity::Quantity;
 use crate::base::model::time::Time;
 use crate::base::model::version;
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::matching::{Machine, Matcher, Verdict, Version};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
 
 /// The bastion of a profile, as far as cpcap knows it. A position in the profile stands for each
 /// thing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Bastion<'t> {
+pub struct BastionSelection<'t> {
     /// The architectures that make a smaller machine type preferable; none: any does.
     pub wanted: BTreeSet<&'t str>,
     /// The machine type, by its position in the profile.
-    pub machine: Option<Chosen>,
+    pub machine: Option<BastionChoice>,
     /// The image, by its position in the profile.
-    pub image: Option<Chosen>,
+    pub image: Option<BastionChoice>,
     /// The version, by its position among all versions.
-    pub version: Option<Chosen>,
+    pub version: Option<BastionChoice>,
     /// The fault that ends the choice; none: the choice ends at a bastion.
     pub fault: Option<NoBastion<'t>>,
 }
 
 /// The choice for a part of the bastion, with its reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Chosen {
+pub struct BastionChoice {
     /// The position in the profile of what Gardener chooses.
     pub index: usize,
     /// The reason for the choice.
-    pub by: By,
+    pub by: BastionChoiceReason,
 }
 
 /// The reason for the choice of a bastion's machine type or image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum By {
+pub enum BastionChoiceReason {
     /// `spec.bastion` names it.
     Name,
     /// It is the first machine type that may be taken.
@@ -78,18 +78,18 @@ pub enum NoBastion<'t> {
 
 /// The reason why Gardener does not choose a version for a machine type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unfit<'t> {
+pub enum VersionExclusion<'t> {
     /// It is something else than supported now.
-    Classified(Current<'t>),
+    Classified(CurrentClassification<'t>),
     /// The machine type and the version do not fit.
-    Verdict(Verdict),
+    Verdict(PairVerdict),
     /// Its text is not a version number, so it has no order.
     NotAVersion,
 }
 
 /// The reason why Gardener does not choose a machine type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Passed {
+pub enum MachineExclusion {
     /// The profile says that it is not usable.
     Unusable,
     /// Its architecture cannot be determined.
@@ -102,7 +102,7 @@ pub enum Passed {
     Replaced,
 }
 
-impl Bastion<'_> {
+impl BastionSelection<'_> {
     /// The version as the extension passes it on: three numbers, whatever the profile has.
     #[must_use]
     pub fn version_text(&self, matcher: &Matcher<'_, '_>) -> Option<String> {
@@ -116,14 +116,14 @@ impl Bastion<'_> {
 
 /// Works out the bastion of a profile.
 #[must_use]
-pub fn bastion<'t>(matcher: &Matcher<'_, 't>, now: Time) -> Bastion<'t> {
-    let mut bastion = Bastion::default();
+pub fn select_bastion<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BastionSelection<'t> {
+    let mut bastion = BastionSelection::default();
     bastion.fault = fill(&mut bastion, matcher, now).err();
     bastion
 }
 
 fn fill<'t>(
-    bastion: &mut Bastion<'t>,
+    bastion: &mut BastionSelection<'t>,
     matcher: &Matcher<'_, 't>,
     now: Time,
 ) -> Result<(), NoBastion<'t>> {
@@ -138,9 +138,9 @@ fn fill<'t>(
             let index = machines
                 .iter()
                 .position(|machine| *machine.machine_type.name == *name);
-            Chosen {
+            BastionChoice {
                 index: index.ok_or(NoBastion::UnknownMachineType(*name))?,
-                by: By::Name,
+                by: BastionChoiceReason::Name,
             }
         }
         None => smallest(machines, &bastion.wanted).ok_or(NoBastion::NoMachineType)?,
@@ -151,24 +151,24 @@ fn fill<'t>(
         return Err(NoBastion::NoArchitecture);
     }
 
-    let fits = |index: usize| unfit(matcher, machine, index, now).is_none();
+    let fits = |index: usize| version_exclusion(matcher, machine, index, now).is_none();
     let image = match named_image {
         Some((name, _)) => {
             let index = profile
                 .machine_images
                 .iter()
                 .position(|image| *image.name == *name);
-            Chosen {
+            BastionChoice {
                 index: index.ok_or(NoBastion::UnknownImage(*name))?,
-                by: By::Name,
+                by: BastionChoiceReason::Name,
             }
         }
         None => {
             let index =
                 (0..profile.machine_images.len()).find(|image| matcher.range_of(*image).any(fits));
-            Chosen {
+            BastionChoice {
                 index: index.ok_or(NoBastion::NoImage)?,
-                by: By::FirstFitting,
+                by: BastionChoiceReason::FirstFitting,
             }
         }
     };
@@ -187,14 +187,14 @@ fn fill<'t>(
             {
                 return Err(NoBastion::UnsupportedVersion(index));
             }
-            Chosen {
+            BastionChoice {
                 index,
-                by: By::Name,
+                by: BastionChoiceReason::Name,
             }
         }
-        None => Chosen {
+        None => BastionChoice {
             index: highest(matcher, versions, fits).ok_or(NoBastion::NoVersion)?,
-            by: By::Highest,
+            by: BastionChoiceReason::Highest,
         },
     };
     bastion.version = Some(version);
@@ -204,32 +204,35 @@ fn fill<'t>(
 /// The reason why Gardener does not choose a version, by its position among all, for a machine
 /// type.
 #[must_use]
-pub fn unfit<'t>(
+pub fn version_exclusion<'t>(
     matcher: &Matcher<'_, 't>,
-    machine: &Machine<'_, '_>,
+    machine: &IndexedMachineType<'_, '_>,
     version: usize,
     now: Time,
-) -> Option<Unfit<'t>> {
+) -> Option<VersionExclusion<'t>> {
     let of = &matcher.versions()[version];
     let current = matcher.current(version, now);
     if current != Classification::Supported {
-        return Some(Unfit::Classified(current));
+        return Some(VersionExclusion::Classified(current));
     }
     match matcher.verdict(machine, of) {
-        Verdict::Fits if version::Version::parse(*of.version.version()).is_none() => {
-            Some(Unfit::NotAVersion)
+        PairVerdict::Fits if version::Version::parse(*of.version.version()).is_none() => {
+            Some(VersionExclusion::NotAVersion)
         }
-        Verdict::Fits => None,
-        verdict => Some(Unfit::Verdict(verdict)),
+        PairVerdict::Fits => None,
+        verdict => Some(VersionExclusion::Verdict(verdict)),
     }
 }
 
 /// The reason why Gardener passes each machine type where the profile names none; nothing for the
 /// chosen one.
 #[must_use]
-pub fn passed(machines: &[Machine<'_, '_>], wanted: &BTreeSet<&str>) -> Vec<Option<Passed>> {
+pub fn machine_exclusions(
+    machines: &[IndexedMachineType<'_, '_>],
+    wanted: &BTreeSet<&str>,
+) -> Vec<Option<MachineExclusion>> {
     let mut best: Option<(usize, i128)> = None;
-    let mut passed: Vec<Option<Passed>> = Vec::with_capacity(machines.len());
+    let mut passed: Vec<Option<MachineExclusion>> = Vec::with_capacity(machines.len());
     for (index, machine) in machines.iter().enumerate() {
         let cpus = machine
             .machine_type
@@ -238,35 +241,40 @@ pub fn passed(machines: &[Machine<'_, '_>], wanted: &BTreeSet<&str>) -> Vec<Opti
             .and_then(Quantity::whole_units)
             .unwrap_or_default();
         let why = match (machine.architecture, best) {
-            _ if machine.machine_type.usable.value == Some(false) => Some(Passed::Unusable),
-            (None, _) => Some(Passed::NoArchitecture),
-            (Some(_), Some((_, fewest))) if cpus >= fewest => Some(Passed::NotSmaller),
+            _ if machine.machine_type.usable.value == Some(false) => {
+                Some(MachineExclusion::Unusable)
+            }
+            (None, _) => Some(MachineExclusion::NoArchitecture),
+            (Some(_), Some((_, fewest))) if cpus >= fewest => Some(MachineExclusion::NotSmaller),
             (Some(architecture), Some(_))
                 if !wanted.is_empty() && !wanted.contains(architecture) =>
             {
-                Some(Passed::NotWanted)
+                Some(MachineExclusion::NotWanted)
             }
             _ => None,
         };
         if why.is_none()
             && let Some((before, _)) = best.replace((index, cpus))
         {
-            passed[before] = Some(Passed::Replaced);
+            passed[before] = Some(MachineExclusion::Replaced);
         }
         passed.push(why);
     }
     passed
 }
 
-fn smallest(machines: &[Machine<'_, '_>], wanted: &BTreeSet<&str>) -> Option<Chosen> {
-    let passed = passed(machines, wanted);
+fn smallest(
+    machines: &[IndexedMachineType<'_, '_>],
+    wanted: &BTreeSet<&str>,
+) -> Option<BastionChoice> {
+    let passed = machine_exclusions(machines, wanted);
     let index = passed.iter().position(Option::is_none)?;
-    let by = if passed.contains(&Some(Passed::Replaced)) {
-        By::FewestCpus
+    let by = if passed.contains(&Some(MachineExclusion::Replaced)) {
+        BastionChoiceReason::FewestCpus
     } else {
-        By::FirstUsable
+        BastionChoiceReason::FirstUsable
     };
-    Some(Chosen { index, by })
+    Some(BastionChoice { index, by })
 }
 
 /// The architectures of the versions that may serve: classified and supported; of the image and
@@ -277,7 +285,7 @@ fn wanted<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BTreeSet<&'t str> {
         .bastion
         .as_ref()
         .and_then(|bastion| bastion.machine_image);
-    let is_named = |version: &&Version<'_, 't>| {
+    let is_named = |version: &&IndexedImageVersion<'_, 't>| {
         named.is_none_or(|(image, wanted)| {
             *version.image.name == *image
                 && wanted

@@ -2,36 +2,40 @@
 //! value comes from.
 
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::capability::{ARCHITECTURE, Demand, Selection, documented_steps};
-use crate::gardener::matching::{Machine, Matcher, Values, ValuesOrigin, Version};
+use crate::gardener::capability::{
+    ARCHITECTURE, FlavorSelection, WorkerRequirements, documented_steps,
+};
+use crate::gardener::matching::{
+    CapabilityValues, IndexedImageVersion, IndexedMachineType, Matcher, ValuesOrigin,
+};
 
 /// A pair side by side.
 #[derive(Clone, Debug)]
-pub struct Comparison<'t> {
+pub struct CapabilityComparison<'t> {
     /// The capabilities in the order of the vocabulary; in the legacy format the architecture
     /// alone.
     pub capabilities: Vec<&'t str>,
     /// The values of the machine type for each capability.
-    pub machine: Vec<Side<'t>>,
+    pub machine: Vec<ComparedValues<'t>>,
     /// The demand of the worker pool for each capability, where there is a pool (a preview).
     pub worker: Option<Vec<Option<&'static str>>>,
     /// The flavors. In the legacy format one, which stands for the version; none where the version
     /// lists none.
     pub flavors: Vec<FlavorSide<'t>>,
     /// The selection among the flavors.
-    pub selection: Selection<'t>,
+    pub selection: FlavorSelection<'t>,
     /// The selection that the operator guide describes, where it ends differently.
-    pub documented: Option<Selection<'t>>,
+    pub documented: Option<FlavorSelection<'t>>,
 }
 
 /// The values of one side for one capability.
-pub type Side<'t> = Values<'t>;
+pub type ComparedValues<'t> = CapabilityValues<'t>;
 
 /// A flavor beside the machine type.
 #[derive(Clone, Debug)]
 pub struct FlavorSide<'t> {
     /// The values for each capability.
-    pub values: Vec<Side<'t>>,
+    pub values: Vec<ComparedValues<'t>>,
     /// Whether the two have no value in common, for each capability.
     pub clashes: Vec<bool>,
 }
@@ -56,11 +60,11 @@ pub enum TieBreak {
 
 /// The sources of the values on both sides: written values, beside those that the server fills in.
 #[derive(Clone, Copy, Debug)]
-pub struct Origins<'a, 't> {
+pub struct ValueOrigins<'a, 't> {
     written: &'a CloudProfile<'t>,
 }
 
-impl<'a, 't> Origins<'a, 't> {
+impl<'a, 't> ValueOrigins<'a, 't> {
     /// `written`: the profile of the matcher before the server changed it.
     #[must_use]
     pub fn new(written: &'a CloudProfile<'t>) -> Self {
@@ -69,14 +73,14 @@ impl<'a, 't> Origins<'a, 't> {
 
     /// The values of the machine type at a position, for each capability.
     #[must_use]
-    pub fn machine(self, matcher: &Matcher<'a, 't>, index: usize) -> Vec<Side<'t>> {
+    pub fn machine(self, matcher: &Matcher<'a, 't>, index: usize) -> Vec<ComparedValues<'t>> {
         let machine = &matcher.machines()[index];
         let written = self.written.machine_types.get(index);
         if matcher.vocabulary().is_empty() {
             let span = machine.machine_type.architecture.span;
             let origin =
                 written_or_default(written.is_some_and(|written| written.architecture.is_some()));
-            return vec![Values {
+            return vec![CapabilityValues {
                 values: machine.architecture.into_iter().collect(),
                 origin,
                 span,
@@ -90,7 +94,7 @@ impl<'a, 't> Origins<'a, 't> {
 
     /// The values of each flavor of the version at a position, for each capability.
     #[must_use]
-    pub fn flavors(self, matcher: &Matcher<'a, 't>, index: usize) -> Vec<Vec<Side<'t>>> {
+    pub fn flavors(self, matcher: &Matcher<'a, 't>, index: usize) -> Vec<Vec<ComparedValues<'t>>> {
         let version = &matcher.versions()[index];
         let image = self.written.machine_images.get(version.image_index);
         let written = image.and_then(|image| image.versions.get(version.version_index));
@@ -99,7 +103,7 @@ impl<'a, 't> Origins<'a, 't> {
             let origin = written_or_default(
                 written.is_some_and(|written| !written.architectures.is_empty()),
             );
-            return vec![vec![Values {
+            return vec![vec![CapabilityValues {
                 values: version.architectures.clone(),
                 origin,
                 span,
@@ -130,8 +134,8 @@ fn written_or_default(written: bool) -> ValuesOrigin {
 fn sides<'t>(
     matcher: &Matcher<'_, 't>,
     converted: bool,
-    values: impl Fn(&str) -> Values<'t>,
-) -> Vec<Side<'t>> {
+    values: impl Fn(&str) -> CapabilityValues<'t>,
+) -> Vec<ComparedValues<'t>> {
     let side = |name: &str| {
         let values = values(name);
         let origin = if converted && values.origin == ValuesOrigin::Written {
@@ -139,7 +143,7 @@ fn sides<'t>(
         } else {
             values.origin
         };
-        Values { origin, ..values }
+        CapabilityValues { origin, ..values }
     };
     matcher.vocabulary().names().map(side).collect()
 }
@@ -149,26 +153,29 @@ impl<'a, 't> Matcher<'a, 't> {
     #[must_use]
     pub fn compare(
         &self,
-        origins: Origins<'a, 't>,
+        origins: ValueOrigins<'a, 't>,
         machine: usize,
         version: usize,
-    ) -> Comparison<'t> {
+    ) -> CapabilityComparison<'t> {
         let legacy = self.vocabulary().is_empty();
         let capabilities = if legacy {
             vec![ARCHITECTURE]
         } else {
             self.vocabulary().names().collect()
         };
-        let (machine_type, of_version): (&Machine<'a, 't>, &Version<'a, 't>) =
-            (&self.machines()[machine], &self.versions()[version]);
+        let (machine_type, of_version): (
+            &IndexedMachineType<'a, 't>,
+            &IndexedImageVersion<'a, 't>,
+        ) = (&self.machines()[machine], &self.versions()[version]);
         let reasons = self.reasons(machine_type, of_version);
-        let flavor = |(values, clashes): (Vec<Side<'t>>, &Vec<super::Clash<'t>>)| {
-            let clashes = capabilities
-                .iter()
-                .map(|name| clashes.iter().any(|clash| clash.capability == *name))
-                .collect();
-            FlavorSide { values, clashes }
-        };
+        let flavor =
+            |(values, clashes): (Vec<ComparedValues<'t>>, &Vec<super::CapabilityConflict<'t>>)| {
+                let clashes = capabilities
+                    .iter()
+                    .map(|name| clashes.iter().any(|clash| clash.capability == *name))
+                    .collect();
+                FlavorSide { values, clashes }
+            };
         let flavors = origins
             .flavors(self, version)
             .into_iter()
@@ -178,8 +185,10 @@ impl<'a, 't> Matcher<'a, 't> {
         let answer = self.answer(machine_type, of_version);
         let documented = (answer.documented != answer.selected)
             .then(|| documented_steps(self.layout(), &machine_type.row, &of_version.flavors));
-        let asked = |demand: Demand| capabilities.iter().map(|name| demand.value(name)).collect();
-        Comparison {
+        let asked = |demand: WorkerRequirements| {
+            capabilities.iter().map(|name| demand.value(name)).collect()
+        };
+        CapabilityComparison {
             machine: origins.machine(self, machine),
             worker: self.demand().filter(|_| !legacy).map(asked),
             flavors,
@@ -194,7 +203,7 @@ impl<'a, 't> Matcher<'a, 't> {
     pub fn tie_break(
         &self,
         version: usize,
-        step: &crate::gardener::capability::Step<'t>,
+        step: &crate::gardener::capability::EliminationStep<'t>,
     ) -> TieBreak {
         let Some(kept) = step
             .kept

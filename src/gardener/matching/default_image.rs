@@ -1,16 +1,16 @@
 //! The image version that a worker pool gets when the Shoot leaves it out
 //! (`docs/gardener/shoot.md#default-image`).
 
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::model::version;
 use crate::base::release::{Behavior, GardenerRelease};
-use crate::gardener::capability::Demand;
-use crate::gardener::matching::{Machine, Matcher, Version};
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 
 /// The request of a pool.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Wanted<'w> {
+pub struct ImageRequest<'w> {
     /// The image's name; none: any.
     pub image: Option<&'w str>,
     /// A version or the beginning of one; none or empty: any.
@@ -20,16 +20,16 @@ pub struct Wanted<'w> {
     /// Whether the pool is updated in place.
     pub in_place: bool,
     /// Further demands of the pool, in the preview of worker capabilities.
-    pub demand: Option<Demand>,
+    pub demand: Option<WorkerRequirements>,
 }
 
 /// The version of a pool that names no whole version.
 #[derive(Debug)]
-pub enum Default<'m, 'a, 't> {
+pub enum DefaultImageVersion<'m, 'a, 't> {
     /// This version, chosen among the candidates.
     Chosen {
         /// The version that the server picks.
-        version: &'m Version<'a, 't>,
+        version: &'m IndexedImageVersion<'a, 't>,
         /// Nothing better than a deprecated version fits.
         only_deprecated: bool,
         /// How many versions there were to choose from.
@@ -61,14 +61,14 @@ pub enum DefaultFault {
 
 /// The beginning of a version: a major and maybe a minor number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Prefix {
+pub struct VersionPrefix {
     /// The major number; none: any.
     pub major: Option<u64>,
     /// The minor number; none: any.
     pub minor: Option<u64>,
 }
 
-impl Prefix {
+impl VersionPrefix {
     /// Reads the beginning of a version: any number of parts other than three. The first part
     /// counts, and of exactly two also the second. An empty part restricts nothing. `None` where a
     /// part that counts is not all digits.
@@ -113,10 +113,10 @@ impl Prefix {
 /// Where the server refuses the Shoot instead.
 pub fn default_image<'m, 'a, 't>(
     matcher: &'m Matcher<'a, 't>,
-    machine: Option<&Machine<'a, 't>>,
-    wanted: Wanted<'_>,
+    machine: Option<&IndexedMachineType<'a, 't>>,
+    wanted: ImageRequest<'_>,
     now: Time,
-) -> Result<Default<'m, 'a, 't>, DefaultFault> {
+) -> Result<DefaultImageVersion<'m, 'a, 't>, DefaultFault> {
     default_image_in(GardenerRelease::NEWEST, matcher, machine, wanted, now)
 }
 
@@ -124,16 +124,18 @@ pub fn default_image<'m, 'a, 't>(
 pub(crate) fn default_image_in<'m, 'a, 't>(
     release: GardenerRelease,
     matcher: &'m Matcher<'a, 't>,
-    machine: Option<&Machine<'a, 't>>,
-    wanted: Wanted<'_>,
+    machine: Option<&IndexedMachineType<'a, 't>>,
+    wanted: ImageRequest<'_>,
     now: Time,
-) -> Result<Default<'m, 'a, 't>, DefaultFault> {
+) -> Result<DefaultImageVersion<'m, 'a, 't>, DefaultFault> {
     let images = &matcher.profile().machine_images;
     if images.is_empty() {
         return Err(DefaultFault::NoImages);
     }
-    let supports = |version: &Version<'_, '_>| version.architectures.contains(&wanted.architecture);
-    let compatible = |version: &Version<'a, 't>| {
+    let supports = |version: &IndexedImageVersion<'_, '_>| {
+        version.architectures.contains(&wanted.architecture)
+    };
+    let compatible = |version: &IndexedImageVersion<'a, 't>| {
         // Without a vocabulary there are no capabilities to compare.
         matcher.vocabulary().is_empty()
             || machine.is_none_or(|machine| {
@@ -155,12 +157,12 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
                 && release.has(Behavior::ExactShortImageVersion)
                 && of_image(index).any(|version| *version.version.version() == written)
             {
-                return Ok(Default::Kept);
+                return Ok(DefaultImageVersion::Kept);
             }
             index
         }
         None => {
-            let fits = |version: &Version<'a, 't>| {
+            let fits = |version: &IndexedImageVersion<'a, 't>| {
                 supports(version) || (machine.is_some() && compatible(version))
             };
             let index = (0..images.len()).find(|index| of_image(*index).any(fits));
@@ -170,10 +172,10 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
     let written = wanted.version.unwrap_or_default();
     let written = written.strip_prefix('v').unwrap_or(written);
     if written.split('.').count() == 3 {
-        return Ok(Default::Kept);
+        return Ok(DefaultImageVersion::Kept);
     }
-    let prefix = Prefix::parse(written).ok_or(DefaultFault::NotAVersion)?;
-    let in_place = |version: &Version<'_, '_>| {
+    let prefix = VersionPrefix::parse(written).ok_or(DefaultFault::NotAVersion)?;
+    let in_place = |version: &IndexedImageVersion<'_, '_>| {
         !wanted.in_place
             || version
                 .version
@@ -181,7 +183,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
                 .as_ref()
                 .is_some_and(|updates| updates.supported.value == Some(true))
     };
-    let candidates: Vec<(version::Version<'_>, &Version<'a, 't>)> = of_image(image)
+    let candidates: Vec<(version::Version<'_>, &IndexedImageVersion<'a, 't>)> = of_image(image)
         .filter(|version| supports(version) && compatible(version) && in_place(version))
         .filter_map(|version| {
             Some((
@@ -192,11 +194,12 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
         .filter(|(number, _)| prefix.matches(number))
         .collect();
     let highest = |deprecated: bool| {
-        let mut best: Option<&(version::Version<'_>, &'m Version<'a, 't>)> = None;
+        let mut best: Option<&(version::Version<'_>, &'m IndexedImageVersion<'a, 't>)> = None;
         for candidate in &candidates {
             let state = candidate.1.version.expirable.classification_at(now);
-            if state == Current::Known(Classification::Preview)
-                || (!deprecated && state == Current::Known(Classification::Deprecated))
+            if state == CurrentClassification::Known(Classification::Preview)
+                || (!deprecated
+                    && state == CurrentClassification::Known(Classification::Deprecated))
             {
                 continue;
             }
@@ -211,7 +214,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
         .map(|version| (version, false))
         .or_else(|| highest(true).map(|version| (version, true)));
     match chosen {
-        Some((version, only_deprecated)) => Ok(Default::Chosen {
+        Some((version, only_deprecated)) => Ok(DefaultImageVersion::Chosen {
             version,
             only_deprecated,
             candidates: candidates.len(),

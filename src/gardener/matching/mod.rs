@@ -21,30 +21,36 @@ use crate::base::model::cloudprofile::{
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
 use crate::gardener::capability::{
-    ARCHITECTURE, Demand, Layout, Row, Selected, Selection, Vocabulary, architecture, choose,
-    documented, select,
+    ARCHITECTURE, BitLayout, CapabilityRow, FlavorSelection, SelectionOutcome, Vocabulary,
+    WorkerRequirements, architecture, choose_flavor, select, select_as_documented,
 };
 
 pub use answers::{
-    Answers, Asked, ImageAnswer, MachineGroup, Question, Verdict, VersionGroup, ask,
+    ImageAnswer, MachineGroup, MatchRequest, MatchResults, PairVerdict, QueriedSide, VersionGroup,
+    ask,
 };
-pub use bastion::{Bastion, By, Chosen, NoBastion, Passed, Unfit, bastion, passed, unfit};
-pub use comparison::{Comparison, FlavorSide, Origins, Side, TieBreak};
+pub use bastion::{
+    BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
+    VersionExclusion, machine_exclusions, select_bastion, version_exclusion,
+};
+pub use comparison::{CapabilityComparison, ComparedValues, FlavorSide, TieBreak, ValueOrigins};
 pub(crate) use default_image::default_image_in;
-pub use default_image::{Default, DefaultFault, Prefix, Wanted, default_image};
-pub use flavors::{FlavorUse, Lost};
+pub use default_image::{
+    DefaultFault, DefaultImageVersion, ImageRequest, VersionPrefix, default_image,
+};
+pub use flavors::{FlavorUse, OutrankedFlavor};
 pub use names::{NamePattern, VersionPattern};
-pub use query::{Missing, Named, Query, Thing};
-pub use regions::without;
+pub use query::{QueriedKind, Query, ResolvedQuery, UnmatchedName};
+pub use regions::regions_without_machine_type;
 
 /// A profile prepared for matching. Everything that does not depend on a pair is worked out once.
 #[derive(Debug)]
 pub struct Matcher<'a, 't> {
     profile: &'a CloudProfile<'t>,
     vocabulary: Vocabulary<'t>,
-    layout: Layout<'t>,
-    machines: Vec<Machine<'a, 't>>,
-    versions: Vec<Version<'a, 't>>,
+    layout: BitLayout<'t>,
+    machines: Vec<IndexedMachineType<'a, 't>>,
+    versions: Vec<IndexedImageVersion<'a, 't>>,
     /// One of each kind of machine type, by position in `machines`.
     machine_classes: Vec<usize>,
     /// One of each kind of version, by position in `versions`.
@@ -52,23 +58,23 @@ pub struct Matcher<'a, 't> {
     /// Whether a kind of machine type and a kind of version fit, and which flavor wins: by version
     /// class, then machine class. Worked out when a version is first asked about: a run may look at
     /// few of many.
-    answers: Vec<OnceLock<Vec<Answer>>>,
+    answers: Vec<OnceLock<Vec<PairCompatibility>>>,
     /// The same for what worker pools may ask for, by its number and version class; empty outside
     /// the preview.
-    for_workers: Vec<Vec<OnceLock<Vec<Answer>>>>,
+    for_workers: Vec<Vec<OnceLock<Vec<PairCompatibility>>>>,
     /// The worker pool that all answers are about, if there is one.
-    demand: Option<Demand>,
+    demand: Option<WorkerRequirements>,
 }
 
 /// A machine type of a profile, prepared for comparison.
 #[derive(Debug)]
-pub struct Machine<'a, 't> {
+pub struct IndexedMachineType<'a, 't> {
     /// The machine type as the profile has it.
     pub machine_type: &'a MachineType<'t>,
     /// The number among the machine types with its name, from 1.
     pub nth: usize,
     /// Its capabilities after defaulting.
-    pub row: Row<'t>,
+    pub row: CapabilityRow<'t>,
     /// Its architecture, where it can be determined.
     pub architecture: Option<&'t str>,
     /// Machine types of one class differ in nothing that matters here.
@@ -77,7 +83,7 @@ pub struct Machine<'a, 't> {
 
 /// A version of an image.
 #[derive(Debug)]
-pub struct Version<'a, 't> {
+pub struct IndexedImageVersion<'a, 't> {
     /// The image that has the version.
     pub image: &'a MachineImage<'t>,
     /// Position of the image in the profile.
@@ -89,7 +95,7 @@ pub struct Version<'a, 't> {
     /// The number among the versions with its name in images with its image's name, from 1.
     pub nth: usize,
     /// Its flavors after defaulting.
-    pub flavors: Vec<Row<'t>>,
+    pub flavors: Vec<CapabilityRow<'t>>,
     /// The architectures that the version supports.
     pub architectures: Vec<&'t str>,
     /// Versions of one class have the same flavors in the same order (in the legacy format: the
@@ -99,41 +105,41 @@ pub struct Version<'a, 't> {
 
 /// The short answer for a pair.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct PairCompatibility {
     /// Whether the version fits the machine type: some flavor does, or there are none.
     pub compatible: bool,
     /// The flavor that wins, by position; `Nothing` where none fits or there are none.
-    pub selected: Selected,
+    pub selected: SelectionOutcome,
     /// The flavor that would win by the rule of the operator guide.
-    pub documented: Selected,
+    pub documented: SelectionOutcome,
 }
 
 /// The long answer for a pair.
 #[derive(Clone, Debug)]
-pub struct Reasons<'t> {
+pub struct MatchExplanation<'t> {
     /// The clashes of each flavor; none where it fits. In the legacy format, and for a version
     /// without flavors, one entry for the version.
-    pub flavors: Vec<Vec<Clash<'t>>>,
+    pub flavors: Vec<Vec<CapabilityConflict<'t>>>,
     /// The selection among the flavors, step by step.
-    pub selection: Selection<'t>,
+    pub selection: FlavorSelection<'t>,
 }
 
 /// A capability in which a machine type and a flavor have no value in common.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Clash<'t> {
+pub struct CapabilityConflict<'t> {
     /// The name of the capability.
     pub capability: &'t str,
     /// The values of the machine type.
-    pub machine: Values<'t>,
+    pub machine: CapabilityValues<'t>,
     /// The values of the flavor.
-    pub flavor: Values<'t>,
+    pub flavor: CapabilityValues<'t>,
     /// The demand of the worker pool, where it has one.
     pub worker: Option<&'static str>,
 }
 
 /// The values that one side has for a capability.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Values<'t> {
+pub struct CapabilityValues<'t> {
     /// The values, in the order of their origin.
     pub values: Vec<&'t str>,
     /// Whether the profile writes the values down.
@@ -167,7 +173,7 @@ impl<'a, 't> Matcher<'a, 't> {
     #[must_use]
     pub fn new(profile: &'a CloudProfile<'t>) -> Self {
         let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-        let layout = Layout::new(&vocabulary);
+        let layout = BitLayout::new(&vocabulary);
         let (mut machine_names, mut version_names) = (BTreeMap::new(), BTreeMap::new());
         let mut machine_keys = BTreeMap::new();
         let mut machine_classes = Vec::new();
@@ -181,7 +187,7 @@ impl<'a, 't> Matcher<'a, 't> {
                     machine_classes.push(index);
                     machine_classes.len() - 1
                 });
-            machines.push(Machine {
+            machines.push(IndexedMachineType {
                 machine_type,
                 nth: nth(&mut machine_names, *machine_type.name),
                 row,
@@ -194,7 +200,7 @@ impl<'a, 't> Matcher<'a, 't> {
         let mut versions = Vec::new();
         for (image_index, image) in profile.machine_images.iter().enumerate() {
             for (version_index, version) in image.versions.iter().enumerate() {
-                let flavors: Vec<Row<'t>> = version
+                let flavors: Vec<CapabilityRow<'t>> = version
                     .capability_flavors
                     .iter()
                     .map(|flavor| layout.row(&flavor.capabilities))
@@ -206,7 +212,7 @@ impl<'a, 't> Matcher<'a, 't> {
                         version_classes.push(versions.len());
                         version_classes.len() - 1
                     });
-                versions.push(Version {
+                versions.push(IndexedImageVersion {
                     image,
                     image_index,
                     version,
@@ -238,7 +244,7 @@ impl<'a, 't> Matcher<'a, 't> {
     #[must_use]
     pub fn with_workers(profile: &'a CloudProfile<'t>) -> Self {
         let mut matcher = Self::new(profile);
-        matcher.for_workers = (0..Demand::COUNT)
+        matcher.for_workers = (0..WorkerRequirements::COUNT)
             .map(|_| unanswered(matcher.version_classes.len()))
             .collect();
         matcher
@@ -246,7 +252,7 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// Makes every further answer about a worker pool, if there is one.
     #[must_use]
-    pub fn asked_by(mut self, demand: Option<Demand>) -> Self {
+    pub fn asked_by(mut self, demand: Option<WorkerRequirements>) -> Self {
         if let Some(demand) = demand {
             let wanted = self.layout.machine_row(&demand.capabilities());
             for machine in &mut self.machines {
@@ -271,25 +277,25 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// The worker pool that all answers are about, if there is one.
     #[must_use]
-    pub fn demand(&self) -> Option<Demand> {
+    pub fn demand(&self) -> Option<WorkerRequirements> {
         self.demand
     }
 
     /// The layout of the rows.
     #[must_use]
-    pub fn layout(&self) -> &Layout<'t> {
+    pub fn layout(&self) -> &BitLayout<'t> {
         &self.layout
     }
 
     /// The machine types, in the order of the profile.
     #[must_use]
-    pub fn machines(&self) -> &[Machine<'a, 't>] {
+    pub fn machines(&self) -> &[IndexedMachineType<'a, 't>] {
         &self.machines
     }
 
     /// The image versions, in the order of the profile.
     #[must_use]
-    pub fn versions(&self) -> &[Version<'a, 't>] {
+    pub fn versions(&self) -> &[IndexedImageVersion<'a, 't>] {
         &self.versions
     }
 
@@ -319,13 +325,17 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// The answer for a pair.
     #[must_use]
-    pub fn answer(&self, machine: &Machine<'_, '_>, version: &Version<'_, '_>) -> &Answer {
+    pub fn answer(
+        &self,
+        machine: &IndexedMachineType<'_, '_>,
+        version: &IndexedImageVersion<'_, '_>,
+    ) -> &PairCompatibility {
         self.answer_of_classes(machine.class, version.class)
     }
 
     /// The answer for a pair of classes.
     #[must_use]
-    pub fn answer_of_classes(&self, machine: usize, version: usize) -> &Answer {
+    pub fn answer_of_classes(&self, machine: usize, version: usize) -> &PairCompatibility {
         let answers = self.answers[version].get_or_init(|| {
             let version = &self.versions[self.version_classes[version]];
             self.machine_classes
@@ -340,10 +350,10 @@ impl<'a, 't> Matcher<'a, 't> {
     #[must_use]
     pub fn answer_for(
         &self,
-        machine: &Machine<'_, '_>,
-        version: &Version<'_, '_>,
-        demand: Demand,
-    ) -> &Answer {
+        machine: &IndexedMachineType<'_, '_>,
+        version: &IndexedImageVersion<'_, '_>,
+        demand: WorkerRequirements,
+    ) -> &PairCompatibility {
         let Some(of_demand) = self.for_workers.get(demand.number()) else {
             return self.answer(machine, version);
         };
@@ -361,7 +371,11 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// The reasons for an answer.
     #[must_use]
-    pub fn reasons(&self, machine: &Machine<'a, 't>, version: &Version<'a, 't>) -> Reasons<'t> {
+    pub fn reasons(
+        &self,
+        machine: &IndexedMachineType<'a, 't>,
+        version: &IndexedImageVersion<'a, 't>,
+    ) -> MatchExplanation<'t> {
         self.reasons_of(&machine.row, machine, version, self.demand)
     }
 
@@ -369,10 +383,10 @@ impl<'a, 't> Matcher<'a, 't> {
     #[must_use]
     pub fn reasons_for(
         &self,
-        machine: &Machine<'a, 't>,
-        version: &Version<'a, 't>,
-        demand: Demand,
-    ) -> Reasons<'t> {
+        machine: &IndexedMachineType<'a, 't>,
+        version: &IndexedImageVersion<'a, 't>,
+        demand: WorkerRequirements,
+    ) -> MatchExplanation<'t> {
         if self.for_workers.is_empty() {
             return self.reasons(machine, version);
         }
@@ -384,15 +398,15 @@ impl<'a, 't> Matcher<'a, 't> {
 
     fn reasons_of(
         &self,
-        row: &Row<'t>,
-        machine: &Machine<'a, 't>,
-        version: &Version<'a, 't>,
-        demand: Option<Demand>,
-    ) -> Reasons<'t> {
+        row: &CapabilityRow<'t>,
+        machine: &IndexedMachineType<'a, 't>,
+        version: &IndexedImageVersion<'a, 't>,
+        demand: Option<WorkerRequirements>,
+    ) -> MatchExplanation<'t> {
         let selection = select(&self.layout, row, &version.flavors);
         let clash = |index: usize, flavor: &Capabilities<'t>| {
             let capability = self.layout.name(index);
-            Clash {
+            CapabilityConflict {
                 capability,
                 machine: self.values(&machine.machine_type.capabilities, capability),
                 flavor: self.flavor_values(flavor, capability),
@@ -406,7 +420,7 @@ impl<'a, 't> Matcher<'a, 't> {
         ) {
             let nothing = Capabilities::new();
             let clashes = self.layout.clashes(&[row, &self.layout.row(&nothing)]);
-            return Reasons {
+            return MatchExplanation {
                 flavors: vec![
                     clashes
                         .into_iter()
@@ -419,7 +433,7 @@ impl<'a, 't> Matcher<'a, 't> {
         if self.vocabulary.is_empty() || version.flavors.is_empty() {
             let clash = (!self.answer(machine, version).compatible)
                 .then(|| self.legacy_clash(machine, version));
-            return Reasons {
+            return MatchExplanation {
                 flavors: vec![clash.into_iter().collect()],
                 selection,
             };
@@ -435,7 +449,7 @@ impl<'a, 't> Matcher<'a, 't> {
                     .map(|index| clash(index, &flavor.capabilities))
                     .collect()
             });
-        Reasons {
+        MatchExplanation {
             flavors: flavors.collect(),
             selection,
         }
@@ -443,7 +457,11 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// The values of a capability map after defaulting, with where they come from.
     #[must_use]
-    pub fn values(&self, capabilities: &Capabilities<'t>, capability: &str) -> Values<'t> {
+    pub fn values(
+        &self,
+        capabilities: &Capabilities<'t>,
+        capability: &str,
+    ) -> CapabilityValues<'t> {
         let plain = |values: &[Spanned<&'t str>]| values.iter().map(|value| value.value).collect();
         match capabilities
             .iter()
@@ -458,7 +476,7 @@ impl<'a, 't> Matcher<'a, 't> {
                     .values
                     .last()
                     .map_or(span, |last| span.to(last.span));
-                Values {
+                CapabilityValues {
                     values: plain(&written.values),
                     origin: ValuesOrigin::Written,
                     span,
@@ -469,7 +487,7 @@ impl<'a, 't> Matcher<'a, 't> {
                 let values =
                     definition.map_or_else(Vec::new, |definition| plain(&definition.values));
                 let span = definition.map_or_else(Span::default, |definition| definition.name.span);
-                Values {
+                CapabilityValues {
                     values,
                     origin: ValuesOrigin::Defaulted,
                     span,
@@ -480,7 +498,11 @@ impl<'a, 't> Matcher<'a, 't> {
 
     /// The same of a flavor, which may have a default of its own for what it leaves out.
     #[must_use]
-    pub fn flavor_values(&self, capabilities: &Capabilities<'t>, capability: &str) -> Values<'t> {
+    pub fn flavor_values(
+        &self,
+        capabilities: &Capabilities<'t>,
+        capability: &str,
+    ) -> CapabilityValues<'t> {
         let mut values = self.values(capabilities, capability);
         if let (ValuesOrigin::Defaulted, Some(default)) =
             (values.origin, self.by_default(capability))
@@ -499,16 +521,20 @@ impl<'a, 't> Matcher<'a, 't> {
     }
 
     /// In the legacy format the architecture decides alone.
-    fn legacy_clash(&self, machine: &Machine<'a, 't>, version: &Version<'a, 't>) -> Clash<'t> {
+    fn legacy_clash(
+        &self,
+        machine: &IndexedMachineType<'a, 't>,
+        version: &IndexedImageVersion<'a, 't>,
+    ) -> CapabilityConflict<'t> {
         let written = machine.machine_type.architecture;
-        Clash {
+        CapabilityConflict {
             capability: ARCHITECTURE,
-            machine: Values {
+            machine: CapabilityValues {
                 values: machine.architecture.into_iter().collect(),
                 origin: ValuesOrigin::Written,
                 span: written.span,
             },
-            flavor: Values {
+            flavor: CapabilityValues {
                 values: version.architectures.clone(),
                 origin: ValuesOrigin::Written,
                 span: version.version.architectures.span,
@@ -517,30 +543,34 @@ impl<'a, 't> Matcher<'a, 't> {
         }
     }
 
-    fn work_out(&self, machine: &Machine<'a, 't>, version: &Version<'a, 't>) -> Answer {
+    fn work_out(
+        &self,
+        machine: &IndexedMachineType<'a, 't>,
+        version: &IndexedImageVersion<'a, 't>,
+    ) -> PairCompatibility {
         self.work_out_for(&machine.row, machine, version, self.demand)
     }
 
     /// `row`: what machine type and worker pool have in common.
     fn work_out_for(
         &self,
-        row: &Row<'t>,
-        machine: &Machine<'a, 't>,
-        version: &Version<'a, 't>,
-        demand: Option<Demand>,
-    ) -> Answer {
+        row: &CapabilityRow<'t>,
+        machine: &IndexedMachineType<'a, 't>,
+        version: &IndexedImageVersion<'a, 't>,
+        demand: Option<WorkerRequirements>,
+    ) -> PairCompatibility {
         let flavors = &version.flavors;
         if self.vocabulary.is_empty() {
             let compatible = machine
                 .architecture
                 .is_some_and(|name| version.architectures.contains(&name));
-            return Answer {
+            return PairCompatibility {
                 compatible,
-                selected: Selected::Nothing,
-                documented: Selected::Nothing,
+                selected: SelectionOutcome::Nothing,
+                documented: SelectionOutcome::Nothing,
             };
         }
-        let selected = choose(&self.layout, row, flavors);
+        let selected = choose_flavor(&self.layout, row, flavors);
         // A version without flavors fits every machine type, but supports nothing that a pool asks
         // for beyond the defaults.
         let bare = || {
@@ -549,18 +579,33 @@ impl<'a, 't> Matcher<'a, 't> {
                     .layout
                     .compatible(row, &self.layout.row(&Capabilities::new()))
         };
-        Answer {
+        PairCompatibility {
             compatible: if flavors.is_empty() {
                 bare()
             } else {
-                selected != Selected::Nothing
+                selected != SelectionOutcome::Nothing
             },
             selected,
-            documented: documented(&self.layout, row, flavors),
+            documented: select_as_documented(&self.layout, row, flavors),
         }
     }
 }
 
-fn unanswered(versions: usize) -> Vec<OnceLock<Vec<Answer>>> {
+fn unanswered(versions: usize) -> Vec<OnceLock<Vec<PairCompatibility>>> {
     (0..versions).map(|_| OnceLock::new()).collect()
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    BastionChoice as Chosen, BastionChoiceReason as By, BastionSelection as Bastion,
+    CapabilityComparison as Comparison, CapabilityConflict as Clash, CapabilityValues as Values,
+    ComparedValues as Side, DefaultImageVersion as Default, ImageRequest as Wanted,
+    IndexedImageVersion as Version, IndexedMachineType as Machine, MachineExclusion as Passed,
+    MatchExplanation as Reasons, MatchRequest as Question, MatchResults as Answers,
+    OutrankedFlavor as Lost, PairCompatibility as Answer, PairVerdict as Verdict,
+    QueriedKind as Thing, QueriedSide as Asked, ResolvedQuery as Named, UnmatchedName as Missing,
+    ValueOrigins as Origins, VersionExclusion as Unfit, VersionPrefix as Prefix,
+    machine_exclusions as passed, regions_without_machine_type as without,
+    select_bastion as bastion, version_exclusion as unfit,
+};

@@ -3,7 +3,7 @@
 use glob::Pattern;
 
 use crate::base::model::version::Version;
-use crate::gardener::matching::Prefix;
+use crate::gardener::matching::VersionPrefix;
 
 /// A name, or a glob over names.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,7 +56,7 @@ impl NamePattern {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionPattern {
     name: NamePattern,
-    prefix: Option<Prefix>,
+    prefix: Option<VersionPrefix>,
     image: Option<NamePattern>,
 }
 
@@ -72,7 +72,7 @@ impl VersionPattern {
         let prefix = if name.is_glob() || bare.split('.').count() == 3 {
             None
         } else {
-            Prefix::parse(bare)
+            VersionPrefix::parse(bare)
         };
         Ok(Self {
             name,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::gardener::matching::{Asked, Matcher, NamePattern, VersionPattern};
+use crate::gardener::matching::{Matcher, NamePattern, QueriedSide, VersionPattern};
 
 /// The things to ask about: machine types, images, or both; maybe only some versions.
 #[derive(Clone, Debug, Default)]
@@ -18,7 +18,7 @@ pub struct Query {
 /// The things of a profile that a query names, by position, in the order of the profile. The first
 /// of several things with one name counts, as it does for the server.
 #[derive(Clone, Debug, Default)]
-pub struct Named {
+pub struct ResolvedQuery {
     /// The positions of the machine types.
     pub machines: Vec<usize>,
     /// The positions of the images.
@@ -26,21 +26,21 @@ pub struct Named {
     /// The versions of these images.
     pub versions: Vec<usize>,
     /// The names that the profile does not have.
-    pub missing: BTreeSet<Missing>,
+    pub missing: BTreeSet<UnmatchedName>,
 }
 
 /// A name, glob or version that names nothing in a profile.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Missing {
+pub struct UnmatchedName {
     /// The kind of thing that it should name.
-    pub what: Thing,
+    pub what: QueriedKind,
     /// The name, glob or version as the user wrote it.
     pub text: String,
 }
 
 /// The kind of a named thing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Thing {
+pub enum QueriedKind {
     /// An entry of `spec.machineTypes`.
     MachineType,
     /// An entry of `spec.machineImages`.
@@ -52,11 +52,11 @@ pub enum Thing {
 impl Query {
     /// Which side the query names.
     #[must_use]
-    pub fn asked(&self) -> Asked {
+    pub fn asked(&self) -> QueriedSide {
         match (self.machine_types.is_empty(), self.images.is_empty()) {
-            (_, true) => Asked::MachineType,
-            (true, false) => Asked::Image,
-            (false, false) => Asked::Pairs,
+            (_, true) => QueriedSide::MachineType,
+            (true, false) => QueriedSide::Image,
+            (false, false) => QueriedSide::Pairs,
         }
     }
 
@@ -77,22 +77,22 @@ impl Query {
 
     /// Looks the names up in a profile.
     #[must_use]
-    pub fn look_up(&self, matcher: &Matcher<'_, '_>) -> Named {
+    pub fn look_up(&self, matcher: &Matcher<'_, '_>) -> ResolvedQuery {
         let mut missing = BTreeSet::new();
-        let machine_types = matcher.names(Thing::MachineType);
+        let machine_types = matcher.names(QueriedKind::MachineType);
         let machines = among(
             &machine_types,
             &self.machine_types,
-            Thing::MachineType,
+            QueriedKind::MachineType,
             &mut missing,
         );
         let images = among(
-            &matcher.names(Thing::Image),
+            &matcher.names(QueriedKind::Image),
             &self.images,
-            Thing::Image,
+            QueriedKind::Image,
             &mut missing,
         );
-        let mut named = Named {
+        let mut named = ResolvedQuery {
             machines,
             images,
             versions: Vec::new(),
@@ -102,7 +102,7 @@ impl Query {
         named
     }
 
-    fn look_up_versions(&self, matcher: &Matcher<'_, '_>, named: &mut Named) {
+    fn look_up_versions(&self, matcher: &Matcher<'_, '_>, named: &mut ResolvedQuery) {
         let of_image = |image: usize| {
             (0..matcher.versions().len())
                 .filter(move |index| matcher.versions()[*index].image_index == image)
@@ -145,8 +145,8 @@ impl Query {
             .iter()
             .zip(found)
             .filter_map(|(pattern, found)| (!found).then_some(pattern));
-        named.missing.extend(lost.map(|pattern| Missing {
-            what: Thing::Version,
+        named.missing.extend(lost.map(|pattern| UnmatchedName {
+            what: QueriedKind::Version,
             text: pattern.text().to_owned(),
         }));
     }
@@ -155,12 +155,12 @@ impl Query {
 fn among(
     names: &[&str],
     patterns: &[NamePattern],
-    what: Thing,
-    missing: &mut BTreeSet<Missing>,
+    what: QueriedKind,
+    missing: &mut BTreeSet<UnmatchedName>,
 ) -> Vec<usize> {
     for pattern in patterns {
         if !names.iter().any(|name| pattern.matches(name)) {
-            missing.insert(Missing {
+            missing.insert(UnmatchedName {
                 what,
                 text: pattern.text().to_owned(),
             });
@@ -180,21 +180,21 @@ fn among(
 impl<'t> Matcher<'_, 't> {
     /// All names of some kind, in the order of the profile.
     #[must_use]
-    pub fn names(&self, what: Thing) -> Vec<&'t str> {
+    pub fn names(&self, what: QueriedKind) -> Vec<&'t str> {
         match what {
-            Thing::MachineType => self
+            QueriedKind::MachineType => self
                 .profile()
                 .machine_types
                 .iter()
                 .map(|machine_type| *machine_type.name)
                 .collect(),
-            Thing::Image => self
+            QueriedKind::Image => self
                 .profile()
                 .machine_images
                 .iter()
                 .map(|image| *image.name)
                 .collect(),
-            Thing::Version => self
+            QueriedKind::Version => self
                 .versions()
                 .iter()
                 .map(|version| *version.version.version())

@@ -4,7 +4,7 @@ use crate::base::model::cloudprofile::{CloudProfile, Region};
 use crate::base::model::cursor::Spanned;
 
 /// The regions where no zone has a machine type. A region without zones does not count.
-pub fn without<'p, 't>(
+pub fn regions_without_machine_type<'p, 't>(
     profile: &'p CloudProfile<'t>,
     machine_type: &'p str,
 ) -> impl Iterator<Item = &'p Region<'t>> {

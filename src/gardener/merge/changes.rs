@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value as Json};
 
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::merge::{Source, Sources};
+use crate::gardener::merge::{EntryProvenance, MergeProvenance};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum How {
+pub enum OverrideKind {
     /// The parent has none of that name.
     Added,
     /// The parent's, with something of the NamespacedCloudProfile.
@@ -29,19 +29,19 @@ pub struct FieldChange {
 
 /// An entry of a list that the NamespacedCloudProfile names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Change {
+pub struct EntryOverride {
     /// Its name, or its version.
     pub name: String,
-    pub how: How,
+    pub how: OverrideKind,
     /// The fields that differ from the parent's entry; none for an added one.
     pub fields: Vec<FieldChange>,
     /// The versions of an image.
-    pub versions: Vec<Change>,
+    pub versions: Vec<EntryOverride>,
 }
 
 /// The addition to the CA bundle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Bundle {
+pub struct CaBundleAddition {
     /// How many certificates are added.
     pub added: usize,
     /// How many the parent has.
@@ -61,23 +61,23 @@ pub fn run_together(parent: &str, child: &str) -> bool {
 
 /// All that a NamespacedCloudProfile changes of its parent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Changes {
+pub struct ProfileOverrides {
     /// The lists of the spec in which something changes, by the path of the list.
-    pub lists: Vec<(&'static str, Vec<Change>)>,
+    pub lists: Vec<(&'static str, Vec<EntryOverride>)>,
     pub limits: Vec<FieldChange>,
-    pub bundle: Option<Bundle>,
+    pub bundle: Option<CaBundleAddition>,
     /// Kubernetes versions that the parent does not have, and that merging ignores.
     pub ignored: Vec<String>,
 }
 
-impl Changes {
+impl ProfileOverrides {
     /// Compares what the controller writes with what an object that adds nothing would get.
     /// `kubernetes`: the Kubernetes versions that the NamespacedCloudProfile names.
     #[must_use]
     pub fn new<'n>(
         alone: &Map<String, Json>,
         merged: &Map<String, Json>,
-        sources: &Sources,
+        sources: &MergeProvenance,
         kubernetes: impl Iterator<Item = &'n str>,
     ) -> Self {
         let versions = |spec| list(spec, "kubernetes", Some("versions"));
@@ -86,9 +86,10 @@ impl Changes {
             .filter(|version| !known.contains_key(version))
             .map(str::to_owned)
             .collect();
-        let entries =
-            |entries: &[super::Entry]| entries.iter().map(|entry| entry.source).collect::<Vec<_>>();
-        let named = |name, sources: Vec<Source>| {
+        let entries = |entries: &[super::MergedEntry]| {
+            entries.iter().map(|entry| entry.source).collect::<Vec<_>>()
+        };
+        let named = |name, sources: Vec<EntryProvenance>| {
             compare(
                 list(alone, name, None),
                 list(merged, name, None),
@@ -163,24 +164,32 @@ fn by_key<'j>(list: &'j [Json], key: &str) -> BTreeMap<&'j str, &'j Json> {
         .collect_ordered()
 }
 
-fn how(source: Source) -> Option<How> {
+fn how(source: EntryProvenance) -> Option<OverrideKind> {
     match source {
-        Source::Parent => None,
-        Source::Child => Some(How::Added),
-        Source::Adjusted => Some(How::Adjusted),
-        Source::Replaced => Some(How::Replaced),
+        EntryProvenance::Parent => None,
+        EntryProvenance::Child => Some(OverrideKind::Added),
+        EntryProvenance::Adjusted => Some(OverrideKind::Adjusted),
+        EntryProvenance::Replaced => Some(OverrideKind::Replaced),
     }
 }
 
-fn compare(before: &[Json], after: &[Json], sources: &[Source], name: &str) -> Vec<Change> {
+fn compare(
+    before: &[Json],
+    after: &[Json],
+    sources: &[EntryProvenance],
+    name: &str,
+) -> Vec<EntryOverride> {
     let known = by_key(before, name);
     let changes = after.iter().zip(sources).filter_map(|(entry, source)| {
         let how = how(*source)?;
         let mut fields = Vec::new();
-        if let Some(before) = known.get(key(entry, name)).filter(|_| how != How::Added) {
+        if let Some(before) = known
+            .get(key(entry, name))
+            .filter(|_| how != OverrideKind::Added)
+        {
             differences("", Some(before), Some(entry), &mut fields);
         }
-        Some(Change {
+        Some(EntryOverride {
             name: key(entry, name).to_owned(),
             how,
             fields,
@@ -190,7 +199,7 @@ fn compare(before: &[Json], after: &[Json], sources: &[Source], name: &str) -> V
     changes.collect()
 }
 
-fn images(before: &[Json], after: &[Json], sources: &Sources) -> Vec<Change> {
+fn images(before: &[Json], after: &[Json], sources: &MergeProvenance) -> Vec<EntryOverride> {
     let known = by_key(before, "name");
     let versions = |image: &Json| {
         image
@@ -204,7 +213,9 @@ fn images(before: &[Json], after: &[Json], sources: &Sources) -> Vec<Change> {
         .zip(&sources.machine_images)
         .filter_map(|(image, entry)| {
             let how = how(entry.source)?;
-            let before = known.get(key(image, "name")).filter(|_| how != How::Added);
+            let before = known
+                .get(key(image, "name"))
+                .filter(|_| how != OverrideKind::Added);
             let mut fields = Vec::new();
             if let Some(before) = before {
                 differences(
@@ -214,14 +225,14 @@ fn images(before: &[Json], after: &[Json], sources: &Sources) -> Vec<Change> {
                     &mut fields,
                 );
             }
-            let of_versions: Vec<Source> = entry
+            let of_versions: Vec<EntryProvenance> = entry
                 .versions
                 .iter()
                 .map(|version| version.source)
                 .collect();
             let before = before.map(|image| versions(image)).unwrap_or_default();
             let versions = compare(&before, &versions(image), &of_versions, "version");
-            Some(Change {
+            Some(EntryOverride {
                 name: key(image, "name").to_owned(),
                 how,
                 fields,
@@ -274,7 +285,7 @@ fn differences(
     });
 }
 
-fn bundle(alone: &Map<String, Json>, merged: &Map<String, Json>) -> Option<Bundle> {
+fn bundle(alone: &Map<String, Json>, merged: &Map<String, Json>) -> Option<CaBundleAddition> {
     let text = |spec: &Map<String, Json>| {
         spec.get("caBundle")
             .and_then(Json::as_str)
@@ -285,7 +296,7 @@ fn bundle(alone: &Map<String, Json>, merged: &Map<String, Json>) -> Option<Bundl
     let certificates = |text: &str| text.matches("-----BEGIN CERTIFICATE-----").count();
     let (parent, all) = (certificates(&before), certificates(&after));
     let added = after.strip_prefix(before.as_str()).unwrap_or_default();
-    (before != after).then(|| Bundle {
+    (before != after).then(|| CaBundleAddition {
         added: all.saturating_sub(parent),
         parent,
         torn: run_together(&before, added),

@@ -10,7 +10,7 @@ use crate::base::ordering::CollectOrdered as _;
 
 /// Whose an entry of the merged result is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Source {
+pub enum EntryProvenance {
     /// The parent's alone.
     Parent,
     /// The NamespacedCloudProfile's alone.
@@ -24,8 +24,8 @@ pub enum Source {
 
 /// An entry of a list of the merged result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Entry {
-    pub source: Source,
+pub struct MergedEntry {
+    pub source: EntryProvenance,
     /// Whether its legacy architectures were filled in by merging.
     pub filled: bool,
 }
@@ -33,22 +33,22 @@ pub struct Entry {
 /// An image of the merged result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImageEntry {
-    pub source: Source,
-    pub versions: Vec<Entry>,
+    pub source: EntryProvenance,
+    pub versions: Vec<MergedEntry>,
 }
 
 /// Whose the entries of a merged profile are, list by list and in the order of the lists.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sources {
+pub struct MergeProvenance {
     /// `kubernetes.versions`
-    pub kubernetes: Vec<Entry>,
+    pub kubernetes: Vec<MergedEntry>,
     pub machine_images: Vec<ImageEntry>,
-    pub machine_types: Vec<Entry>,
-    pub volume_types: Vec<Entry>,
+    pub machine_types: Vec<MergedEntry>,
+    pub volume_types: Vec<MergedEntry>,
 }
 
-impl Entry {
-    fn new(source: Source) -> Self {
+impl MergedEntry {
+    fn new(source: EntryProvenance) -> Self {
         Self {
             source,
             filled: false,
@@ -56,7 +56,7 @@ impl Entry {
     }
 }
 
-impl Source {
+impl EntryProvenance {
     /// The entry took something over.
     fn adjust(&mut self) {
         if *self == Self::Parent {
@@ -80,12 +80,15 @@ fn merge<'c, 't: 'c, T: Clone + 'c, S>(
     child: &'c [T],
     key: impl Fn(&T) -> &'t str,
     sources: &mut Vec<S>,
-    of: impl Fn(&T, Source) -> S,
+    of: impl Fn(&T, EntryProvenance) -> S,
     mut combine: impl FnMut(&mut T, &mut S, &'c T),
     append: bool,
 ) {
     last_of_each(list, &key);
-    *sources = list.iter().map(|entry| of(entry, Source::Parent)).collect();
+    *sources = list
+        .iter()
+        .map(|entry| of(entry, EntryProvenance::Parent))
+        .collect();
     let mut places: BTreeMap<&str, usize> = list
         .iter()
         .enumerate()
@@ -100,7 +103,7 @@ fn merge<'c, 't: 'c, T: Clone + 'c, S>(
             None if append => {
                 places.insert(key(entry), list.len());
                 list.push(entry.clone());
-                sources.push(of(entry, Source::Child));
+                sources.push(of(entry, EntryProvenance::Child));
             }
             None => {}
         }
@@ -127,23 +130,24 @@ fn last_of_each<'t, T>(list: &mut Vec<T>, key: impl Fn(&T) -> &'t str) {
 pub(super) fn kubernetes<'t>(
     list: &mut Vec<ExpirableVersion<'t>>,
     child: Option<&[ExpirableVersion<'t>]>,
-    sources: &mut Sources,
+    sources: &mut MergeProvenance,
 ) {
     let Some(child) = child else {
-        sources.kubernetes = vec![Entry::new(Source::Parent); list.len()];
+        sources.kubernetes = vec![MergedEntry::new(EntryProvenance::Parent); list.len()];
         return;
     };
-    let combine =
-        |known: &mut ExpirableVersion<'t>, entry: &mut Entry, version: &ExpirableVersion<'t>| {
-            known.expiration_date = version.expiration_date;
-            entry.source.adjust();
-        };
+    let combine = |known: &mut ExpirableVersion<'t>,
+                   entry: &mut MergedEntry,
+                   version: &ExpirableVersion<'t>| {
+        known.expiration_date = version.expiration_date;
+        entry.source.adjust();
+    };
     merge(
         list,
         child,
         |version| version.version.value,
         &mut sources.kubernetes,
-        |_, source| Entry::new(source),
+        |_, source| MergedEntry::new(source),
         combine,
         false,
     );
@@ -152,11 +156,11 @@ pub(super) fn kubernetes<'t>(
 pub(super) fn machine_images<'t>(
     list: &mut Vec<MachineImage<'t>>,
     child: &[MachineImage<'t>],
-    sources: &mut Sources,
+    sources: &mut MergeProvenance,
 ) {
     let of = |image: &MachineImage<'t>, source| ImageEntry {
         source,
-        versions: vec![Entry::new(source); image.versions.len()],
+        versions: vec![MergedEntry::new(source); image.versions.len()],
     };
     let combine =
         |known: &mut MachineImage<'t>, entry: &mut ImageEntry, image: &MachineImage<'t>| {
@@ -170,18 +174,18 @@ pub(super) fn machine_images<'t>(
                 &image.versions,
                 &mut entry.versions,
             );
-            if entry.source == Source::Child {
+            if entry.source == EntryProvenance::Child {
                 entry
                     .versions
                     .iter_mut()
-                    .for_each(|version| version.source = Source::Child);
+                    .for_each(|version| version.source = EntryProvenance::Child);
             } else {
                 // The effect of an earlier entry of the same name stays.
                 for (now, before) in entry
                     .versions
                     .iter_mut()
                     .zip(before)
-                    .filter(|(now, _)| now.source == Source::Parent)
+                    .filter(|(now, _)| now.source == EntryProvenance::Parent)
                 {
                     *now = before;
                 }
@@ -201,10 +205,10 @@ pub(super) fn machine_images<'t>(
 fn versions<'t>(
     list: &mut Vec<MachineImageVersion<'t>>,
     child: &[MachineImageVersion<'t>],
-    sources: &mut Vec<Entry>,
+    sources: &mut Vec<MergedEntry>,
 ) {
     let combine = |known: &mut MachineImageVersion<'t>,
-                   entry: &mut Entry,
+                   entry: &mut MergedEntry,
                    version: &MachineImageVersion<'t>| {
         if says_more_than_a_date(version) {
             *known = version.clone();
@@ -219,7 +223,7 @@ fn versions<'t>(
         child,
         |version| version.version().value,
         sources,
-        |_, source| Entry::new(source),
+        |_, source| MergedEntry::new(source),
         combine,
         true,
     );
@@ -239,9 +243,9 @@ pub fn says_more_than_a_date(version: &MachineImageVersion<'_>) -> bool {
 pub(super) fn machine_types<'t>(
     list: &mut Vec<MachineType<'t>>,
     child: &[MachineType<'t>],
-    sources: &mut Sources,
+    sources: &mut MergeProvenance,
 ) {
-    let combine = |known: &mut MachineType<'t>, entry: &mut Entry, new: &MachineType<'t>| {
+    let combine = |known: &mut MachineType<'t>, entry: &mut MergedEntry, new: &MachineType<'t>| {
         known.clone_from(new);
         entry.source.replace();
     };
@@ -250,7 +254,7 @@ pub(super) fn machine_types<'t>(
         child,
         |known| known.name.value,
         &mut sources.machine_types,
-        |_, source| Entry::new(source),
+        |_, source| MergedEntry::new(source),
         combine,
         true,
     );
@@ -259,9 +263,9 @@ pub(super) fn machine_types<'t>(
 pub(super) fn volume_types<'t>(
     list: &mut Vec<VolumeType<'t>>,
     child: &[VolumeType<'t>],
-    sources: &mut Sources,
+    sources: &mut MergeProvenance,
 ) {
-    let combine = |known: &mut VolumeType<'t>, entry: &mut Entry, new: &VolumeType<'t>| {
+    let combine = |known: &mut VolumeType<'t>, entry: &mut MergedEntry, new: &VolumeType<'t>| {
         known.clone_from(new);
         entry.source.replace();
     };
@@ -270,7 +274,7 @@ pub(super) fn volume_types<'t>(
         child,
         |known| known.name.value,
         &mut sources.volume_types,
-        |_, source| Entry::new(source),
+        |_, source| MergedEntry::new(source),
         combine,
         true,
     );

@@ -3,24 +3,26 @@
 //! nothing here judges.
 //!
 //! A merged profile is a CloudProfile whose values stand in two texts: spans of the parent's text
-//! are marked ([`crate::base::source::Span::elsewhere`]), and [`Sources`] says for every entry whose it
+//! are marked ([`crate::base::source::Span::elsewhere`]), and [`MergeProvenance`] says for every entry whose it
 //! is.
 
 mod changes;
+mod convert;
 mod list;
 mod prepare;
 mod render;
 mod stored;
-mod uniform;
 mod verbs;
 
-pub use changes::{Bundle, Change, Changes, FieldChange, How, run_together};
-pub use list::{Entry, ImageEntry, Source, Sources, says_more_than_a_date};
-pub use prepare::{Before, Dropped, DroppedVersion, default, version_list};
-pub use render::{Raw, render, render_alone};
+pub use changes::{
+    CaBundleAddition, EntryOverride, FieldChange, OverrideKind, ProfileOverrides, run_together,
+};
+pub(crate) use convert::architecture_only;
+pub use convert::convert_to_parent_format;
+pub use list::{EntryProvenance, ImageEntry, MergeProvenance, MergedEntry, says_more_than_a_date};
+pub use prepare::{DroppedVersion, DroppedVersions, PreviousState, apply_defaults, version_list};
+pub use render::{RawObject, render, render_alone};
 pub use stored::stored;
-pub(crate) use uniform::architecture_only;
-pub use uniform::uniform;
 pub use verbs::{Verb, verbs};
 
 use crate::base::model::cloudprofile::{CloudProfile, MachineImageVersion};
@@ -32,17 +34,17 @@ pub const DEFAULT_ARCHITECTURE: &str = "amd64";
 
 /// A parent and a NamespacedCloudProfile, merged.
 #[derive(Clone, Debug)]
-pub struct Merged<'t> {
+pub struct MergeResult<'t> {
     /// The profile as the controller writes it to `status.cloudProfileSpec`, as far as cpcap reads
     /// it; the CA bundle is the parent's alone.
     pub profile: CloudProfile<'t>,
-    pub sources: Sources,
+    pub sources: MergeProvenance,
 }
 
-/// Merges a NamespacedCloudProfile, in the format of its parent ([`uniform()`]), into the parent,
+/// Merges a NamespacedCloudProfile, in the format of its parent ([`convert_to_parent_format()`]), into the parent,
 /// defaulted and canonicalised.
 #[must_use]
-pub fn merge<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> Merged<'t> {
+pub fn merge<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
     let mut merged = overlay(parent, child);
     fill_architectures(&mut merged.profile, &mut merged.sources);
     merged
@@ -50,9 +52,9 @@ pub fn merge<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> Merged<
 
 /// The same without defaults.
 #[must_use]
-pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> Merged<'t> {
+pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
     let mut profile = parent.clone();
-    let mut sources = Sources::default();
+    let mut sources = MergeProvenance::default();
     let kubernetes = child
         .has_kubernetes
         .then_some(child.kubernetes_versions.value.as_slice());
@@ -79,23 +81,23 @@ pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> Merge
     if child.max_nodes_total.is_some_and(|limit| limit > 0) {
         profile.max_nodes_total = child.max_nodes_total;
     }
-    Merged { profile, sources }
+    MergeResult { profile, sources }
 }
 
 /// The merged result of a parent and an object that adds nothing.
 #[must_use]
-pub fn alone<'t>(parent: &CloudProfile<'t>) -> Merged<'t> {
-    let (mut profile, mut sources) = (parent.clone(), Sources::default());
+pub fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
+    let (mut profile, mut sources) = (parent.clone(), MergeProvenance::default());
     list::kubernetes(&mut profile.kubernetes_versions.value, None, &mut sources);
     list::machine_images(&mut profile.machine_images.value, &[], &mut sources);
     list::machine_types(&mut profile.machine_types.value, &[], &mut sources);
     list::volume_types(&mut profile.volume_types.value, &[], &mut sources);
     fill_architectures(&mut profile, &mut sources);
-    Merged { profile, sources }
+    MergeResult { profile, sources }
 }
 
 /// The last step of merging: legacy architectures are filled in, also those of the parent.
-fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut Sources) {
+fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvenance) {
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
     for (machine_type, entry) in profile
         .machine_types
@@ -142,3 +144,13 @@ fn filled<'t>(
         of_flavors
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    CaBundleAddition as Bundle, DroppedVersions as Dropped, EntryOverride as Change,
+    EntryProvenance as Source, MergeProvenance as Sources, MergeResult as Merged,
+    MergedEntry as Entry, OverrideKind as How, PreviousState as Before,
+    ProfileOverrides as Changes, RawObject as Raw, apply_defaults as default,
+    convert_to_parent_format as uniform,
+};

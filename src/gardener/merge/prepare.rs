@@ -10,7 +10,7 @@ use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 
 #[derive(Clone, Copy, Debug)]
-pub enum Before<'a, 't> {
+pub enum PreviousState<'a, 't> {
     /// The stored object is unknown: the new one counts as written.
     Unknown,
     /// Nothing: the object is created.
@@ -21,7 +21,7 @@ pub enum Before<'a, 't> {
 
 /// What preparation drops of a profile. Positions are those of the profile as written.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Dropped {
+pub struct DroppedVersions {
     /// Kubernetes versions that are not active.
     pub kubernetes: Vec<usize>,
     /// Image versions that are not active: image, version.
@@ -31,7 +31,7 @@ pub struct Dropped {
     pub images: Vec<usize>,
 }
 
-impl Dropped {
+impl DroppedVersions {
     /// What a create drops of a CloudProfile: Kubernetes versions that are not active, and expired
     /// image versions. Those that are not available yet stay.
     #[must_use]
@@ -48,8 +48,12 @@ impl Dropped {
     /// What the server drops of a NamespacedCloudProfile: versions that are not active and were not
     /// stored before, and images that say nothing.
     #[must_use]
-    pub fn of_namespaced(profile: &CloudProfile<'_>, before: Before<'_, '_>, now: Time) -> Self {
-        let stored = Stored::new(before);
+    pub fn of_namespaced(
+        profile: &CloudProfile<'_>,
+        before: PreviousState<'_, '_>,
+        now: Time,
+    ) -> Self {
+        let stored = StoredVersionIndex::new(before);
         let mut dropped = Self::unless(profile, |image, version| stored.keeps(image, version, now));
         for (at, image) in profile.machine_images.iter().enumerate() {
             let until = |last: usize| dropped.versions.partition_point(|(of, _)| *of < last);
@@ -173,7 +177,7 @@ pub fn version_list(image: Option<usize>) -> FieldPath {
 }
 
 /// Fills in what the server fills in: machine types and volume types are usable.
-pub fn default(profile: &mut CloudProfile<'_>) {
+pub fn apply_defaults(profile: &mut CloudProfile<'_>) {
     for usable in profile
         .machine_types
         .value
@@ -193,15 +197,15 @@ pub fn default(profile: &mut CloudProfile<'_>) {
 }
 
 /// The versions that were stored before, by image; none for Kubernetes.
-struct Stored<'a> {
+struct StoredVersionIndex<'a> {
     all: bool,
     versions: BTreeSet<(Option<&'a str>, &'a str)>,
 }
 
-impl<'a> Stored<'a> {
-    fn new(before: Before<'a, '_>) -> Self {
+impl<'a> StoredVersionIndex<'a> {
+    fn new(before: PreviousState<'a, '_>) -> Self {
         let mut versions = BTreeSet::new();
-        if let Before::Stored(profile) = before {
+        if let PreviousState::Stored(profile) = before {
             versions.extend(
                 profile
                     .kubernetes_versions
@@ -218,7 +222,7 @@ impl<'a> Stored<'a> {
             }
         }
         Self {
-            all: matches!(before, Before::Unknown),
+            all: matches!(before, PreviousState::Unknown),
             versions,
         }
     }

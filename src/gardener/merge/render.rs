@@ -2,27 +2,31 @@
 
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::canonical::{self, Purpose};
+use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cloudprofile::{
     CloudProfile, ExpirableVersion, MachineImage, MachineImageVersion, MachineType, VolumeType,
 };
 use crate::base::model::schema::{self, Shape, Type};
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, Tree};
-use crate::gardener::merge::Merged;
+use crate::gardener::merge::MergeResult;
 
 /// An object in its file, before any decoding.
 #[derive(Clone, Copy, Debug)]
-pub struct Raw<'a> {
+pub struct RawObject<'a> {
     /// The tree that it stands in.
     pub tree: &'a Tree<'a>,
     pub node: NodeId,
 }
 
 /// The `status.cloudProfileSpec` that the controller writes, without `providerConfig`. `parent` and
-/// `child` are the merged objects; entry by entry, [`Merged::sources`] says whose the result is.
+/// `child` are the merged objects; entry by entry, [`MergeResult::sources`] says whose the result is.
 #[must_use]
-pub fn render(merged: &Merged<'_>, parent: Raw<'_>, child: Raw<'_>) -> Map<String, Json> {
+pub fn render(
+    merged: &MergeResult<'_>,
+    parent: RawObject<'_>,
+    child: RawObject<'_>,
+) -> Map<String, Json> {
     let mut spec = lists(&merged.profile, parent, child);
     if let Some(added) = child.text("caBundle") {
         let bundle = format!("{}{added}", parent.text("caBundle").unwrap_or_default());
@@ -45,23 +49,27 @@ pub fn render(merged: &Merged<'_>, parent: Raw<'_>, child: Raw<'_>) -> Map<Strin
 /// The `status.cloudProfileSpec` of an object that adds nothing: the parent with its architectures
 /// filled in ([`super::alone`]).
 #[must_use]
-pub fn render_alone(parent: &Merged<'_>, raw: Raw<'_>) -> Map<String, Json> {
+pub fn render_alone(parent: &MergeResult<'_>, raw: RawObject<'_>) -> Map<String, Json> {
     lists(&parent.profile, raw, raw)
 }
 
 /// The parent's spec with the lists of the merged profile.
-fn lists(profile: &CloudProfile<'_>, parent: Raw<'_>, child: Raw<'_>) -> Map<String, Json> {
+fn lists(
+    profile: &CloudProfile<'_>,
+    parent: RawObject<'_>,
+    child: RawObject<'_>,
+) -> Map<String, Json> {
     // The server's spec is a struct, which is there also where nobody wrote it.
     let mut spec = type_at(&["spec"]).map_or_else(Map::new, |of| match parent.spec() {
-        Some(node) => canonical::object(parent.tree, node, of, Purpose::Print),
-        None => canonical::left_out(of, Purpose::Print),
+        Some(node) => canonical::object_to_json(parent.tree, node, of, SerializationPurpose::Print),
+        None => canonical::left_out(of, SerializationPurpose::Print),
     });
     spec.remove("providerConfig");
-    Pen { parent, child }.lists(profile, &mut spec);
+    SpecRenderer { parent, child }.lists(profile, &mut spec);
     spec
 }
 
-impl Raw<'_> {
+impl RawObject<'_> {
     fn spec(self) -> Option<NodeId> {
         self.tree.get(self.node, "spec").map(|entry| entry.value)
     }
@@ -69,11 +77,16 @@ impl Raw<'_> {
     /// A field of the spec that is set.
     pub(crate) fn field(self, name: &str) -> Option<NodeId> {
         let node = self.tree.get(self.spec()?, name)?.value;
-        (self.tree.value(node) != crate::base::yaml::Value::Null).then_some(node)
+        (self.tree.value(node) != crate::base::yaml::NodeValue::Null).then_some(node)
     }
 
     fn text(self, name: &str) -> Option<String> {
-        match canonical::value(self.tree, self.field(name)?, &Shape::String, Purpose::Print)? {
+        match canonical::value_to_json(
+            self.tree,
+            self.field(name)?,
+            &Shape::String,
+            SerializationPurpose::Print,
+        )? {
             Json::String(text) => Some(text),
             _ => None,
         }
@@ -97,12 +110,12 @@ fn put(map: &mut Map<String, Json>, name: &str, value: Option<Json>) {
     }
 }
 
-struct Pen<'a> {
-    parent: Raw<'a>,
-    child: Raw<'a>,
+struct SpecRenderer<'a> {
+    parent: RawObject<'a>,
+    child: RawObject<'a>,
 }
 
-impl Pen<'_> {
+impl SpecRenderer<'_> {
     fn lists(&self, profile: &CloudProfile<'_>, spec: &mut Map<String, Json>) {
         let list = |items: Vec<Json>| {
             if items.is_empty() {
@@ -165,7 +178,7 @@ impl Pen<'_> {
         };
         let written = node.zip(type_at(path));
         written.map_or_else(Map::new, |(node, of)| {
-            canonical::object(raw.tree, node, of, Purpose::Print)
+            canonical::object_to_json(raw.tree, node, of, SerializationPurpose::Print)
         })
     }
 
@@ -236,7 +249,7 @@ impl Pen<'_> {
         let flavors: Vec<Json> = version
             .capability_flavors
             .iter()
-            .map(|flavor| canonical::capabilities(&flavor.capabilities))
+            .map(|flavor| canonical::capabilities_to_json(&flavor.capabilities))
             .collect();
         put(
             &mut map,
@@ -256,7 +269,8 @@ impl Pen<'_> {
         put(
             &mut map,
             "capabilities",
-            (!of.capabilities.is_empty()).then(|| canonical::capabilities(&of.capabilities)),
+            (!of.capabilities.is_empty())
+                .then(|| canonical::capabilities_to_json(&of.capabilities)),
         );
         Json::Object(map)
     }

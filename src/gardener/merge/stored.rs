@@ -4,20 +4,24 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::canonical::{self, Purpose};
+use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::schema;
 use crate::gardener::merge::prepare::remove;
-use crate::gardener::merge::{Dropped, Raw};
+use crate::gardener::merge::{DroppedVersions, RawObject};
 
 /// A NamespacedCloudProfile as JSON, defaulted, and without what preparation took away. `dropped`
 /// is none for an object that is not prepared: only preparation makes lists without elements
 /// absent.
 #[must_use]
-pub fn stored(object: Raw<'_>, dropped: Option<&Dropped>, purpose: Purpose) -> Map<String, Json> {
+pub fn stored(
+    object: RawObject<'_>,
+    dropped: Option<&DroppedVersions>,
+    purpose: SerializationPurpose,
+) -> Map<String, Json> {
     let Some(root) = schema::root("NamespacedCloudProfile") else {
         return Map::new();
     };
-    let mut map = canonical::object(object.tree, object.node, root, purpose);
+    let mut map = canonical::object_to_json(object.tree, object.node, root, purpose);
     if let Some(Json::Object(spec)) = map.get_mut("spec") {
         if let Some(dropped) = dropped {
             prepare(spec, dropped);
@@ -40,7 +44,7 @@ fn default(spec: &mut Map<String, Json>) {
 }
 
 /// Takes away what preparation takes away, and with it lists without elements.
-fn prepare(spec: &mut Map<String, Json>, dropped: &Dropped) {
+fn prepare(spec: &mut Map<String, Json>, dropped: &DroppedVersions) {
     if let Some(kubernetes) = spec.get_mut("kubernetes").and_then(Json::as_object_mut)
         && let Some(versions) = list_of(kubernetes, "versions")
     {

@@ -3,11 +3,11 @@
 
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::canonical::{self, Purpose};
+use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::schema;
 use crate::base::release::{Behavior, GardenerRelease};
-use crate::gardener::merge::Raw;
+use crate::gardener::merge::RawObject;
 
 /// A field that needs a verb of its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +59,7 @@ impl Verb {
 
 /// The verbs that creating an object needs, or updating the stored one.
 #[must_use]
-pub fn verbs(new: Raw<'_>, old: Option<Raw<'_>>) -> Vec<Verb> {
+pub fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
     let (new, old) = (spec(new), old.map(spec));
     let needs = |verb: &Verb| match &old {
         // An empty list is not set.
@@ -72,13 +72,13 @@ pub fn verbs(new: Raw<'_>, old: Option<Raw<'_>>) -> Vec<Verb> {
 }
 
 /// The spec as the server reads it.
-fn spec(object: Raw<'_>) -> Map<String, Json> {
+fn spec(object: RawObject<'_>) -> Map<String, Json> {
     let node = object
         .tree
         .get(object.node, "spec")
         .map(|entry| entry.value);
     let of = schema::root("NamespacedCloudProfile").and_then(|root| root.at(&["spec"]));
     node.zip(of).map_or_else(Map::new, |(node, of)| {
-        canonical::object(object.tree, node, of, Purpose::Compare)
+        canonical::object_to_json(object.tree, node, of, SerializationPurpose::Compare)
     })
 }

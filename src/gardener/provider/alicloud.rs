@@ -1,15 +1,17 @@
 //! alicloud: an image for each region; the legacy format is always for amd64
 //! (`docs/gardener/providers/alicloud.md`). There is no `WorkerConfig`.
 
-use crate::gardener::provider::checks::Checks;
-use crate::gardener::provider::config::{ArchitectureAt, Fields, Version};
-use crate::gardener::provider::fault::Faults;
-use crate::gardener::provider::lookup::{self, Candidate, Entries, Lookup, Way};
-use crate::gardener::provider::mapping::{self, EmptyImages, Mapping};
-use crate::gardener::provider::merge::Merge;
+use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
+use crate::gardener::provider::fault::WebhookErrors;
+use crate::gardener::provider::lookup::{
+    self, ArtifactLookup, EntrySelection, FlavorCandidate, LookupStrategy,
+};
+use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping};
+use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::regional::{self, Regional};
-use crate::gardener::provider::settings::Settings;
+use crate::gardener::provider::regional::{self, RegionalProvider};
+use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{CORE_IMAGES, IMAGES, Provider, schema, worker_status};
 
 pub static PROVIDER: Provider = Provider {
@@ -24,29 +26,29 @@ pub static PROVIDER: Provider = Provider {
         ("ControlPlaneConfig", &OTHER_KIND),
     ],
     tolerates_missing_header: false,
-    fields: Fields {
+    fields: ProviderFieldNames {
         references: &[],
         in_region: Some("id"),
         of_one_architecture: &["id"],
         architecture: ArchitectureAt::Nowhere,
     },
     adjust: None,
-    checks: Checks::WEBHOOK,
+    checks: ProviderChecks::WEBHOOK,
     validate,
     validate_child: Some(|child, faults| REGIONAL.validate_child(child, faults)),
     convert: None,
-    merge: Merge::ByVersion,
+    merge: VersionMergeStrategy::ByVersion,
     finish_version: None,
     finish: None,
     derive: Some(regional::last_derived),
     shoots: None,
     accelerates: None,
-    settings: Settings::NONE,
-    lookup: Lookup {
-        way: Way::Flavors,
+    settings: ProviderSettings::NONE,
+    lookup: ArtifactLookup {
+        way: LookupStrategy::Flavors,
         vocabulary: &[],
         completes_machine_types: false,
-        entries: Entries::FirstInAFormat,
+        entries: EntrySelection::FirstInAFormat,
         candidates: regional::candidates,
         direct: Some(direct),
         needs_architecture: false,
@@ -55,7 +57,7 @@ pub static PROVIDER: Provider = Provider {
     },
 };
 
-static REGIONAL: Regional = Regional {
+static REGIONAL: RegionalProvider = RegionalProvider {
     reference: "id",
     needs_regions: true,
     both_formats_at: Some("regions"),
@@ -63,12 +65,12 @@ static REGIONAL: Regional = Regional {
     compares_legacy_children: false,
 };
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     mapping::some_images(mapping.config, &IMAGES, faults);
-    mapping::structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         REGIONAL.structure(mapping, entry, path, faults);
     });
-    mapping::compare(
+    mapping::compare_images(
         mapping,
         &CORE_IMAGES,
         EmptyImages::Skipped,
@@ -85,7 +87,7 @@ fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
 }
 
 /// The first mapping of the region, also one that names nothing.
-fn direct<'a, 't>(entry: &'a Version<'t>, region: &str) -> Option<Candidate<'a, 't>> {
+fn direct<'a, 't>(entry: &'a ProviderVersion<'t>, region: &str) -> Option<FlavorCandidate<'a, 't>> {
     let mapping = entry
         .regions
         .iter()

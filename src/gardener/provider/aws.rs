@@ -6,15 +6,15 @@ use serde_json::{Map, Value as Json};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::Path;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::checks::Checks;
-use crate::gardener::provider::config::{ArchitectureAt, Config, Fields};
-use crate::gardener::provider::fault::{Faults, What};
-use crate::gardener::provider::lookup::{self, Entries, Lookup, Way};
-use crate::gardener::provider::mapping::{self, CoreVersion, EmptyImages, Mapping};
-use crate::gardener::provider::merge::Merge;
+use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderImages};
+use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::{self, ArtifactLookup, EntrySelection, LookupStrategy};
+use crate::gardener::provider::mapping::{self, CoreVersion, EmptyImages, ImageMapping};
+use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::regional::{self, Regional};
-use crate::gardener::provider::settings::Settings;
+use crate::gardener::provider::regional::{self, RegionalProvider};
+use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{CORE_IMAGES, IMAGES, Provider, schema, worker_status};
 
 pub static PROVIDER: Provider = Provider {
@@ -30,29 +30,29 @@ pub static PROVIDER: Provider = Provider {
         ("ControlPlaneConfig", &OTHER_KIND),
     ],
     tolerates_missing_header: false,
-    fields: Fields {
+    fields: ProviderFieldNames {
         references: &[],
         in_region: Some("ami"),
         of_one_architecture: &["ami"],
         architecture: ArchitectureAt::Region,
     },
     adjust: Some(ignored_architectures),
-    checks: Checks::WEBHOOK,
+    checks: ProviderChecks::WEBHOOK,
     validate,
     validate_child: Some(|child, faults| REGIONAL.validate_child(child, faults)),
     convert: None,
-    merge: Merge::ByVersion,
+    merge: VersionMergeStrategy::ByVersion,
     finish_version: Some(|_, version| defaulted_regions(version)),
     finish: None,
     derive: Some(regional::last_derived),
     shoots: None,
     accelerates: None,
-    settings: Settings::NONE,
-    lookup: Lookup {
-        way: Way::Flavors,
+    settings: ProviderSettings::NONE,
+    lookup: ArtifactLookup {
+        way: LookupStrategy::Flavors,
         vocabulary: lookup::ARCHITECTURE_ONLY,
         completes_machine_types: true,
-        entries: Entries::Merged,
+        entries: EntrySelection::Merged,
         candidates: regional::candidates,
         direct: None,
         needs_architecture: true,
@@ -61,7 +61,7 @@ pub static PROVIDER: Provider = Provider {
     },
 };
 
-static REGIONAL: Regional = Regional {
+static REGIONAL: RegionalProvider = RegionalProvider {
     reference: "ami",
     needs_regions: true,
     both_formats_at: Some("regions"),
@@ -72,7 +72,7 @@ static REGIONAL: Regional = Regional {
 /// An architecture that counts as none at all.
 const IGNORED: &str = "ignore";
 
-fn ignored_architectures<'t>(config: &mut Config<'t>, _: Cursor<'t>) {
+fn ignored_architectures<'t>(config: &mut ProviderImages<'t>, _: Cursor<'t>) {
     for version in config
         .images
         .value
@@ -90,12 +90,12 @@ fn ignored_architectures<'t>(config: &mut Config<'t>, _: Cursor<'t>) {
     }
 }
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     mapping::some_images(mapping.config, &IMAGES, faults);
-    mapping::structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         REGIONAL.structure(mapping, entry, path, faults);
     });
-    mapping::compare(
+    mapping::compare_images(
         mapping,
         &CORE_IMAGES,
         EmptyImages::Skipped,
@@ -110,14 +110,14 @@ fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
     );
 }
 
-fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     for architecture in core.version.architectures.iter() {
         let Some(entry) = core.mapped.last(*core.version.version()) else {
             return core.unmapped(path, faults);
         };
         mapping::known_architecture(*architecture, &path.field("architectures"), faults);
-        if !regional::has(entry, architecture.value) {
-            let what = What::UnmappedArchitecture {
+        if !regional::has_legacy_artifact(entry, architecture.value) {
+            let what = WebhookErrorKind::UnmappedArchitecture {
                 of: core.of(),
                 architecture: architecture.value,
             };

@@ -13,20 +13,26 @@ use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary, written};
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary, declared_values};
 use crate::gardener::merge::architecture_only;
-use crate::gardener::provider::checks::Checks;
-use crate::gardener::provider::child::Child;
-use crate::gardener::provider::config::{self, ArchitectureAt, Config, Fields, Reference, Version};
+use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::provider::child::NamespacedProfileConfig;
+use crate::gardener::provider::config::{
+    self, ArchitectureAt, ImageReference, ProviderFieldNames, ProviderImages, ProviderVersion,
+};
 use crate::gardener::provider::entries::{self, Architectures};
-use crate::gardener::provider::fault::{Faults, Form, Missing, What};
-use crate::gardener::provider::form;
+use crate::gardener::provider::fault::{
+    MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
+};
 use crate::gardener::provider::gcp;
-use crate::gardener::provider::lookup::{self, Artifact, Candidate, Entries, Lookup, Way};
-use crate::gardener::provider::mapping::{self, EmptyImages, Entry, Mapping};
-use crate::gardener::provider::merge::Merge;
-use crate::gardener::provider::part::{OTHER_KIND, Part};
-use crate::gardener::provider::settings::{OfRegions, Settings};
+use crate::gardener::provider::lookup::{
+    self, Artifact, ArtifactLookup, EntrySelection, FlavorCandidate, LookupStrategy,
+};
+use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
+use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::part::{OTHER_KIND, ProviderConfigSection};
+use crate::gardener::provider::settings::{OfRegions, ProviderSettings};
+use crate::gardener::provider::value_formats;
 use crate::gardener::provider::{IMAGES, PROVIDER_CONFIG, Provider, derive, schema, worker_status};
 
 pub static PROVIDER: Provider = Provider {
@@ -42,24 +48,24 @@ pub static PROVIDER: Provider = Provider {
         ("ControlPlaneConfig", &OTHER_KIND),
     ],
     tolerates_missing_header: false,
-    fields: Fields {
+    fields: ProviderFieldNames {
         references: IDS,
         in_region: None,
         of_one_architecture: IDS,
         architecture: ArchitectureAt::Version,
     },
     adjust: None,
-    checks: Checks::WEBHOOK,
+    checks: ProviderChecks::WEBHOOK,
     validate,
     validate_child: Some(validate_child),
     convert: None,
-    merge: Merge::Appended,
+    merge: VersionMergeStrategy::Appended,
     finish_version: Some(gcp::defaulted_architecture),
     finish: Some(machine_types_of),
     derive: Some(flavors),
     shoots: None,
     accelerates: Some(accelerated_networking),
-    settings: Settings {
+    settings: ProviderSettings {
         of_regions: &[
             OfRegions {
                 name: "countFaultDomains",
@@ -76,16 +82,16 @@ pub static PROVIDER: Provider = Provider {
                 severity: Severity::Note,
             },
         ],
-        ..Settings::NONE
+        ..ProviderSettings::NONE
     },
-    lookup: Lookup {
-        way: Way::Flavors,
+    lookup: ArtifactLookup {
+        way: LookupStrategy::Flavors,
         vocabulary: &[
             (ARCHITECTURE, &ARCHITECTURES),
             (NETWORKING, &[ACCELERATED, BASIC]),
         ],
         completes_machine_types: true,
-        entries: Entries::Merged,
+        entries: EntrySelection::Merged,
         candidates,
         direct: None,
         needs_architecture: false,
@@ -111,14 +117,14 @@ pub const ACCELERATED: &str = "accelerated";
 /// A value of it: interfaces are not.
 pub const BASIC: &str = "basic";
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     if let Some(cursor) = mapping.part {
         DOMAINS
             .iter()
             .for_each(|field| domain_counts(cursor, field, faults));
     }
     mapping::some_images(mapping.config, &IMAGES, faults);
-    mapping::structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         structure(mapping, entry, path, faults);
     });
     if faults.is_empty() {
@@ -126,14 +132,14 @@ fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
     }
 }
 
-fn domain_counts<'t>(config: Cursor<'t>, field: &str, faults: &mut Faults<'t>) {
+fn domain_counts<'t>(config: Cursor<'t>, field: &str, faults: &mut WebhookErrors<'t>) {
     let path = PROVIDER_CONFIG.field(field);
     let counts = config.field(field).list(|count| count);
     if counts.is_empty() {
         faults.add(
             &path,
             counts.span,
-            What::Missing(Missing::Value("domain count")),
+            WebhookErrorKind::Missing(MissingProviderField::Value("domain count")),
         );
     }
     for (index, entry) in counts.iter().enumerate() {
@@ -146,20 +152,24 @@ fn domain_counts<'t>(config: Cursor<'t>, field: &str, faults: &mut Faults<'t>) {
             faults.add(
                 &path.field("region"),
                 region.span,
-                What::Missing(Missing::Value("region")),
+                WebhookErrorKind::Missing(MissingProviderField::Value("region")),
             );
         }
         if let Some(negative) = count.filter(|count| *count < 0) {
-            faults.add(&path.field("count"), count.span, What::Negative(negative));
+            faults.add(
+                &path.field("count"),
+                count.span,
+                WebhookErrorKind::Negative(negative),
+            );
         }
     }
 }
 
 fn structure<'t>(
-    mapping: &Mapping<'_, 't>,
-    entry: Entry<'_, 't>,
+    mapping: &ImageMapping<'_, 't>,
+    entry: MappedVersion<'_, 't>,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     let version = entry.version;
     // The server names a field that there is not.
@@ -169,7 +179,7 @@ fn structure<'t>(
             faults.add(
                 &flavors,
                 version.flavors.span,
-                What::FlavorsWithoutVocabulary(entry.of()),
+                WebhookErrorKind::FlavorsWithoutVocabulary(entry.of()),
             );
         }
         references(&version.references, version.at, path, faults);
@@ -177,7 +187,7 @@ fn structure<'t>(
     }
     if version.flavors.is_empty() {
         if version.references.is_empty() {
-            return faults.add(&image, version.at, What::NoFormat(entry.of()));
+            return faults.add(&image, version.at, WebhookErrorKind::NoFormat(entry.of()));
         }
         entries::known_architecture(version, path, faults);
         return references(&version.references, version.at, path, faults);
@@ -203,14 +213,15 @@ fn structure<'t>(
     ];
     if outside.iter().any(|(_, span)| span.is_some()) {
         for (path, span) in outside {
-            span.into_iter()
-                .for_each(|span| faults.add(&path, span, What::BothFormats(entry.of())));
+            span.into_iter().for_each(|span| {
+                faults.add(&path, span, WebhookErrorKind::BothFormats(entry.of()))
+            });
         }
         return;
     }
     for (index, flavor) in version.flavors.iter().enumerate() {
         let path = flavors.index(index);
-        mapping::flavor(
+        mapping::validate_flavor(
             flavor,
             mapping.vocabulary,
             &path.field("capabilities"),
@@ -222,17 +233,17 @@ fn structure<'t>(
 
 /// The fields that name the image of an entry or flavor, which begins at `at`.
 fn references<'t>(
-    references: &[Reference<'t>],
+    references: &[ImageReference<'t>],
     at: Span,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     if references.len() != 1 {
         let span = references.get(1).map_or(at, |second| second.value.span);
         faults.add(
             path,
             span,
-            What::NotOneReference {
+            WebhookErrorKind::NotOneReference {
                 fields: IDS,
                 count: references.len(),
             },
@@ -241,14 +252,15 @@ fn references<'t>(
     for reference in references {
         let value = reference.value;
         let form = match reference.field {
-            "urn" => Some((Form::Urn, value.split(':').count() == 4)),
+            "urn" => Some((ValueFormat::Urn, value.split(':').count() == 4)),
             "communityGalleryImageID" => Some((
-                Form::CommunityGallery,
+                ValueFormat::CommunityGallery,
                 in_gallery(&value, "CommunityGalleries"),
             )),
-            "sharedGalleryImageID" => {
-                Some((Form::SharedGallery, in_gallery(&value, "SharedGalleries")))
-            }
+            "sharedGalleryImageID" => Some((
+                ValueFormat::SharedGallery,
+                in_gallery(&value, "SharedGalleries"),
+            )),
             _ => None,
         };
         let path = path.field(reference.field);
@@ -256,13 +268,13 @@ fn references<'t>(
             faults.add(
                 &path,
                 value.span,
-                What::Missing(Missing::Reference(reference.field)),
+                WebhookErrorKind::Missing(MissingProviderField::Reference(reference.field)),
             );
         } else if let Some((what, false)) = form {
             faults.add(
                 &path,
                 value.span,
-                What::Malformed {
+                WebhookErrorKind::Malformed {
                     what,
                     value: *value,
                 },
@@ -274,16 +286,16 @@ fn references<'t>(
 /// Whether an identifier has the parts of one in a gallery of this kind; it begins with a slash.
 fn in_gallery(id: &str, kind: &str) -> bool {
     let parts: Vec<&str> = id.split('/').collect();
-    parts.len() == 7 && form::same_in_any_case(parts[1], kind)
+    parts.len() == 7 && value_formats::same_in_any_case(parts[1], kind)
 }
 
-fn validate_child<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>) {
+fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut WebhookErrors<'t>) {
     let mapping = &child.mapping;
     if let Some(cursor) = mapping.part {
         only_in_parent(cursor, faults);
     }
     machine_types(child, faults);
-    mapping::structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         structure(mapping, entry, path, faults);
     });
     child.versions(faults, |version, faults| {
@@ -321,7 +333,7 @@ fn validate_child<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>) {
     }
 }
 
-fn only_in_parent<'t>(config: Cursor<'t>, faults: &mut Faults<'t>) {
+fn only_in_parent<'t>(config: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let cloud = config.field("cloudConfiguration");
     let set = [("cloudConfiguration", cloud.is_set(), cloud.at())]
         .into_iter()
@@ -333,13 +345,13 @@ fn only_in_parent<'t>(config: Cursor<'t>, faults: &mut Faults<'t>) {
         faults.add(
             &PROVIDER_CONFIG.field(field),
             span,
-            What::OnlyInParent { field },
+            WebhookErrorKind::OnlyInParent { field },
         );
     }
 }
 
 /// The machine types of a child's part must be its own.
-fn machine_types<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>) {
+fn machine_types<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut WebhookErrors<'t>) {
     let names = |types: &[MachineType<'t>]| {
         types
             .iter()
@@ -361,16 +373,28 @@ fn machine_types<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>) {
     {
         let path = path.index(index);
         if of_parent.contains(*name) {
-            faults.add(&path, name.span, What::MachineTypeInParent(*name));
+            faults.add(
+                &path,
+                name.span,
+                WebhookErrorKind::MachineTypeInParent(*name),
+            );
         }
         if !own.contains(*name) {
-            faults.add(&path, name.span, What::MachineTypeNotInChild(*name));
+            faults.add(
+                &path,
+                name.span,
+                WebhookErrorKind::MachineTypeNotInChild(*name),
+            );
         }
     }
 }
 
 /// Prints the merged machine types.
-fn machine_types_of(part: &mut Map<String, Json>, merged: &Config<'_>, _: &Part<'_>) {
+fn machine_types_of(
+    part: &mut Map<String, Json>,
+    merged: &ProviderImages<'_>,
+    _: &ProviderConfigSection<'_>,
+) {
     let machine_type = |of: &config::MachineType<'_>| match of.accelerated_networking.value {
         Some(accelerated) => json!({"name": *of.name, "acceleratedNetworking": accelerated}),
         None => json!({"name": *of.name}),
@@ -387,7 +411,7 @@ fn machine_types_of(part: &mut Map<String, Json>, merged: &Config<'_>, _: &Part<
 /// (`docs/gardener/providers/azure.md#workers`).
 fn accelerated_networking<'t>(
     core: &CloudProfile<'t>,
-    config: &Config<'t>,
+    config: &ProviderImages<'t>,
     machine_type: &MachineType<'t>,
     artifact: &Artifact<'t>,
 ) -> bool {
@@ -396,7 +420,7 @@ fn accelerated_networking<'t>(
         let marked = |of: &config::MachineType<'_>| {
             *of.name == *machine_type.name && of.accelerated_networking.value == Some(true)
         };
-        let image = written(&artifact.capabilities, NETWORKING)
+        let image = declared_values(&artifact.capabilities, NETWORKING)
             .iter()
             .any(|value| value.value == ACCELERATED);
         return image && config.machine_types.iter().any(marked);
@@ -412,8 +436,8 @@ fn accelerated_networking<'t>(
 
 /// The first entry with flavors decides; otherwise there is one flavor for each architecture and
 /// kind of networking.
-fn flavors<'t>(entries: &[&Version<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
-    if let Some(entry) = entries::decisive(entries) {
+fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+    if let Some(entry) = entries::first_with_flavors(entries) {
         return Some(derive::verbatim(&entry.flavors));
     }
     let mut seen = BTreeSet::new();
@@ -422,7 +446,7 @@ fn flavors<'t>(entries: &[&Version<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
         .filter(|entry| !entry.references.is_empty())
         .filter(|entry| seen.insert((entry.architecture(), accelerated(entry))));
     // Accelerated images are for every kind of networking, which needs no mention.
-    let flavor = |entry: &&Version<'t>| {
+    let flavor = |entry: &&ProviderVersion<'t>| {
         let networking = (!accelerated(entry)).then(|| networking(entry, &[BASIC]));
         let capabilities = [architecture_only(entries::architecture(entry))]
             .into_iter()
@@ -437,7 +461,11 @@ fn flavors<'t>(entries: &[&Version<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     Some(distinct.map(flavor).collect())
 }
 
-fn candidates<'a, 't>(entry: &'a Version<'t>, _: &str, out: &mut Vec<Candidate<'a, 't>>) {
+fn candidates<'a, 't>(
+    entry: &'a ProviderVersion<'t>,
+    _: &str,
+    out: &mut Vec<FlavorCandidate<'a, 't>>,
+) {
     if !entry.flavors.is_empty() {
         return lookup::flavors(entry, None, false, out);
     }
@@ -453,12 +481,12 @@ fn candidates<'a, 't>(entry: &'a Version<'t>, _: &str, out: &mut Vec<Candidate<'
     out.push(lookup::legacy_format(entry, capabilities, None));
 }
 
-fn accelerated(entry: &Version<'_>) -> bool {
+fn accelerated(entry: &ProviderVersion<'_>) -> bool {
     entry.accelerated_networking.value == Some(true)
 }
 
 /// The capability that `acceleratedNetworking` of the legacy format stands for.
-fn networking<'t>(entry: &Version<'t>, values: &[&'static str]) -> Capability<'t> {
+fn networking<'t>(entry: &ProviderVersion<'t>, values: &[&'static str]) -> Capability<'t> {
     let at = entry.accelerated_networking.span;
     let values = values
         .iter()

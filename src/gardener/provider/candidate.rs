@@ -7,16 +7,16 @@ use std::collections::BTreeMap;
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
-use crate::base::yaml::is_same;
-use crate::gardener::capability::Rows;
-use crate::gardener::provider::config::{Reference, RegionMapping, Version};
+use crate::base::yaml::strings_equal;
+use crate::gardener::capability::RowCache;
+use crate::gardener::provider::config::{ImageReference, ProviderVersion, RegionMapping};
 
 /// A flavor that may be chosen.
 #[derive(Clone, Debug)]
-pub struct Candidate<'a, 't> {
+pub struct FlavorCandidate<'a, 't> {
     pub capabilities: Cow<'a, Capabilities<'t>>,
     /// The artifact of all regions.
-    pub references: &'a [Reference<'t>],
+    pub references: &'a [ImageReference<'t>],
     /// The artifact of the region; it counts before the others.
     pub region: Option<&'a RegionMapping<'t>>,
     /// `skipMarketplaceAgreement` of azure.
@@ -26,9 +26,9 @@ pub struct Candidate<'a, 't> {
     pub at: Span,
 }
 
-impl<'a, 't> Candidate<'a, 't> {
+impl<'a, 't> FlavorCandidate<'a, 't> {
     /// The number of its row.
-    pub fn number(&self, rows: &mut Rows<'_, 'a, 't>) -> usize {
+    pub fn number(&self, rows: &mut RowCache<'_, 'a, 't>) -> usize {
         match &self.capabilities {
             Cow::Borrowed(map) => rows.number(map),
             Cow::Owned(map) => rows.add(map),
@@ -39,15 +39,15 @@ impl<'a, 't> Candidate<'a, 't> {
 /// The flavors of an entry in the new format, each with the artifact of the region; `without`: also
 /// those that have none there.
 pub fn flavors<'a, 't>(
-    entry: &'a Version<'t>,
+    entry: &'a ProviderVersion<'t>,
     region: Option<&str>,
     without: bool,
-    out: &mut Vec<Candidate<'a, 't>>,
+    out: &mut Vec<FlavorCandidate<'a, 't>>,
 ) {
     for (index, flavor) in entry.flavors.iter().enumerate() {
         let mapping = region.and_then(|region| last(&flavor.regions, region));
         if region.is_none() || mapping.is_some() || without && flavor.has_reference() {
-            out.push(Candidate {
+            out.push(FlavorCandidate {
                 capabilities: Cow::Borrowed(&flavor.capabilities.value),
                 references: &flavor.references,
                 region: mapping,
@@ -62,11 +62,11 @@ pub fn flavors<'a, 't>(
 /// An entry in the legacy format as one flavor.
 #[must_use]
 pub fn legacy_format<'a, 't>(
-    entry: &'a Version<'t>,
+    entry: &'a ProviderVersion<'t>,
     capabilities: Capabilities<'t>,
     region: Option<&'a RegionMapping<'t>>,
-) -> Candidate<'a, 't> {
-    Candidate {
+) -> FlavorCandidate<'a, 't> {
+    FlavorCandidate {
         capabilities: Cow::Owned(capabilities),
         references: &entry.references,
         region,
@@ -79,7 +79,7 @@ pub fn legacy_format<'a, 't>(
 /// The mappings of a region in the legacy format, one for each architecture: the last.
 #[must_use]
 pub fn by_architecture<'a, 't>(
-    entry: &'a Version<'t>,
+    entry: &'a ProviderVersion<'t>,
     region: &str,
 ) -> BTreeMap<&'t str, &'a RegionMapping<'t>> {
     entry
@@ -95,5 +95,5 @@ fn last<'a, 't>(regions: &'a [RegionMapping<'t>], region: &str) -> Option<&'a Re
     regions
         .iter()
         .rev()
-        .find(|mapping| is_same(*mapping.name, region))
+        .find(|mapping| strings_equal(*mapping.name, region))
 }

@@ -4,13 +4,13 @@
 //! `docs/gardener/providers/README.md#decoding`).
 
 use crate::base::model::cursor::Cursor;
-use crate::gardener::provider::fault::Faults;
-use crate::gardener::provider::mapping::Mapping;
+use crate::gardener::provider::fault::WebhookErrors;
+use crate::gardener::provider::mapping::ImageMapping;
 
 #[derive(Debug)]
-pub struct Checks {
+pub struct ProviderChecks {
     /// The component that reports the faults of `validate`.
-    pub judge: Judge,
+    pub judge: ValidatingComponent,
     /// How the extension decodes `providerConfig`.
     pub decoding: Decoding,
     /// Whether a profile without a `providerConfig` is refused.
@@ -18,14 +18,14 @@ pub struct Checks {
     /// Whether the printed paths begin at `providerConfig` instead of at the object's root.
     pub relative: bool,
     /// Further checks of an update, from the old `providerConfig` to the new one.
-    pub update: Option<for<'t> fn(Cursor<'t>, Cursor<'t>, &mut Faults<'t>)>,
+    pub update: Option<for<'t> fn(Cursor<'t>, Cursor<'t>, &mut WebhookErrors<'t>)>,
     /// Checks of the `providerConfig` of a CloudProfile that the webhook leaves out for a
     /// NamespacedCloudProfile; the vocabulary is the parent's.
-    pub unchecked_in_child: Option<for<'t> fn(&Mapping<'_, 't>, &mut Faults<'t>)>,
+    pub unchecked_in_child: Option<for<'t> fn(&ImageMapping<'_, 't>, &mut WebhookErrors<'t>)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Judge {
+pub enum ValidatingComponent {
     /// The validating webhook of the extension, with errors of fields: the profile is refused.
     Webhook,
     /// The same with plain text: the profile is refused, but no field is named.
@@ -48,11 +48,11 @@ pub enum Decoding {
     Nobody,
 }
 
-impl Checks {
+impl ProviderChecks {
     /// The customary way: a webhook that decodes strictly, insists on a `providerConfig` and names
     /// fields from the root.
     pub const WEBHOOK: Self = Self {
-        judge: Judge::Webhook,
+        judge: ValidatingComponent::Webhook,
         decoding: Decoding::Strict,
         needs_config: true,
         relative: false,
@@ -60,3 +60,7 @@ impl Checks {
         unchecked_in_child: None,
     };
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{ProviderChecks as Checks, ValidatingComponent as Judge};

@@ -6,16 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::{CloudProfile, MachineImage, MachineImageVersion};
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::provider::config::{Config, Flavor};
-use crate::gardener::provider::fault::{Faults, Of, What};
-use crate::gardener::provider::mapping::{self, CoreVersion, ListedFlavor, Mapping};
+use crate::gardener::provider::config::{ProviderFlavor, ProviderImages};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::mapping::{self, CoreVersion, ImageMapping, ListedFlavor};
 use crate::gardener::provider::{IMAGES, config};
 
 /// A NamespacedCloudProfile with its `providerConfig`, and the parent.
 #[derive(Debug)]
-pub struct Child<'a, 't> {
+pub struct NamespacedProfileConfig<'a, 't> {
     /// The child's core part against its `providerConfig`; the vocabulary is the parent's.
-    pub mapping: Mapping<'a, 't>,
+    pub mapping: ImageMapping<'a, 't>,
     pub parent: &'a CloudProfile<'t>,
     parent_images: BTreeMap<&'t str, &'a MachineImage<'t>>,
     parent_versions: BTreeSet<(&'t str, &'t str)>,
@@ -32,9 +32,9 @@ pub struct ChildVersion<'a, 't> {
     pub in_parent: bool,
 }
 
-impl<'a, 't> Child<'a, 't> {
+impl<'a, 't> NamespacedProfileConfig<'a, 't> {
     #[must_use]
-    pub fn new(mapping: Mapping<'a, 't>, parent: &'a CloudProfile<'t>) -> Self {
+    pub fn new(mapping: ImageMapping<'a, 't>, parent: &'a CloudProfile<'t>) -> Self {
         let versions = |image: &'a MachineImage<'t>| {
             image.versions.iter().map(move |version| (image, version))
         };
@@ -78,29 +78,31 @@ impl<'a, 't> Child<'a, 't> {
 
     /// Whether the parent has a version.
     #[must_use]
-    pub fn parent_has(&self, of: Of<'_>) -> bool {
+    pub fn parent_has(&self, of: ImageVersionName<'_>) -> bool {
         self.parent_versions.contains(&(of.image, of.version))
     }
 
     /// The child's version of that name.
     #[must_use]
-    pub fn own(&self, of: Of<'_>) -> Option<&'a MachineImageVersion<'t>> {
+    pub fn own(&self, of: ImageVersionName<'_>) -> Option<&'a MachineImageVersion<'t>> {
         self.own_versions.get(&(of.image, of.version)).copied()
     }
 
     /// The child's versions, by name; of several of one name the last.
-    pub fn own_versions(&self) -> impl Iterator<Item = (Of<'t>, &'a MachineImageVersion<'t>)> + '_ {
+    pub fn own_versions(
+        &self,
+    ) -> impl Iterator<Item = (ImageVersionName<'t>, &'a MachineImageVersion<'t>)> + '_ {
         self.own_versions
             .iter()
-            .map(|((image, version), entry)| (Of { image, version }, *entry))
+            .map(|((image, version), entry)| (ImageVersionName { image, version }, *entry))
     }
 
     /// Every version whose image `providerConfig` has; images that are nowhere are reported (step
     /// 1).
     pub fn versions(
         &self,
-        faults: &mut Faults<'t>,
-        mut compare: impl FnMut(&ChildVersion<'_, 't>, &mut Faults<'t>),
+        faults: &mut WebhookErrors<'t>,
+        mut compare: impl FnMut(&ChildVersion<'_, 't>, &mut WebhookErrors<'t>),
     ) {
         for image in self.mapping.core.machine_images.iter() {
             let mapped = self.mapping.image(*image.name);
@@ -108,7 +110,7 @@ impl<'a, 't> Child<'a, 't> {
                 faults.add(
                     &IMAGES,
                     image.name.span,
-                    What::UnmappedImage(Of {
+                    WebhookErrorKind::UnmappedImage(ImageVersionName {
                         image: *image.name,
                         version: "",
                     }),
@@ -133,14 +135,14 @@ impl<'a, 't> Child<'a, 't> {
     /// names, with whether the child names the version too.
     pub fn entries(
         &self,
-        faults: &mut Faults<'t>,
-        mut compare: impl FnMut(mapping::Entry<'_, 't>, bool, &mut Faults<'t>),
+        faults: &mut WebhookErrors<'t>,
+        mut compare: impl FnMut(mapping::MappedVersion<'_, 't>, bool, &mut WebhookErrors<'t>),
     ) {
         for (index, image) in self.mapping.config.images.iter().enumerate() {
             let path = IMAGES.index(index);
             let versions = path.field("versions");
             for (index, version) in image.versions.iter().enumerate() {
-                let of = Of {
+                let of = ImageVersionName {
                     image: *image.name,
                     version: *version.version,
                 };
@@ -148,7 +150,7 @@ impl<'a, 't> Child<'a, 't> {
                     faults.add(
                         &versions.index(index),
                         version.version.span,
-                        What::InParent(of),
+                        WebhookErrorKind::InParent(of),
                     );
                 }
             }
@@ -156,7 +158,7 @@ impl<'a, 't> Child<'a, 't> {
                 faults.add(
                     &path,
                     image.name.span,
-                    What::ImageNotInChild(Of {
+                    WebhookErrorKind::ImageNotInChild(ImageVersionName {
                         image: *image.name,
                         version: "",
                     }),
@@ -164,13 +166,13 @@ impl<'a, 't> Child<'a, 't> {
                 continue;
             }
             for (index, version) in image.versions.iter().enumerate() {
-                let entry = mapping::Entry { image, version };
+                let entry = mapping::MappedVersion { image, version };
                 let named = self.own(entry.of()).is_some();
                 if !named {
                     faults.add(
                         &versions.index(index),
                         version.version.span,
-                        What::VersionNotInChild(entry.of()),
+                        WebhookErrorKind::VersionNotInChild(entry.of()),
                     );
                 }
                 compare(entry, named, faults);
@@ -181,15 +183,15 @@ impl<'a, 't> Child<'a, 't> {
     /// Flavors of a version against those of its provider entry, both ways; nothing of regions.
     pub fn excess_flavors(
         &self,
-        of: Of<'t>,
+        of: ImageVersionName<'t>,
         core: &[ListedFlavor<'t>],
-        provider: &[Flavor<'t>],
-        faults: &mut Faults<'t>,
+        provider: &[ProviderFlavor<'t>],
+        faults: &mut WebhookErrors<'t>,
     ) {
         let rows: BTreeSet<_> = core.iter().map(|flavor| &flavor.row).collect_ordered();
         for flavor in provider {
             if !rows.contains(&self.mapping.row(flavor)) {
-                let what = What::ExcessFlavor {
+                let what = WebhookErrorKind::ExcessFlavor {
                     of,
                     flavor: flavor.capabilities.value.clone(),
                 };
@@ -199,11 +201,16 @@ impl<'a, 't> Child<'a, 't> {
     }
 
     /// A flavor of the child that `providerConfig` lacks.
-    pub fn missing_flavor(&self, of: Of<'t>, flavor: &ListedFlavor<'t>, faults: &mut Faults<'t>) {
+    pub fn missing_flavor(
+        &self,
+        of: ImageVersionName<'t>,
+        flavor: &ListedFlavor<'t>,
+        faults: &mut WebhookErrors<'t>,
+    ) {
         faults.add(
             &IMAGES,
             flavor.span,
-            What::UnmappedFlavor {
+            WebhookErrorKind::UnmappedFlavor {
                 of,
                 flavor: flavor.capabilities.clone(),
             },
@@ -213,15 +220,15 @@ impl<'a, 't> Child<'a, 't> {
     /// An architecture of `providerConfig` that no flavor of the child's version has.
     pub fn excess_architecture(
         &self,
-        of: Of<'t>,
+        of: ImageVersionName<'t>,
         architecture: crate::base::model::cursor::Spanned<&'t str>,
         region: Option<&'t str>,
-        faults: &mut Faults<'t>,
+        faults: &mut WebhookErrors<'t>,
     ) {
         faults.add(
             &IMAGES,
             architecture.span,
-            What::ExcessArchitecture {
+            WebhookErrorKind::ExcessArchitecture {
                 of,
                 architecture: architecture.value,
                 region,
@@ -232,11 +239,15 @@ impl<'a, 't> Child<'a, 't> {
 
 /// An empty `providerConfig`, for children that have none.
 #[must_use]
-pub fn no_config<'t>(at: crate::base::source::Span) -> Config<'t> {
-    config::Config {
+pub fn no_config<'t>(at: crate::base::source::Span) -> ProviderImages<'t> {
+    config::ProviderImages {
         at,
         images: crate::base::model::cursor::Spanned::new(Vec::new(), at),
         of_regions: Vec::new(),
         machine_types: Vec::new(),
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::NamespacedProfileConfig as Child;

@@ -10,7 +10,7 @@ use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 /// The names of a provider's fields by their use. A field that it lacks is not read.
 #[derive(Debug)]
-pub struct Fields {
+pub struct ProviderFieldNames {
     /// The fields of a version or flavor that name an artifact.
     pub references: &'static [&'static str],
     /// The field of a region mapping that names an artifact; none where artifacts are not per
@@ -35,13 +35,13 @@ pub enum ArchitectureAt {
 
 /// The images of a `providerConfig`.
 #[derive(Clone, Debug, Default)]
-pub struct Config<'t> {
+pub struct ProviderImages<'t> {
     /// The `providerConfig` key, or the nearest enclosing one.
     pub at: Span,
-    pub images: Spanned<Vec<Image<'t>>>,
+    pub images: Spanned<Vec<ProviderImage<'t>>>,
     /// The images that regions of vsphere list for themselves, as mappings of the region; for
     /// look-ups alone.
-    pub of_regions: Vec<Image<'t>>,
+    pub of_regions: Vec<ProviderImage<'t>>,
     /// `machineTypes` of azure.
     pub machine_types: Vec<MachineType<'t>>,
 }
@@ -54,24 +54,24 @@ pub struct MachineType<'t> {
 }
 
 #[derive(Clone, Debug)]
-pub struct Image<'t> {
+pub struct ProviderImage<'t> {
     /// The first entry of the list element.
     pub at: Span,
     pub name: Spanned<&'t str>,
-    pub versions: Spanned<Vec<Version<'t>>>,
+    pub versions: Spanned<Vec<ProviderVersion<'t>>>,
     /// Whether there is a list of versions, maybe an empty one.
     pub lists_versions: bool,
 }
 
 /// A version of an image. Some providers allow several entries of one version.
 #[derive(Clone, Debug)]
-pub struct Version<'t> {
+pub struct ProviderVersion<'t> {
     /// The first entry of the list element.
     pub at: Span,
     pub node: Option<NodeId>,
     pub version: Spanned<&'t str>,
     /// The artifact, where the legacy format names it here.
-    pub references: Vec<Reference<'t>>,
+    pub references: Vec<ImageReference<'t>>,
     /// `architecture`, legacy format.
     pub architecture: Spanned<Option<&'t str>>,
     /// `acceleratedNetworking` of azure, legacy format.
@@ -81,18 +81,18 @@ pub struct Version<'t> {
     /// `regions`, legacy format.
     pub regions: Spanned<Vec<RegionMapping<'t>>>,
     /// `capabilityFlavors`, new format.
-    pub flavors: Spanned<Vec<Flavor<'t>>>,
+    pub flavors: Spanned<Vec<ProviderFlavor<'t>>>,
 }
 
 /// A capability flavor with its artifacts.
 #[derive(Clone, Debug)]
-pub struct Flavor<'t> {
+pub struct ProviderFlavor<'t> {
     /// The first entry of the list element.
     pub at: Span,
     pub span: Span,
     pub capabilities: Spanned<Capabilities<'t>>,
     /// The artifact, where it is the same in all regions.
-    pub references: Vec<Reference<'t>>,
+    pub references: Vec<ImageReference<'t>>,
     /// `skipMarketplaceAgreement` of azure.
     pub skip_marketplace_agreement: Spanned<Option<bool>>,
     pub regions: Spanned<Vec<RegionMapping<'t>>>,
@@ -100,7 +100,7 @@ pub struct Flavor<'t> {
 
 /// An artifact named by a field that is present.
 #[derive(Clone, Copy, Debug)]
-pub struct Reference<'t> {
+pub struct ImageReference<'t> {
     pub field: &'static str,
     /// The value of the field, maybe empty.
     pub value: Spanned<&'t str>,
@@ -118,9 +118,9 @@ pub struct RegionMapping<'t> {
     pub architecture: Spanned<Option<&'t str>>,
 }
 
-impl<'t> Config<'t> {
+impl<'t> ProviderImages<'t> {
     #[must_use]
-    pub fn read(config: Cursor<'t>, fields: &Fields) -> Self {
+    pub fn read(config: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
         let machine_type = |node: Cursor<'t>| MachineType {
             name: node.field("name").string(),
             accelerated_networking: node.field("acceleratedNetworking").boolean(),
@@ -129,20 +129,20 @@ impl<'t> Config<'t> {
             at: config.at(),
             images: config
                 .field("machineImages")
-                .list(|node| Image::read(node, fields)),
+                .list(|node| ProviderImage::read(node, fields)),
             of_regions: Vec::new(),
             machine_types: config.field("machineTypes").list(machine_type).value,
         }
     }
 }
 
-impl<'t> Image<'t> {
+impl<'t> ProviderImage<'t> {
     /// Reads an element of a list of images.
     #[must_use]
-    pub fn read(node: Cursor<'t>, fields: &Fields) -> Self {
+    pub fn read(node: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
         let versions = node
             .field("versions")
-            .optional_list(|node| Version::read(node, fields));
+            .optional_list(|node| ProviderVersion::read(node, fields));
         let lists_versions = versions.is_some();
         let versions = Spanned::new(versions.value.unwrap_or_default(), versions.span);
         Self {
@@ -154,8 +154,8 @@ impl<'t> Image<'t> {
     }
 }
 
-impl<'t> Version<'t> {
-    fn read(node: Cursor<'t>, fields: &Fields) -> Self {
+impl<'t> ProviderVersion<'t> {
+    fn read(node: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
         Self {
             at: node.at(),
             node: node.node(),
@@ -168,7 +168,7 @@ impl<'t> Version<'t> {
             accelerated_networking: node.field("acceleratedNetworking").boolean(),
             skip_marketplace_agreement: node.field("skipMarketplaceAgreement").boolean(),
             regions: regions(node, fields),
-            flavors: node.field("capabilityFlavors").list(|node| Flavor {
+            flavors: node.field("capabilityFlavors").list(|node| ProviderFlavor {
                 at: node.at(),
                 span: node.span(),
                 capabilities: cloudprofile::capabilities(node.field("capabilities")),
@@ -198,7 +198,7 @@ impl<'t> Version<'t> {
     }
 }
 
-impl<'t> Version<'t> {
+impl<'t> ProviderVersion<'t> {
     /// The lists of region mappings: that of the legacy format, then those of the flavors, by
     /// position.
     pub fn region_lists(&self) -> impl Iterator<Item = (Option<usize>, &[RegionMapping<'t>])> {
@@ -216,7 +216,7 @@ impl<'t> Version<'t> {
     }
 }
 
-impl Flavor<'_> {
+impl ProviderFlavor<'_> {
     /// Whether a field that names an artifact is there and not empty.
     #[must_use]
     pub fn has_reference(&self) -> bool {
@@ -232,16 +232,16 @@ impl<'t> RegionMapping<'t> {
     }
 }
 
-fn named(references: &[Reference<'_>]) -> bool {
+fn named(references: &[ImageReference<'_>]) -> bool {
     references
         .iter()
         .any(|reference| !reference.value.is_empty())
 }
 
-fn references<'t>(node: Cursor<'t>, fields: &Fields) -> Vec<Reference<'t>> {
+fn references<'t>(node: Cursor<'t>, fields: &ProviderFieldNames) -> Vec<ImageReference<'t>> {
     let present = fields.references.iter().filter_map(|field| {
         let Spanned { value, span } = node.field(field).optional_string();
-        Some(Reference {
+        Some(ImageReference {
             field,
             value: Spanned::new(value?, span),
         })
@@ -249,7 +249,7 @@ fn references<'t>(node: Cursor<'t>, fields: &Fields) -> Vec<Reference<'t>> {
     present.collect()
 }
 
-fn regions<'t>(node: Cursor<'t>, fields: &Fields) -> Spanned<Vec<RegionMapping<'t>>> {
+fn regions<'t>(node: Cursor<'t>, fields: &ProviderFieldNames) -> Spanned<Vec<RegionMapping<'t>>> {
     let Some(reference) = fields.in_region else {
         return Spanned::new(Vec::new(), node.at());
     };
@@ -263,3 +263,10 @@ fn regions<'t>(node: Cursor<'t>, fields: &Fields) -> Spanned<Vec<RegionMapping<'
         },
     })
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ImageReference as Reference, ProviderFieldNames as Fields, ProviderFlavor as Flavor,
+    ProviderImage as Image, ProviderImages as Config, ProviderVersion as Version,
+};

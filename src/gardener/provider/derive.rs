@@ -7,15 +7,19 @@ use crate::base::model::cloudprofile::{CloudProfile, Flavor as CoreFlavor};
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
 use crate::gardener::merge::architecture_only;
-use crate::gardener::provider::config::{Config, Flavor, Version};
+use crate::gardener::provider::config::{ProviderFlavor, ProviderImages, ProviderVersion};
 
 /// The flavors of a version from all its entries, in the order of the text; none where the core
 /// part is left as it is.
-pub type Derive = for<'t> fn(&[&Version<'t>]) -> Option<Vec<CoreFlavor<'t>>>;
+pub type DeriveFlavors = for<'t> fn(&[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>>;
 
 /// Overwrites the flavors of every version that `providerConfig` names. Of several core images or
 /// versions of one name only the first is meant. The profile must have a vocabulary.
-pub fn overwrite<'t>(core: &mut CloudProfile<'t>, config: &Config<'t>, derive: Derive) {
+pub fn overwrite_flavors<'t>(
+    core: &mut CloudProfile<'t>,
+    config: &ProviderImages<'t>,
+    derive: DeriveFlavors,
+) {
     let mut images: BTreeMap<&str, usize> = BTreeMap::new();
     for (index, image) in core.machine_images.iter().enumerate() {
         images.entry(*image.name).or_insert(index);
@@ -30,7 +34,7 @@ pub fn overwrite<'t>(core: &mut CloudProfile<'t>, config: &Config<'t>, derive: D
         let Some(at) = images.get(*image.name) else {
             continue;
         };
-        let mut entries: BTreeMap<&str, Vec<&Version<'t>>> = BTreeMap::new();
+        let mut entries: BTreeMap<&str, Vec<&ProviderVersion<'t>>> = BTreeMap::new();
         for version in image.versions.iter() {
             entries.entry(*version.version).or_default().push(version);
         }
@@ -48,8 +52,8 @@ pub fn overwrite<'t>(core: &mut CloudProfile<'t>, config: &Config<'t>, derive: D
 
 /// The flavors of the new format, as they stand.
 #[must_use]
-pub fn verbatim<'t>(flavors: &[Flavor<'t>]) -> Vec<CoreFlavor<'t>> {
-    let core = |flavor: &Flavor<'t>| CoreFlavor {
+pub fn verbatim<'t>(flavors: &[ProviderFlavor<'t>]) -> Vec<CoreFlavor<'t>> {
+    let core = |flavor: &ProviderFlavor<'t>| CoreFlavor {
         at: flavor.at,
         span: Span::default(),
         capabilities: flavor.capabilities.value.clone(),

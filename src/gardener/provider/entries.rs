@@ -7,25 +7,27 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cursor::Spanned;
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::capability::Row;
-use crate::gardener::provider::child::{Child, ChildVersion};
-use crate::gardener::provider::config::Version;
-use crate::gardener::provider::fault::{Faults, Of, What};
-use crate::gardener::provider::mapping::{self, CoreVersion, EmptyImages, Entry, Mapped, Mapping};
+use crate::gardener::capability::CapabilityRow;
+use crate::gardener::provider::child::{ChildVersion, NamespacedProfileConfig};
+use crate::gardener::provider::config::ProviderVersion;
+use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::mapping::{
+    self, CoreVersion, EmptyImages, ImageMapping, MappedImage, MappedVersion,
+};
 use crate::gardener::provider::{CORE_IMAGES, IMAGES};
 
 /// The entries of a version string.
 #[derive(Debug)]
-pub struct Group<'a, 't> {
+pub struct VersionEntries<'a, 't> {
     /// The entries in the order of the text.
-    pub entries: Vec<&'a Version<'t>>,
+    pub entries: Vec<&'a ProviderVersion<'t>>,
     architectures: BTreeSet<&'t str>,
 }
 
-impl<'a, 't> Group<'a, 't> {
+impl<'a, 't> VersionEntries<'a, 't> {
     #[must_use]
-    pub fn new(mapped: Mapped<'a, 't>, version: &str) -> Self {
-        let entries: Vec<&'a Version<'t>> = mapped.entries(version).collect();
+    pub fn new(mapped: MappedImage<'a, 't>, version: &str) -> Self {
+        let entries: Vec<&'a ProviderVersion<'t>> = mapped.entries(version).collect();
         let architectures = entries.iter().map(|entry| entry.architecture()).collect();
         Self {
             entries,
@@ -35,8 +37,8 @@ impl<'a, 't> Group<'a, 't> {
 
     /// The entry whose flavors count: the first that has any. None where all are in the legacy format.
     #[must_use]
-    pub fn decisive(&self) -> Option<&'a Version<'t>> {
-        decisive(&self.entries)
+    pub fn decisive(&self) -> Option<&'a ProviderVersion<'t>> {
+        first_with_flavors(&self.entries)
     }
 
     /// Whether an entry is for this architecture, by the field of the legacy format.
@@ -48,7 +50,9 @@ impl<'a, 't> Group<'a, 't> {
 
 /// The first entry with flavors.
 #[must_use]
-pub fn decisive<'a, 't>(entries: &[&'a Version<'t>]) -> Option<&'a Version<'t>> {
+pub fn first_with_flavors<'a, 't>(
+    entries: &[&'a ProviderVersion<'t>],
+) -> Option<&'a ProviderVersion<'t>> {
     entries
         .iter()
         .find(|entry| !entry.flavors.is_empty())
@@ -58,16 +62,20 @@ pub fn decisive<'a, 't>(entries: &[&'a Version<'t>]) -> Option<&'a Version<'t>> 
 /// The architecture of an entry in the legacy format must be one that Gardener knows. `path` is that
 /// of the entry.
 pub fn known_architecture<'t>(
-    entry: &Version<'t>,
+    entry: &ProviderVersion<'t>,
     path: &crate::base::model::path::Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     mapping::known_architecture(architecture(entry), &path.field("architecture"), faults);
 }
 
 /// The images of a profile against those of `providerConfig`.
-pub fn compare<'t>(mapping: &Mapping<'_, 't>, empty_images: EmptyImages, faults: &mut Faults<'t>) {
-    mapping::compare(
+pub fn compare<'t>(
+    mapping: &ImageMapping<'_, 't>,
+    empty_images: EmptyImages,
+    faults: &mut WebhookErrors<'t>,
+) {
+    mapping::compare_images(
         mapping,
         &CORE_IMAGES,
         empty_images,
@@ -102,16 +110,16 @@ pub fn compare<'t>(mapping: &Mapping<'_, 't>, empty_images: EmptyImages, faults:
 
 /// The entries of a version of the profile.
 #[must_use]
-pub fn group<'a, 't>(version: &CoreVersion<'a, 't>) -> Group<'a, 't> {
-    Group::new(version.mapped, *version.version.version())
+pub fn group<'a, 't>(version: &CoreVersion<'a, 't>) -> VersionEntries<'a, 't> {
+    VersionEntries::new(version.mapped, *version.version.version())
 }
 
 /// A child's version under a parent without a vocabulary: each architecture that it lists must have
 /// an entry.
 pub fn missing_listed<'t>(
     version: &ChildVersion<'_, 't>,
-    group: &Group<'_, 't>,
-    faults: &mut Faults<'t>,
+    group: &VersionEntries<'_, 't>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     for architecture in version.core.version.architectures.iter() {
         unmapped_architecture(&version.core, group, *architecture, &IMAGES, faults);
@@ -121,10 +129,10 @@ pub fn missing_listed<'t>(
 /// A child's version under a parent with a vocabulary: each flavor must have an equal one, or each
 /// of its architectures an entry.
 pub fn missing<'t>(
-    child: &Child<'_, 't>,
+    child: &NamespacedProfileConfig<'_, 't>,
     version: &ChildVersion<'_, 't>,
-    group: &Group<'_, 't>,
-    faults: &mut Faults<'t>,
+    group: &VersionEntries<'_, 't>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     let of = version.core.of();
     let rows = group.decisive().map(|entry| {
@@ -132,7 +140,7 @@ pub fn missing<'t>(
             .flavors
             .iter()
             .map(|flavor| child.mapping.row(flavor))
-            .collect_ordered::<BTreeSet<Row<'t>>>()
+            .collect_ordered::<BTreeSet<CapabilityRow<'t>>>()
     });
     for flavor in child.mapping.core_flavors(version.core.version) {
         let Some(rows) = &rows else {
@@ -156,10 +164,10 @@ pub fn missing<'t>(
 /// A version without any entry is missing itself, whatever the architecture.
 fn unmapped_architecture<'t>(
     version: &CoreVersion<'_, 't>,
-    group: &Group<'_, 't>,
+    group: &VersionEntries<'_, 't>,
     architecture: Spanned<&'t str>,
     path: &crate::base::model::path::Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     if group.entries.is_empty() {
         version.unmapped(path, faults);
@@ -167,7 +175,7 @@ fn unmapped_architecture<'t>(
         faults.add(
             path,
             architecture.span,
-            What::UnmappedArchitecture {
+            WebhookErrorKind::UnmappedArchitecture {
                 of: version.of(),
                 architecture: *architecture,
             },
@@ -184,7 +192,7 @@ pub struct Architectures<'t> {
 
 impl<'t> Architectures<'t> {
     #[must_use]
-    pub fn new(child: &Child<'_, 't>) -> Self {
+    pub fn new(child: &NamespacedProfileConfig<'_, 't>) -> Self {
         let mapping = &child.mapping;
         let of = child.own_versions().map(|(of, version)| {
             let listed = || {
@@ -216,10 +224,10 @@ impl<'t> Architectures<'t> {
     /// An entry must be for one of the architectures of the child's version.
     pub fn excess(
         &self,
-        child: &Child<'_, 't>,
-        of: Of<'t>,
-        entry: &Version<'t>,
-        faults: &mut Faults<'t>,
+        child: &NamespacedProfileConfig<'_, 't>,
+        of: ImageVersionName<'t>,
+        entry: &ProviderVersion<'t>,
+        faults: &mut WebhookErrors<'t>,
     ) {
         let architecture = architecture(entry);
         if !self
@@ -234,7 +242,7 @@ impl<'t> Architectures<'t> {
 
 /// The versions of a child whose entries have flavors.
 #[must_use]
-pub fn in_flavors<'t>(child: &Child<'_, 't>) -> BTreeSet<(&'t str, &'t str)> {
+pub fn in_flavors<'t>(child: &NamespacedProfileConfig<'_, 't>) -> BTreeSet<(&'t str, &'t str)> {
     let versions = child.own_versions().map(|(of, _)| of).filter(|of| {
         let mapped = child.mapping.image(of.image);
         mapped.is_some_and(|mapped| {
@@ -248,12 +256,12 @@ pub fn in_flavors<'t>(child: &Child<'_, 't>) -> BTreeSet<(&'t str, &'t str)> {
 
 /// The names of an entry of `providerConfig`, as keys.
 #[must_use]
-pub fn key<'t>(entry: &Entry<'_, 't>) -> (&'t str, &'t str) {
+pub fn key<'t>(entry: &MappedVersion<'_, 't>) -> (&'t str, &'t str) {
     (entry.of().image, entry.of().version)
 }
 
 /// The architecture of the legacy format, at its bytes.
 #[must_use]
-pub fn architecture<'t>(entry: &Version<'t>) -> Spanned<&'t str> {
+pub fn architecture<'t>(entry: &ProviderVersion<'t>) -> Spanned<&'t str> {
     Spanned::new(entry.architecture(), entry.architecture.span)
 }

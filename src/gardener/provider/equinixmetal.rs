@@ -2,48 +2,48 @@
 //! has rules that nothing calls; a worker takes what it finds.
 
 use crate::base::model::path::Path;
-use crate::gardener::provider::checks::{Checks, Judge};
-use crate::gardener::provider::config::{ArchitectureAt, Fields};
-use crate::gardener::provider::fault::{Faults, Missing, What};
-use crate::gardener::provider::lookup::{self, Lookup, Way};
-use crate::gardener::provider::mapping::{self, Mapping};
-use crate::gardener::provider::{Provider, schema, unversed};
+use crate::gardener::provider::checks::{ProviderChecks, ValidatingComponent};
+use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames};
+use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::{self, ArtifactLookup, LookupStrategy};
+use crate::gardener::provider::mapping::{self, ImageMapping};
+use crate::gardener::provider::{Provider, legacy_only, schema};
 
 pub static PROVIDER: Provider = Provider {
     name: "equinixmetal",
     title: "Equinix Metal",
     api_version: "equinixmetal.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::EQUINIXMETAL_CLOUDPROFILECONFIG),
-    fields: Fields {
+    fields: ProviderFieldNames {
         references: &["id", "ipxeScriptUrl"],
         in_region: None,
         of_one_architecture: &[],
         architecture: ArchitectureAt::Nowhere,
     },
-    checks: Checks {
-        judge: Judge::Nobody,
+    checks: ProviderChecks {
+        judge: ValidatingComponent::Nobody,
         needs_config: false,
         relative: true,
-        ..Checks::WEBHOOK
+        ..ProviderChecks::WEBHOOK
     },
     validate,
-    lookup: Lookup::plain(Way::Entries(|entries, _, _| {
+    lookup: ArtifactLookup::plain(LookupStrategy::Entries(|entries, _, _| {
         Some(Ok(lookup::legacy_format(
             entries.first()?,
             Vec::new(),
             None,
         )))
     })),
-    ..unversed::BASE
+    ..legacy_only::BASE
 };
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     if mapping.part.is_none() {
         return;
     }
     let images = Path::new("machineImages");
     mapping::some_images(mapping.config, &images, faults);
-    mapping::structure(mapping.config, &images, faults, |entry, path, faults| {
+    mapping::validate_structure(mapping.config, &images, faults, |entry, path, faults| {
         let id = entry
             .version
             .references
@@ -54,7 +54,7 @@ fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
             faults.add(
                 &path.field("id"),
                 span,
-                What::Missing(Missing::Reference("id")),
+                WebhookErrorKind::Missing(MissingProviderField::Reference("id")),
             );
         }
     });

@@ -9,18 +9,18 @@ use crate::base::source::Span;
 
 /// A value that a webhook refuses.
 #[derive(Clone, Debug)]
-pub struct Fault<'t> {
+pub struct WebhookError<'t> {
     /// The path as the extension prints it: from the object's root, or from its `providerConfig`
     /// where the provider's `checks.relative` says so. Some name no field that exists
     /// (`docs/gardener/providers/README.md#misleading-error-paths`); the bytes are always exact.
     pub field: FieldPath,
     pub span: Span,
-    pub what: What<'t>,
+    pub what: WebhookErrorKind<'t>,
 }
 
 /// An image version by name.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Of<'t> {
+pub struct ImageVersionName<'t> {
     pub image: &'t str,
     /// The version; empty where the image itself is meant.
     pub version: &'t str,
@@ -28,13 +28,13 @@ pub struct Of<'t> {
 
 /// The first of maybe very many names.
 #[derive(Clone, Debug)]
-pub struct Names<'t> {
+pub struct TruncatedNames<'t> {
     pub first: Vec<&'t str>,
     /// How many more there are.
     pub more: usize,
 }
 
-impl<'t> Names<'t> {
+impl<'t> TruncatedNames<'t> {
     /// Maximum number of names shown.
     const MOST: usize = 5;
 
@@ -60,18 +60,18 @@ impl<'t> Names<'t> {
 }
 
 #[derive(Clone, Debug)]
-pub enum What<'t> {
+pub enum WebhookErrorKind<'t> {
     /// Something that must be there is missing or empty.
-    Missing(Missing<'t>),
+    Missing(MissingProviderField<'t>),
     /// Both formats at one version; the field is the one that must go, or the version itself.
-    BothFormats(Of<'t>),
+    BothFormats(ImageVersionName<'t>),
     /// Neither format at a version.
-    NoFormat(Of<'t>),
-    FlavorsWithoutVocabulary(Of<'t>),
+    NoFormat(ImageVersionName<'t>),
+    FlavorsWithoutVocabulary(ImageVersionName<'t>),
     /// The old way to name an artifact, where flavors must.
-    ArtifactOutsideFlavors(Of<'t>),
+    ArtifactOutsideFlavors(ImageVersionName<'t>),
     /// An architecture beside the capabilities that say it.
-    ArchitectureOutsideCapabilities(Of<'t>),
+    ArchitectureOutsideCapabilities(ImageVersionName<'t>),
     /// An architecture that Gardener does not know.
     UnknownArchitecture(&'t str),
     /// A capability that the vocabulary does not define.
@@ -86,47 +86,47 @@ pub enum What<'t> {
         count: usize,
     },
     /// An image of the profile that `providerConfig` does not know.
-    UnmappedImage(Of<'t>),
+    UnmappedImage(ImageVersionName<'t>),
     /// A version of the profile that `providerConfig` does not know.
-    UnmappedVersion(Of<'t>),
+    UnmappedVersion(ImageVersionName<'t>),
     /// A flavor of the profile without an equal one in `providerConfig`.
     UnmappedFlavor {
-        of: Of<'t>,
+        of: ImageVersionName<'t>,
         /// The flavor, as written.
         flavor: Capabilities<'t>,
     },
     /// An architecture of a version without an artifact.
     UnmappedArchitecture {
-        of: Of<'t>,
+        of: ImageVersionName<'t>,
         architecture: &'t str,
     },
     /// A flavor or an architecture of a version without an artifact in regions in which others have
     /// one: one refusal a region.
     UnmappedRegion {
-        of: Of<'t>,
-        regions: Names<'t>,
+        of: ImageVersionName<'t>,
+        regions: TruncatedNames<'t>,
         /// The flavor or the architecture.
         flavor: Capabilities<'t>,
     },
     /// A flavor in `providerConfig` that the child's version does not have.
     ExcessFlavor {
-        of: Of<'t>,
+        of: ImageVersionName<'t>,
         /// The flavor, as written.
         flavor: Capabilities<'t>,
     },
     /// An architecture in `providerConfig` that the child's version does not have.
     ExcessArchitecture {
-        of: Of<'t>,
+        of: ImageVersionName<'t>,
         architecture: &'t str,
         /// The region whose entry says it, where artifacts are per region.
         region: Option<&'t str>,
     },
     /// A version in a child's `providerConfig` that the parent has already.
-    InParent(Of<'t>),
+    InParent(ImageVersionName<'t>),
     /// An image in a child's `providerConfig` that the child's images do not name.
-    ImageNotInChild(Of<'t>),
+    ImageNotInChild(ImageVersionName<'t>),
     /// A version in a child's `providerConfig` that the child's images do not name.
-    VersionNotInChild(Of<'t>),
+    VersionNotInChild(ImageVersionName<'t>),
     /// Something that only a CloudProfile may set.
     OnlyInParent {
         /// The field; empty for "anything but images".
@@ -151,7 +151,7 @@ pub enum What<'t> {
     },
     /// A value that does not have the form that it must have.
     Malformed {
-        what: Form,
+        what: ValueFormat,
         value: &'t str,
     },
     Negative(i64),
@@ -231,15 +231,15 @@ pub enum What<'t> {
         new: &'t str,
     },
     /// An image in `providerConfig` that the profile does not have, where the extension insists.
-    ImageNotInProfile(Of<'t>),
+    ImageNotInProfile(ImageVersionName<'t>),
     /// A version in `providerConfig` that the profile does not have, where the extension insists.
-    VersionNotInProfile(Of<'t>),
+    VersionNotInProfile(ImageVersionName<'t>),
     /// Versions of the profile that an image of `providerConfig` does not have, reported once for
     /// all.
     VersionsNotMapped {
         image: &'t str,
         /// The versions, sorted.
-        versions: Names<'t>,
+        versions: TruncatedNames<'t>,
     },
     /// A machine type in `providerConfig` that the profile does not have.
     MachineTypeNotInProfile(&'t str),
@@ -252,7 +252,7 @@ pub enum What<'t> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Missing<'t> {
+pub enum MissingProviderField<'t> {
     /// The profile has no `providerConfig`.
     Config,
     Images,
@@ -263,7 +263,7 @@ pub enum Missing<'t> {
     /// The version of an entry.
     Version,
     /// The regions of a version or flavor.
-    Regions(Of<'t>),
+    Regions(ImageVersionName<'t>),
     /// A field that names an artifact.
     Reference(&'static str),
     /// A list that must have entries, or a value that must be there.
@@ -276,7 +276,7 @@ pub enum Missing<'t> {
 
 /// The form that a value must have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub enum ValueFormat {
     /// `publisher:offer:sku:version`
     Urn,
     /// `/CommunityGalleries/…/Images/…/Versions/…`
@@ -301,7 +301,7 @@ pub enum Form {
     NamePrefix,
 }
 
-impl What<'_> {
+impl WebhookErrorKind<'_> {
     /// How the extension classifies it. What the server reports is `Provider::error_type`.
     #[must_use]
     pub fn error(&self) -> ErrorType {
@@ -358,16 +358,16 @@ impl What<'_> {
 
 /// Collects faults. Of several that the server would print alike, one stays.
 #[derive(Debug, Default)]
-pub struct Faults<'t> {
-    found: Vec<Fault<'t>>,
+pub struct WebhookErrors<'t> {
+    found: Vec<WebhookError<'t>>,
     printed: BTreeSet<(FieldPath, String)>,
 }
 
-impl<'t> Faults<'t> {
-    pub fn add(&mut self, path: &Path<'_>, span: Span, what: What<'t>) {
+impl<'t> WebhookErrors<'t> {
+    pub fn add(&mut self, path: &Path<'_>, span: Span, what: WebhookErrorKind<'t>) {
         let field = FieldPath::from(path);
         if self.printed.insert((field.clone(), format!("{what:?}"))) {
-            self.found.push(Fault { field, span, what });
+            self.found.push(WebhookError { field, span, what });
         }
     }
 
@@ -379,7 +379,14 @@ impl<'t> Faults<'t> {
 
     /// The faults, in the order in which they were found.
     #[must_use]
-    pub fn into_found(self) -> Vec<Fault<'t>> {
+    pub fn into_found(self) -> Vec<WebhookError<'t>> {
         self.found
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ImageVersionName as Of, MissingProviderField as Missing, TruncatedNames as Names,
+    ValueFormat as Form, WebhookError as Fault, WebhookErrorKind as What, WebhookErrors as Faults,
+};

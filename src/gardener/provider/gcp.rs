@@ -8,16 +8,20 @@ use crate::base::model::cloudprofile::Flavor as CoreFlavor;
 use crate::base::model::path::Path;
 use crate::base::source::Span;
 use crate::gardener::merge::{DEFAULT_ARCHITECTURE, architecture_only};
-use crate::gardener::provider::checks::Checks;
-use crate::gardener::provider::child::Child;
-use crate::gardener::provider::config::{ArchitectureAt, Fields, Reference, Version};
+use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::provider::child::NamespacedProfileConfig;
+use crate::gardener::provider::config::{
+    ArchitectureAt, ImageReference, ProviderFieldNames, ProviderVersion,
+};
 use crate::gardener::provider::entries::{self, Architectures};
-use crate::gardener::provider::fault::{Faults, Missing, What};
-use crate::gardener::provider::lookup::{self, Candidate, Entries, Lookup, Way};
-use crate::gardener::provider::mapping::{self, EmptyImages, Entry, Mapping};
-use crate::gardener::provider::merge::Merge;
+use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::{
+    self, ArtifactLookup, EntrySelection, FlavorCandidate, LookupStrategy,
+};
+use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
+use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::settings::Settings;
+use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{IMAGES, Provider, derive, schema, worker_status};
 
 pub static PROVIDER: Provider = Provider {
@@ -35,32 +39,32 @@ pub static PROVIDER: Provider = Provider {
     tolerates_missing_header: false,
     fields: FIELDS,
     adjust: None,
-    checks: Checks::WEBHOOK,
+    checks: ProviderChecks::WEBHOOK,
     validate,
     validate_child: Some(validate_child),
     convert: None,
-    merge: Merge::Appended,
+    merge: VersionMergeStrategy::Appended,
     finish_version: Some(defaulted_architecture),
     finish: None,
     derive: Some(flavors),
     shoots: None,
     accelerates: None,
-    settings: Settings::NONE,
+    settings: ProviderSettings::NONE,
     lookup: LOOKUP,
 };
 
-pub(super) const FIELDS: Fields = Fields {
+pub(super) const FIELDS: ProviderFieldNames = ProviderFieldNames {
     references: &["image"],
     in_region: None,
     of_one_architecture: &["image"],
     architecture: ArchitectureAt::Version,
 };
 
-pub(super) const LOOKUP: Lookup = Lookup {
-    way: Way::Flavors,
+pub(super) const LOOKUP: ArtifactLookup = ArtifactLookup {
+    way: LookupStrategy::Flavors,
     vocabulary: lookup::ARCHITECTURE_ONLY,
     completes_machine_types: true,
-    entries: Entries::Merged,
+    entries: EntrySelection::Merged,
     candidates,
     direct: None,
     needs_architecture: false,
@@ -68,19 +72,19 @@ pub(super) const LOOKUP: Lookup = Lookup {
     judges_shoots: false,
 };
 
-pub(super) fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+pub(super) fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     mapping::some_images(mapping.config, &IMAGES, faults);
-    mapping::structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         structure(mapping, entry, path, faults);
     });
     entries::compare(mapping, EmptyImages::Skipped, faults);
 }
 
 fn structure<'t>(
-    mapping: &Mapping<'_, 't>,
-    entry: Entry<'_, 't>,
+    mapping: &ImageMapping<'_, 't>,
+    entry: MappedVersion<'_, 't>,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     let version = entry.version;
     let (image, flavors) = (path.field("image"), path.field("capabilityFlavors"));
@@ -89,14 +93,14 @@ fn structure<'t>(
             faults.add(
                 &flavors,
                 version.flavors.span,
-                What::FlavorsWithoutVocabulary(entry.of()),
+                WebhookErrorKind::FlavorsWithoutVocabulary(entry.of()),
             );
         }
         if !version.has_reference() {
             faults.add(
                 &image,
                 empty(&version.references, version.at),
-                What::Missing(Missing::Reference("image")),
+                WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
             );
         }
         return entries::known_architecture(version, path, faults);
@@ -106,17 +110,17 @@ fn structure<'t>(
         (true, false) => faults.add(
             &image,
             empty(&version.references, version.at),
-            What::NoFormat(entry.of()),
+            WebhookErrorKind::NoFormat(entry.of()),
         ),
         (false, true) => faults.add(
             &image,
             empty(&version.references, version.at),
-            What::BothFormats(entry.of()),
+            WebhookErrorKind::BothFormats(entry.of()),
         ),
         (false, false) => {
             for (index, flavor) in version.flavors.iter().enumerate() {
                 let path = flavors.index(index);
-                mapping::flavor(
+                mapping::validate_flavor(
                     flavor,
                     mapping.vocabulary,
                     &path.field("capabilities"),
@@ -127,7 +131,7 @@ fn structure<'t>(
                     faults.add(
                         &path.field("image"),
                         span,
-                        What::Missing(Missing::Reference("image")),
+                        WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
                     );
                 }
             }
@@ -135,7 +139,7 @@ fn structure<'t>(
                 .architecture
                 .is_some_and(|architecture| !architecture.is_empty())
             {
-                let what = What::ArchitectureOutsideCapabilities(entry.of());
+                let what = WebhookErrorKind::ArchitectureOutsideCapabilities(entry.of());
                 faults.add(&path.field("architecture"), version.architecture.span, what);
             }
         }
@@ -143,16 +147,19 @@ fn structure<'t>(
 }
 
 /// The bytes of the image, or else of the entry.
-fn empty(references: &[Reference<'_>], at: Span) -> Span {
+fn empty(references: &[ImageReference<'_>], at: Span) -> Span {
     references
         .first()
         .map_or(at, |reference| reference.value.span)
 }
 
-pub(super) fn validate_child<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>) {
+pub(super) fn validate_child<'t>(
+    child: &NamespacedProfileConfig<'_, 't>,
+    faults: &mut WebhookErrors<'t>,
+) {
     let mapping = &child.mapping;
     let known = Architectures::new(child);
-    mapping::structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         structure(mapping, entry, path, faults);
     });
     child.versions(faults, |version, faults| {
@@ -188,22 +195,26 @@ pub(super) fn validate_child<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>)
 }
 
 /// The first entry with flavors decides; otherwise every entry with an image counts.
-fn flavors<'t>(entries: &[&Version<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
-    if let Some(entry) = entries::decisive(entries) {
+fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+    if let Some(entry) = entries::first_with_flavors(entries) {
         return Some(derive::verbatim(&entry.flavors));
     }
     Some(legacy_format(entries))
 }
 
 /// One flavor for each architecture of the entries in the legacy format.
-pub(super) fn legacy_format<'t>(entries: &[&Version<'t>]) -> Vec<CoreFlavor<'t>> {
+pub(super) fn legacy_format<'t>(entries: &[&ProviderVersion<'t>]) -> Vec<CoreFlavor<'t>> {
     let named = entries
         .iter()
         .filter(|entry| entry.flavors.is_empty() && entry.has_reference());
     derive::one_an_architecture(named.map(|entry| entries::architecture(entry)))
 }
 
-fn candidates<'a, 't>(entry: &'a Version<'t>, _: &str, out: &mut Vec<Candidate<'a, 't>>) {
+fn candidates<'a, 't>(
+    entry: &'a ProviderVersion<'t>,
+    _: &str,
+    out: &mut Vec<FlavorCandidate<'a, 't>>,
+) {
     if entry.flavors.is_empty() && entry.has_reference() {
         out.push(lookup::legacy_format(
             entry,
@@ -215,7 +226,7 @@ fn candidates<'a, 't>(entry: &'a Version<'t>, _: &str, out: &mut Vec<Candidate<'
 }
 
 /// Decoding fills in the architecture of the legacy format.
-pub(super) fn defaulted_architecture(version: &Version<'_>, map: &mut Map<String, Json>) {
+pub(super) fn defaulted_architecture(version: &ProviderVersion<'_>, map: &mut Map<String, Json>) {
     if version.flavors.is_empty() {
         map.entry("architecture")
             .or_insert_with(|| Json::from(DEFAULT_ARCHITECTURE));

@@ -2,40 +2,42 @@
 //! The webhook checks only the zones, and answers without a field error; nobody decodes
 //! `providerConfig` before the extension creates a worker.
 
-use crate::gardener::provider::checks::{Checks, Decoding, Judge};
-use crate::gardener::provider::config::{ArchitectureAt, Fields, Version};
-use crate::gardener::provider::fault::{Faults, What};
-use crate::gardener::provider::lookup::{self, Candidate, Lookup, NoArtifact, Way};
-use crate::gardener::provider::mapping::Mapping;
-use crate::gardener::provider::{Provider, SPEC, unversed};
+use crate::gardener::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
+use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
+use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::{
+    self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
+};
+use crate::gardener::provider::mapping::ImageMapping;
+use crate::gardener::provider::{Provider, SPEC, legacy_only};
 
 pub static PROVIDER: Provider = Provider {
     name: "hcloud",
     title: "Hetzner Cloud",
     api_version: "hcloud.provider.extensions.gardener.cloud/v1alpha1",
-    fields: Fields {
+    fields: ProviderFieldNames {
         references: &["imageName"],
         in_region: None,
         of_one_architecture: &[],
         architecture: ArchitectureAt::Nowhere,
     },
-    checks: Checks {
-        judge: Judge::WebhookInWords,
+    checks: ProviderChecks {
+        judge: ValidatingComponent::WebhookInWords,
         decoding: Decoding::Nobody,
         needs_config: false,
-        ..Checks::WEBHOOK
+        ..ProviderChecks::WEBHOOK
     },
     validate,
-    lookup: Lookup::plain(Way::Entries(choose)),
-    ..unversed::BASE
+    lookup: ArtifactLookup::plain(LookupStrategy::Entries(choose)),
+    ..legacy_only::BASE
 };
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     let regions = SPEC.field("regions");
     for (index, region) in mapping.core.regions.iter().enumerate() {
         let path = regions.index(index);
         if let [_, second, ..] = region.zones.as_slice() {
-            let what = What::SeveralZones {
+            let what = WebhookErrorKind::SeveralZones {
                 region: *region.name,
                 count: region.zones.len(),
             };
@@ -47,10 +49,10 @@ fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
 /// An entry without a name means `<image>-<version>`. The extension looks for others among the
 /// public images.
 fn choose<'a, 't>(
-    entries: &[&'a Version<'t>],
+    entries: &[&'a ProviderVersion<'t>],
     _: &str,
     _: &str,
-) -> Option<Result<Candidate<'a, 't>, NoArtifact>> {
+) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>> {
     let first = entries
         .first()
         .map(|entry| lookup::legacy_format(entry, Vec::new(), None));

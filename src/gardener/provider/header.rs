@@ -4,8 +4,8 @@
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::schema::{self, Field, Omit, Shape, Type};
 use crate::base::source::Span;
-use crate::base::yaml::Value;
-use crate::gardener::provider::{Provider, form};
+use crate::base::yaml::NodeValue;
+use crate::gardener::provider::{Provider, value_formats};
 
 /// The name of the kind that every `providerConfig` has.
 pub const CONFIG_KIND: &str = "CloudProfileConfig";
@@ -36,7 +36,7 @@ pub static OTHER_KIND: Type = Type {
 
 /// The `apiVersion` and `kind` of a `providerConfig`.
 #[derive(Clone, Copy, Debug)]
-pub struct Header<'t> {
+pub struct ConfigHeader<'t> {
     pub api_version: Spanned<Option<&'t str>>,
     pub kind: Spanned<Option<&'t str>>,
     /// Whether the part is an object, and what stands there is text.
@@ -44,7 +44,7 @@ pub struct Header<'t> {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub enum Named {
+pub enum HeaderField {
     /// The kind that belongs here; maybe because the header is silent.
     Config,
     /// Another kind that the extension knows.
@@ -56,11 +56,11 @@ pub enum Named {
     Malformed,
 }
 
-impl<'t> Header<'t> {
+impl<'t> ConfigHeader<'t> {
     #[must_use]
     pub fn read(part: Cursor<'t>) -> Self {
         let (api_version, kind) = (text(part, "apiVersion"), text(part, "kind"));
-        let readable = part.value() == Value::Mapping && api_version.is_ok() && kind.is_ok();
+        let readable = part.value() == NodeValue::Mapping && api_version.is_ok() && kind.is_ok();
         let silent = |span: Span| Spanned::new(None, span);
         Self {
             api_version: api_version.unwrap_or_else(silent),
@@ -91,9 +91,9 @@ impl<'t> Header<'t> {
 
     /// The type that it names, after the extension fills in what is left out.
     #[must_use]
-    pub fn names(&self, provider: &Provider) -> Named {
+    pub fn names(&self, provider: &Provider) -> HeaderField {
         if !self.readable {
-            return Named::Config;
+            return HeaderField::Config;
         }
         let own = provider.api_version.split('/').next().unwrap_or_default();
         let kind = self
@@ -101,13 +101,13 @@ impl<'t> Header<'t> {
             .filter(|kind| !kind.is_empty())
             .unwrap_or(CONFIG_KIND);
         let (group, version) = match self.group_version() {
-            None => return Named::Malformed,
+            None => return HeaderField::Malformed,
             Some(("", "")) => (own, VERSION),
             Some((group, "")) if group == own => (own, VERSION),
             Some(known) => known,
         };
         if (group, version) == CORE {
-            return schema::root(kind).map_or(Named::Unknown, Named::Other);
+            return schema::root(kind).map_or(HeaderField::Unknown, HeaderField::Other);
         }
         let other = provider
             .others
@@ -115,11 +115,11 @@ impl<'t> Header<'t> {
             .find(|(name, _)| kind == *name)
             .map(|(_, of)| *of);
         match (group == own, version, kind, other) {
-            (true, VERSION, CONFIG_KIND, _) => Named::Config,
-            (true, INTERNAL, CONFIG_KIND, _) => Named::Internal,
-            (true, VERSION, _, Some(of)) => Named::Other(of),
-            (true, INTERNAL, _, Some(_)) => Named::Other(&OTHER_KIND),
-            _ => Named::Unknown,
+            (true, VERSION, CONFIG_KIND, _) => HeaderField::Config,
+            (true, INTERNAL, CONFIG_KIND, _) => HeaderField::Internal,
+            (true, VERSION, _, Some(of)) => HeaderField::Other(of),
+            (true, INTERNAL, _, Some(_)) => HeaderField::Other(&OTHER_KIND),
+            _ => HeaderField::Unknown,
         }
     }
 
@@ -127,10 +127,10 @@ impl<'t> Header<'t> {
     #[must_use]
     pub fn named_type(&self, provider: &Provider) -> Option<&'static Type> {
         match self.names(provider) {
-            Named::Config => provider.config,
-            Named::Other(of) => Some(of),
-            Named::Internal => Some(&OTHER_KIND),
-            Named::Unknown | Named::Malformed => None,
+            HeaderField::Config => provider.config,
+            HeaderField::Other(of) => Some(of),
+            HeaderField::Internal => Some(&OTHER_KIND),
+            HeaderField::Unknown | HeaderField::Malformed => None,
         }
     }
 
@@ -151,12 +151,12 @@ fn text<'t>(part: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, Sp
     let tree = part.tree();
     let entries = part
         .node()
-        .filter(|_| part.value() == Value::Mapping)
+        .filter(|_| part.value() == NodeValue::Mapping)
         .into_iter()
         .flat_map(|node| tree.entries(node));
     let mut keys: Vec<&str> = entries
         .map(|entry| tree.key(entry.key))
-        .filter(|key| form::same_in_any_case(key, name))
+        .filter(|key| value_formats::same_in_any_case(key, name))
         .collect();
     keys.sort_unstable();
     let mut said = Spanned::new(None, part.field(name).span());
@@ -166,7 +166,7 @@ fn text<'t>(part: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, Sp
         .filter(|value| value.is_set())
     {
         match value.value() {
-            Value::String(text) => said = Spanned::new(Some(text), value.span()),
+            NodeValue::String(text) => said = Spanned::new(Some(text), value.span()),
             _ => return Err(value.span()),
         }
     }

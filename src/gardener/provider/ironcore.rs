@@ -5,20 +5,28 @@ use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::name::label_faults;
 use crate::base::model::path::{FieldPath, Path};
 use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::provider::child::Child;
-use crate::gardener::provider::config::{ArchitectureAt, Fields, Version};
-use crate::gardener::provider::fault::{Fault, Faults, Form, Missing, What};
-use crate::gardener::provider::lookup::{self, Candidate, Lookup, NoArtifact, Way};
-use crate::gardener::provider::mapping::{self, CoreVersion, EmptyImages, Entry, Mapping};
-use crate::gardener::provider::merge::Merge;
-use crate::gardener::provider::{CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, schema, unversed};
+use crate::gardener::provider::child::NamespacedProfileConfig;
+use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
+use crate::gardener::provider::fault::{
+    MissingProviderField, ValueFormat, WebhookError, WebhookErrorKind, WebhookErrors,
+};
+use crate::gardener::provider::lookup::{
+    self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
+};
+use crate::gardener::provider::mapping::{
+    self, CoreVersion, EmptyImages, ImageMapping, MappedVersion,
+};
+use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::{
+    CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, legacy_only, schema,
+};
 
 pub static PROVIDER: Provider = Provider {
     name: "ironcore",
     title: "IronCore",
     api_version: "ironcore.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::IRONCORE_CLOUDPROFILECONFIG),
-    fields: Fields {
+    fields: ProviderFieldNames {
         references: &["image"],
         in_region: None,
         of_one_architecture: &[],
@@ -26,20 +34,20 @@ pub static PROVIDER: Provider = Provider {
     },
     validate,
     validate_child: Some(validate_child),
-    merge: Merge::ByVersion,
-    lookup: Lookup::plain(Way::Entries(choose)),
-    ..unversed::BASE
+    merge: VersionMergeStrategy::ByVersion,
+    lookup: ArtifactLookup::plain(LookupStrategy::Entries(choose)),
+    ..legacy_only::BASE
 };
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
-    mapping::structure(mapping.config, &IMAGES, faults, structure);
-    mapping::compare(mapping, &CORE_IMAGES, EmptyImages::Skipped, faults, compare);
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
+    mapping::validate_structure(mapping.config, &IMAGES, faults, structure);
+    mapping::compare_images(mapping, &CORE_IMAGES, EmptyImages::Skipped, faults, compare);
     if let Some(part) = mapping.part {
         storage_classes(part.field("storageClasses"), faults);
     }
 }
 
-fn structure<'t>(entry: Entry<'_, 't>, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn structure<'t>(entry: MappedVersion<'_, 't>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     let version = entry.version;
     if !version.has_reference() {
         let span = version
@@ -49,7 +57,7 @@ fn structure<'t>(entry: Entry<'_, 't>, path: &Path<'_>, faults: &mut Faults<'t>)
         faults.add(
             &path.field("image"),
             span,
-            What::Missing(Missing::Reference("image")),
+            WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
         );
     }
     mapping::known_architecture(
@@ -60,16 +68,16 @@ fn structure<'t>(entry: Entry<'_, 't>, path: &Path<'_>, faults: &mut Faults<'t>)
 }
 
 /// The architectures of the core part, which the server fills in from the flavors, one by one.
-fn compare<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn compare<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     for fault in missing(core) {
         faults.add(path, fault.span, fault.what);
     }
 }
 
 /// The entries that `providerConfig` lacks for a version of the profile.
-fn missing<'t>(core: &CoreVersion<'_, 't>) -> Vec<Fault<'t>> {
+fn missing<'t>(core: &CoreVersion<'_, 't>) -> Vec<WebhookError<'t>> {
     let mut entries = core.mapped.entries(*core.version.version()).peekable();
-    let fault = |span, what| Fault {
+    let fault = |span, what| WebhookError {
         field: FieldPath::ROOT,
         span,
         what,
@@ -81,14 +89,14 @@ fn missing<'t>(core: &CoreVersion<'_, 't>) -> Vec<Fault<'t>> {
             .map(|_| {
                 fault(
                     core.version.version().span,
-                    What::UnmappedVersion(core.of()),
+                    WebhookErrorKind::UnmappedVersion(core.of()),
                 )
             })
             .collect();
     }
-    let has: Vec<&str> = entries.map(Version::architecture).collect();
+    let has: Vec<&str> = entries.map(ProviderVersion::architecture).collect();
     let lacks = architectures.filter(|architecture| !has.contains(&architecture.value));
-    let what = |architecture: &Spanned<&'t str>| What::UnmappedArchitecture {
+    let what = |architecture: &Spanned<&'t str>| WebhookErrorKind::UnmappedArchitecture {
         of: core.of(),
         architecture: architecture.value,
     };
@@ -98,7 +106,7 @@ fn missing<'t>(core: &CoreVersion<'_, 't>) -> Vec<Fault<'t>> {
 }
 
 /// The paths name fields that do not exist.
-fn storage_classes<'t>(classes: Cursor<'t>, faults: &mut Faults<'t>) {
+fn storage_classes<'t>(classes: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let path = PROVIDER_CONFIG.field("storageClasses");
     let mut class = |class: Cursor<'t>, path: &Path<'_>| {
         let name = class.field("name").string();
@@ -106,8 +114,8 @@ fn storage_classes<'t>(classes: Cursor<'t>, faults: &mut Faults<'t>) {
             faults.add(
                 &path.field("name"),
                 name.span,
-                What::Malformed {
-                    what: Form::DnsLabel,
+                WebhookErrorKind::Malformed {
+                    what: ValueFormat::DnsLabel,
                     value: *name,
                 },
             );
@@ -130,8 +138,8 @@ fn storage_classes<'t>(classes: Cursor<'t>, faults: &mut Faults<'t>) {
     }
 }
 
-fn validate_child<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>) {
-    mapping::structure(child.mapping.config, &IMAGES, faults, structure);
+fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut WebhookErrors<'t>) {
+    mapping::validate_structure(child.mapping.config, &IMAGES, faults, structure);
     child.versions(faults, |version, faults| {
         if !version.in_parent {
             compare(&version.core, &IMAGES, faults);
@@ -158,10 +166,10 @@ fn validate_child<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>) {
 /// An entry without architecture fits no pool: the extension compares it as it stands, and pools
 /// always have one.
 fn choose<'a, 't>(
-    entries: &[&'a Version<'t>],
+    entries: &[&'a ProviderVersion<'t>],
     _: &str,
     architecture: &str,
-) -> Option<Result<Candidate<'a, 't>, NoArtifact>> {
+) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>> {
     if let Some(entry) = entries
         .iter()
         .find(|entry| entry.architecture.value == Some(architecture))

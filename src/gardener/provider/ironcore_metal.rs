@@ -2,12 +2,12 @@
 //! (`docs/gardener/providers/ironcore-metal.md`).
 
 use crate::base::model::cloudprofile::Flavor as CoreFlavor;
-use crate::gardener::provider::checks::Checks;
-use crate::gardener::provider::config::Fields;
-use crate::gardener::provider::config::Version;
-use crate::gardener::provider::merge::Merge;
+use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::provider::config::ProviderFieldNames;
+use crate::gardener::provider::config::ProviderVersion;
+use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::settings::Settings;
+use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{Provider, derive, gcp, schema};
 
 pub static PROVIDER: Provider = Provider {
@@ -21,29 +21,29 @@ pub static PROVIDER: Provider = Provider {
         ("ControlPlaneConfig", &OTHER_KIND),
     ],
     tolerates_missing_header: false,
-    fields: Fields {
+    fields: ProviderFieldNames {
         of_one_architecture: &[],
         ..gcp::FIELDS
     },
     adjust: None,
-    checks: Checks::WEBHOOK,
+    checks: ProviderChecks::WEBHOOK,
     validate: gcp::validate,
     validate_child: Some(gcp::validate_child),
     convert: None,
-    merge: Merge::ByVersion,
+    merge: VersionMergeStrategy::ByVersion,
     // Decoding fills in nothing.
     finish_version: None,
     finish: None,
     derive: Some(flavors),
     shoots: None,
     accelerates: None,
-    settings: Settings::NONE,
+    settings: ProviderSettings::NONE,
     lookup: gcp::LOOKUP,
 };
 
 /// The flavors of all entries, then one for each architecture of those in the legacy format. The
 /// validating webhook compares with those of the first entry that has any.
-fn flavors<'t>(entries: &[&Version<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+fn flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     let mut all: Vec<CoreFlavor<'t>> = entries
         .iter()
         .flat_map(|entry| derive::verbatim(&entry.flavors))

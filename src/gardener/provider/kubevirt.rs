@@ -3,35 +3,35 @@
 
 use crate::base::model::path::Path;
 use crate::gardener::provider::Provider;
-use crate::gardener::provider::checks::{Checks, Decoding};
-use crate::gardener::provider::config::{ArchitectureAt, Fields};
-use crate::gardener::provider::fault::Faults;
-use crate::gardener::provider::mapping::{self, Mapping};
+use crate::gardener::provider::checks::{Decoding, ProviderChecks};
+use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames};
+use crate::gardener::provider::fault::WebhookErrors;
+use crate::gardener::provider::legacy_only::{self, KnownVersions};
+use crate::gardener::provider::mapping::{self, ImageMapping};
 use crate::gardener::provider::schema;
-use crate::gardener::provider::unversed::{self, Known};
 
 pub static PROVIDER: Provider = Provider {
     name: "kubevirt",
     title: "KubeVirt",
     api_version: "kubevirt.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::KUBEVIRT_CLOUDPROFILECONFIG),
-    fields: Fields {
+    fields: ProviderFieldNames {
         references: &["sourceURL"],
         in_region: None,
         of_one_architecture: &[],
         architecture: ArchitectureAt::Nowhere,
     },
-    checks: Checks {
+    checks: ProviderChecks {
         decoding: Decoding::Lenient,
         relative: true,
-        ..Checks::WEBHOOK
+        ..ProviderChecks::WEBHOOK
     },
     validate,
-    ..unversed::BASE
+    ..legacy_only::BASE
 };
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     let images = Path::new("machineImages");
     mapping::some_images(mapping.config, &images, faults);
-    Known::new(mapping.core).compare(&mapping.config.images, "sourceURL", &images, faults);
+    KnownVersions::new(mapping.core).compare(&mapping.config.images, "sourceURL", &images, faults);
 }

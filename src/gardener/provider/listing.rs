@@ -7,13 +7,13 @@ use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::cursor::Spanned;
 use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::Span;
-use crate::gardener::capability::{ARCHITECTURE, written};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::architecture_only;
-use crate::gardener::provider::lookup::{Artifact, Catalog, Way};
+use crate::gardener::provider::lookup::{Artifact, Catalog, LookupStrategy};
 
 /// A flavor of `providerConfig`, or what counts as one in the legacy format.
 #[derive(Clone, Debug)]
-pub struct Listing<'t> {
+pub struct FlavorListing<'t> {
     /// The position in `capabilityFlavors`; none in the legacy format, and for what is not listed at
     /// all.
     pub flavor: Option<usize>,
@@ -27,10 +27,10 @@ pub struct Listing<'t> {
 
 /// The key of a line: the flavor and its place, or the capabilities that the legacy format stands
 /// for; then a number, for lines that are otherwise equal.
-type Key<'t> = (Option<(usize, Span)>, Vec<(&'t str, Vec<&'t str>)>, usize);
+type ListingKey<'t> = (Option<(usize, Span)>, Vec<(&'t str, Vec<&'t str>)>, usize);
 
 /// A line of a region with its artifact.
-type Line<'t> = (Key<'t>, Option<Capabilities<'t>>, Artifact<'t>);
+type RegionListing<'t> = (ListingKey<'t>, Option<Capabilities<'t>>, Artifact<'t>);
 
 impl<'t> Catalog<'_, 't> {
     /// The lines of an image version in some regions (for a provider whose artifacts are the same
@@ -43,16 +43,16 @@ impl<'t> Catalog<'_, 't> {
         version: &str,
         architectures: &[&'t str],
         regions: &[&str],
-    ) -> Vec<Listing<'t>> {
-        let mut known: BTreeMap<Key<'t>, usize> = BTreeMap::new();
-        let mut lines: Vec<Listing<'t>> = Vec::new();
-        let mut add = |region: Option<usize>, found: &[Line<'t>]| {
+    ) -> Vec<FlavorListing<'t>> {
+        let mut known: BTreeMap<ListingKey<'t>, usize> = BTreeMap::new();
+        let mut lines: Vec<FlavorListing<'t>> = Vec::new();
+        let mut add = |region: Option<usize>, found: &[RegionListing<'t>]| {
             for (key, capabilities, artifact) in found {
                 let next = lines.len();
                 let at = *known.entry(key.clone()).or_insert(next);
                 if at == next {
                     let flavor = key.0.map(|(flavor, _)| flavor);
-                    lines.push(Listing {
+                    lines.push(FlavorListing {
                         flavor,
                         capabilities: capabilities.clone(),
                         artifacts: Vec::new(),
@@ -91,10 +91,10 @@ impl<'t> Catalog<'_, 't> {
             add(Some(0), &self.lines(image, version, "", architectures));
         }
         if self.is_regional() {
-            let architecture = |line: &Listing<'t>| {
+            let architecture = |line: &FlavorListing<'t>| {
                 line.capabilities
                     .as_ref()
-                    .and_then(|all| written(all, ARCHITECTURE).first())
+                    .and_then(|all| declared_values(all, ARCHITECTURE).first())
                     .map(|value| value.value)
             };
             lines.order_by_key(|line| {
@@ -110,7 +110,7 @@ impl<'t> Catalog<'_, 't> {
                     architecture,
                     Span::default(),
                 ))]);
-                lines.push(Listing {
+                lines.push(FlavorListing {
                     flavor: None,
                     capabilities,
                     artifacts: Vec::new(),
@@ -122,14 +122,14 @@ impl<'t> Catalog<'_, 't> {
 
     /// Whether a line is for machines of an architecture.
     #[must_use]
-    pub fn is_for(&self, line: &Listing<'t>, architecture: &str) -> bool {
+    pub fn is_for(&self, line: &FlavorListing<'t>, architecture: &str) -> bool {
         let Some(capabilities) = &line.capabilities else {
             return true;
         };
         let values = self
             .vocabulary()
             .defaulted(capabilities, ARCHITECTURE)
-            .unwrap_or_else(|| written(capabilities, ARCHITECTURE));
+            .unwrap_or_else(|| declared_values(capabilities, ARCHITECTURE));
         values.iter().any(|value| value.value == architecture)
     }
 
@@ -149,12 +149,12 @@ impl<'t> Catalog<'_, 't> {
         version: &str,
         region: &str,
         architectures: &[&'t str],
-    ) -> Vec<Line<'t>> {
+    ) -> Vec<RegionListing<'t>> {
         let unchosen = |architecture: &str| {
             let found = self.unchosen(image, version, region, architecture)?.ok()?;
             Some(self.unchosen_artifact(&found))
         };
-        if matches!(self.provider().lookup.way, Way::Entries(_)) {
+        if matches!(self.provider().lookup.way, LookupStrategy::Entries(_)) {
             let line = |architecture: &&'t str| {
                 let artifact = unchosen(architecture)?;
                 let capabilities =
@@ -200,3 +200,7 @@ fn text<'t>(capabilities: &Capabilities<'t>) -> Vec<(&'t str, Vec<&'t str>)> {
         })
         .collect()
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::FlavorListing as Listing;

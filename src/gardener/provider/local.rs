@@ -5,16 +5,19 @@ use serde_json::{Map, Value as Json, json};
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::gardener::provider::checks::Checks;
-use crate::gardener::provider::child::Child;
+use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{
-    ArchitectureAt, Config, Fields, Flavor, Reference, Version,
+    ArchitectureAt, ImageReference, ProviderFieldNames, ProviderFlavor, ProviderImages,
+    ProviderVersion,
 };
-use crate::gardener::provider::fault::{Faults, Missing, What};
-use crate::gardener::provider::lookup::{self, Entries, Lookup, Way};
-use crate::gardener::provider::mapping::{self, CoreVersion, EmptyImages, Entry, Mapping};
-use crate::gardener::provider::merge::Merge;
-use crate::gardener::provider::settings::Settings;
+use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::{self, ArtifactLookup, EntrySelection, LookupStrategy};
+use crate::gardener::provider::mapping::{
+    self, CoreVersion, EmptyImages, ImageMapping, MappedVersion,
+};
+use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::settings::ProviderSettings;
 use crate::gardener::provider::{IMAGES, Provider, schema, worker_status};
 
 pub static PROVIDER: Provider = Provider {
@@ -24,32 +27,32 @@ pub static PROVIDER: Provider = Provider {
     config: Some(&schema::LOCAL_CLOUDPROFILECONFIG),
     others: &[("WorkerStatus", &worker_status::LOCAL)],
     tolerates_missing_header: false,
-    fields: Fields {
+    fields: ProviderFieldNames {
         references: &["image"],
         in_region: None,
         of_one_architecture: &[],
         architecture: ArchitectureAt::Nowhere,
     },
     adjust: None,
-    checks: Checks {
+    checks: ProviderChecks {
         unchecked_in_child: Some(unchecked_in_child),
-        ..Checks::WEBHOOK
+        ..ProviderChecks::WEBHOOK
     },
     validate,
     validate_child: Some(validate_child),
     convert: Some(convert),
-    merge: Merge::ByVersion,
+    merge: VersionMergeStrategy::ByVersion,
     finish_version: Some(finish_version),
     finish: None,
     derive: None,
     shoots: None,
     accelerates: None,
-    settings: Settings::NONE,
-    lookup: Lookup {
-        way: Way::Flavors,
+    settings: ProviderSettings::NONE,
+    lookup: ArtifactLookup {
+        way: LookupStrategy::Flavors,
         vocabulary: &[],
         completes_machine_types: false,
-        entries: Entries::First,
+        entries: EntrySelection::First,
         candidates: |entry, _, out| lookup::flavors(entry, None, false, out),
         direct: Some(|entry, _| Some(lookup::legacy_format(entry, Vec::new(), None))),
         needs_architecture: false,
@@ -58,18 +61,18 @@ pub static PROVIDER: Provider = Provider {
     },
 };
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     if mapping.config.images.is_empty() {
         return mapping::some_images(mapping.config, &IMAGES, faults);
     }
-    mapping::structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         structure(mapping, entry, path, faults);
     });
     if !faults.is_empty() {
         return;
     }
     // The server prints the positions of the core part after the path of `providerConfig`.
-    mapping::compare(
+    mapping::compare_images(
         mapping,
         &IMAGES,
         EmptyImages::Skipped,
@@ -83,10 +86,10 @@ fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
 }
 
 fn structure<'t>(
-    mapping: &Mapping<'_, 't>,
-    entry: Entry<'_, 't>,
+    mapping: &ImageMapping<'_, 't>,
+    entry: MappedVersion<'_, 't>,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     let version = entry.version;
     let (image, flavors) = (path.field("image"), path.field("capabilityFlavors"));
@@ -95,14 +98,14 @@ fn structure<'t>(
             faults.add(
                 &image,
                 version.at,
-                What::Missing(Missing::Reference("image")),
+                WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
             );
         }
         if !version.flavors.is_empty() {
             faults.add(
                 &flavors,
                 version.flavors.span,
-                What::FlavorsWithoutVocabulary(entry.of()),
+                WebhookErrorKind::FlavorsWithoutVocabulary(entry.of()),
             );
         }
         return;
@@ -115,7 +118,7 @@ fn structure<'t>(
         faults.add(
             &image,
             reference.value.span,
-            What::ArtifactOutsideFlavors(entry.of()),
+            WebhookErrorKind::ArtifactOutsideFlavors(entry.of()),
         );
     }
     for (index, flavor) in version.flavors.iter().enumerate() {
@@ -124,10 +127,10 @@ fn structure<'t>(
             faults.add(
                 &path.field("image"),
                 flavor.at,
-                What::Missing(Missing::Reference("image")),
+                WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
             );
         }
-        mapping::flavor(
+        mapping::validate_flavor(
             flavor,
             mapping.vocabulary,
             &path.field("capabilities"),
@@ -137,10 +140,10 @@ fn structure<'t>(
 }
 
 fn compare<'t>(
-    mapping: &Mapping<'_, 't>,
+    mapping: &ImageMapping<'_, 't>,
     core: &CoreVersion<'_, 't>,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     match core.mapped.last(*core.version.version()) {
         Some(entry) => core.flavors(mapping, &entry.flavors, path, faults),
@@ -148,7 +151,7 @@ fn compare<'t>(
     }
 }
 
-fn validate_child<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>) {
+fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, faults: &mut WebhookErrors<'t>) {
     child.versions(faults, |version, faults| {
         if version
             .core
@@ -165,8 +168,8 @@ fn validate_child<'t>(child: &Child<'_, 't>, faults: &mut Faults<'t>) {
 
 /// The webhook judges no structure of a child's part, and what `convert` does to it loses or widens
 /// artifacts silently.
-fn unchecked_in_child<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
-    mapping::structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+fn unchecked_in_child<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
+    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         let version = entry.version;
         match (mapping.has_vocabulary(), version.flavors.first()) {
             (true, None) => match version
@@ -177,13 +180,13 @@ fn unchecked_in_child<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
                 None => faults.add(
                     &path.field("image"),
                     version.at,
-                    What::Missing(Missing::Reference("image")),
+                    WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
                 ),
                 Some(reference) if mapping.vocabulary.architectures().len() > 1 => {
                     faults.add(
                         &path.field("image"),
                         reference.value.span,
-                        What::ArtifactOutsideFlavors(entry.of()),
+                        WebhookErrorKind::ArtifactOutsideFlavors(entry.of()),
                     );
                 }
                 Some(_) => {}
@@ -193,7 +196,7 @@ fn unchecked_in_child<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
                 faults.add(
                     &path.index(0).field("image"),
                     first.at,
-                    What::Missing(Missing::Reference("image")),
+                    WebhookErrorKind::Missing(MissingProviderField::Reference("image")),
                 );
             }
             (false, Some(_)) if version.flavors.len() == 1 => {}
@@ -201,7 +204,7 @@ fn unchecked_in_child<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
                 faults.add(
                     &path.field("capabilityFlavors"),
                     version.flavors.span,
-                    What::FlavorsWithoutVocabulary(entry.of()),
+                    WebhookErrorKind::FlavorsWithoutVocabulary(entry.of()),
                 );
             }
             _ => structure(mapping, entry, path, faults),
@@ -210,7 +213,7 @@ fn unchecked_in_child<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
 }
 
 /// Brings the part of a child into the format of its parent.
-fn convert(config: &mut Config<'_>, has_vocabulary: bool) {
+fn convert(config: &mut ProviderImages<'_>, has_vocabulary: bool) {
     for version in config
         .images
         .value
@@ -219,7 +222,7 @@ fn convert(config: &mut Config<'_>, has_vocabulary: bool) {
     {
         if has_vocabulary && version.flavors.is_empty() {
             let at = version.at;
-            version.flavors.value.push(Flavor {
+            version.flavors.value.push(ProviderFlavor {
                 at,
                 span: at,
                 capabilities: Spanned::new(Vec::new(), at),
@@ -234,12 +237,12 @@ fn convert(config: &mut Config<'_>, has_vocabulary: bool) {
     }
 }
 
-fn image<'t>(references: &[Reference<'t>]) -> &'t str {
+fn image<'t>(references: &[ImageReference<'t>]) -> &'t str {
     references.first().map_or("", |reference| *reference.value)
 }
 
 /// Prints what conversion made of a version; the rest is as it was written.
-fn finish_version(version: &Version<'_>, map: &mut Map<String, Json>) {
+fn finish_version(version: &ProviderVersion<'_>, map: &mut Map<String, Json>) {
     let written = map
         .get("capabilityFlavors")
         .and_then(Json::as_array)

@@ -10,34 +10,40 @@ use crate::base::model::cloudprofile::{
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Layout, Row, Vocabulary, written};
-use crate::gardener::provider::config::{Config, Flavor, Image, RegionMapping, Version};
-use crate::gardener::provider::fault::{Faults, Missing, Of, What};
+use crate::gardener::capability::{
+    ARCHITECTURE, ARCHITECTURES, BitLayout, CapabilityRow, Vocabulary, declared_values,
+};
+use crate::gardener::provider::config::{
+    ProviderFlavor, ProviderImage, ProviderImages, ProviderVersion, RegionMapping,
+};
+use crate::gardener::provider::fault::{
+    ImageVersionName, MissingProviderField, WebhookErrorKind, WebhookErrors,
+};
 
 /// A profile, its vocabulary and its `providerConfig`, ready to be compared.
 #[derive(Debug)]
-pub struct Mapping<'a, 't> {
+pub struct ImageMapping<'a, 't> {
     pub core: &'a CloudProfile<'t>,
     /// The vocabulary; that of the parent for a NamespacedCloudProfile.
     pub vocabulary: &'a Vocabulary<'t>,
-    pub layout: Layout<'t>,
-    pub config: &'a Config<'t>,
+    pub layout: BitLayout<'t>,
+    pub config: &'a ProviderImages<'t>,
     /// `providerConfig` itself; none where a child has none.
     pub part: Option<Cursor<'t>>,
     /// The entries of each image name; the server takes the last.
     images: BTreeMap<&'t str, usize>,
     /// The entries of each version of each provider image, in the order of the text.
     versions: Vec<BTreeMap<&'t str, Vec<usize>>>,
-    nothing: Image<'t>,
+    nothing: ProviderImage<'t>,
     no_versions: BTreeMap<&'t str, Vec<usize>>,
 }
 
-impl<'a, 't> Mapping<'a, 't> {
+impl<'a, 't> ImageMapping<'a, 't> {
     #[must_use]
     pub fn new(
         core: &'a CloudProfile<'t>,
         vocabulary: &'a Vocabulary<'t>,
-        config: &'a Config<'t>,
+        config: &'a ProviderImages<'t>,
         part: Option<Cursor<'t>>,
     ) -> Self {
         let images = config
@@ -54,13 +60,13 @@ impl<'a, 't> Mapping<'a, 't> {
             entries
         });
         let versions = versions.collect();
-        let nothing = Image {
+        let nothing = ProviderImage {
             at: config.at,
             name: Spanned::new("", config.at),
             versions: Spanned::new(Vec::new(), config.at),
             lists_versions: false,
         };
-        let layout = Layout::new(vocabulary);
+        let layout = BitLayout::new(vocabulary);
         Self {
             core,
             vocabulary,
@@ -82,9 +88,9 @@ impl<'a, 't> Mapping<'a, 't> {
 
     /// The provider image of that name; of several the last.
     #[must_use]
-    pub fn image(&self, name: &str) -> Option<Mapped<'_, 't>> {
+    pub fn image(&self, name: &str) -> Option<MappedImage<'_, 't>> {
         let index = *self.images.get(name)?;
-        Some(Mapped {
+        Some(MappedImage {
             image: self.config.images.get(index)?,
             versions: self.versions.get(index)?,
         })
@@ -92,8 +98,8 @@ impl<'a, 't> Mapping<'a, 't> {
 
     /// An image without entries, where `providerConfig` has none of a name.
     #[must_use]
-    pub fn no_image(&self) -> Mapped<'_, 't> {
-        Mapped {
+    pub fn no_image(&self) -> MappedImage<'_, 't> {
+        MappedImage {
             image: &self.nothing,
             versions: &self.no_versions,
         }
@@ -120,7 +126,7 @@ impl<'a, 't> Mapping<'a, 't> {
 
     /// The row of a provider flavor.
     #[must_use]
-    pub fn row(&self, flavor: &Flavor<'t>) -> Row<'t> {
+    pub fn row(&self, flavor: &ProviderFlavor<'t>) -> CapabilityRow<'t> {
         self.layout.row(&flavor.capabilities)
     }
 
@@ -139,7 +145,7 @@ impl<'a, 't> Mapping<'a, 't> {
 #[derive(Debug)]
 pub struct ListedFlavor<'t> {
     /// The capabilities after defaulting.
-    pub row: Row<'t>,
+    pub row: CapabilityRow<'t>,
     /// The capabilities as the profile writes them.
     pub capabilities: Capabilities<'t>,
     pub span: crate::base::source::Span,
@@ -147,17 +153,17 @@ pub struct ListedFlavor<'t> {
 
 /// A provider image and its entries by version.
 #[derive(Clone, Copy, Debug)]
-pub struct Mapped<'a, 't> {
-    pub image: &'a Image<'t>,
+pub struct MappedImage<'a, 't> {
+    pub image: &'a ProviderImage<'t>,
     versions: &'a BTreeMap<&'t str, Vec<usize>>,
 }
 
-impl<'a, 't> Mapped<'a, 't> {
+impl<'a, 't> MappedImage<'a, 't> {
     /// The entries of a version, in the order of the text.
     pub fn entries(
         &self,
         version: &str,
-    ) -> impl DoubleEndedIterator<Item = &'a Version<'t>> + use<'a, 't> {
+    ) -> impl DoubleEndedIterator<Item = &'a ProviderVersion<'t>> + use<'a, 't> {
         let image = self.image;
         self.versions
             .get(version)
@@ -168,17 +174,17 @@ impl<'a, 't> Mapped<'a, 't> {
 
     /// The entry that counts where a version may have only one: the last.
     #[must_use]
-    pub fn last(&self, version: &str) -> Option<&'a Version<'t>> {
+    pub fn last(&self, version: &str) -> Option<&'a ProviderVersion<'t>> {
         self.entries(version).next_back()
     }
 }
 
 /// Names of images and versions that must be there; calls `version` for every version.
-pub fn structure<'a, 't>(
-    config: &'a Config<'t>,
+pub fn validate_structure<'a, 't>(
+    config: &'a ProviderImages<'t>,
     at: &Path<'_>,
-    faults: &mut Faults<'t>,
-    mut version: impl FnMut(Entry<'a, 't>, &Path<'_>, &mut Faults<'t>),
+    faults: &mut WebhookErrors<'t>,
+    mut version: impl FnMut(MappedVersion<'a, 't>, &Path<'_>, &mut WebhookErrors<'t>),
 ) {
     for (index, image) in config.images.iter().enumerate() {
         let path = at.index(index);
@@ -186,7 +192,7 @@ pub fn structure<'a, 't>(
             faults.add(
                 &path.field("name"),
                 image.name.span,
-                What::Missing(Missing::Name("machine image")),
+                WebhookErrorKind::Missing(MissingProviderField::Name("machine image")),
             );
         }
         let versions = path.field("versions");
@@ -194,7 +200,7 @@ pub fn structure<'a, 't>(
             faults.add(
                 &versions,
                 image.versions.span,
-                What::Missing(Missing::Versions(*image.name)),
+                WebhookErrorKind::Missing(MissingProviderField::Versions(*image.name)),
             );
         }
         for (index, entry) in image.versions.iter().enumerate() {
@@ -203,11 +209,11 @@ pub fn structure<'a, 't>(
                 faults.add(
                     &path.field("version"),
                     entry.version.span,
-                    What::Missing(Missing::Version),
+                    WebhookErrorKind::Missing(MissingProviderField::Version),
                 );
             }
             version(
-                Entry {
+                MappedVersion {
                     image,
                     version: entry,
                 },
@@ -219,23 +225,27 @@ pub fn structure<'a, 't>(
 }
 
 /// `providerConfig` must have images.
-pub fn some_images<'t>(config: &Config<'t>, at: &Path<'_>, faults: &mut Faults<'t>) {
+pub fn some_images<'t>(config: &ProviderImages<'t>, at: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     if config.images.is_empty() {
-        faults.add(at, config.images.span, What::Missing(Missing::Images));
+        faults.add(
+            at,
+            config.images.span,
+            WebhookErrorKind::Missing(MissingProviderField::Images),
+        );
     }
 }
 
 /// A version of a provider image.
 #[derive(Clone, Copy, Debug)]
-pub struct Entry<'a, 't> {
-    pub image: &'a Image<'t>,
-    pub version: &'a Version<'t>,
+pub struct MappedVersion<'a, 't> {
+    pub image: &'a ProviderImage<'t>,
+    pub version: &'a ProviderVersion<'t>,
 }
 
-impl<'t> Entry<'_, 't> {
+impl<'t> MappedVersion<'_, 't> {
     #[must_use]
-    pub fn of(&self) -> Of<'t> {
-        Of {
+    pub fn of(&self) -> ImageVersionName<'t> {
+        ImageVersionName {
             image: *self.image.name,
             version: *self.version.version,
         }
@@ -245,18 +255,18 @@ impl<'t> Entry<'_, 't> {
 /// One flavor of `providerConfig` against the vocabulary
 /// (`docs/gardener/providers/README.md#flavor-capabilities`). `path` is that of its
 /// `capabilities`.
-pub fn flavor<'t>(
-    flavor: &Flavor<'t>,
+pub fn validate_flavor<'t>(
+    flavor: &ProviderFlavor<'t>,
     vocabulary: &Vocabulary<'t>,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     for capability in flavor.capabilities.iter() {
         let Some(definition) = vocabulary.get(*capability.name) else {
             faults.add(
                 path,
                 capability.name.span,
-                What::UnregisteredCapability(*capability.name),
+                WebhookErrorKind::UnregisteredCapability(*capability.name),
             );
             continue;
         };
@@ -267,14 +277,14 @@ pub fn flavor<'t>(
             .enumerate()
             .filter(|(_, value)| !definition.has(value.value))
         {
-            let what = What::UnregisteredValue {
+            let what = WebhookErrorKind::UnregisteredValue {
                 capability: *capability.name,
                 value: value.value,
             };
             faults.add(&path.index(index), value.span, what);
         }
     }
-    let count = written(&flavor.capabilities, ARCHITECTURE).len();
+    let count = declared_values(&flavor.capabilities, ARCHITECTURE).len();
     if vocabulary.architectures().len() > 1 && count != 1 {
         let named = flavor
             .capabilities
@@ -284,19 +294,19 @@ pub fn flavor<'t>(
         faults.add(
             &path.field(ARCHITECTURE),
             span,
-            What::NotOneArchitecture { count },
+            WebhookErrorKind::NotOneArchitecture { count },
         );
     }
 }
 
 /// Region mappings: name and artifact must be there. `architecture` says what the field may hold.
-pub fn regions<'t>(
+pub fn validate_regions<'t>(
     regions: &[RegionMapping<'t>],
     reference: &'static str,
     architecture: InRegion,
-    of: Of<'t>,
+    of: ImageVersionName<'t>,
     at: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     for (index, region) in regions.iter().enumerate() {
         let path = at.index(index);
@@ -304,14 +314,14 @@ pub fn regions<'t>(
             faults.add(
                 &path.field("name"),
                 region.name.span,
-                What::Missing(Missing::Name("region")),
+                WebhookErrorKind::Missing(MissingProviderField::Name("region")),
             );
         }
         if region.reference.is_empty() {
             faults.add(
                 &path.field(reference),
                 region.reference.span,
-                What::Missing(Missing::Reference(reference)),
+                WebhookErrorKind::Missing(MissingProviderField::Reference(reference)),
             );
         }
         let path = path.field("architecture");
@@ -320,7 +330,7 @@ pub fn regions<'t>(
                 faults.add(
                     &path,
                     region.architecture.span,
-                    What::ArchitectureOutsideCapabilities(of),
+                    WebhookErrorKind::ArchitectureOutsideCapabilities(of),
                 );
             }
             InRegion::Known => known_architecture(
@@ -345,13 +355,13 @@ pub enum InRegion {
 pub fn known_architecture<'t>(
     architecture: Spanned<&'t str>,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     if !ARCHITECTURES.contains(&*architecture) {
         faults.add(
             path,
             architecture.span,
-            What::UnknownArchitecture(*architecture),
+            WebhookErrorKind::UnknownArchitecture(*architecture),
         );
     }
 }
@@ -359,12 +369,12 @@ pub fn known_architecture<'t>(
 /// Compares the images of the profile with those of `providerConfig`: reports an image that is
 /// missing there, and calls `version` for every version of the others. `at` is the path of the list
 /// that the server names.
-pub fn compare<'t>(
-    mapping: &Mapping<'_, 't>,
+pub fn compare_images<'t>(
+    mapping: &ImageMapping<'_, 't>,
     at: &Path<'_>,
     empty_images: EmptyImages,
-    faults: &mut Faults<'t>,
-    mut version: impl FnMut(&CoreVersion<'_, 't>, &Path<'_>, &mut Faults<'t>),
+    faults: &mut WebhookErrors<'t>,
+    mut version: impl FnMut(&CoreVersion<'_, 't>, &Path<'_>, &mut WebhookErrors<'t>),
 ) {
     for (index, image) in mapping.core.machine_images.iter().enumerate() {
         if image.versions.is_empty() && empty_images == EmptyImages::Skipped {
@@ -375,7 +385,7 @@ pub fn compare<'t>(
             faults.add(
                 &path,
                 image.name.span,
-                What::UnmappedImage(Of {
+                WebhookErrorKind::UnmappedImage(ImageVersionName {
                     image: *image.name,
                     version: "",
                 }),
@@ -410,43 +420,43 @@ pub enum EmptyImages {
 pub struct CoreVersion<'a, 't> {
     pub image: &'a MachineImage<'t>,
     pub version: &'a MachineImageVersion<'t>,
-    pub mapped: Mapped<'a, 't>,
+    pub mapped: MappedImage<'a, 't>,
 }
 
 impl<'t> CoreVersion<'_, 't> {
     #[must_use]
-    pub fn of(&self) -> Of<'t> {
-        Of {
+    pub fn of(&self) -> ImageVersionName<'t> {
+        ImageVersionName {
             image: *self.image.name,
             version: *self.version.version(),
         }
     }
 
     /// Reports that `providerConfig` does not have it.
-    pub fn unmapped(&self, path: &Path<'_>, faults: &mut Faults<'t>) {
+    pub fn unmapped(&self, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
         faults.add(
             path,
             self.version.version().span,
-            What::UnmappedVersion(self.of()),
+            WebhookErrorKind::UnmappedVersion(self.of()),
         );
     }
 
     /// Each flavor must have an equal one among these.
     pub fn flavors(
         &self,
-        mapping: &Mapping<'_, 't>,
-        provider: &[Flavor<'t>],
+        mapping: &ImageMapping<'_, 't>,
+        provider: &[ProviderFlavor<'t>],
         path: &Path<'_>,
-        faults: &mut Faults<'t>,
+        faults: &mut WebhookErrors<'t>,
     ) {
-        let rows: BTreeSet<Row<'t>> = provider
+        let rows: BTreeSet<CapabilityRow<'t>> = provider
             .iter()
             .map(|flavor| mapping.row(flavor))
             .collect_ordered();
         let path = path.field("capabilityFlavors");
         for (index, flavor) in mapping.core_flavors(self.version).into_iter().enumerate() {
             if !rows.contains(&flavor.row) {
-                let what = What::UnmappedFlavor {
+                let what = WebhookErrorKind::UnmappedFlavor {
                     of: self.of(),
                     flavor: flavor.capabilities,
                 };
@@ -459,11 +469,11 @@ impl<'t> CoreVersion<'_, 't> {
     /// first alone.
     pub fn flavor_architectures(
         &self,
-        mapping: &Mapping<'_, 't>,
+        mapping: &ImageMapping<'_, 't>,
         has: impl Fn(&str) -> bool,
         first_only: bool,
         path: &Path<'_>,
-        faults: &mut Faults<'t>,
+        faults: &mut WebhookErrors<'t>,
     ) {
         let path = path.field("capabilityFlavors");
         for (index, flavor) in mapping.core_flavors(self.version).into_iter().enumerate() {
@@ -477,7 +487,7 @@ impl<'t> CoreVersion<'_, 't> {
                 faults.add(
                     &path.index(index),
                     flavor.span,
-                    What::UnmappedArchitecture {
+                    WebhookErrorKind::UnmappedArchitecture {
                         of: self.of(),
                         architecture,
                     },
@@ -486,3 +496,11 @@ impl<'t> CoreVersion<'_, 't> {
         }
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ImageMapping as Mapping, MappedImage as Mapped, MappedVersion as Entry,
+    compare_images as compare, validate_flavor as flavor, validate_regions as regions,
+    validate_structure as structure,
+};

@@ -6,18 +6,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::canonical::{self, Purpose};
+use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::schema::Type;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::gardener::provider::Provider;
-use crate::gardener::provider::config::{Config, Image, MachineType, Version};
-use crate::gardener::provider::part::Part;
+use crate::gardener::provider::config::{
+    MachineType, ProviderImage, ProviderImages, ProviderVersion,
+};
+use crate::gardener::provider::part::ProviderConfigSection;
 
 /// The treatment of versions that both have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Merge {
+pub enum VersionMergeStrategy {
     /// The child's replaces the parent's; of several entries of one version the last stays.
     ByVersion,
     /// The child's entries come after the parent's, and all stay.
@@ -31,11 +33,15 @@ pub enum Merge {
 /// parent's part does not name. Of several images or machine types of one name in one text the last
 /// stays. The parent's spans are marked as those of another text.
 #[must_use]
-pub fn images<'t>(merge: Merge, parent: &Config<'t>, child: &Config<'t>) -> Config<'t> {
-    if merge == Merge::Never {
+pub fn merge_images<'t>(
+    merge: VersionMergeStrategy,
+    parent: &ProviderImages<'t>,
+    child: &ProviderImages<'t>,
+) -> ProviderImages<'t> {
+    if merge == VersionMergeStrategy::Never {
         return parent.clone();
     }
-    let name = |image: &Image<'t>| *image.name;
+    let name = |image: &ProviderImage<'t>| *image.name;
     let mut images = last_of_each(&parent.images, name);
     let positions: BTreeMap<&str, usize> = images
         .iter()
@@ -64,7 +70,7 @@ pub fn images<'t>(merge: Merge, parent: &Config<'t>, child: &Config<'t>) -> Conf
             .into_iter()
             .filter(|of| !names.contains(*of.name)),
     );
-    Config {
+    ProviderImages {
         at: parent.at,
         images: Spanned::new(images, parent.images.span),
         of_regions: parent.of_regions.clone(),
@@ -72,12 +78,16 @@ pub fn images<'t>(merge: Merge, parent: &Config<'t>, child: &Config<'t>) -> Conf
     }
 }
 
-fn versions<'t>(merge: Merge, parent: &[Version<'t>], child: &[Version<'t>]) -> Vec<Version<'t>> {
+fn versions<'t>(
+    merge: VersionMergeStrategy,
+    parent: &[ProviderVersion<'t>],
+    child: &[ProviderVersion<'t>],
+) -> Vec<ProviderVersion<'t>> {
     let all = parent.iter().chain(child);
-    if merge == Merge::Appended {
+    if merge == VersionMergeStrategy::Appended {
         return all.cloned().collect();
     }
-    let all: Vec<Version<'t>> = all.cloned().collect();
+    let all: Vec<ProviderVersion<'t>> = all.cloned().collect();
     last_of_each(&all, |version| *version.version)
 }
 
@@ -97,23 +107,23 @@ fn last_of_each<'t, T: Clone>(all: &[T], name: impl Fn(&T) -> &'t str) -> Vec<T>
 
 /// An entry of a version that merging loses.
 #[derive(Clone, Copy, Debug)]
-pub struct Lost<'c, 't> {
+pub struct LostEntry<'c, 't> {
     /// Image and entry, by position in its text.
     pub position: (usize, usize),
-    pub image: &'c Image<'t>,
-    pub version: &'c Version<'t>,
+    pub image: &'c ProviderImage<'t>,
+    pub version: &'c ProviderVersion<'t>,
     /// The entry of that version which the merged part has; none where the whole image is lost.
-    pub kept: Option<&'c Version<'t>>,
+    pub kept: Option<&'c ProviderVersion<'t>>,
 }
 
 /// The entries of one side that the merged part does not have, and nothing that says the same in
 /// their place. What the other side replaces is not among them.
 #[must_use]
-pub fn lost<'c, 't>(
+pub fn lost_entries<'c, 't>(
     provider: &Provider,
-    merged: &'c Config<'t>,
-    part: &'c Part<'t>,
-) -> Vec<Lost<'c, 't>> {
+    merged: &'c ProviderImages<'t>,
+    part: &'c ProviderConfigSection<'t>,
+) -> Vec<LostEntry<'c, 't>> {
     let entries = || {
         merged.images.iter().flat_map(|image| {
             image
@@ -125,29 +135,29 @@ pub fn lost<'c, 't>(
     let stay: BTreeSet<(&str, Span)> = entries()
         .map(|(image, version)| (image, version.at))
         .collect_ordered();
-    let kept: BTreeMap<(&str, &str), &Version<'t>> = entries()
+    let kept: BTreeMap<(&str, &str), &ProviderVersion<'t>> = entries()
         .map(|(image, version)| ((image, *version.version), version))
         .collect_ordered();
     let of = provider
         .config
         .and_then(|config| config.at(&["machineImages", "versions"]));
-    let says = |version: &Version<'t>| {
-        Some(canonical::object(
+    let says = |version: &ProviderVersion<'t>| {
+        Some(canonical::object_to_json(
             part.cursor.tree(),
             version.node?,
             of?,
-            Purpose::Encode,
+            SerializationPurpose::Encode,
         ))
     };
     let mut lost = Vec::new();
     for (at, image) in part.config.images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
             let kept = kept.get(&(*image.name, *version.version)).copied();
-            let replaced = |kept: &Version<'t>| {
+            let replaced = |kept: &ProviderVersion<'t>| {
                 kept.at.is_elsewhere() != version.at.is_elsewhere() || says(kept) == says(version)
             };
             if !stay.contains(&(*image.name, version.at)) && !kept.is_some_and(replaced) {
-                lost.push(Lost {
+                lost.push(LostEntry {
                     position: (at, index),
                     image,
                     version,
@@ -163,17 +173,17 @@ pub fn lost<'c, 't>(
 #[must_use]
 pub fn render(
     provider: &Provider,
-    merged: &Config<'_>,
-    parent: &Part<'_>,
-    child: &Part<'_>,
+    merged: &ProviderImages<'_>,
+    parent: &ProviderConfigSection<'_>,
+    child: &ProviderConfigSection<'_>,
 ) -> Option<Json> {
     let of = provider.config?;
     let version_type = of.at(&["machineImages", "versions"])?;
-    let mut map = canonical::object(
+    let mut map = canonical::object_to_json(
         parent.cursor.tree(),
         parent.cursor.node()?,
         of,
-        Purpose::Encode,
+        SerializationPurpose::Encode,
     );
     let images = merged.images.iter().map(|image| {
         let versions = image.versions.iter().map(|version| {
@@ -205,9 +215,14 @@ pub fn render(
     Some(Json::Object(map))
 }
 
-fn version(provider: &Provider, version: &Version<'_>, part: &Part<'_>, of: &'static Type) -> Json {
+fn version(
+    provider: &Provider,
+    version: &ProviderVersion<'_>,
+    part: &ProviderConfigSection<'_>,
+    of: &'static Type,
+) -> Json {
     let mut map = version.node.map_or_else(Map::new, |node| {
-        canonical::object(part.cursor.tree(), node, of, Purpose::Encode)
+        canonical::object_to_json(part.cursor.tree(), node, of, SerializationPurpose::Encode)
     });
     if let Some(finish) = provider.finish_version {
         finish(version, &mut map);
@@ -222,3 +237,9 @@ fn list(items: Vec<Json>) -> Json {
         Json::Array(items)
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    LostEntry as Lost, VersionMergeStrategy as Merge, lost_entries as lost, merge_images as images,
+};

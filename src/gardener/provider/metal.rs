@@ -7,29 +7,29 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::provider::checks::Checks;
-use crate::gardener::provider::fault::{Faults, Form, What};
-use crate::gardener::provider::form::{self, Link};
-use crate::gardener::provider::mapping::Mapping;
-use crate::gardener::provider::settings::Settings;
-use crate::gardener::provider::{PROVIDER_CONFIG, Provider, schema, shoots, unversed};
+use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::mapping::ImageMapping;
+use crate::gardener::provider::settings::ProviderSettings;
+use crate::gardener::provider::value_formats::{self, ParsedUrl};
+use crate::gardener::provider::{PROVIDER_CONFIG, Provider, legacy_only, schema, shoots};
 
 pub static PROVIDER: Provider = Provider {
     name: "metal",
     title: "metal-stack",
     api_version: "metal.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::METAL_CLOUDPROFILECONFIG),
-    checks: Checks {
+    checks: ProviderChecks {
         update: Some(validate_update),
-        ..Checks::WEBHOOK
+        ..ProviderChecks::WEBHOOK
     },
     validate,
     shoots: Some(judge_shoot),
-    settings: Settings {
+    settings: ProviderSettings {
         in_text: control_plane_in_text,
-        ..Settings::NONE
+        ..ProviderSettings::NONE
     },
-    ..unversed::BASE
+    ..legacy_only::BASE
 };
 
 /// The webhook leaves `partitions` out of its paths, so that only the control plane of what it
@@ -48,7 +48,7 @@ const MOST_DNS_SERVERS: usize = 3;
 /// The classifications of firewall controller versions, sorted.
 const CLASSIFICATIONS: &[&str] = &["deprecated", "preview", "supported"];
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     let zones: BTreeSet<&str> = mapping
         .core
         .regions
@@ -61,7 +61,7 @@ fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
         controller_versions(plane.field("firewallControllerVersions"), path, faults);
         partitions(plane, path, |name, partition, isolation| {
             if !zones.contains(*name) {
-                let what = What::NotAZone {
+                let what = WebhookErrorKind::NotAZone {
                     partition: *name,
                     zones: zones.iter().copied().collect(),
                 };
@@ -106,7 +106,7 @@ fn partitions<'t>(
     }
 }
 
-fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     let mut seen = BTreeSet::new();
     for entry in versions.list(|entry| entry).iter() {
         let (version, classification) = (
@@ -117,7 +117,7 @@ fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, faults: &mut F
             .value
             .filter(|value| !CLASSIFICATIONS.contains(value))
         {
-            let what = What::NotKnown {
+            let what = WebhookErrorKind::NotKnown {
                 what: "firewall controller version classification",
                 value,
                 known: CLASSIFICATIONS,
@@ -134,7 +134,7 @@ fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, faults: &mut F
             faults.add(
                 &path.field("firewallcontrollerversions"),
                 version.span,
-                What::RepeatedVersion(*version),
+                WebhookErrorKind::RepeatedVersion(*version),
             );
         }
     }
@@ -144,20 +144,20 @@ fn controller_versions<'t>(versions: Cursor<'t>, path: &Path<'_>, faults: &mut F
 fn texts<'t>(
     list: Cursor<'t>,
     name: &'static str,
-    what: Form,
+    what: ValueFormat,
     has_form: fn(&str) -> bool,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) -> usize {
     let (list, path) = (list.field(name).list(Cursor::string), path.field(name));
     if list.is_empty() {
-        faults.add(&path, list.span, What::Empty(name));
+        faults.add(&path, list.span, WebhookErrorKind::Empty(name));
     }
     for (index, text) in list.iter().enumerate().filter(|(_, text)| !has_form(text)) {
         faults.add(
             &path.index(index),
             text.span,
-            What::Malformed {
+            WebhookErrorKind::Malformed {
                 what,
                 value: **text,
             },
@@ -166,10 +166,17 @@ fn texts<'t>(
     list.len()
 }
 
-fn isolation<'t>(isolation: Cursor<'t>, path: &Path<'_>, faults: &mut Faults<'t>) {
-    let count = texts(isolation, "dnsServers", Form::Ip, form::is_ip, path, faults);
+fn isolation<'t>(isolation: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
+    let count = texts(
+        isolation,
+        "dnsServers",
+        ValueFormat::Ip,
+        value_formats::is_ip,
+        path,
+        faults,
+    );
     if count > MOST_DNS_SERVERS {
-        let what = What::TooMany {
+        let what = WebhookErrorKind::TooMany {
             list: "dnsServers",
             limit: MOST_DNS_SERVERS,
             count,
@@ -180,14 +187,21 @@ fn isolation<'t>(isolation: Cursor<'t>, path: &Path<'_>, faults: &mut Faults<'t>
             what,
         );
     }
-    texts(isolation, "ntpServers", Form::Ip, form::is_ip, path, faults);
+    texts(
+        isolation,
+        "ntpServers",
+        ValueFormat::Ip,
+        value_formats::is_ip,
+        path,
+        faults,
+    );
     let networks = path.field("allowedNetworks");
     for direction in ["egress", "ingress"] {
         texts(
             isolation.field("allowedNetworks"),
             direction,
-            Form::Cidr,
-            form::is_cidr,
+            ValueFormat::Cidr,
+            value_formats::is_cidr,
             &networks,
             faults,
         );
@@ -197,64 +211,76 @@ fn isolation<'t>(isolation: Cursor<'t>, path: &Path<'_>, faults: &mut Faults<'t>
         path.field("registryMirrors"),
     );
     if mirrors.is_empty() {
-        faults.add(&path, mirrors.span, What::Empty("registryMirrors"));
+        faults.add(
+            &path,
+            mirrors.span,
+            WebhookErrorKind::Empty("registryMirrors"),
+        );
     }
     for (index, entry) in mirrors.iter().enumerate() {
         mirror(*entry, &path.index(index), faults);
     }
 }
 
-fn mirror<'t>(mirror: Cursor<'t>, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn mirror<'t>(mirror: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     let [name, endpoint, ip] = ["name", "endpoint", "ip"].map(|field| mirror.field(field).string());
     if name.is_empty() {
-        faults.add(&path.field("name"), name.span, What::Empty("name"));
+        faults.add(
+            &path.field("name"),
+            name.span,
+            WebhookErrorKind::Empty("name"),
+        );
     }
-    let wrong = match form::link(*endpoint) {
-        Link::Http => None,
-        Link::Other => Some(Form::HttpUrl),
-        Link::Broken => Some(Form::Url),
+    let wrong = match value_formats::parse_url(*endpoint) {
+        ParsedUrl::Http => None,
+        ParsedUrl::Other => Some(ValueFormat::HttpUrl),
+        ParsedUrl::Broken => Some(ValueFormat::Url),
     };
     if let Some(what) = wrong {
         faults.add(
             &path.field("endpoint"),
             endpoint.span,
-            What::Malformed {
+            WebhookErrorKind::Malformed {
                 what,
                 value: *endpoint,
             },
         );
     }
-    if !form::is_ip(*ip) {
+    if !value_formats::is_ip(*ip) {
         faults.add(
             &path.field("ip"),
             ip.span,
-            What::Malformed {
-                what: Form::Ip,
+            WebhookErrorKind::Malformed {
+                what: ValueFormat::Ip,
                 value: *ip,
             },
         );
     }
     let port = mirror.field("port").integer();
     if port.value.is_none_or(|port| port == 0) {
-        faults.add(&path.field("port"), port.span, What::Empty("port"));
+        faults.add(
+            &path.field("port"),
+            port.span,
+            WebhookErrorKind::Empty("port"),
+        );
     }
     let (replaced, path) = (
         mirror.field("mirrorOf").list(Cursor::string),
         path.field("mirrorOf"),
     );
     if replaced.is_empty() {
-        faults.add(&path, replaced.span, What::Empty("mirrorOf"));
+        faults.add(&path, replaced.span, WebhookErrorKind::Empty("mirrorOf"));
     }
     for (index, host) in replaced.iter().enumerate() {
         let path = path.index(index);
         if host.is_empty() {
-            faults.add(&path, host.span, What::Empty("registry"));
-        } else if !form::is_host(host) {
+            faults.add(&path, host.span, WebhookErrorKind::Empty("registry"));
+        } else if !value_formats::is_host(host) {
             faults.add(
                 &path,
                 host.span,
-                What::Malformed {
-                    what: Form::RegistryHost,
+                WebhookErrorKind::Malformed {
+                    what: ValueFormat::RegistryHost,
                     value: **host,
                 },
             );
@@ -263,7 +289,7 @@ fn mirror<'t>(mirror: Cursor<'t>, path: &Path<'_>, faults: &mut Faults<'t>) {
 }
 
 /// An isolated partition stays so, with the same DNS servers. A partition that goes is not checked.
-fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut Faults<'t>) {
+fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     control_planes(old, |plane, old, path| {
         let new = new.field("metalControlPlanes").field(plane);
         partitions(old, path, |partition, old, path| {
@@ -276,7 +302,7 @@ fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut Faults<'t>
                 return faults.add(
                     path,
                     isolation.at(),
-                    What::IsolationRemoved {
+                    WebhookErrorKind::IsolationRemoved {
                         partition: *partition,
                     },
                 );
@@ -285,7 +311,7 @@ fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut Faults<'t>
                 .map(|isolation| isolation.field("dnsServers").list(Cursor::string));
             let path = path.field("dnsServers");
             if old.len() != new.len() {
-                let what = What::CountChanged {
+                let what = WebhookErrorKind::CountChanged {
                     list: "dnsServers",
                     old: old.len(),
                     new: new.len(),
@@ -301,7 +327,7 @@ fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut Faults<'t>
                 faults.add(
                     &path.index(index),
                     new.span,
-                    What::Changed {
+                    WebhookErrorKind::Changed {
                         old: **old,
                         new: **new,
                     },
@@ -313,7 +339,10 @@ fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, faults: &mut Faults<'t>
 
 /// Images must be among those of the profile, also the ones that a pool keeps. A pool has neither
 /// volumes nor zones. Which images the extension sees of a NamespacedCloudProfile is not known.
-fn judge_shoot<'t>(request: &shoots::Request<'_, 't>, faults: &mut shoots::Faults<'t>) {
+fn judge_shoot<'t>(
+    request: &shoots::ShootWebhookRequest<'_, 't>,
+    faults: &mut shoots::ShootWebhookErrors<'t>,
+) {
     request.pools(|at, worker, path, _| {
         let named = worker.image.and_then(|image| {
             Some((
@@ -342,7 +371,7 @@ fn judge_shoot<'t>(request: &shoots::Request<'_, 't>, faults: &mut shoots::Fault
                     at,
                     &path.field("image"),
                     value,
-                    shoots::What::LostImage { image: *image.name },
+                    shoots::ShootWebhookErrorKind::LostImage { image: *image.name },
                 );
             }
         }
@@ -351,7 +380,7 @@ fn judge_shoot<'t>(request: &shoots::Request<'_, 't>, faults: &mut shoots::Fault
                 Some(at),
                 &path.field("volume"),
                 Spanned::new("", volume.at),
-                shoots::What::Unsupported("volume"),
+                shoots::ShootWebhookErrorKind::Unsupported("volume"),
             );
         }
         if !worker.zones.is_empty() {
@@ -359,7 +388,7 @@ fn judge_shoot<'t>(request: &shoots::Request<'_, 't>, faults: &mut shoots::Fault
                 Some(at),
                 &path.field("zones"),
                 Spanned::new("", worker.zones.span),
-                shoots::What::Unsupported("zones"),
+                shoots::ShootWebhookErrorKind::Unsupported("zones"),
             );
         }
     });

@@ -22,7 +22,6 @@ mod aws;
 mod derive;
 mod entries;
 mod equinixmetal;
-mod form;
 mod gcp;
 mod hcloud;
 mod header;
@@ -34,10 +33,11 @@ mod local;
 mod metal;
 pub(super) mod openstack;
 mod regional;
+mod value_formats;
 #[rustfmt::skip]
 pub(super) mod schema;
+mod legacy_only;
 mod stackit;
-mod unversed;
 mod vsphere;
 mod worker_status;
 
@@ -51,24 +51,24 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::path::Path;
 use crate::base::model::schema::Type;
 use crate::gardener::capability::Vocabulary;
-use checks::{Checks, Judge};
-use child::Child;
-use config::{Config, Fields, Version};
-use fault::{Fault, Faults, Missing, What};
-use lookup::{Artifact, Lookup};
-use mapping::Mapping;
-use merge::Merge;
-use part::{Part, Undecodable, Webhook};
-use settings::Settings;
+use checks::{ProviderChecks, ValidatingComponent};
+use child::NamespacedProfileConfig;
+use config::{ProviderFieldNames, ProviderImages, ProviderVersion};
+use fault::{MissingProviderField, WebhookError, WebhookErrorKind, WebhookErrors};
+use lookup::{Artifact, ArtifactLookup};
+use mapping::ImageMapping;
+use merge::VersionMergeStrategy;
+use part::{ProviderConfigSection, Undecodable, Webhook};
+use settings::ProviderSettings;
 
 /// Adds to the JSON of a version.
-pub type FinishVersion = fn(&Version<'_>, &mut Map<String, Json>);
+pub type FinishVersion = fn(&ProviderVersion<'_>, &mut Map<String, Json>);
 /// Adds to the JSON of a merged `providerConfig`: from what is merged, and the part of the child.
-pub type Finish = fn(&mut Map<String, Json>, &Config<'_>, &Part<'_>);
+pub type FinishMerge = fn(&mut Map<String, Json>, &ProviderImages<'_>, &ProviderConfigSection<'_>);
 
 /// Whether machines of a type get accelerated networking with an artifact of a profile.
 pub type Accelerates =
-    for<'t> fn(&CloudProfile<'t>, &Config<'t>, &MachineType<'t>, &Artifact<'t>) -> bool;
+    for<'t> fn(&CloudProfile<'t>, &ProviderImages<'t>, &MachineType<'t>, &Artifact<'t>) -> bool;
 
 /// A provider: what its extension's webhooks and controllers do with profiles.
 pub struct Provider {
@@ -83,40 +83,41 @@ pub struct Provider {
     /// Whether its validator decodes a part without `apiVersion` and `kind`.
     pub tolerates_missing_header: bool,
     /// The names of the image fields by their use.
-    pub fields: Fields,
+    pub fields: ProviderFieldNames,
     /// A further change of decoding; it sees the whole `providerConfig`.
-    pub adjust: Option<for<'t> fn(&mut Config<'t>, Cursor<'t>)>,
+    pub adjust: Option<for<'t> fn(&mut ProviderImages<'t>, Cursor<'t>)>,
     /// The component that decodes its `providerConfig`, its strictness, and the component that
     /// applies `validate`.
-    pub checks: Checks,
+    pub checks: ProviderChecks,
     /// The checks of its validating webhook for a CloudProfile, or of the component that `checks`
     /// names.
-    pub validate: for<'t> fn(&Mapping<'_, 't>, &mut Faults<'t>),
+    pub validate: for<'t> fn(&ImageMapping<'_, 't>, &mut WebhookErrors<'t>),
     /// The checks of its validating webhook for a NamespacedCloudProfile; none without such a
     /// webhook.
-    pub validate_child: Option<for<'t> fn(&Child<'_, 't>, &mut Faults<'t>)>,
+    pub validate_child:
+        Option<for<'t> fn(&NamespacedProfileConfig<'_, 't>, &mut WebhookErrors<'t>)>,
     /// The change that both webhooks make in the `providerConfig` of a child before they check it;
     /// the flag says whether the parent has a vocabulary.
-    pub convert: Option<fn(&mut Config<'_>, bool)>,
+    pub convert: Option<fn(&mut ProviderImages<'_>, bool)>,
     /// How a child's images are merged into the parent's.
-    pub merge: Merge,
+    pub merge: VersionMergeStrategy,
     /// The additions to a printed version of the merged `providerConfig`: decoding fills them in.
     pub finish_version: Option<FinishVersion>,
     /// Further merging, for printing.
-    pub finish: Option<Finish>,
+    pub finish: Option<FinishMerge>,
     /// How its mutating webhook derives the flavors of a version from the entries of the version;
     /// none without such a webhook.
-    pub derive: Option<derive::Derive>,
+    pub derive: Option<derive::DeriveFlavors>,
     /// The checks of its validating webhook for Shoots against their profile, beside pools without
     /// an artifact; none where it checks nothing else.
-    pub shoots: Option<shoots::Judge>,
+    pub shoots: Option<shoots::ShootWebhook>,
     /// Whether machines of a type get accelerated networking with an artifact; none where there is
     /// no such thing.
     pub accelerates: Option<Accelerates>,
     /// What its `providerConfig` says beside images.
-    pub settings: Settings,
+    pub settings: ProviderSettings,
     /// How its controllers look up artifacts.
-    pub lookup: Lookup,
+    pub lookup: ArtifactLookup,
 }
 
 impl fmt::Debug for Provider {
@@ -133,7 +134,7 @@ impl Provider {
     pub fn mutate<'t>(
         &self,
         core: &mut CloudProfile<'t>,
-        part: Option<&Part<'t>>,
+        part: Option<&ProviderConfigSection<'t>>,
     ) -> Result<(), Undecodable> {
         let (Some(derive), Some(part)) = (self.derive, part) else {
             return Ok(());
@@ -144,7 +145,7 @@ impl Provider {
         if let Some(why) = part.undecodable(Webhook::Mutator) {
             return Err(why);
         }
-        derive::overwrite(core, &part.config, derive);
+        derive::overwrite_flavors(core, &part.config, derive);
         Ok(())
     }
 
@@ -157,8 +158,8 @@ impl Provider {
         &self,
         core: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
-        part: Option<&Part<'t>>,
-    ) -> Result<Vec<Fault<'t>>, Undecodable> {
+        part: Option<&ProviderConfigSection<'t>>,
+    ) -> Result<Vec<WebhookError<'t>>, Undecodable> {
         match part.and_then(|part| part.undecodable(Webhook::Validator)) {
             Some(why) => Err(why),
             None => Ok(self.faults(core, vocabulary, part)),
@@ -171,17 +172,21 @@ impl Provider {
         &self,
         core: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
-        part: Option<&Part<'t>>,
-    ) -> Vec<Fault<'t>> {
-        let mut faults = Faults::default();
+        part: Option<&ProviderConfigSection<'t>>,
+    ) -> Vec<WebhookError<'t>> {
+        let mut faults = WebhookErrors::default();
         if part.is_none() && self.checks.needs_config {
-            faults.add(&PROVIDER_CONFIG, core.at, What::Missing(Missing::Config));
+            faults.add(
+                &PROVIDER_CONFIG,
+                core.at,
+                WebhookErrorKind::Missing(MissingProviderField::Config),
+            );
             return faults.into_found();
         }
         let nothing = child::no_config(core.at);
         let config = part.map_or(&nothing, |part| &*part.config);
         (self.validate)(
-            &Mapping::new(core, vocabulary, config, part.map(|part| part.cursor)),
+            &ImageMapping::new(core, vocabulary, config, part.map(|part| part.cursor)),
             &mut faults,
         );
         faults.into_found()
@@ -194,9 +199,9 @@ impl Provider {
     /// When it cannot decode `providerConfig`: then nothing is compared.
     pub fn validate_update<'t>(
         &self,
-        old: Option<&Part<'t>>,
-        part: Option<&Part<'t>>,
-    ) -> Result<Vec<Fault<'t>>, Undecodable> {
+        old: Option<&ProviderConfigSection<'t>>,
+        part: Option<&ProviderConfigSection<'t>>,
+    ) -> Result<Vec<WebhookError<'t>>, Undecodable> {
         match part.and_then(|part| part.undecodable(Webhook::Validator)) {
             Some(why) => Err(why),
             None => Ok(self.update_faults(old, part)),
@@ -207,10 +212,10 @@ impl Provider {
     #[must_use]
     pub fn update_faults<'t>(
         &self,
-        old: Option<&Part<'t>>,
-        part: Option<&Part<'t>>,
-    ) -> Vec<Fault<'t>> {
-        let mut faults = Faults::default();
+        old: Option<&ProviderConfigSection<'t>>,
+        part: Option<&ProviderConfigSection<'t>>,
+    ) -> Vec<WebhookError<'t>> {
+        let mut faults = WebhookErrors::default();
         let old = old.filter(|old| old.undecodable(Webhook::Validator).is_none());
         if let (Some(validate), Some(old), Some(part)) = (self.checks.update, old, part) {
             validate(old.cursor, part.cursor, &mut faults);
@@ -221,8 +226,8 @@ impl Provider {
     /// The type of the field error that the server reports for a fault; none where no webhook
     /// reports it as one.
     #[must_use]
-    pub fn error_type(&self, what: &What<'_>) -> Option<ErrorType> {
-        (self.checks.judge == Judge::Webhook).then(|| what.error())
+    pub fn error_type(&self, what: &WebhookErrorKind<'_>) -> Option<ErrorType> {
+        (self.checks.judge == ValidatingComponent::Webhook).then(|| what.error())
     }
 
     /// Changes a NamespacedCloudProfile whose parent has this vocabulary as the mutating webhook
@@ -234,7 +239,7 @@ impl Provider {
         &self,
         core: &mut CloudProfile<'t>,
         vocabulary: &Vocabulary<'_>,
-        part: Option<&Part<'t>>,
+        part: Option<&ProviderConfigSection<'t>>,
     ) -> Result<(), Undecodable> {
         let (Some(derive), Some(part)) = (self.derive, part) else {
             return Ok(());
@@ -243,7 +248,7 @@ impl Provider {
             return Err(why);
         }
         if !vocabulary.is_empty() {
-            derive::overwrite(core, &part.config, derive);
+            derive::overwrite_flavors(core, &part.config, derive);
         }
         Ok(())
     }
@@ -258,8 +263,8 @@ impl Provider {
         core: &CloudProfile<'t>,
         parent: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
-        part: Option<&Part<'t>>,
-    ) -> Result<Vec<Fault<'t>>, Undecodable> {
+        part: Option<&ProviderConfigSection<'t>>,
+    ) -> Result<Vec<WebhookError<'t>>, Undecodable> {
         match part
             .filter(|_| self.validate_child.is_some())
             .and_then(|part| part.undecodable(Webhook::Validator))
@@ -276,21 +281,21 @@ impl Provider {
         core: &CloudProfile<'t>,
         parent: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
-        part: Option<&Part<'t>>,
-    ) -> Vec<Fault<'t>> {
+        part: Option<&ProviderConfigSection<'t>>,
+    ) -> Vec<WebhookError<'t>> {
         let Some(validate) = self.validate_child else {
             return Vec::new();
         };
         let mut config = part.map_or_else(
             || child::no_config(core.at),
-            |part| Config::clone(&part.config),
+            |part| ProviderImages::clone(&part.config),
         );
         if let Some(convert) = self.convert {
             convert(&mut config, !vocabulary.is_empty());
         }
-        let mut faults = Faults::default();
-        let mapping = Mapping::new(core, vocabulary, &config, part.map(|part| part.cursor));
-        validate(&Child::new(mapping, parent), &mut faults);
+        let mut faults = WebhookErrors::default();
+        let mapping = ImageMapping::new(core, vocabulary, &config, part.map(|part| part.cursor));
+        validate(&NamespacedProfileConfig::new(mapping, parent), &mut faults);
         faults.into_found()
     }
 
@@ -300,12 +305,12 @@ impl Provider {
         &self,
         core: &CloudProfile<'t>,
         vocabulary: &Vocabulary<'t>,
-        part: &Part<'t>,
-    ) -> Vec<Fault<'t>> {
-        let mut faults = Faults::default();
+        part: &ProviderConfigSection<'t>,
+    ) -> Vec<WebhookError<'t>> {
+        let mut faults = WebhookErrors::default();
         if let Some(check) = self.checks.unchecked_in_child {
             check(
-                &Mapping::new(core, vocabulary, &part.config, Some(part.cursor)),
+                &ImageMapping::new(core, vocabulary, &part.config, Some(part.cursor)),
                 &mut faults,
             );
         }
@@ -315,7 +320,7 @@ impl Provider {
     /// Whether its extension looks at NamespacedCloudProfiles at all.
     #[must_use]
     pub fn sees_children(&self) -> bool {
-        self.merge != Merge::Never
+        self.merge != VersionMergeStrategy::Never
     }
 
     /// `providerConfig` that a NamespacedCloudProfile has together with its parent, whose spans
@@ -323,15 +328,15 @@ impl Provider {
     #[must_use]
     pub fn merged<'t>(
         &self,
-        parent: &Config<'t>,
-        child: &Config<'t>,
+        parent: &ProviderImages<'t>,
+        child: &ProviderImages<'t>,
         vocabulary: &Vocabulary<'_>,
-    ) -> Config<'t> {
+    ) -> ProviderImages<'t> {
         let mut child = child.clone();
         if let Some(convert) = self.convert {
             convert(&mut child, !vocabulary.is_empty());
         }
-        merge::images(self.merge, parent, &child)
+        merge::merge_images(self.merge, parent, &child)
     }
 }
 
@@ -364,3 +369,7 @@ static PROVIDER_CONFIG: Path<'static> = SPEC.field("providerConfig");
 static IMAGES: Path<'static> = PROVIDER_CONFIG.field("machineImages");
 /// The images of the core part.
 static CORE_IMAGES: Path<'static> = SPEC.field("machineImages");
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::FinishMerge as Finish;

@@ -12,20 +12,20 @@ use crate::base::source::Span;
 use crate::base::yaml::{NodeId, Tree};
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::checks::Decoding;
-use crate::gardener::provider::config::Config;
+use crate::gardener::provider::config::ProviderImages;
 pub use crate::gardener::provider::header::{CONFIG_KIND, OTHER_KIND};
-use crate::gardener::provider::header::{Header, Named};
+use crate::gardener::provider::header::{ConfigHeader, HeaderField};
 
 /// A `providerConfig` with its position in the object.
 #[derive(Debug)]
-pub struct Part<'t> {
+pub struct ProviderConfigSection<'t> {
     pub provider: &'static Provider,
     pub cursor: Cursor<'t>,
     /// The `apiVersion` and `kind`.
-    pub header: Header<'t>,
+    pub header: ConfigHeader<'t>,
     /// The problems of decoding by the type that the header names; paths begin at the object.
     pub problems: Vec<ShapeProblem>,
-    pub config: Arc<Config<'t>>,
+    pub config: Arc<ProviderImages<'t>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +49,7 @@ pub enum Undecodable {
     UnknownFields(Vec<String>),
 }
 
-impl<'t> Part<'t> {
+impl<'t> ProviderConfigSection<'t> {
     /// Reads the `providerConfig` of an object; none where it is absent or null.
     #[must_use]
     pub fn read(
@@ -66,7 +66,7 @@ impl<'t> Part<'t> {
     pub fn at(object: Cursor<'t>, provider: &'static Provider) -> Option<Self> {
         let cursor = object.field("spec").field("providerConfig");
         let node = cursor.node().filter(|_| cursor.is_set())?;
-        let header = Header::read(cursor);
+        let header = ConfigHeader::read(cursor);
         let of = header.named_type(provider);
         let at = Path::new("spec");
         let mut problems = of.map_or_else(Vec::new, |of| {
@@ -75,7 +75,7 @@ impl<'t> Part<'t> {
         if provider.checks.decoding == Decoding::Lenient {
             problems.retain(|problem| !matches!(problem.kind, ShapeKind::UnknownField { .. }));
         }
-        let mut config = Config::read(cursor, &provider.fields);
+        let mut config = ProviderImages::read(cursor, &provider.fields);
         if let Some(adjust) = provider.adjust {
             adjust(&mut config, cursor);
         }
@@ -99,7 +99,7 @@ impl<'t> Part<'t> {
         if !self.header.is_readable() {
             return Some(Undecodable::Value);
         }
-        if matches!(named, Named::Unknown) || by_header && !self.header.is_complete() {
+        if matches!(named, HeaderField::Unknown) || by_header && !self.header.is_complete() {
             return Some(Undecodable::Kind);
         }
         if self
@@ -109,7 +109,7 @@ impl<'t> Part<'t> {
         {
             return Some(Undecodable::Value);
         }
-        let other = matches!(named, Named::Other(_));
+        let other = matches!(named, HeaderField::Other(_));
         // The extension converts another kind before it reports unknown fields, unless the header
         // decides.
         if other && (!by_header || self.problems.is_empty()) {
@@ -144,7 +144,7 @@ impl<'t> Part<'t> {
     #[must_use]
     pub fn is_foreign(&self) -> bool {
         self.provider.checks.decoding != Decoding::Nobody
-            && !matches!(self.header.names(self.provider), Named::Config)
+            && !matches!(self.header.names(self.provider), HeaderField::Config)
     }
 
     /// The type that it is decoded as.
@@ -159,3 +159,7 @@ impl<'t> Part<'t> {
         self.cursor.at()
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::ProviderConfigSection as Part;

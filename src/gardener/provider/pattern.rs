@@ -3,7 +3,7 @@
 
 /// The fault of a pattern, if it has one.
 #[must_use]
-pub fn fault(pattern: &str) -> Option<&'static str> {
+pub fn pattern_error(pattern: &str) -> Option<&'static str> {
     let mut open = 0_usize;
     // Whether something stands here that can be repeated, and whether it is a repetition already.
     let (mut operand, mut repeated) = (false, false);
@@ -78,9 +78,13 @@ pub fn fault(pattern: &str) -> Option<&'static str> {
     (open > 0).then_some("a parenthesis is not closed")
 }
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::pattern_error as fault;
+
 #[cfg(test)]
 mod tests {
-    use super::fault;
+    use super::pattern_error;
 
     #[test]
     fn tells_regular_expressions_from_others() {
@@ -98,12 +102,12 @@ mod tests {
             r"\d+",
             "x??",
         ] {
-            assert_eq!(fault(right), None, "{right}");
+            assert_eq!(pattern_error(right), None, "{right}");
         }
         for wrong in [
             "(", "a)", "[a", "*", "a|*b", "a**", "+", r"a\", "(a", "[", "(?=a)", r"(a)\1", "a++",
         ] {
-            assert!(fault(wrong).is_some(), "{wrong}");
+            assert!(pattern_error(wrong).is_some(), "{wrong}");
         }
     }
 }

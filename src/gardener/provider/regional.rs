@@ -9,20 +9,22 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
-use crate::gardener::capability::Row;
+use crate::gardener::capability::CapabilityRow;
 use crate::gardener::merge::architecture_only;
-use crate::gardener::provider::child::{Child, ChildVersion};
-use crate::gardener::provider::config::{RegionMapping, Version};
-use crate::gardener::provider::fault::{Faults, Missing, Names, Of, What};
-use crate::gardener::provider::lookup::{self, Candidate};
+use crate::gardener::provider::child::{ChildVersion, NamespacedProfileConfig};
+use crate::gardener::provider::config::{ProviderVersion, RegionMapping};
+use crate::gardener::provider::fault::{
+    ImageVersionName, MissingProviderField, TruncatedNames, WebhookErrorKind, WebhookErrors,
+};
+use crate::gardener::provider::lookup::{self, FlavorCandidate};
 use crate::gardener::provider::mapping::{
-    self, CoreVersion, Entry, InRegion, ListedFlavor, Mapping,
+    self, CoreVersion, ImageMapping, InRegion, ListedFlavor, MappedVersion,
 };
 use crate::gardener::provider::{IMAGES, derive};
 
 /// The differences between these providers.
 #[derive(Debug)]
-pub struct Regional {
+pub struct RegionalProvider {
     /// The field of a region mapping that names the artifact.
     pub reference: &'static str,
     /// Whether a version or flavor must have regions.
@@ -36,14 +38,14 @@ pub struct Regional {
     pub compares_legacy_children: bool,
 }
 
-impl Regional {
+impl RegionalProvider {
     /// The structure of one version of `providerConfig`.
     pub fn structure<'t>(
         &self,
-        mapping: &Mapping<'_, 't>,
-        entry: Entry<'_, 't>,
+        mapping: &ImageMapping<'_, 't>,
+        entry: MappedVersion<'_, 't>,
         path: &Path<'_>,
-        faults: &mut Faults<'t>,
+        faults: &mut WebhookErrors<'t>,
     ) {
         let version = entry.version;
         let (regions, flavors) = (path.field("regions"), path.field("capabilityFlavors"));
@@ -59,7 +61,7 @@ impl Regional {
                 faults.add(
                     &flavors,
                     version.flavors.span,
-                    What::FlavorsWithoutVocabulary(entry.of()),
+                    WebhookErrorKind::FlavorsWithoutVocabulary(entry.of()),
                 );
             }
             return;
@@ -68,12 +70,16 @@ impl Regional {
             let path = self
                 .both_formats_at
                 .map_or(*path, |field| path.field(field));
-            faults.add(&path, version.regions.span, What::BothFormats(entry.of()));
+            faults.add(
+                &path,
+                version.regions.span,
+                WebhookErrorKind::BothFormats(entry.of()),
+            );
             return;
         }
         for (index, flavor) in version.flavors.iter().enumerate() {
             let path = flavors.index(index);
-            mapping::flavor(
+            mapping::validate_flavor(
                 flavor,
                 mapping.vocabulary,
                 &path.field("capabilities"),
@@ -93,23 +99,27 @@ impl Regional {
         &self,
         regions: &Spanned<Vec<RegionMapping<'t>>>,
         architecture: InRegion,
-        of: Of<'t>,
+        of: ImageVersionName<'t>,
         path: &Path<'_>,
-        faults: &mut Faults<'t>,
+        faults: &mut WebhookErrors<'t>,
     ) {
         if self.needs_regions && regions.is_empty() {
-            faults.add(path, regions.span, What::Missing(Missing::Regions(of)));
+            faults.add(
+                path,
+                regions.span,
+                WebhookErrorKind::Missing(MissingProviderField::Regions(of)),
+            );
         }
-        mapping::regions(regions, self.reference, architecture, of, path, faults);
+        mapping::validate_regions(regions, self.reference, architecture, of, path, faults);
     }
 
     /// One version of a profile with a vocabulary against `providerConfig`.
     pub fn compare<'t>(
         &self,
-        mapping: &Mapping<'_, 't>,
+        mapping: &ImageMapping<'_, 't>,
         core: &CoreVersion<'_, 't>,
         path: &Path<'_>,
-        faults: &mut Faults<'t>,
+        faults: &mut WebhookErrors<'t>,
     ) {
         let Some(entry) = core.mapped.last(*core.version.version()) else {
             return core.unmapped(path, faults);
@@ -117,7 +127,7 @@ impl Regional {
         if entry.is_legacy_format() {
             core.flavor_architectures(
                 mapping,
-                |architecture| has(entry, architecture),
+                |architecture| has_legacy_artifact(entry, architecture),
                 self.first_architecture_only,
                 path,
                 faults,
@@ -128,9 +138,13 @@ impl Regional {
     }
 
     /// Checks the images of a NamespacedCloudProfile.
-    pub fn validate_child<'t>(&self, child: &Child<'_, 't>, faults: &mut Faults<'t>) {
+    pub fn validate_child<'t>(
+        &self,
+        child: &NamespacedProfileConfig<'_, 't>,
+        faults: &mut WebhookErrors<'t>,
+    ) {
         let mapping = &child.mapping;
-        mapping::structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+        mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
             self.structure(mapping, entry, path, faults);
         });
         child.versions(faults, |version, faults| {
@@ -157,10 +171,10 @@ impl Regional {
     /// regions do not matter.
     fn architectures<'t>(
         &self,
-        child: &Child<'_, 't>,
+        child: &NamespacedProfileConfig<'_, 't>,
         version: &ChildVersion<'_, 't>,
-        entry: &Version<'t>,
-        faults: &mut Faults<'t>,
+        entry: &ProviderVersion<'t>,
+        faults: &mut WebhookErrors<'t>,
     ) {
         let of = version.core.of();
         let core = child.mapping.core_flavors(version.core.version);
@@ -185,7 +199,7 @@ impl Regional {
         for (architectures, flavor) in named {
             if architectures
                 .iter()
-                .any(|architecture| !has(entry, architecture))
+                .any(|architecture| !has_legacy_artifact(entry, architecture))
             {
                 child.missing_flavor(of, flavor, faults);
             }
@@ -195,7 +209,7 @@ impl Regional {
 
 /// Whether some region has an artifact of the legacy format for an architecture.
 #[must_use]
-pub fn has(entry: &Version<'_>, architecture: &str) -> bool {
+pub fn has_legacy_artifact(entry: &ProviderVersion<'_>, architecture: &str) -> bool {
     entry
         .regions
         .iter()
@@ -204,7 +218,7 @@ pub fn has(entry: &Version<'_>, architecture: &str) -> bool {
 
 /// The flavors that an entry gives to the core part; none where it has neither format.
 #[must_use]
-pub fn derived<'t>(entry: &Version<'t>) -> Option<Vec<CoreFlavor<'t>>> {
+pub fn derive_flavors<'t>(entry: &ProviderVersion<'t>) -> Option<Vec<CoreFlavor<'t>>> {
     if !entry.flavors.is_empty() {
         return Some(derive::verbatim(&entry.flavors));
     }
@@ -215,12 +229,16 @@ pub fn derived<'t>(entry: &Version<'t>) -> Option<Vec<CoreFlavor<'t>>> {
 
 /// The last of several entries of a version that has a format decides.
 #[must_use]
-pub fn last_derived<'t>(entries: &[&Version<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
-    entries.iter().rev().find_map(|entry| derived(entry))
+pub fn last_derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+    entries.iter().rev().find_map(|entry| derive_flavors(entry))
 }
 
 /// The candidates of an entry for a region.
-pub fn candidates<'a, 't>(entry: &'a Version<'t>, region: &str, out: &mut Vec<Candidate<'a, 't>>) {
+pub fn candidates<'a, 't>(
+    entry: &'a ProviderVersion<'t>,
+    region: &str,
+    out: &mut Vec<FlavorCandidate<'a, 't>>,
+) {
     if !entry.flavors.is_empty() {
         return lookup::flavors(entry, Some(region), false, out);
     }
@@ -233,15 +251,15 @@ pub fn candidates<'a, 't>(entry: &'a Version<'t>, region: &str, out: &mut Vec<Ca
 /// The comparison of flavors under a parent with a vocabulary: every flavor must be there, in every
 /// region that another one has.
 fn flavors_by_region<'t>(
-    child: &Child<'_, 't>,
+    child: &NamespacedProfileConfig<'_, 't>,
     version: &ChildVersion<'_, 't>,
-    entry: &Version<'t>,
-    faults: &mut Faults<'t>,
+    entry: &ProviderVersion<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     let of = version.core.of();
     let core = child.mapping.core_flavors(version.core.version);
     child.excess_flavors(of, &core, &entry.flavors, faults);
-    let mut rows: BTreeMap<Row<'t>, BTreeSet<&'t str>> = BTreeMap::new();
+    let mut rows: BTreeMap<CapabilityRow<'t>, BTreeSet<&'t str>> = BTreeMap::new();
     for flavor in entry.flavors.iter() {
         rows.entry(child.mapping.row(flavor))
             .or_default()
@@ -261,20 +279,20 @@ fn flavors_by_region<'t>(
 /// The regions of all that one lacks: what is missing may be as much as flavors times regions, so
 /// only the first ones are named.
 fn missing_regions<'t>(
-    of: Of<'t>,
+    of: ImageVersionName<'t>,
     at: Span,
     flavor: &Capabilities<'t>,
     all: &BTreeSet<&'t str>,
     has: &BTreeSet<&'t str>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     if has.len() < all.len() {
         let lacks = all.iter().filter(|region| !has.contains(*region)).copied();
-        let regions = Names::new(lacks, all.len() - has.len());
+        let regions = TruncatedNames::new(lacks, all.len() - has.len());
         faults.add(
             &IMAGES,
             at,
-            What::UnmappedRegion {
+            WebhookErrorKind::UnmappedRegion {
                 of,
                 regions,
                 flavor: flavor.clone(),
@@ -286,8 +304,8 @@ fn missing_regions<'t>(
 /// The comparison of architectures under a parent without a vocabulary.
 fn legacy_architectures<'t>(
     version: &ChildVersion<'_, 't>,
-    entry: &Version<'t>,
-    faults: &mut Faults<'t>,
+    entry: &ProviderVersion<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     let of = version.core.of();
     let listed = &version.core.version.architectures;
@@ -304,7 +322,7 @@ fn legacy_architectures<'t>(
             faults.add(
                 &IMAGES,
                 region.at,
-                What::ExcessArchitecture {
+                WebhookErrorKind::ExcessArchitecture {
                     of,
                     architecture,
                     region: Some(*region.name),
@@ -318,7 +336,7 @@ fn legacy_architectures<'t>(
             faults.add(
                 &IMAGES,
                 architecture.span,
-                What::UnmappedArchitecture {
+                WebhookErrorKind::UnmappedArchitecture {
                     of,
                     architecture: architecture.value,
                 },

@@ -4,7 +4,7 @@ use crate::base::finding::Severity;
 use crate::base::model::path::FieldPath;
 
 #[derive(Debug)]
-pub struct Settings {
+pub struct ProviderSettings {
     /// The lists with an entry for each region.
     pub of_regions: &'static [OfRegions],
     /// The path of a list of objects whose `name` may be a pattern, below `providerConfig`.
@@ -25,7 +25,7 @@ pub struct OfRegions {
     pub severity: Severity,
 }
 
-impl Settings {
+impl ProviderSettings {
     /// Nothing of this.
     pub const NONE: Self = Self {
         of_regions: &[],
@@ -33,3 +33,7 @@ impl Settings {
         in_text: |_| Vec::new(),
     };
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::ProviderSettings as Settings;

@@ -9,11 +9,11 @@ use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::source::Span;
 
 /// Judges a Shoot that has workers.
-pub type Judge = for<'t> fn(&Request<'_, 't>, &mut Faults<'t>);
+pub type ShootWebhook = for<'t> fn(&ShootWebhookRequest<'_, 't>, &mut ShootWebhookErrors<'t>);
 
 /// The question to such a webhook.
 #[derive(Clone, Copy, Debug)]
-pub struct Request<'r, 't> {
+pub struct ShootWebhookRequest<'r, 't> {
     /// The Shoot after defaulting.
     pub shoot: &'r Shoot<'t>,
     /// The stored one after its own.
@@ -26,7 +26,7 @@ pub struct Request<'r, 't> {
     pub part: Option<Cursor<'t>>,
 }
 
-impl<'r, 't> Request<'r, 't> {
+impl<'r, 't> ShootWebhookRequest<'r, 't> {
     /// Each pool with its position and path, and the stored pool of its name: of several the first,
     /// as on the server.
     pub(super) fn pools(
@@ -46,7 +46,7 @@ pub(super) static PROVIDER: Path<'static> = Path::new("spec").field("provider");
 
 /// A refusal: its place, its value and its reason.
 #[derive(Clone, Debug)]
-pub struct Fault<'t> {
+pub struct ShootWebhookError<'t> {
     /// The path in the Shoot.
     pub field: FieldPath,
     /// The bytes in the Shoot.
@@ -56,12 +56,12 @@ pub struct Fault<'t> {
     pub value: &'t str,
     /// The worker pool, by position.
     pub worker: Option<usize>,
-    pub what: What<'t>,
+    pub what: ShootWebhookErrorKind<'t>,
 }
 
 /// Why a webhook refuses something.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What<'t> {
+pub enum ShootWebhookErrorKind<'t> {
     /// `providerConfig` allows something else than the Shoot names.
     NotAllowed {
         what: &'static str,
@@ -82,11 +82,11 @@ pub enum What<'t> {
 }
 
 #[derive(Debug, Default)]
-pub struct Faults<'t> {
-    found: Vec<Fault<'t>>,
+pub struct ShootWebhookErrors<'t> {
+    found: Vec<ShootWebhookError<'t>>,
 }
 
-impl<'t> Faults<'t> {
+impl<'t> ShootWebhookErrors<'t> {
     /// An error of a field.
     pub(super) fn error(
         &mut self,
@@ -94,10 +94,10 @@ impl<'t> Faults<'t> {
         worker: usize,
         path: &Path<'_>,
         value: Spanned<&'t str>,
-        what: What<'t>,
+        what: ShootWebhookErrorKind<'t>,
     ) {
         let Spanned { value, span } = value;
-        self.found.push(Fault {
+        self.found.push(ShootWebhookError {
             field: path.into(),
             span,
             error: Some(error),
@@ -113,10 +113,10 @@ impl<'t> Faults<'t> {
         worker: Option<usize>,
         path: &Path<'_>,
         value: Spanned<&'t str>,
-        what: What<'t>,
+        what: ShootWebhookErrorKind<'t>,
     ) {
         let Spanned { value, span } = value;
-        self.found.push(Fault {
+        self.found.push(ShootWebhookError {
             field: path.into(),
             span,
             error: None,
@@ -132,10 +132,10 @@ impl<'t> Faults<'t> {
         error: ErrorType,
         path: &Path<'_>,
         value: Spanned<&'t str>,
-        what: What<'t>,
+        what: ShootWebhookErrorKind<'t>,
     ) {
         let Spanned { value, span } = value;
-        self.found.push(Fault {
+        self.found.push(ShootWebhookError {
             field: path.into(),
             span,
             error: Some(error),
@@ -146,7 +146,14 @@ impl<'t> Faults<'t> {
     }
 
     #[must_use]
-    pub fn into_found(self) -> Vec<Fault<'t>> {
+    pub fn into_found(self) -> Vec<ShootWebhookError<'t>> {
         self.found
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ShootWebhook as Judge, ShootWebhookError as Fault, ShootWebhookErrorKind as What,
+    ShootWebhookErrors as Faults, ShootWebhookRequest as Request,
+};

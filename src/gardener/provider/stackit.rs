@@ -4,16 +4,16 @@
 
 use serde_json::{Map, Value as Json};
 
-use crate::base::model::canonical::{self, Purpose};
+use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::gardener::provider::Provider;
-use crate::gardener::provider::checks::Checks;
-use crate::gardener::provider::config::Config;
-use crate::gardener::provider::fault::Faults;
-use crate::gardener::provider::lookup::Lookup;
-use crate::gardener::provider::mapping::Mapping;
-use crate::gardener::provider::merge::Merge;
+use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::provider::config::ProviderImages;
+use crate::gardener::provider::fault::WebhookErrors;
+use crate::gardener::provider::lookup::ArtifactLookup;
+use crate::gardener::provider::mapping::ImageMapping;
+use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::openstack;
-use crate::gardener::provider::part::{OTHER_KIND, Part};
+use crate::gardener::provider::part::{OTHER_KIND, ProviderConfigSection};
 use crate::gardener::provider::schema;
 
 pub static PROVIDER: Provider = Provider {
@@ -29,7 +29,7 @@ pub static PROVIDER: Provider = Provider {
     tolerates_missing_header: true,
     fields: openstack::FIELDS,
     adjust: None,
-    checks: Checks::WEBHOOK,
+    checks: ProviderChecks::WEBHOOK,
     validate,
     validate_child: Some(|child, faults| {
         openstack::only_images(
@@ -41,25 +41,25 @@ pub static PROVIDER: Provider = Provider {
         openstack::REGIONAL.validate_child(child, faults);
     }),
     convert: None,
-    merge: Merge::ByVersion,
+    merge: VersionMergeStrategy::ByVersion,
     finish_version: None,
     finish: Some(finish),
     derive: Some(openstack::derived),
     shoots: None,
     accelerates: None,
     settings: openstack::SETTINGS,
-    lookup: Lookup {
+    lookup: ArtifactLookup {
         candidates: |entry, region, out| openstack::candidates(entry, known_as(region), out),
         ..openstack::LOOKUP
     },
 };
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     if let Some(part) = mapping.part {
         openstack::pools(part, faults);
         openstack::settings(part, faults);
     }
-    openstack::images(mapping, faults);
+    openstack::validate_images(mapping, faults);
 }
 
 /// Workers of the region with the old name get the images of the new one.
@@ -72,14 +72,14 @@ fn known_as(region: &str) -> &str {
 }
 
 /// The endpoints of a child replace those of its parent.
-fn finish(map: &mut Map<String, Json>, _: &Config<'_>, child: &Part<'_>) {
+fn finish(map: &mut Map<String, Json>, _: &ProviderImages<'_>, child: &ProviderConfigSection<'_>) {
     let endpoints = child.cursor.field(ENDPOINTS);
     let json = endpoints.node().and_then(|node| {
-        canonical::value(
+        canonical::value_to_json(
             endpoints.tree(),
             node,
             &schema::STACKIT_CLOUDPROFILECONFIG.field(ENDPOINTS)?.shape,
-            Purpose::Print,
+            SerializationPurpose::Print,
         )
     });
     if let Some(json) = json {

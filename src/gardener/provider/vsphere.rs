@@ -8,16 +8,21 @@ use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
 use crate::base::ordering::CollectOrdered as _;
 use crate::gardener::provider::Provider;
-use crate::gardener::provider::checks::{Checks, Decoding, Judge};
+use crate::gardener::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
 use crate::gardener::provider::config::{
-    ArchitectureAt, Config, Fields, Image, RegionMapping, Version,
+    ArchitectureAt, ProviderFieldNames, ProviderImage, ProviderImages, ProviderVersion,
+    RegionMapping,
 };
-use crate::gardener::provider::fault::{Faults, Form, Missing, What};
-use crate::gardener::provider::form::is_name_prefix;
-use crate::gardener::provider::lookup::{self, Candidate, Lookup, NoArtifact, Way};
-use crate::gardener::provider::mapping::{self, Mapping};
+use crate::gardener::provider::fault::{
+    MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
+};
+use crate::gardener::provider::legacy_only::{self, KnownVersions};
+use crate::gardener::provider::lookup::{
+    self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
+};
+use crate::gardener::provider::mapping::{self, ImageMapping};
 use crate::gardener::provider::schema;
-use crate::gardener::provider::unversed::{self, Known};
+use crate::gardener::provider::value_formats::is_name_prefix;
 
 pub static PROVIDER: Provider = Provider {
     name: "vsphere",
@@ -27,19 +32,19 @@ pub static PROVIDER: Provider = Provider {
     fields: FIELDS,
     adjust: Some(of_regions),
     // Not all fields are known here, so none is unknown.
-    checks: Checks {
-        judge: Judge::Controller,
+    checks: ProviderChecks {
+        judge: ValidatingComponent::Controller,
         decoding: Decoding::Lenient,
         needs_config: false,
         relative: true,
-        ..Checks::WEBHOOK
+        ..ProviderChecks::WEBHOOK
     },
     validate,
-    lookup: Lookup::plain(Way::Entries(choose)),
-    ..unversed::BASE
+    lookup: ArtifactLookup::plain(LookupStrategy::Entries(choose)),
+    ..legacy_only::BASE
 };
 
-const FIELDS: Fields = Fields {
+const FIELDS: ProviderFieldNames = ProviderFieldNames {
     references: &["path"],
     in_region: Some("path"),
     of_one_architecture: &[],
@@ -58,12 +63,12 @@ const OF_REGION: [&str; 7] = [
 ];
 
 /// The lists of regions, as mappings of a region.
-fn of_regions<'t>(config: &mut Config<'t>, part: Cursor<'t>) {
+fn of_regions<'t>(config: &mut ProviderImages<'t>, part: Cursor<'t>) {
     let in_region = |region: Cursor<'t>| {
         let name = region.field("name").string();
         let mut images = region
             .field("machineImages")
-            .list(|image| Image::read(image, &FIELDS))
+            .list(|image| ProviderImage::read(image, &FIELDS))
             .value;
         for version in images
             .iter_mut()
@@ -82,7 +87,7 @@ fn of_regions<'t>(config: &mut Config<'t>, part: Cursor<'t>) {
         .collect();
 }
 
-fn for_region<'t>(version: &Version<'t>, region: Spanned<&'t str>) -> Version<'t> {
+fn for_region<'t>(version: &ProviderVersion<'t>, region: Spanned<&'t str>) -> ProviderVersion<'t> {
     let reference = version
         .references
         .first()
@@ -93,7 +98,7 @@ fn for_region<'t>(version: &Version<'t>, region: Spanned<&'t str>) -> Version<'t
         reference,
         architecture: Spanned::new(None, version.at),
     };
-    Version {
+    ProviderVersion {
         references: Vec::new(),
         regions: Spanned::new(vec![mapping], version.at),
         ..version.clone()
@@ -101,10 +106,10 @@ fn for_region<'t>(version: &Version<'t>, region: Spanned<&'t str>) -> Version<'t
 }
 
 fn choose<'a, 't>(
-    entries: &[&'a Version<'t>],
+    entries: &[&'a ProviderVersion<'t>],
     region: &str,
     _: &str,
-) -> Option<Result<Candidate<'a, 't>, NoArtifact>> {
+) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>> {
     let of_region = entries.iter().find_map(|entry| {
         Some((
             *entry,
@@ -121,9 +126,9 @@ fn choose<'a, 't>(
     Some(Ok(lookup::legacy_format(of_all, Vec::new(), None)))
 }
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     let Some(part) = mapping.part else { return };
-    let known = Known::new(mapping.core);
+    let known = KnownVersions::new(mapping.core);
     let at = Path::new("machineImages");
     mapping::some_images(mapping.config, &at, faults);
     known.compare(&mapping.config.images, "path", &at, faults);
@@ -140,18 +145,18 @@ fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
         region(*entry, part, &path, faults);
         let images = entry
             .field("machineImages")
-            .list(|image| Image::read(image, &FIELDS));
+            .list(|image| ProviderImage::read(image, &FIELDS));
         known.compare(&images, "path", &path.field("machineImages"), faults);
     }
 }
 
-fn settings<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
+fn settings<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let config = part.field("constraints").field("loadBalancerConfig");
     let size = config.field("size").string();
     if !SIZES.contains(&*size) {
         let path = Path::new("constraints");
         let path = path.field("loadBalancerConfig");
-        let what = What::NotAllowed {
+        let what = WebhookErrorKind::NotAllowed {
             what: "load balancer size",
             value: *size,
             allowed: SIZES,
@@ -163,8 +168,8 @@ fn settings<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
         faults.add(
             &Path::new("namePrefix"),
             prefix.span,
-            What::Malformed {
-                what: Form::NamePrefix,
+            WebhookErrorKind::Malformed {
+                what: ValueFormat::NamePrefix,
                 value: *prefix,
             },
         );
@@ -173,18 +178,27 @@ fn settings<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
 }
 
 /// A text that must be there.
-fn required<'t>(of: Cursor<'t>, field: &'static str, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn required<'t>(
+    of: Cursor<'t>,
+    field: &'static str,
+    path: &Path<'_>,
+    faults: &mut WebhookErrors<'t>,
+) {
     let text = of.field(field).string();
     if text.is_empty() {
         faults.add(
             &path.field(field),
             text.span,
-            What::Missing(Missing::Value(field)),
+            WebhookErrorKind::Missing(MissingProviderField::Value(field)),
         );
     }
 }
 
-fn machine_types<'t>(mapping: &Mapping<'_, 't>, part: Cursor<'t>, faults: &mut Faults<'t>) {
+fn machine_types<'t>(
+    mapping: &ImageMapping<'_, 't>,
+    part: Cursor<'t>,
+    faults: &mut WebhookErrors<'t>,
+) {
     let known: BTreeSet<&str> = mapping
         .core
         .machine_types
@@ -203,7 +217,7 @@ fn machine_types<'t>(mapping: &Mapping<'_, 't>, part: Cursor<'t>, faults: &mut F
             faults.add(
                 &path.field("name"),
                 name.span,
-                What::Repeated {
+                WebhookErrorKind::Repeated {
                     value: **name,
                     first: *first,
                 },
@@ -212,14 +226,19 @@ fn machine_types<'t>(mapping: &Mapping<'_, 't>, part: Cursor<'t>, faults: &mut F
             faults.add(
                 &path.field("name"),
                 name.span,
-                What::MachineTypeNotInProfile(**name),
+                WebhookErrorKind::MachineTypeNotInProfile(**name),
             );
         }
         seen.entry(**name).or_insert(name.span);
     }
 }
 
-fn region<'t>(region: Cursor<'t>, part: Cursor<'t>, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn region<'t>(
+    region: Cursor<'t>,
+    part: Cursor<'t>,
+    path: &Path<'_>,
+    faults: &mut WebhookErrors<'t>,
+) {
     for field in OF_REGION {
         required(region, field, path, faults);
     }
@@ -228,7 +247,7 @@ fn region<'t>(region: Cursor<'t>, part: Cursor<'t>, path: &Path<'_>, faults: &mu
         faults.add(
             &path.field("dnsServers"),
             own.span,
-            What::Missing(Missing::Value("dnsServers")),
+            WebhookErrorKind::Missing(MissingProviderField::Value("dnsServers")),
         );
     }
     // Once for each region, so not at all without regions.
@@ -244,13 +263,17 @@ fn region<'t>(region: Cursor<'t>, part: Cursor<'t>, path: &Path<'_>, faults: &mu
             faults.add(
                 &path.field("code"),
                 code.span,
-                What::NotPositive(code.unwrap_or_default()),
+                WebhookErrorKind::NotPositive(code.unwrap_or_default()),
             );
         }
     }
     let (zones, path) = (region.field("zones").list(|zone| zone), path.field("zones"));
     if zones.is_empty() {
-        faults.add(&path, zones.span, What::Missing(Missing::Value("zones")));
+        faults.add(
+            &path,
+            zones.span,
+            WebhookErrorKind::Missing(MissingProviderField::Value("zones")),
+        );
     }
     for (index, entry) in zones.iter().enumerate() {
         zone(*entry, region, &path.index(index), faults);
@@ -258,7 +281,7 @@ fn region<'t>(region: Cursor<'t>, part: Cursor<'t>, path: &Path<'_>, faults: &mu
 }
 
 /// Checks that a zone sets each field, unless its region does.
-fn zone<'t>(zone: Cursor<'t>, region: Cursor<'t>, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn zone<'t>(zone: Cursor<'t>, region: Cursor<'t>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     required(zone, "name", path, faults);
     let says = |of: Cursor<'t>, field: &&str| !of.field(field).string().is_empty();
     if !says(region, &"datacenter") {
@@ -272,11 +295,15 @@ fn zone<'t>(zone: Cursor<'t>, region: Cursor<'t>, path: &Path<'_>, faults: &mut 
         faults.add(
             &path.field("datastore"),
             zone.at(),
-            What::Missing(Missing::OneOf(stores)),
+            WebhookErrorKind::Missing(MissingProviderField::OneOf(stores)),
         );
     }
     let hosts: &[&str] = &["computeCluster", "resourcePool", "hostSystem"];
     if !hosts.iter().any(|field| says(zone, field)) {
-        faults.add(path, zone.at(), What::Missing(Missing::OneOf(hosts)));
+        faults.add(
+            path,
+            zone.at(),
+            WebhookErrorKind::Missing(MissingProviderField::OneOf(hosts)),
+        );
     }
 }

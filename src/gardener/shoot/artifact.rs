@@ -11,20 +11,20 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{Worker, WorkerImage};
 use crate::gardener::provider::lookup::{Catalog, NoArtifact};
-use crate::gardener::shoot::fault::{Fault, Faults, Reason};
-use crate::gardener::shoot::judge::Judged;
-use crate::gardener::shoot::request::Stored;
+use crate::gardener::shoot::error::{ShootError, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::pipeline::AdmittedShoot;
+use crate::gardener::shoot::request::StoredShoot;
 use crate::gardener::shoot::webhook;
 
 /// Caches the image lookups of a profile, because many Shoots use the same combinations.
 #[derive(Debug)]
-pub struct Artifacts<'o, 'a> {
+pub struct ImageLookupCache<'o, 'a> {
     catalog: Catalog<'o, 'a>,
     /// Keyed by image, version, region, machine type and architecture.
     answers: Mutex<BTreeMap<[String; 5], Option<NoArtifact>>>,
 }
 
-impl<'o, 'a> Artifacts<'o, 'a> {
+impl<'o, 'a> ImageLookupCache<'o, 'a> {
     #[must_use]
     pub fn new(catalog: Catalog<'o, 'a>) -> Self {
         Self {
@@ -56,9 +56,12 @@ impl<'o, 'a> Artifacts<'o, 'a> {
 /// Reports pools without an image reference. Skips pools that admission rejects, and the whole
 /// Shoot if its profile, region or provider type is wrong.
 #[must_use]
-pub fn artifacts<'a>(judged: &Judged<'a>, artifacts: &Artifacts<'_, 'a>) -> Vec<Fault<'a>> {
-    let mut faults = Faults::default();
-    let Some(rejected_pools) = webhook::said(judged) else {
+pub fn check_image_references<'a>(
+    judged: &AdmittedShoot<'a>,
+    artifacts: &ImageLookupCache<'_, 'a>,
+) -> Vec<ShootError<'a>> {
+    let mut faults = ShootErrors::default();
+    let Some(rejected_pools) = webhook::find_rejected_pools(judged) else {
         return Vec::new();
     };
     let region = *judged.shoot.region;
@@ -88,7 +91,7 @@ pub fn artifacts<'a>(judged: &Judged<'a>, artifacts: &Artifacts<'_, 'a>) -> Vec<
         };
         let refused = lookup.refuses(&why);
         if matches!(why, NoArtifact::Elsewhere)
-            || !refused && is_as_stored(worker, image, judged.old.as_ref())
+            || !refused && is_image_unchanged(worker, image, judged.old.as_ref())
         {
             continue;
         }
@@ -100,7 +103,10 @@ pub fn artifacts<'a>(judged: &Judged<'a>, artifacts: &Artifacts<'_, 'a>) -> Vec<
         } else {
             ("image", version)
         };
-        let (path, reason) = (machine.field(field), Reason::NoArtifact { why, refused });
+        let (path, reason) = (
+            machine.field(field),
+            ShootErrorReason::NoArtifact { why, refused },
+        );
         if refused {
             faults.add(ErrorType::Invalid, &path, value, reason);
         } else {
@@ -111,7 +117,11 @@ pub fn artifacts<'a>(judged: &Judged<'a>, artifacts: &Artifacts<'_, 'a>) -> Vec<
 }
 
 /// Whether the image is unchanged, in which case the Worker status may still hold its reference.
-fn is_as_stored(worker: &Worker<'_>, image: WorkerImage<'_>, old: Option<&Stored<'_>>) -> bool {
+fn is_image_unchanged(
+    worker: &Worker<'_>,
+    image: WorkerImage<'_>,
+    old: Option<&StoredShoot<'_>>,
+) -> bool {
     let Some(old) = old.and_then(|old| old.worker(*worker.name)) else {
         return false;
     };

@@ -3,32 +3,51 @@
 
 mod admission;
 mod artifact;
+mod catalog;
+mod defaulted_fields;
 mod defaults;
-mod fault;
-mod filled;
-mod judge;
-mod moved;
+mod error;
 mod mutate;
-mod offer;
-mod parts;
+mod pipeline;
 mod pool;
+mod profile_sections;
+mod profile_switch;
 mod reference;
 mod request;
 mod statics;
 pub mod validation;
 mod webhook;
 
-pub use admission::least_nodes;
-pub use artifact::{Artifacts, artifacts};
-pub use defaults::default;
-pub use fault::{
-    BudgetFault, Fault, ImageCause, ImmutableWhy, MachineTypeCause, Missing, MoveFault, NameKind,
-    Range, Reason, ReferenceFault, SysctlFault, Twice, Unjudged, Word,
+pub use admission::minimum_node_count;
+pub use artifact::{ImageLookupCache, check_image_references};
+pub use catalog::{CatalogIdentity, ProfileCatalog};
+pub use defaulted_fields::{DefaultSource, DefaultedField, DefaultedValue, list_defaulted_fields};
+pub use defaults::apply_defaults;
+pub use error::{
+    AllowedRange, DuplicateKind, EnumeratedField, ImageCause, ImmutabilityReason, MachineTypeCause,
+    MissingShootField, NameKind, PoolSkipReason, ProfileReferenceError, ProfileSwitchError,
+    RolloutBudgetError, ShootError, ShootErrorReason, SysctlError,
 };
-pub use filled::{FillRule, Filled, FilledValue, filled};
-pub use judge::{Judged, judge, stored};
-pub use offer::{Identity, Offer};
-pub use parts::{OF_IMAGES, take_back};
-pub use pool::{PoolAlone, PoolKey};
-pub use request::{Known, Request, Stored};
-pub use webhook::{Terms, webhook};
+pub use pipeline::{AdmittedShoot, admit_shoot, default_shoot};
+pub use pool::{PoolAdmissionKey, StandalonePool};
+pub use profile_sections::{IMAGE_SECTIONS, revert_unreliable_defaults};
+pub use request::{ProfileAvailability, ShootRequest, StoredShoot};
+pub use webhook::{WebhookProfile, check_provider_constraints};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AdmittedShoot as Judged, AllowedRange as Range, CatalogIdentity as Identity,
+    DefaultSource as FillRule, DefaultedField as Filled, DefaultedValue as FilledValue,
+    DuplicateKind as Twice, EnumeratedField as Word, IMAGE_SECTIONS as OF_IMAGES,
+    ImageLookupCache as Artifacts, ImmutabilityReason as ImmutableWhy,
+    MissingShootField as Missing, PoolAdmissionKey as PoolKey, PoolSkipReason as Unjudged,
+    ProfileAvailability as Known, ProfileCatalog as Offer, ProfileReferenceError as ReferenceFault,
+    ProfileSwitchError as MoveFault, RolloutBudgetError as BudgetFault, ShootError as Fault,
+    ShootErrorReason as Reason, ShootRequest as Request, StandalonePool as PoolAlone,
+    StoredShoot as Stored, SysctlError as SysctlFault, WebhookProfile as Terms,
+    admit_shoot as judge, apply_defaults as default, check_image_references as artifacts,
+    check_provider_constraints as webhook, default_shoot as stored,
+    list_defaulted_fields as filled, minimum_node_count as least_nodes,
+    revert_unreliable_defaults as take_back,
+};

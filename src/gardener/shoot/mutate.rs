@@ -7,11 +7,13 @@ use crate::base::model::path::Path;
 use crate::base::model::shoot::{Shoot, Worker, WorkerImage};
 use crate::base::model::version::Version;
 use crate::base::release::Behavior;
-use crate::gardener::capability::Demand;
-use crate::gardener::matching::{Default, DefaultFault, Prefix, Wanted, default_image_in};
-use crate::gardener::shoot::fault::{Fault, Faults, Reason};
-use crate::gardener::shoot::offer::Offer;
-use crate::gardener::shoot::request::Stored;
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::matching::{
+    DefaultFault, DefaultImageVersion, ImageRequest, VersionPrefix, default_image_in,
+};
+use crate::gardener::shoot::catalog::ProfileCatalog;
+use crate::gardener::shoot::error::{ShootError, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::request::StoredShoot;
 
 /// Used when the machine type's architecture cannot be determined.
 const DEFAULT_ARCHITECTURE: &str = "amd64";
@@ -20,11 +22,11 @@ const DEFAULT_ARCHITECTURE: &str = "amd64";
 /// server does not reach.
 pub(super) fn mutate<'a>(
     shoot: &mut Shoot<'a>,
-    old: Option<&Stored<'a>>,
-    offer: &Offer<'a>,
-    faults: &mut Faults<'a>,
-) -> Vec<Fault<'a>> {
-    let later = kubernetes(shoot, offer, faults);
+    old: Option<&StoredShoot<'a>>,
+    offer: &ProfileCatalog<'a>,
+    faults: &mut ShootErrors<'a>,
+) -> Vec<ShootError<'a>> {
+    let later = default_kubernetes_versions(shoot, offer, faults);
     for worker in &mut shoot.workers.value {
         if worker.architecture.is_none() {
             let machine = offer
@@ -44,19 +46,19 @@ pub(super) fn mutate<'a>(
     let provider_type = *shoot.provider.provider_type;
     for (index, worker) in shoot.workers.value.iter_mut().enumerate() {
         faults.worker = Some(index);
-        let demand = Demand::of(worker, provider_type);
-        image(worker, demand, old, offer, &list.index(index), faults);
+        let demand = WorkerRequirements::of(worker, provider_type);
+        default_pool_image(worker, demand, old, offer, &list.index(index), faults);
     }
     faults.worker = None;
     later
 }
 
 /// Completes Kubernetes versions. The API server reports only the first pool that fails.
-fn kubernetes<'a>(
+fn default_kubernetes_versions<'a>(
     shoot: &mut Shoot<'a>,
-    offer: &Offer<'a>,
-    faults: &mut Faults<'a>,
-) -> Vec<Fault<'a>> {
+    offer: &ProfileCatalog<'a>,
+    faults: &mut ShootErrors<'a>,
+) -> Vec<ShootError<'a>> {
     let spec = Path::new("spec");
     let path = spec.field("kubernetes");
     complete_in_place(
@@ -67,7 +69,7 @@ fn kubernetes<'a>(
     );
     let provider = spec.field("provider");
     let list = provider.field("workers");
-    let mut pool_errors = Faults::default();
+    let mut pool_errors = ShootErrors::default();
     for (index, worker) in shoot.workers.value.iter_mut().enumerate() {
         let Some(kubernetes) = worker.kubernetes.as_mut() else {
             continue;
@@ -97,22 +99,26 @@ fn kubernetes<'a>(
 
 fn complete_in_place<'a>(
     version: &mut Spanned<&'a str>,
-    offer: &Offer<'a>,
+    offer: &ProfileCatalog<'a>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
-    match complete(**version, offer) {
+    match resolve_version_prefix(**version, offer) {
         Ok(complete) => version.value = complete,
         Err(reason) => faults.add(Invalid, path, *version, reason),
     }
 }
 
 /// Resolves a version prefix to the highest supported version. A full version is kept.
-fn complete<'a>(written: &'a str, offer: &Offer<'a>) -> Result<&'a str, Reason<'a>> {
+fn resolve_version_prefix<'a>(
+    written: &'a str,
+    offer: &ProfileCatalog<'a>,
+) -> Result<&'a str, ShootErrorReason<'a>> {
     if written.split('.').count() == 3 {
         return Ok(written);
     }
-    let prefix = Prefix::parse(written).ok_or(Reason::NoKubernetesVersion { malformed: true })?;
+    let prefix = VersionPrefix::parse(written)
+        .ok_or(ShootErrorReason::NoKubernetesVersion { malformed: true })?;
     let mut best: Option<(Version<'_>, &str)> = None;
     for version in offer.active_kubernetes() {
         if let Some(number) = Version::parse(*version.version)
@@ -124,16 +130,16 @@ fn complete<'a>(written: &'a str, offer: &Offer<'a>) -> Result<&'a str, Reason<'
         }
     }
     best.map(|(_, version)| version)
-        .ok_or(Reason::NoKubernetesVersion { malformed: false })
+        .ok_or(ShootErrorReason::NoKubernetesVersion { malformed: false })
 }
 
-fn image<'a>(
+fn default_pool_image<'a>(
     worker: &mut Worker<'a>,
-    demand: Demand,
-    old: Option<&Stored<'a>>,
-    offer: &Offer<'a>,
+    demand: WorkerRequirements,
+    old: Option<&StoredShoot<'a>>,
+    offer: &ProfileCatalog<'a>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let at = worker.image.map_or(worker.at, |image| image.at);
     let old = old.and_then(|old| old.worker(*worker.name));
@@ -141,10 +147,10 @@ fn image<'a>(
     let Some(wanted) = worker.image else {
         match stored {
             Some(stored) => {
-                worker.image = Some(moved_to(stored, at));
+                worker.image = Some(with_span(stored, at));
                 worker.image_config = old.and_then(|worker| worker.image_config.clone());
             }
-            None => choose(worker, demand, offer, path, faults),
+            None => choose_image(worker, demand, offer, path, faults),
         }
         return;
     };
@@ -161,11 +167,11 @@ fn image<'a>(
             return;
         }
     }
-    choose(worker, demand, offer, path, faults);
+    choose_image(worker, demand, offer, path, faults);
 }
 
 /// Points a retained image at the pool, because the new manifest does not contain it.
-fn moved_to(stored: WorkerImage<'_>, at: crate::base::source::Span) -> WorkerImage<'_> {
+fn with_span(stored: WorkerImage<'_>, at: crate::base::source::Span) -> WorkerImage<'_> {
     WorkerImage {
         at,
         name: Spanned::new(*stored.name, at),
@@ -173,15 +179,15 @@ fn moved_to(stored: WorkerImage<'_>, at: crate::base::source::Span) -> WorkerIma
     }
 }
 
-fn choose<'a>(
+fn choose_image<'a>(
     worker: &mut Worker<'a>,
-    demand: Demand,
-    offer: &Offer<'a>,
+    demand: WorkerRequirements,
+    offer: &ProfileCatalog<'a>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let written = worker.image;
-    let wanted = Wanted {
+    let wanted = ImageRequest {
         image: written.map(|image| *image.name),
         version: written.and_then(|image| *image.version),
         architecture: worker.architecture.unwrap_or_default(),
@@ -192,7 +198,7 @@ fn choose<'a>(
         .machine(*worker.machine_type)
         .map(|at| offer.machine_at(at));
     match default_image_in(offer.release, offer.matcher, machine, wanted, offer.now) {
-        Ok(Default::Chosen { version, .. }) => {
+        Ok(DefaultImageVersion::Chosen { version, .. }) => {
             let at = worker.at;
             let place = |value: &str, span| if value.is_empty() { at } else { span };
             let (name_at, version_at) = written.map_or((at, at), |image| {
@@ -207,7 +213,7 @@ fn choose<'a>(
                 version: Spanned::new(Some(*version.version.version()), version_at),
             });
         }
-        Ok(Default::Kept) => {}
+        Ok(DefaultImageVersion::Kept) => {}
         Err(fault) => {
             let version = written
                 .map(|image| image.version)
@@ -226,7 +232,7 @@ fn choose<'a>(
                 Invalid,
                 path,
                 Spanned::new(value, span),
-                Reason::NoImage(fault),
+                ShootErrorReason::NoImage(fault),
             );
         }
     }

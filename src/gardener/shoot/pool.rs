@@ -2,24 +2,24 @@
 //! (`docs/gardener/shoot.md#admission-of-updates`). Cluster-wide fields are not checked.
 
 use crate::base::model::quantity::Quantity;
-use crate::base::model::shoot::{Kubelet, Worker, WorkerCri};
-use crate::gardener::capability::Demand;
+use crate::base::model::shoot::{KubeletReservations, Worker, WorkerCri};
+use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::shoot::admission;
-use crate::gardener::shoot::fault::{Fault, Faults};
-use crate::gardener::shoot::offer::Offer;
-use crate::gardener::shoot::request::Stored;
+use crate::gardener::shoot::catalog::ProfileCatalog;
+use crate::gardener::shoot::error::{ShootError, ShootErrors};
+use crate::gardener::shoot::request::StoredShoot;
 
 /// A worker pool with its effective kubelet settings.
 #[derive(Clone, Copy, Debug)]
-pub struct PoolAlone<'s, 'a> {
-    stored: &'s Stored<'a>,
+pub struct StandalonePool<'s, 'a> {
+    stored: &'s StoredShoot<'a>,
     pub worker: &'s Worker<'a>,
-    kubelet: Option<&'s Kubelet>,
+    kubelet: Option<&'s KubeletReservations>,
 }
 
 /// A cache key: pools with equal keys get the same admission result.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct PoolKey<'a> {
+pub struct PoolAdmissionKey<'a> {
     region: &'a str,
     /// The control plane version and the pool's own version.
     kubernetes: (&'a str, Option<&'a str>),
@@ -34,12 +34,12 @@ pub struct PoolKey<'a> {
     reserved: Option<[Option<Quantity>; 2]>,
     /// Whether omitted reservations get the cluster-wide defaults.
     is_cluster_wide: Option<bool>,
-    demand: Demand,
+    demand: WorkerRequirements,
 }
 
-impl<'s, 'a> PoolAlone<'s, 'a> {
+impl<'s, 'a> StandalonePool<'s, 'a> {
     /// Iterates over the pools of a Shoot.
-    pub fn all(stored: &'s Stored<'a>) -> impl Iterator<Item = Self> {
+    pub fn all(stored: &'s StoredShoot<'a>) -> impl Iterator<Item = Self> {
         // Admission carries a pool's kubelet settings over to later pools that have none.
         stored
             .shoot
@@ -60,7 +60,7 @@ impl<'s, 'a> PoolAlone<'s, 'a> {
     }
 
     #[must_use]
-    pub fn key(&self) -> PoolKey<'a> {
+    pub fn key(&self) -> PoolAdmissionKey<'a> {
         let (shoot, worker) = (&self.stored.shoot, self.worker);
         let volume = worker.volume.as_ref();
         let runtimes = |cri: &WorkerCri<'a>| {
@@ -68,7 +68,7 @@ impl<'s, 'a> PoolAlone<'s, 'a> {
             runtimes.map(|runtime| *runtime.runtime_type).collect()
         };
         let reserved = self.kubelet.filter(|_| worker.kubernetes.is_some());
-        PoolKey {
+        PoolAdmissionKey {
             region: *shoot.region,
             kubernetes: (
                 *shoot.kubernetes_version,
@@ -88,16 +88,16 @@ impl<'s, 'a> PoolAlone<'s, 'a> {
                 self.kubelet.map(std::ptr::from_ref)
                     == shoot.kubelet.as_deref().map(std::ptr::from_ref)
             }),
-            demand: Demand::of(worker, *shoot.provider.provider_type),
+            demand: WorkerRequirements::of(worker, *shoot.provider.provider_type),
         }
     }
 
     /// Returns the admission errors, treating the pool either as `unchanged` by an update or as
     /// new.
     #[must_use]
-    pub fn faults(&self, offer: &Offer<'a>, unchanged: bool) -> Vec<Fault<'a>> {
-        let mut faults = Faults::default();
-        admission::pool_alone(
+    pub fn faults(&self, offer: &ProfileCatalog<'a>, unchanged: bool) -> Vec<ShootError<'a>> {
+        let mut faults = ShootErrors::default();
+        admission::validate_single_pool(
             self.stored,
             (self.worker, self.kubelet),
             offer,

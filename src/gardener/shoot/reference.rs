@@ -6,20 +6,20 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::normalised;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{ProfileReference, Shoot};
-use crate::gardener::shoot::fault::{Faults, Reason, ReferenceFault};
+use crate::gardener::shoot::error::{ProfileReferenceError, ShootErrorReason, ShootErrors};
 
 /// The default for `cloudProfile.kind`.
 const CLOUD_PROFILE: &str = "CloudProfile";
 
 /// Reports a reference that the mutator cannot resolve.
-pub(super) fn check<'a>(shoot: &Shoot<'a>, create: bool, faults: &mut Faults<'a>) {
+pub(super) fn check_resolvable<'a>(shoot: &Shoot<'a>, create: bool, faults: &mut ShootErrors<'a>) {
     let spec = Path::new("spec");
     let by_name = shoot.cloud_profile_name;
     if create && shoot.cloud_profile.is_some() && by_name.is_some_and(|name| !name.is_empty()) {
-        return faults.refuse(
+        return faults.reject(
             &spec.field("cloudProfileName"),
             by_name.span,
-            Reason::Reference(ReferenceFault::Both),
+            ShootErrorReason::Reference(ProfileReferenceError::Both),
         );
     }
     let Some(reference) = shoot.profile() else {
@@ -27,22 +27,22 @@ pub(super) fn check<'a>(shoot: &Shoot<'a>, create: bool, faults: &mut Faults<'a>
     };
     let path = spec.field("cloudProfile");
     if reference.object_kind().is_none() {
-        faults.refuse(
+        faults.reject(
             &path.field("kind"),
             reference.kind.span,
-            Reason::Reference(ReferenceFault::Kind),
+            ShootErrorReason::Reference(ProfileReferenceError::Kind),
         );
     } else if reference.name.is_empty() {
-        faults.refuse(
+        faults.reject(
             &path.field("name"),
             reference.name.span,
-            Reason::Reference(ReferenceFault::NoName),
+            ShootErrorReason::Reference(ProfileReferenceError::NoName),
         );
     }
 }
 
 /// Synchronizes `cloudProfile` and `cloudProfileName`, as the API server does before storing.
-pub(super) fn store<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'a>>) {
+pub(super) fn synchronize_fields<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'a>>) {
     let release = major_minor(shoot);
     let below = |minor: u64| release.is_none_or(|release| release < (1, minor));
     let by_name = shoot.cloud_profile_name;
@@ -75,7 +75,7 @@ pub(super) fn store<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'a>>) {
 }
 
 /// Static validation of the reference. On update, the API server reports each error twice.
-pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, faults: &mut Faults<'a>) {
+pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, faults: &mut ShootErrors<'a>) {
     let spec = Path::new("spec");
     let retired = shoot.cloud_profile_name.is_some() && major_minor(shoot) >= Some((1, 34));
     let by_name = shoot
@@ -93,8 +93,8 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, faults: &mut Faults<
                 .map_or(by_name.map_or(shoot.at, |name| name.span), |profile| {
                     profile.at
                 });
-            let reason = Reason::NoProfile { retired: false };
-            faults.at(
+            let reason = ShootErrorReason::NoProfile { retired: false };
+            faults.add_at(
                 Required,
                 &spec.field("cloudProfile").field("name"),
                 at,
@@ -106,7 +106,7 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, faults: &mut Faults<
                 Forbidden,
                 &spec.field("cloudProfileName"),
                 name,
-                Reason::RetiredProfileName,
+                ShootErrorReason::RetiredProfileName,
             );
         }
     }

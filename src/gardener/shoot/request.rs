@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use crate::base::config::Gates;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::release::GardenerRelease;
-use crate::gardener::shoot::offer::Offer;
+use crate::gardener::shoot::catalog::ProfileCatalog;
 
 /// The result of resolving a Shoot's profile reference.
 #[derive(Clone, Copy, Debug)]
-pub enum Known<'o, 'a> {
+pub enum ProfileAvailability<'o, 'a> {
     /// The reference is missing or invalid.
     Nothing,
     /// The profile is not in the input, or is unusable.
@@ -17,41 +17,43 @@ pub enum Known<'o, 'a> {
         /// The parent of a NamespacedCloudProfile, if known.
         family: Option<&'a str>,
     },
-    Offer(&'o Offer<'a>),
+    Offer(&'o ProfileCatalog<'a>),
 }
 
 /// Everything that admission needs besides the Shoot.
 #[derive(Clone, Copy, Debug)]
-pub struct Request<'o, 'a> {
+pub struct ShootRequest<'o, 'a> {
     /// The profile of the new object.
-    pub profile: Known<'o, 'a>,
+    pub profile: ProfileAvailability<'o, 'a>,
     /// The stored object as written, and its profile.
-    pub old: Option<(&'o Shoot<'a>, Known<'o, 'a>)>,
+    pub old: Option<(&'o Shoot<'a>, ProfileAvailability<'o, 'a>)>,
     /// Whether the Shoot is known to be new.
     pub create: bool,
     pub gates: Gates,
 }
 
-impl Request<'_, '_> {
+impl ShootRequest<'_, '_> {
     /// The release that admits the Shoot. The checks that depend on it need the profile.
     pub(super) fn release(&self) -> GardenerRelease {
         match self.profile {
-            Known::Offer(offer) => offer.release,
-            Known::Nothing | Known::Absent { .. } => GardenerRelease::NEWEST,
+            ProfileAvailability::Offer(offer) => offer.release,
+            ProfileAvailability::Nothing | ProfileAvailability::Absent { .. } => {
+                GardenerRelease::NEWEST
+            }
         }
     }
 }
 
 /// An old Shoot, defaulted as on create against its own profile.
 #[derive(Debug)]
-pub struct Stored<'a> {
+pub struct StoredShoot<'a> {
     pub shoot: Shoot<'a>,
     /// Whether mutation is known to have succeeded. Otherwise the defaults may be incomplete.
     pub admitted: bool,
     by_name: BTreeMap<&'a str, usize>,
 }
 
-impl<'a> Stored<'a> {
+impl<'a> StoredShoot<'a> {
     pub(super) fn new(shoot: Shoot<'a>, admitted: bool) -> Self {
         let mut by_name = BTreeMap::new();
         for (at, worker) in shoot.workers.iter().enumerate() {

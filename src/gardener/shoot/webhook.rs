@@ -6,12 +6,12 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::shoots;
-use crate::gardener::shoot::fault::{Fault, Reason};
-use crate::gardener::shoot::judge::Judged;
+use crate::gardener::shoot::error::{ShootError, ShootErrorReason};
+use crate::gardener::shoot::pipeline::AdmittedShoot;
 
 /// The profile as a provider webhook sees it.
 #[derive(Clone, Copy, Debug)]
-pub struct Terms<'o, 'a> {
+pub struct WebhookProfile<'o, 'a> {
     pub provider: &'static Provider,
     pub profile: &'o CloudProfile<'a>,
     /// Whether it is a NamespacedCloudProfile, merged into its parent.
@@ -23,23 +23,27 @@ pub struct Terms<'o, 'a> {
 /// Returns the webhook's errors. Skips pools that admission rejects, and the whole Shoot if its
 /// profile, region or provider type is wrong.
 #[must_use]
-pub fn webhook<'a>(judged: &Judged<'a>, terms: Terms<'_, 'a>) -> Vec<Fault<'a>> {
-    let (Some(judge), Some(rejected_pools)) = (terms.provider.shoots, said(judged)) else {
+pub fn check_provider_constraints<'a>(
+    judged: &AdmittedShoot<'a>,
+    terms: WebhookProfile<'_, 'a>,
+) -> Vec<ShootError<'a>> {
+    let (Some(judge), Some(rejected_pools)) = (terms.provider.shoots, find_rejected_pools(judged))
+    else {
         return Vec::new();
     };
     if judged.shoot.workers.is_empty() {
         return Vec::new();
     }
-    let Terms {
+    let WebhookProfile {
         profile,
         is_merged,
         part,
         ..
     } = terms;
     let old = judged.old.as_ref().map(|old| &old.shoot);
-    let mut faults = shoots::Faults::default();
+    let mut faults = shoots::ShootWebhookErrors::default();
     judge(
-        &shoots::Request {
+        &shoots::ShootWebhookRequest {
             shoot: &judged.shoot,
             old,
             profile,
@@ -53,8 +57,8 @@ pub fn webhook<'a>(judged: &Judged<'a>, terms: Terms<'_, 'a>) -> Vec<Fault<'a>> 
             .worker
             .is_none_or(|worker| !rejected_pools.contains(&worker))
     });
-    let as_fault = |fault: shoots::Fault<'a>| {
-        let shoots::Fault {
+    let as_fault = |fault: shoots::ShootWebhookError<'a>| {
+        let shoots::ShootWebhookError {
             field,
             span,
             error,
@@ -62,24 +66,26 @@ pub fn webhook<'a>(judged: &Judged<'a>, terms: Terms<'_, 'a>) -> Vec<Fault<'a>> 
             worker,
             what,
         } = fault;
-        Fault {
+        ShootError {
             path: field,
             span,
             error,
             value,
             worker,
-            reason: Reason::Webhook(what),
+            reason: ShootErrorReason::Webhook(what),
         }
     };
     found.map(as_fault).collect()
 }
 
 /// The indexes of the pools that admission rejects, or `None` if the webhook checks are skipped.
-pub(super) fn said(judged: &Judged<'_>) -> Option<BTreeSet<usize>> {
-    let ends = |fault: &Fault<'_>| {
+pub(super) fn find_rejected_pools(judged: &AdmittedShoot<'_>) -> Option<BTreeSet<usize>> {
+    let ends = |fault: &ShootError<'_>| {
         matches!(
             fault.reason,
-            Reason::Move(_) | Reason::UnknownRegion(_) | Reason::ProviderType { .. }
+            ShootErrorReason::Move(_)
+                | ShootErrorReason::UnknownRegion(_)
+                | ShootErrorReason::ProviderType { .. }
         )
     };
     let refused_early = !judged.mutation.is_empty() && judged.unjudged.is_some();

@@ -3,18 +3,18 @@
 use std::collections::HashMap;
 
 use super::artifact_table::{ArtifactError, ArtifactRow, ArtifactTable};
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::written::Slot;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::image_locations::ImageReferenceField;
 use crate::base::model::cloudprofile::CapabilityDefinition;
 use crate::base::model::path::FieldPath;
-use crate::base::yaml::Value;
+use crate::base::yaml::NodeValue;
 use crate::gardener::capability::ARCHITECTURE;
 
 type CapabilityValues<'a> = Vec<(&'a str, Vec<&'a str>)>;
 
 /// A combination of region and flavor, which needs exactly one row.
 struct ArtifactTarget<'a> {
-    slots: &'a [Slot<'a>],
+    slots: &'a [ImageReferenceField<'a>],
     capabilities: CapabilityValues<'a>,
     /// The line of the row that was assigned to it.
     line: Option<u32>,
@@ -42,7 +42,7 @@ fn describe(region: Option<&str>, capabilities: &CapabilityValues<'_>) -> String
 }
 
 impl<'a> ArtifactTarget<'a> {
-    fn new(item: &'a Item<'_>, slots: &'a [Slot<'a>]) -> Self {
+    fn new(item: &'a DecodedObject<'_>, slots: &'a [ImageReferenceField<'a>]) -> Self {
         let tree = &item.document.tree;
         let mut node = Some(item.object.node);
         let flavor = slots[0].path.steps().iter().find_map(|step| {
@@ -53,7 +53,7 @@ impl<'a> ArtifactTarget<'a> {
             tree.items(list)
                 .iter()
                 .filter_map(|value| match tree.value(*value) {
-                    Value::String(text) => Some(text),
+                    NodeValue::String(text) => Some(text),
                     _ => None,
                 })
         };
@@ -179,8 +179,8 @@ impl ArtifactMatcher<'_> {
 /// Returns the new value of each slot, or all problems with the table.
 pub(super) fn match_artifacts(
     table: &ArtifactTable,
-    item: &Item<'_>,
-    slots: &[Slot<'_>],
+    item: &DecodedObject<'_>,
+    slots: &[ImageReferenceField<'_>],
     definitions: &[CapabilityDefinition<'_>],
 ) -> Result<HashMap<FieldPath, String>, Vec<ArtifactError>> {
     let profile = *item.object.meta.name;

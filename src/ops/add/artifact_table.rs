@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::base::source::Source;
-use crate::base::yaml::{self, Kind, NodeId, Tree, Value};
+use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Tree};
 
 /// The image references of a new version.
 #[derive(Debug)]
@@ -125,11 +125,14 @@ impl ArtifactTable {
                 return Err(self.error(Some(line(problem.span.start)), "invalid YAML or JSON"));
             }
             let tree = &document.tree;
-            let Some(root) = tree.root().filter(|root| tree.value(*root) != Value::Null) else {
+            let Some(root) = tree
+                .root()
+                .filter(|root| tree.value(*root) != NodeValue::Null)
+            else {
                 continue;
             };
             let rows = match tree.node(root).kind {
-                Kind::Sequence(rows) => rows,
+                NodeKind::Sequence(rows) => rows,
                 _ => std::slice::from_ref(&root),
             };
             for row in rows {
@@ -181,7 +184,7 @@ fn split_record(line: &str, delimiter: char) -> Option<Vec<String>> {
     while let Some(character) = characters.next() {
         match character {
             '"' if is_quoted && characters.next_if_eq(&'"').is_some() => {
-                cells.last_mut()?.push('"')
+                cells.last_mut()?.push('"');
             }
             '"' => is_quoted = !is_quoted,
             _ if character == delimiter && !is_quoted => cells.push(String::new()),
@@ -194,11 +197,11 @@ fn split_record(line: &str, delimiter: char) -> Option<Vec<String>> {
 /// Flattens a row, including its `capabilities` map. Lists become comma-separated values.
 fn yaml_cells(tree: &Tree<'_>, row: NodeId) -> Option<Vec<(String, String)>> {
     let scalar = |node: &NodeId| match tree.node(tree.target(*node)).kind {
-        _ if tree.value(*node) == Value::Null => Some(String::new()),
-        Kind::Scalar { text, .. } => Some(text.trim().to_owned()),
+        _ if tree.value(*node) == NodeValue::Null => Some(String::new()),
+        NodeKind::Scalar { text, .. } => Some(text.trim().to_owned()),
         _ => None,
     };
-    if !matches!(tree.node(tree.target(row)).kind, Kind::Mapping(_)) {
+    if !matches!(tree.node(tree.target(row)).kind, NodeKind::Mapping(_)) {
         return None;
     }
     let mut cells = Vec::new();
@@ -206,7 +209,7 @@ fn yaml_cells(tree: &Tree<'_>, row: NodeId) -> Option<Vec<(String, String)>> {
         let name = tree.key(entry.key);
         if name == "capabilities" {
             cells.extend(yaml_cells(tree, entry.value)?);
-        } else if tree.value(entry.value) == Value::Sequence {
+        } else if tree.value(entry.value) == NodeValue::Sequence {
             let values: Option<Vec<String>> = tree.items(entry.value).iter().map(scalar).collect();
             cells.push((name.to_owned(), values?.join(",")));
         } else {

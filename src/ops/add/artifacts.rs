@@ -1,13 +1,13 @@
 //! Locates the image references of a new version.
 
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::written::{Slot, lists};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::image_locations::{ImageReferenceField, find_version_lists};
 use crate::base::source::Place;
-use crate::gardener::provider::config::Fields;
+use crate::gardener::provider::config::ProviderFieldNames;
 
 /// An image reference that the user has to fill in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ToFill {
+pub struct BlankReference {
     /// The empty value in the new text.
     pub place: Place,
     /// The path of the field in the object.
@@ -24,14 +24,14 @@ pub struct ToFill {
 
 /// Returns the image reference fields of a version.
 pub(super) fn reference_slots<'t>(
-    item: &'t Item<'_>,
-    fields: Option<&Fields>,
+    item: &'t DecodedObject<'_>,
+    fields: Option<&ProviderFieldNames>,
     image: &str,
     version: &str,
-) -> Vec<Slot<'t>> {
+) -> Vec<ImageReferenceField<'t>> {
     fields
         .into_iter()
-        .flat_map(|fields| lists(item, fields, image))
+        .flat_map(|fields| find_version_lists(item, fields, image))
         .flat_map(|list| list.versions)
         .filter(|listed| listed.version == version)
         .flat_map(|listed| listed.slots)
@@ -40,17 +40,17 @@ pub(super) fn reference_slots<'t>(
 
 /// Pairs the references of the new version with those of the copied version `like`.
 pub(super) fn blank_references(
-    new: &Item<'_>,
-    fields: Option<&Fields>,
+    new: &DecodedObject<'_>,
+    fields: Option<&ProviderFieldNames>,
     (image, version): (&str, &str),
-    (old, like): (&Item<'_>, &str),
-) -> Vec<ToFill> {
+    (old, like): (&DecodedObject<'_>, &str),
+) -> Vec<BlankReference> {
     let new_slots = reference_slots(new, fields, image, version);
     let old_slots = reference_slots(old, fields, image, like);
     new_slots
         .into_iter()
         .zip(old_slots)
-        .map(|(slot, before)| ToFill {
+        .map(|(slot, before)| BlankReference {
             place: Place {
                 file: new.file,
                 span: new.document.tree.span(slot.node),

@@ -6,18 +6,18 @@ use std::collections::HashMap;
 use serde_json::json;
 
 use super::selection::superseded_versions;
-use super::{LeftOut, Request};
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::provided::Provided;
-use crate::analysis::resolution::written::{Listed, lists};
-use crate::analysis::uses::{Key, What, versions};
+use super::{AddRequest, LifecycleChange};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::resolution::image_locations::{ProviderVersionNode, find_version_lists};
+use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::yaml::NodeId;
-use crate::edit::{Fragment, FragmentEntry, ItemCopy, ObjectEditor, list};
+use crate::edit::{Fragment, FragmentEntry, ItemCopy, ObjectEditor, block_list};
 use crate::ops::retire::deprecate_version;
 
 const CLASSIFICATION: &str = "classification";
@@ -25,13 +25,13 @@ const LIFECYCLE: &str = "lifecycle";
 const EXPIRATION: &str = "expirationDate";
 
 pub(super) struct VersionCopier<'a> {
-    item: &'a Item<'a>,
+    item: &'a DecodedObject<'a>,
     spec: &'a CloudProfile<'a>,
-    provided: Option<&'a Provided<'a>>,
-    request: Request<'a>,
+    provided: Option<&'a ProfileExtension<'a>>,
+    request: AddRequest<'a>,
     /// How the new version is classified.
     classification: Classification,
-    pub left_out: Vec<LeftOut>,
+    pub left_out: Vec<LifecycleChange>,
     /// The existing versions to deprecate.
     pub deprecated: Vec<&'a str>,
     expiration: Option<Time>,
@@ -40,16 +40,17 @@ pub(super) struct VersionCopier<'a> {
 
 impl<'a> VersionCopier<'a> {
     pub fn new(
-        item: &'a Item<'a>,
+        item: &'a DecodedObject<'a>,
         spec: &'a CloudProfile<'a>,
-        provided: Option<&'a Provided<'a>>,
-        request: Request<'a>,
+        provided: Option<&'a ProfileExtension<'a>>,
+        request: AddRequest<'a>,
         now: Time,
     ) -> Self {
-        let like = versions(spec, request.entry).find(|known| *known.version == request.like);
+        let like =
+            sibling_versions(spec, request.entry).find(|known| *known.version == request.like);
         let copied = like.map(|like| like.classification_at(now));
         let classification = request.classification.unwrap_or(match copied {
-            Some(Current::Known(Classification::Preview)) => Classification::Preview,
+            Some(CurrentClassification::Known(Classification::Preview)) => Classification::Preview,
             _ => Classification::Supported,
         });
         let mut copier = Self {
@@ -82,16 +83,16 @@ impl<'a> VersionCopier<'a> {
         let has_part = tree
             .get(self.item.object.node, "spec")
             .is_some_and(|spec| tree.get(spec.value, "providerConfig").is_some());
-        self.request.entry.what == What::ImageVersion && has_part && self.provided.is_none()
+        self.request.entry.what == EntryKind::ImageVersion && has_part && self.provided.is_none()
     }
 
     /// Returns the lifecycle fields that differ from the copied version.
-    fn changes(&self, like: &ExpirableVersion<'_>) -> Vec<LeftOut> {
+    fn changes(&self, like: &ExpirableVersion<'_>) -> Vec<LifecycleChange> {
         let word = self.classification.as_str();
         let mut changes = Vec::new();
         let mut change = |field, before: String, after: Option<&str>| {
             if after != Some(before.as_str()) {
-                changes.push(LeftOut {
+                changes.push(LifecycleChange {
                     field,
                     before,
                     after: after.map(str::to_owned),
@@ -130,14 +131,14 @@ impl<'a> VersionCopier<'a> {
         let mut editor = ObjectEditor::new(self.item)?;
         // This must come first, because the insertion shifts list indices.
         for name in &self.deprecated {
-            let entry = Key {
+            let entry = EntryKey {
                 name,
                 ..self.request.entry
             };
             deprecate_version(&mut editor, self.item, entry, self.expiration, self.now)?;
         }
         self.add_to_spec(&mut editor)?;
-        if self.request.entry.what == What::ImageVersion {
+        if self.request.entry.what == EntryKind::ImageVersion {
             self.add_to_provider_config(&mut editor, references)?;
         }
         editor.finish()
@@ -148,7 +149,7 @@ impl<'a> VersionCopier<'a> {
         let like = self.request.like;
         let spec = tree.get(self.item.object.node, "spec")?.value;
         let (path, map, known): (FieldPath, NodeId, Vec<&ExpirableVersion<'_>>) =
-            if self.request.entry.what == What::KubernetesVersion {
+            if self.request.entry.what == EntryKind::KubernetesVersion {
                 let map = tree.get(spec, "kubernetes")?.value;
                 let known = self.spec.kubernetes_versions.iter().collect();
                 ("spec.kubernetes.versions".into(), map, known)
@@ -180,7 +181,7 @@ impl<'a> VersionCopier<'a> {
         let names: Vec<&str> = known.iter().map(|entry| *entry.version).collect();
         let item = *tree.items(list).get(at)?;
         let copy = self.copy_spec_entry(&path.clone().index(at), item)?;
-        editor.insert(
+        editor.insert_copies(
             &path,
             list,
             insertion_index(&names, self.request.entry.name),
@@ -195,7 +196,7 @@ impl<'a> VersionCopier<'a> {
             let word = || Fragment::Flow(json!(self.classification.as_str()));
             let value = match (&change.after, change.field) {
                 (None, _) => {
-                    if scratch.layout.is_shared(item) {
+                    if scratch.layout.uses_aliases(item) {
                         scratch
                             .expected_at(at)?
                             .as_object_mut()?
@@ -205,7 +206,7 @@ impl<'a> VersionCopier<'a> {
                     }
                     continue;
                 }
-                (Some(_), LIFECYCLE) => list([Fragment::Map(vec![FragmentEntry::New(
+                (Some(_), LIFECYCLE) => block_list([Fragment::Map(vec![FragmentEntry::New(
                     CLASSIFICATION,
                     word(),
                 )])]),
@@ -244,7 +245,7 @@ impl<'a> VersionCopier<'a> {
             return Some(());
         };
         let (item, entry) = (self.item, self.request.entry);
-        for list in lists(item, &provided.provider.fields, entry.image) {
+        for list in find_version_lists(item, &provided.provider.fields, entry.image) {
             let mut copies = Vec::new();
             for (at, listed) in list.versions.iter().enumerate() {
                 if listed.version == self.request.like {
@@ -260,7 +261,7 @@ impl<'a> VersionCopier<'a> {
             }
             let names: Vec<&str> = list.versions.iter().map(|listed| listed.version).collect();
             let at = insertion_index(&names, entry.name);
-            editor.insert(&list.path, list.node, at, copies)?;
+            editor.insert_copies(&list.path, list.node, at, copies)?;
         }
         Some(())
     }
@@ -268,7 +269,7 @@ impl<'a> VersionCopier<'a> {
     fn copy_provider_entry(
         &self,
         at: &FieldPath,
-        listed: &Listed<'_>,
+        listed: &ProviderVersionNode<'_>,
         references: &HashMap<FieldPath, String>,
     ) -> Option<ItemCopy> {
         let mut scratch = ObjectEditor::new(self.item)?;

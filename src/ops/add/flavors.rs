@@ -1,17 +1,17 @@
 //! Groups machine types by the flavor that a new version selects for them.
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::usable::Usable;
-use crate::analysis::uses::Key;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::parents::ParentIndex;
+use crate::analysis::uses::EntryKey;
 use crate::base::source::Sources;
-use crate::gardener::capability::Selected;
-use crate::gardener::matching::{Matcher, Verdict};
+use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::matching::{Matcher, PairVerdict};
 
 /// The machine types that select the same flavor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Winner {
+pub struct FlavorGroup {
     /// The flavor's index. Has several entries if ambiguous, and none in the legacy format.
     pub flavors: Vec<usize>,
     /// Their capabilities, or the architecture in the legacy format.
@@ -21,13 +21,13 @@ pub struct Winner {
     pub machine_types: Vec<String>,
 }
 
-pub(super) fn winners(
-    item: &Item<'_>,
-    parents: &Parents<'_>,
-    entry: Key<'_>,
+pub(super) fn group_by_selected_flavor(
+    item: &DecodedObject<'_>,
+    parents: &ParentIndex<'_>,
+    entry: EntryKey<'_>,
     sources: &Sources,
-) -> Vec<Winner> {
-    let Some(Ok(usable)) = Usable::new(item, parents, sources) else {
+) -> Vec<FlavorGroup> {
+    let Some(Ok(usable)) = EffectiveProfile::new(item, parents, sources) else {
         return Vec::new();
     };
     let matcher = Matcher::new(&usable.profile);
@@ -36,12 +36,12 @@ pub(super) fn winners(
     }) else {
         return Vec::new();
     };
-    let mut found: Vec<Winner> = Vec::new();
+    let mut found: Vec<FlavorGroup> = Vec::new();
     for machine in matcher.machines() {
-        let fits = matcher.verdict(machine, version) == Verdict::Fits;
+        let fits = matcher.verdict(machine, version) == PairVerdict::Fits;
         let flavors = match &matcher.answer(machine, version).selected {
-            Selected::One(one) if fits => vec![*one],
-            Selected::Ambiguous(tied) if fits => tied.clone(),
+            SelectionOutcome::One(one) if fits => vec![*one],
+            SelectionOutcome::Ambiguous(tied) if fits => tied.clone(),
             _ => Vec::new(),
         };
         let name = (*machine.machine_type.name).to_owned();
@@ -55,7 +55,7 @@ pub(super) fn winners(
             let all = &version.version.capability_flavors;
             let capabilities = flavors.iter().filter_map(|at| all.get(*at));
             capabilities
-                .map(|flavor| messages::capabilities(&flavor.capabilities))
+                .map(|flavor| messages::format_capabilities(&flavor.capabilities))
                 .collect()
         };
         match found
@@ -63,7 +63,7 @@ pub(super) fn winners(
             .find(|known| (&known.flavors, &known.of, known.fits) == (&flavors, &labels, fits))
         {
             Some(known) => known.machine_types.push(name),
-            None => found.push(Winner {
+            None => found.push(FlavorGroup {
                 flavors,
                 of: labels,
                 fits,

@@ -11,12 +11,12 @@ use std::collections::HashMap;
 use std::fmt;
 
 pub(crate) use artifact_table::{ArtifactError, ArtifactTable};
-pub use artifacts::ToFill;
-pub use flavors::Winner;
+pub use artifacts::BlankReference;
+pub use flavors::FlavorGroup;
 
-use crate::analysis::landscape::{Input, Item, read};
-use crate::analysis::resolution::written::Slot;
-use crate::analysis::uses::{Key, versions};
+use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
+use crate::analysis::resolution::image_locations::ImageReferenceField;
+use crate::analysis::uses::{EntryKey, sibling_versions};
 use crate::analysis::{Manifests, Snapshot, messages};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::ExpirableVersion;
@@ -24,10 +24,10 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
-use crate::check::lint::brought;
+use crate::check::lint::introduced_errors;
 use crate::ops::diff::{Diff, diff};
 use crate::ops::editing::EditedFiles;
-pub use crate::ops::retire::{Refused, Texts};
+pub use crate::ops::retire::{EditErrorMessage, EditInputs};
 
 use artifact_matching::match_artifacts;
 use artifacts::{blank_references, reference_slots};
@@ -35,9 +35,9 @@ use copy::VersionCopier;
 use selection::{check_profile, select_template};
 
 #[derive(Clone, Copy, Debug)]
-pub struct Request<'r> {
+pub struct AddRequest<'r> {
     /// The new entry: a Kubernetes version or an image version.
-    pub entry: Key<'r>,
+    pub entry: EntryKey<'r>,
     /// The version to copy. If empty, the nearest lower version is used.
     pub like: &'r str,
     /// Defaults to preview if the copied version is in preview, and to supported otherwise.
@@ -48,7 +48,7 @@ pub struct Request<'r> {
 
 /// A lifecycle field that is not copied verbatim.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LeftOut {
+pub struct LifecycleChange {
     /// `expirationDate`, `classification` or `lifecycle`.
     pub field: &'static str,
     /// The value in the copied version.
@@ -63,8 +63,8 @@ pub struct Addition<'a> {
     /// The original and the edited files.
     pub sources: &'a Sources,
     /// The profile before the edit.
-    pub profile: &'a Item<'a>,
-    pub entry: Key<'a>,
+    pub profile: &'a DecodedObject<'a>,
+    pub entry: EntryKey<'a>,
     pub like: &'a str,
     /// The new text of the profile's file.
     pub text: &'a str,
@@ -72,15 +72,15 @@ pub struct Addition<'a> {
     pub place: Place,
     /// The new version's current classification.
     pub classification: &'a str,
-    pub left_out: &'a [LeftOut],
+    pub left_out: &'a [LifecycleChange],
     /// The blank image references, in file order.
-    pub artifacts: &'a [ToFill],
+    pub artifacts: &'a [BlankReference],
     /// Whether `lint` reports an error for each of them until it is filled in.
     pub are_reported: bool,
     /// Whether the provider is unsupported, so that `providerConfig` was not updated.
     pub is_part_unknown: bool,
     /// The machine types, grouped by selected flavor.
-    pub winners: &'a [Winner],
+    pub winners: &'a [FlavorGroup],
     /// The errors that the edit introduces, apart from blank image references.
     pub errors: &'a [String],
     /// Whether classifying the version as preview would resolve those errors.
@@ -95,11 +95,11 @@ pub struct Addition<'a> {
 /// Fails unless exactly one profile lists the version to copy, if the new version exists, or if the
 /// file cannot be edited safely.
 pub fn add<T>(
-    texts: Texts<'_>,
-    request: Request<'_>,
+    texts: EditInputs<'_>,
+    request: AddRequest<'_>,
     settings: &Settings,
     tell: impl FnOnce(&Addition<'_>) -> T,
-) -> Result<T, Refused> {
+) -> Result<T, EditErrorMessage> {
     add_version(
         texts,
         request,
@@ -132,7 +132,7 @@ pub(crate) struct RelatedChanges {
 #[derive(Debug)]
 pub(crate) enum AddError {
     /// The profile is missing, ambiguous, unreadable or already lists the version.
-    Profile(Refused),
+    Profile(EditErrorMessage),
     Uneditable {
         profile: String,
     },
@@ -163,14 +163,14 @@ impl std::error::Error for AddError {}
 
 /// Like [`add`], with options.
 pub(crate) fn add_version<T>(
-    texts: Texts<'_>,
-    request: Request<'_>,
+    texts: EditInputs<'_>,
+    request: AddRequest<'_>,
     options: AddOptions<'_>,
     settings: &Settings,
     report: impl FnOnce(&Addition<'_>, RelatedChanges) -> T,
 ) -> Result<T, AddError> {
     let (sources, entry, now) = (texts.sources, request.entry, settings.now);
-    let files = read(sources, texts.inputs);
+    let files = parse_files(sources, texts.inputs);
     let manifests = Manifests::new(&files, &[]);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let (item, like) = select_template(&snapshot, texts, request).map_err(AddError::Profile)?;
@@ -179,7 +179,7 @@ pub(crate) fn add_version<T>(
     let slots = reference_slots(item, fields, entry.image, like);
     let references = new_references(options.artifacts, item, &slots, &snapshot)?;
     let copier_for = |classification, deprecate: bool| {
-        let request = Request {
+        let request = AddRequest {
             like,
             classification,
             ..request
@@ -195,7 +195,7 @@ pub(crate) fn add_version<T>(
         options.deprecate_previous,
     );
     let uneditable = || AddError::Uneditable {
-        profile: messages::object(item),
+        profile: messages::describe_object(item),
     };
     let text = copier.text(&references).ok_or_else(uneditable)?;
     // For validation, the copied references stand in for those that are left blank.
@@ -214,7 +214,7 @@ pub(crate) fn add_version<T>(
     };
 
     let file = edited.sources.add(item.source.with_text(text.as_str()));
-    let output = read(&edited.sources, &[Input { file, fault: None }]);
+    let output = parse_files(&edited.sources, &[InputFile { file, fault: None }]);
     let context = files.iter().filter(|file| file.file != item.file);
     let new_manifests = Manifests::with_preview(&output, context, Preview::default());
     let new_snapshot = new_manifests.snapshot(&edited.sources, &settings.provider_rules);
@@ -226,7 +226,7 @@ pub(crate) fn add_version<T>(
     };
     let are_reported = blanks.is_empty() || {
         let blank = EditedFiles::new(sources, [(item.file, text.as_str())]);
-        brought(&errors, blank.new_errors(&files, settings)).len() >= blanks.len()
+        introduced_errors(&errors, blank.new_errors(&files, settings)).len() >= blanks.len()
     };
     let related = RelatedChanges {
         filled_references: known_references.len(),
@@ -252,7 +252,12 @@ pub(crate) fn add_version<T>(
             artifacts: &blanks,
             are_reported,
             is_part_unknown: copier.is_part_unknown(),
-            winners: &flavors::winners(new_item, new_snapshot.parents(), entry, &edited.sources),
+            winners: &flavors::group_by_selected_flavor(
+                new_item,
+                new_snapshot.parents(),
+                entry,
+                &edited.sources,
+            ),
             errors: &edited.describe(&errors),
             preview_helps: resolves_errors(
                 Some(Classification::Preview),
@@ -267,8 +272,8 @@ pub(crate) fn add_version<T>(
 /// Returns the value for each image reference: from `table`, or else blank.
 fn new_references<'a>(
     table: Option<&ArtifactTable>,
-    item: &'a Item<'a>,
-    slots: &[Slot<'_>],
+    item: &'a DecodedObject<'a>,
+    slots: &[ImageReferenceField<'_>],
     snapshot: &Snapshot<'a>,
 ) -> Result<HashMap<FieldPath, String>, AddError> {
     let Some(table) = table else {
@@ -281,22 +286,29 @@ fn new_references<'a>(
         .profile_for(item)
         .map_or(&[][..], |usable| &usable.profile.machine_capabilities[..]);
     match_artifacts(table, item, slots, definitions).map_err(|errors| AddError::Artifacts {
-        profile: messages::object(item),
+        profile: messages::describe_object(item),
         errors,
     })
 }
 
 /// Finds the edited counterpart of `original`, and the new version in it.
 fn find_added<'a>(
-    items: &'a [Item<'a>],
-    original: &Item<'_>,
-    entry: Key<'_>,
-) -> Option<(&'a Item<'a>, &'a ExpirableVersion<'a>)> {
+    items: &'a [DecodedObject<'a>],
+    original: &DecodedObject<'_>,
+    entry: EntryKey<'_>,
+) -> Option<(&'a DecodedObject<'a>, &'a ExpirableVersion<'a>)> {
     let item = items.iter().find(|item| {
         (item.document.index, &item.object.prefix)
             == (original.document.index, &original.object.prefix)
     })?;
-    let version =
-        versions(item.body.profile()?, entry).find(|listed| *listed.version == entry.name)?;
+    let version = sibling_versions(item.body.profile()?, entry)
+        .find(|listed| *listed.version == entry.name)?;
     Some((item, version))
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AddRequest as Request, BlankReference as ToFill, EditErrorMessage as Refused,
+    EditInputs as Texts, FlavorGroup as Winner, LifecycleChange as LeftOut,
+};

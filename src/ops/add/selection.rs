@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::{Refused, Request, Texts};
-use crate::analysis::landscape::{Body, Item};
-use crate::analysis::resolution::provided::Provided;
-use crate::analysis::resolution::written::lists;
-use crate::analysis::uses::{Key, What, may_list, title, versions};
+use super::{AddRequest, EditErrorMessage, EditInputs};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::resolution::image_locations::find_version_lists;
+use crate::analysis::uses::{EntryKey, EntryKind, entry_title, may_list, sibling_versions};
 use crate::analysis::{Snapshot, messages};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
@@ -20,16 +20,16 @@ use crate::gardener::provider::part::Webhook;
 /// NamespacedCloudProfiles that override its versions.
 pub(super) fn select_template<'a>(
     snapshot: &Snapshot<'a>,
-    texts: Texts<'_>,
-    request: Request<'_>,
-) -> Result<(&'a Item<'a>, &'a str), Refused> {
+    texts: EditInputs<'_>,
+    request: AddRequest<'_>,
+) -> Result<(&'a DecodedObject<'a>, &'a str), EditErrorMessage> {
     let primary: BTreeSet<FileId> = texts
         .inputs
         .iter()
         .take(texts.asked)
         .map(|input| input.file)
         .collect();
-    let profiles: Vec<&Item<'_>> = snapshot
+    let profiles: Vec<&DecodedObject<'_>> = snapshot
         .input
         .items
         .iter()
@@ -43,13 +43,13 @@ pub(super) fn select_template<'a>(
             .unwrap_or_default();
         return Err(format!("no profile{name} found in the input"));
     }
-    let like = Key {
+    let like = EntryKey {
         name: request.like,
         ..request.entry
     };
     let wanted = match request.like {
-        "" => format!("a version lower than {}", title(request.entry)),
-        _ => title(like),
+        "" => format!("a version lower than {}", entry_title(request.entry)),
+        _ => entry_title(like),
     };
     let found: Vec<_> = profiles
         .iter()
@@ -58,37 +58,43 @@ pub(super) fn select_template<'a>(
     let parents: Vec<_> = found
         .iter()
         .copied()
-        .filter(|(item, _)| matches!(item.body, Body::CloudProfile(_)))
+        .filter(|(item, _)| matches!(item.body, ObjectSpec::CloudProfile(_)))
         .collect();
     match (&found[..], &parents[..]) {
         ([one], _) | (_, [one]) => Ok(*one),
         ([], _) => {
             if let Some(unreadable) = profiles.iter().find(|item| may_list(item, like)) {
-                return Err(messages::undecodable(&messages::object(unreadable)));
+                return Err(messages::describe_undecodable(&messages::describe_object(
+                    unreadable,
+                )));
             }
             let known: BTreeSet<&str> = profiles
                 .iter()
                 .filter_map(|item| item.body.profile())
-                .flat_map(|spec| versions(spec, like))
+                .flat_map(|spec| sibling_versions(spec, like))
                 .map(|known| *known.version)
                 .collect();
             let hint = match request.like {
                 "" if !known.is_empty() => "; use --like to select the version to copy".to_owned(),
-                name => messages::instead(name, "versions", &known),
+                name => messages::suggest_alternatives(name, "versions", &known),
             };
             Err(format!("no profile in the input lists {wanted}{hint}"))
         }
         _ => {
             let items: Vec<_> = found.iter().map(|(item, _)| *item).collect();
-            Err(messages::name_one(&wanted, &items, texts.sources))
+            Err(messages::ask_to_select_profile(
+                &wanted,
+                &items,
+                texts.sources,
+            ))
         }
     }
 }
 
 /// Returns the requested version, or else the nearest lower one. Suffixes often mark variants such
 /// as `-gen2`, so a version with the same suffix is preferred.
-fn template_version<'t>(spec: &CloudProfile<'t>, request: Request<'_>) -> Option<&'t str> {
-    let mut names = versions(spec, request.entry).map(|version| *version.version);
+fn template_version<'t>(spec: &CloudProfile<'t>, request: AddRequest<'_>) -> Option<&'t str> {
+    let mut names = sibling_versions(spec, request.entry).map(|version| *version.version);
     if !request.like.is_empty() {
         return names.find(|name| *name == request.like);
     }
@@ -104,14 +110,14 @@ fn template_version<'t>(spec: &CloudProfile<'t>, request: Request<'_>) -> Option
 /// patch version that is explicitly supported. A Kubernetes version only supersedes its own minor.
 pub(super) fn superseded_versions<'t>(
     spec: &CloudProfile<'t>,
-    entry: Key<'_>,
+    entry: EntryKey<'_>,
     now: Time,
 ) -> Vec<&'t str> {
     let Some(new) = Version::parse(entry.name) else {
         return Vec::new();
     };
     let mut lower = Vec::new();
-    for listed in versions(spec, entry) {
+    for listed in sibling_versions(spec, entry) {
         let Some(version) = Version::parse(*listed.version) else {
             continue;
         };
@@ -121,7 +127,7 @@ pub(super) fn superseded_versions<'t>(
             && version.pre == new.pre
             && current.is_active()
             && current != Classification::Preview
-            && (same_minor || entry.what == What::ImageVersion)
+            && (same_minor || entry.what == EntryKind::ImageVersion)
         {
             lower.push((
                 version,
@@ -140,23 +146,23 @@ pub(super) fn superseded_versions<'t>(
 
 /// Checks that the version can be added, and returns the profile's spec and provider configuration.
 pub(super) fn check_profile<'a>(
-    item: &'a Item<'a>,
+    item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
-    entry: Key<'_>,
-) -> Result<(&'a CloudProfile<'a>, Option<Provided<'a>>), Refused> {
-    let name = messages::object(item);
+    entry: EntryKey<'_>,
+) -> Result<(&'a CloudProfile<'a>, Option<ProfileExtension<'a>>), EditErrorMessage> {
+    let name = messages::describe_object(item);
     let spec = item
         .body
         .profile()
         .filter(|_| item.is_decoded())
-        .ok_or_else(|| messages::undecodable(&name))?;
+        .ok_or_else(|| messages::describe_undecodable(&name))?;
     if let Some(copies) = snapshot.input.unclear_with(item) {
-        return Err(messages::unclear(&copies, snapshot.sources));
+        return Err(messages::describe_duplicates(&copies, snapshot.sources));
     }
-    if versions(spec, entry).any(|known| *known.version == entry.name) {
-        return Err(format!("{name} already lists {}", title(entry)));
+    if sibling_versions(spec, entry).any(|known| *known.version == entry.name) {
+        return Err(format!("{name} already lists {}", entry_title(entry)));
     }
-    if matches!(item.body, Body::NamespacedCloudProfile(_)) {
+    if matches!(item.body, ObjectSpec::NamespacedCloudProfile(_)) {
         snapshot
             .parent_of(item)
             .map_err(|reason| describe_uncertainty(&reason, snapshot.sources))?;
@@ -164,11 +170,11 @@ pub(super) fn check_profile<'a>(
     let provided = snapshot.parents().provided(item, snapshot.sources);
     if let Some(provided) = &provided {
         if provided.undecodable(Webhook::Validator).is_some() {
-            return Err(messages::undecodable(&format!(
+            return Err(messages::describe_undecodable(&format!(
                 "`providerConfig` of {name}"
             )));
         }
-        let lists = lists(item, &provided.provider.fields, entry.image);
+        let lists = find_version_lists(item, &provided.provider.fields, entry.image);
         if lists
             .iter()
             .flat_map(|list| &list.versions)
@@ -177,7 +183,7 @@ pub(super) fn check_profile<'a>(
             return Err(format!(
                 "`providerConfig` of {name} already lists {}, but `spec.machineImages` does not; \
                  remove it from `providerConfig`, or add the version manually",
-                title(entry)
+                entry_title(entry)
             ));
         }
     }

@@ -5,11 +5,11 @@ pub mod policy;
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::{Input, ReadFile, read};
-use crate::base::config::{Choice, Gates, Settings};
+use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
+use crate::base::config::{Gates, RuleSelection, Settings};
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::{lint_among, lint_read, take_upgrade_findings};
+use crate::check::lint::{lint_parsed, lint_with_context, take_upgrade_findings};
 use crate::ops::diff::{Diff, Revisions, diff};
 
 pub use new_findings::LintComparison;
@@ -18,9 +18,9 @@ pub use new_findings::LintComparison;
 #[derive(Clone, Copy)]
 pub struct CheckRequest<'a> {
     pub sources: &'a Sources,
-    pub old: &'a [Input],
-    pub new: &'a [Input],
-    pub context: &'a [Input],
+    pub old: &'a [InputFile],
+    pub new: &'a [InputFile],
+    pub context: &'a [InputFile],
     pub settings: &'a Settings,
     /// The feature gates that were configured in the base revision.
     pub base_gates: Gates,
@@ -38,10 +38,13 @@ pub fn check_change<T>(
     let CheckRequest {
         sources, settings, ..
     } = request;
-    let (new, mut context) = (read(sources, request.new), read(sources, request.context));
+    let (new, mut context) = (
+        parse_files(sources, request.new),
+        parse_files(sources, request.context),
+    );
     let in_base: HashSet<FileId> = request.old.iter().map(|input| input.file).collect();
     // An unreadable file stays on both sides, where `diff` recognizes it as an existing problem.
-    let is_readable = |file: &ReadFile<'_>| {
+    let is_readable = |file: &ParsedFile<'_>| {
         file.template.is_none()
             && file
                 .documents
@@ -53,17 +56,17 @@ pub fn check_change<T>(
         .filter(|file| in_base.contains(&file.file) && is_readable(file))
         .map(|file| file.file)
         .collect();
-    let old: Vec<Input> = request
+    let old: Vec<InputFile> = request
         .old
         .iter()
         .filter(|input| !shared.contains(&input.file))
         .copied()
         .collect();
-    let old = read(sources, &old);
+    let old = parse_files(sources, &old);
 
     let exports = &sources.deployment().stored_files;
-    let lint = |files: Vec<&ReadFile<'_>>, others: Vec<&ReadFile<'_>>, settings: &Settings| {
-        let others: Vec<&ReadFile<'_>> = others
+    let lint = |files: Vec<&ParsedFile<'_>>, others: Vec<&ParsedFile<'_>>, settings: &Settings| {
+        let others: Vec<&ParsedFile<'_>> = others
             .into_iter()
             .chain(
                 context
@@ -71,7 +74,7 @@ pub fn check_change<T>(
                     .filter(|file| !exports.contains(&file.file.0)),
             )
             .collect();
-        lint_read(sources, [&files, &others, &[]], settings, &mut |_, _| {})
+        lint_parsed(sources, [&files, &others, &[]], settings, &mut |_, _| {})
     };
     let mut outcome = lint(new.iter().collect(), Vec::new(), settings);
     let upgrade = take_release_findings(request, &mut outcome.findings);
@@ -111,7 +114,7 @@ pub fn check_change<T>(
     };
     // Suppressing a finding does not make the API server accept the object.
     let unsuppressed = Settings {
-        choice: Choice::default(),
+        choice: RuleSelection::default(),
         level: Severity::Note,
         silences: false,
         baseline: None,
@@ -137,6 +140,6 @@ fn take_release_findings(request: CheckRequest<'_>, findings: &mut Vec<Finding>)
         gates: request.base_gates,
         ..request.settings.clone()
     };
-    let before = lint_among(&sources, request.new, &context, &[], &settings);
+    let before = lint_with_context(&sources, request.new, &context, &[], &settings);
     take_upgrade_findings(&before.findings, findings, deployment.release)
 }

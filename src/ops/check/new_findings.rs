@@ -4,11 +4,11 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::object::{ObjectKind, qualified};
+use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::Outcome;
-use crate::check::rules::{self, Role};
-use crate::ops::diff::{Diff, State};
+use crate::check::lint::LintOutcome;
+use crate::check::rules::{self, RuleRole};
+use crate::ops::diff::{ChangeState, Diff};
 
 /// The result of linting a revision, compared with its base.
 #[derive(Debug, Default)]
@@ -42,13 +42,13 @@ fn identity(finding: &Finding) -> (&'static str, String) {
 impl LintComparison {
     /// `lint_base` lints the base revision of the changed files and of the given ones.
     pub(super) fn new(
-        outcome: Outcome,
+        outcome: LintOutcome,
         deny: Severity,
         unchanged: &HashSet<FileId>,
         sources: &Sources,
         lint_base: impl FnOnce(&HashSet<FileId>) -> Vec<Finding>,
     ) -> Self {
-        let Outcome {
+        let LintOutcome {
             mut findings,
             summary,
             files,
@@ -99,7 +99,8 @@ impl LintComparison {
         // update or reports a risk, which the policy may accept.
         let mut covered = HashSet::new();
         for object in &diff.objects {
-            if object.item.object.kind == ObjectKind::Shoot && object.state == State::Changed {
+            if object.item.object.kind == ObjectKind::Shoot && object.state == ChangeState::Changed
+            {
                 covered.insert((object.item.file, object.item.object.qualified()));
             }
             for (impact, _) in object
@@ -111,13 +112,13 @@ impl LintComparison {
                     impact
                         .pools
                         .iter()
-                        .map(|pool| (pool.at.file, qualified(pool.namespace, pool.shoot))),
+                        .map(|pool| (pool.at.file, qualified_name(pool.namespace, pool.shoot))),
                 );
             }
         }
         let is_covered = |finding: &Finding| {
             (matches!(finding.origin, Origin::Admission | Origin::Provider)
-                || rules::role(finding.rule) == Some(Role::Unchecked))
+                || rules::role(finding.rule) == Some(RuleRole::Unchecked))
                 && finding.subject.kind() == ObjectKind::Shoot.as_str()
                 && covered.contains(&(finding.place.file, finding.subject.qualified()))
         };

@@ -2,9 +2,9 @@
 
 use serde_json::{Map, Value};
 
-use crate::analysis::impact::PoolUse;
+use crate::analysis::impact::AffectedPool;
 use crate::base::config::file::{AcceptedRisk, CheckPolicy};
-use crate::base::model::object::qualified;
+use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::base::yaml;
 use crate::ops::risk::{Risk, RiskKind};
@@ -32,7 +32,7 @@ pub struct LandscapePolicy<'p> {
 }
 
 impl<'p> LandscapePolicy<'p> {
-    pub fn decide(self, risk: Risk, pools: &[PoolUse<'_>]) -> RiskDecision<'p> {
+    pub fn decide(self, risk: Risk, pools: &[AffectedPool<'_>]) -> RiskDecision<'p> {
         let notice = i64::from(self.policy.forced_upgrade_days) * SECONDS_PER_DAY;
         if risk.kind == RiskKind::ForcedUpgrade
             && !risk.occurs_by(Time::from_unix(self.now.unix() + notice))
@@ -44,7 +44,7 @@ impl<'p> LandscapePolicy<'p> {
         }
         let mut reasons = Vec::new();
         for pool in pools {
-            let shoot = qualified(pool.namespace, pool.shoot);
+            let shoot = qualified_name(pool.namespace, pool.shoot);
             match self
                 .policy
                 .accept

@@ -1,13 +1,13 @@
 //! The result of comparing one object.
 
-use crate::analysis::impact::{Impact, Kind, List, PoolUse, Refusal};
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::impact::{AffectedPool, Impact, ImpactEntryKind, ImpactKind, RejectionScope};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::object::ObjectKind;
 
 /// How a change affects an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum State {
+pub enum ChangeState {
     /// The object is only in the new revision.
     Added,
     /// The object is only in the old revision.
@@ -25,17 +25,17 @@ pub enum State {
 #[derive(Debug)]
 pub struct ChangedObject<'a> {
     /// The new object, or the old one if it is removed.
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// How the object changes.
-    pub state: State,
+    pub state: ChangeState,
     /// The old and the new effective profile, for a profile that is in both revisions.
-    pub profiles: Option<[&'a Usable<'a>; 2]>,
+    pub profiles: Option<[&'a EffectiveProfile<'a>; 2]>,
     /// Whether another object in the input has the same kind and name.
     pub has_namesake: bool,
     /// The old object, if it has a different name.
-    pub other: Option<&'a Item<'a>>,
+    pub other: Option<&'a DecodedObject<'a>>,
     /// The objects that still reference the removed or renamed profile.
-    pub lost: Lost<'a>,
+    pub lost: DanglingReferences<'a>,
     /// Whether some image versions lack the flavors that creating the profile would require.
     pub lacks_flavors: bool,
     /// The changed fields whose effect is not analyzed.
@@ -46,14 +46,14 @@ pub struct ChangedObject<'a> {
 
 /// The objects that still reference a removed profile.
 #[derive(Clone, Debug, Default)]
-pub struct Lost<'a> {
+pub struct DanglingReferences<'a> {
     /// The Shoots. The profile's finalizer blocks its deletion while there are any.
-    pub shoots: Vec<&'a Item<'a>>,
+    pub shoots: Vec<&'a DecodedObject<'a>>,
     /// NamespacedCloudProfiles, which lose their parent.
-    pub children: Vec<&'a Item<'a>>,
+    pub children: Vec<&'a DecodedObject<'a>>,
 }
 
-impl<'a> Lost<'a> {
+impl<'a> DanglingReferences<'a> {
     /// Whether nothing references the profile.
     #[must_use]
     pub fn is_empty(&self) -> bool {
@@ -61,7 +61,7 @@ impl<'a> Lost<'a> {
     }
 
     /// The Shoots, then the NamespacedCloudProfiles.
-    pub fn all(&self) -> impl Iterator<Item = &'a Item<'a>> {
+    pub fn all(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
         self.shoots.iter().chain(&self.children).copied()
     }
 }
@@ -69,12 +69,12 @@ impl<'a> Lost<'a> {
 impl ChangedObject<'_> {
     /// The worker pools and Shoots for which every later update is rejected. The flag is set if
     /// updates end in an internal error instead, because the machine type is missing.
-    pub fn broken(&self) -> impl Iterator<Item = (&PoolUse<'_>, bool)> {
+    pub fn broken(&self) -> impl Iterator<Item = (&AffectedPool<'_>, bool)> {
         let breaks = |impact: &&Impact<'_>| match impact.refusal() {
-            Some(Refusal::EveryUpdate) => true,
+            Some(RejectionScope::EveryUpdate) => true,
             // If only the maintenance target lacks a provider image, updates still work today.
-            Some(Refusal::Webhook) => impact.kind() == Kind::NoArtifact,
-            Some(Refusal::NewPools | Refusal::Change) | None => false,
+            Some(RejectionScope::Webhook) => impact.kind() == ImpactKind::NoArtifact,
+            Some(RejectionScope::NewPools | RejectionScope::Change) | None => false,
         };
         self.impacts.iter().filter(breaks).flat_map(|impact| {
             let fails = impact.fails_updates();
@@ -85,24 +85,24 @@ impl ChangedObject<'_> {
     /// Whether the verdict or the impacts may depend on the objects that use this profile.
     pub(super) fn may_concern_users(&self) -> bool {
         let concerns = |impact: &Impact<'_>| match impact.kind() {
-            Kind::Impossible
-            | Kind::NoArtifact
-            | Kind::Incompatible
-            | Kind::Removed
-            | Kind::Changed
-            | Kind::Format
-            | Kind::Vocabulary => true,
+            ImpactKind::Impossible
+            | ImpactKind::NoArtifact
+            | ImpactKind::Incompatible
+            | ImpactKind::Removed
+            | ImpactKind::Changed
+            | ImpactKind::Format
+            | ImpactKind::Vocabulary => true,
             // A NamespacedCloudProfile may define an image of this name.
-            Kind::Added => impact.list() == Some(List::MachineImage),
+            ImpactKind::Added => impact.list() == Some(ImpactEntryKind::MachineImage),
             _ => false,
         };
         self.item.object.kind != ObjectKind::Shoot
-            && (self.state == State::Removed || self.impacts.iter().any(concerns))
+            && (self.state == ChangeState::Removed || self.impacts.iter().any(concerns))
     }
 
     /// Whether the profile is removed while it is still referenced.
     #[must_use]
     pub fn is_removed_in_use(&self) -> bool {
-        self.state == State::Removed && !self.lost.is_empty()
+        self.state == ChangeState::Removed && !self.lost.is_empty()
     }
 }

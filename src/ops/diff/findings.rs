@@ -2,8 +2,8 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::landscape::pairing::Ambiguous;
-use crate::analysis::landscape::{Item, Landscape, ReadFile};
+use crate::analysis::landscape::pairing::AmbiguousGroup;
+use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::base::config::Settings;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
@@ -11,17 +11,17 @@ use crate::check::apply::{
     MaterializedObjects, ObjectChange, Simulation, Store, is_rejection, simulate,
 };
 use crate::check::lint;
-use crate::check::rules::{self, Role};
+use crate::check::rules::{self, RuleRole};
 use crate::check::suppress::set_anchors;
-use crate::ops::diff::State;
-use crate::ops::diff::objects::Pair;
+use crate::ops::diff::ChangeState;
+use crate::ops::diff::objects::ObjectPair;
 use crate::ops::diff::stored_shoots::select_shoots;
 
 /// Returns the findings of applying the change, and the stored and merged Shoots for impact analysis.
 pub(super) fn predict_apply<'a>(
-    pairs: &[Pair<'a>],
-    ambiguous: &[Ambiguous<'a>],
-    exports: &'a [Item<'a>],
+    pairs: &[ObjectPair<'a>],
+    ambiguous: &[AmbiguousGroup<'a>],
+    exports: &'a [DecodedObject<'a>],
     [old, new, context]: [&'a Landscape<'a>; 3],
     sources: &'a Sources,
     settings: &'a Settings,
@@ -31,7 +31,7 @@ pub(super) fn predict_apply<'a>(
     let is_updated = |id: usize| {
         pairs
             .get(id)
-            .is_some_and(|pair| pair.state == State::Changed)
+            .is_some_and(|pair| pair.state == ChangeState::Changed)
     };
     let shoots = select_shoots(&simulation, is_updated);
     (
@@ -42,18 +42,18 @@ pub(super) fn predict_apply<'a>(
 
 /// Simulates the change. The ID of a paired object is its index in `pairs`.
 fn apply_change<'a>(
-    pairs: &[Pair<'a>],
-    ambiguous: &[Ambiguous<'a>],
-    exports: &'a [Item<'a>],
+    pairs: &[ObjectPair<'a>],
+    ambiguous: &[AmbiguousGroup<'a>],
+    exports: &'a [DecodedObject<'a>],
     [new, context]: [&'a Landscape<'a>; 2],
     sources: &'a Sources,
     settings: &'a Settings,
 ) -> Simulation<'a> {
     let paired = pairs.iter().map(|pair| ObjectChange {
         // To the API server, an object with a different name is a new object.
-        old: pair.old.filter(|_| pair.state != State::Renamed),
+        old: pair.old.filter(|_| pair.state != ChangeState::Renamed),
         new: pair.new,
-        is_changed: pair.state != State::Same,
+        is_changed: pair.state != ChangeState::Same,
         is_selected: pair.asked,
     });
     // Objects that could not be paired still exist.
@@ -76,7 +76,7 @@ fn collect_findings<'a>(
     sources: &Sources,
     settings: &Settings,
 ) -> Vec<Finding> {
-    let manifests: Vec<&Item<'a>> = simulation
+    let manifests: Vec<&DecodedObject<'a>> = simulation
         .objects
         .iter()
         .map(|object| object.request.manifest)
@@ -85,12 +85,12 @@ fn collect_findings<'a>(
         .iter()
         .map(|item| (item.file, item.document.index))
         .collect();
-    let is_applied = |file: &&ReadFile<'_>| {
+    let is_applied = |file: &&ParsedFile<'_>| {
         file.documents
             .iter()
             .any(|document| documents.contains(&(file.file, document.index)))
     };
-    let mut findings = lint::texts(sources, new.files().iter().copied().filter(is_applied));
+    let mut findings = lint::check_syntax(sources, new.files().iter().copied().filter(is_applied));
     findings.retain(|finding| {
         is_rejection(finding) && documents.contains(&(finding.place.file, finding.subject.document))
     });
@@ -105,7 +105,7 @@ fn collect_findings<'a>(
             .flat_map(|side| side.files().iter().copied())
     };
     set_anchors(&mut findings, files());
-    rules::causes::trace(&mut findings, files(), manifests.into_iter());
+    rules::causes::link_causes(&mut findings, files(), manifests.into_iter());
     lint::sort_findings(&mut findings, sources);
     findings
 }
@@ -117,13 +117,13 @@ pub(super) fn partition_findings(
     let has_role = |finding: &Finding, role| rules::role(finding.rule) == Some(role);
     let (unchecked, checked): (Vec<_>, Vec<_>) = findings
         .into_iter()
-        .partition(|finding| has_role(finding, Role::Unchecked));
+        .partition(|finding| has_role(finding, RuleRole::Unchecked));
     let (errors, notes): (Vec<_>, Vec<_>) = checked
         .into_iter()
         .partition(|finding| finding.severity == Severity::Error);
     // Rejections that require a change to another object come first.
     let (mut rejections, others): (Vec<_>, Vec<_>) = errors.into_iter().partition(|finding| {
-        finding.origin == Origin::Admission && has_role(finding, Role::Change)
+        finding.origin == Origin::Admission && has_role(finding, RuleRole::Change)
     });
     rejections.extend(others);
     (rejections, unchecked, notes)

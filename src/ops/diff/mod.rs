@@ -3,8 +3,8 @@
 //! determined, and `verdict` decides the result in [`Diff::verdict`].
 
 mod changed;
-mod families;
 mod findings;
+mod inherited;
 mod objects;
 mod open_questions;
 mod removed;
@@ -13,26 +13,26 @@ mod shadows;
 mod shoots;
 mod stored_shoots;
 mod unanalyzed;
-mod unknown;
 mod unreadable;
+mod unreadable_values;
 mod verdict;
 
 use std::collections::BTreeSet;
 
 use crate::analysis::Snapshot;
 
-use crate::analysis::landscape::{Landscape, ReadFile};
+use crate::analysis::landscape::{Landscape, ParsedFile};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::MaterializedObjects;
 
-pub use changed::{ChangedObject, Lost, State};
-pub use open_questions::{Open, Why};
-pub use verdict::Verdict;
+pub use changed::{ChangeState, ChangedObject, DanglingReferences};
+pub use open_questions::{OpenQuestion, OpenReason};
+pub use verdict::ChangeVerdict;
 
-use objects::pairs;
-use shadows::Revision;
+use objects::pair_objects;
+use shadows::RevisionFiles;
 use shoots::OneSide;
 
 /// The parsed files of two revisions.
@@ -41,11 +41,11 @@ pub struct Revisions<'s> {
     /// The contents of all files.
     pub sources: &'s Sources,
     /// The files before the change.
-    pub old: Vec<ReadFile<'s>>,
+    pub old: Vec<ParsedFile<'s>>,
     /// The files after the change.
-    pub new: Vec<ReadFile<'s>>,
+    pub new: Vec<ParsedFile<'s>>,
     /// Unchanged files that belong to both revisions.
-    pub context: Vec<ReadFile<'s>>,
+    pub context: Vec<ParsedFile<'s>>,
     /// Whether each revision is a single file. If so, the only objects of a kind are paired even if
     /// their names differ.
     pub are_files: bool,
@@ -68,7 +68,7 @@ pub struct Diff<'a> {
     /// The checks that could not be run.
     pub unchecked: Vec<Finding>,
     /// Other reasons why the verdict is uncertain.
-    pub open: Vec<Open>,
+    pub open: Vec<OpenQuestion>,
     /// Warnings and advice, such as the apply order.
     pub notes: Vec<Finding>,
 }
@@ -111,9 +111,10 @@ pub fn diff<T>(
     consume: impl FnOnce(&Diff<'_>) -> T,
 ) -> T {
     let sources = revisions.sources;
-    let stays = unreadable::unchanged(&revisions.old, &revisions.new);
-    let with_users = unreadable::with_users(&revisions.new, &revisions.context, &stays);
-    let mut unreadable = unreadable::reasons(sources, &revisions.texts());
+    let stays = unreadable::unchanged_documents(&revisions.old, &revisions.new);
+    let with_users =
+        unreadable::possible_user_documents(&revisions.new, &revisions.context, &stays);
+    let mut unreadable = unreadable::explain_unreadable(sources, &revisions.texts());
     let Revisions {
         old,
         new,
@@ -124,8 +125,8 @@ pub fn diff<T>(
     } = &mut revisions;
     let is_asked = |file: FileId| asked.as_ref().is_none_or(|asked| asked.contains(&file));
     let is_context = |file: FileId| asked.as_ref().is_some_and(|asked| !asked.contains(&file));
-    let [hidden_before, hidden_after, _] =
-        [&mut *old, &mut *new, &mut *context].map(|files| unreadable::set_aside(files, &stays));
+    let [hidden_before, hidden_after, _] = [&mut *old, &mut *new, &mut *context]
+        .map(|files| unreadable::remove_unreadable(files, &stays));
     let context = &*context;
     let mut shared = Landscape::new(context);
     let mut sides = [&*old, &*new].map(|files| Landscape::new(files));
@@ -141,18 +142,18 @@ pub fn diff<T>(
     }
     let (old, new, [old_side, new_side]) = (&*old, &*new, sides);
     let whole = hidden_before.is_empty() && hidden_after.is_empty();
-    let (mut all, ambiguous) = pairs(&old_side, &new_side, whole && *are_files, is_asked);
+    let (mut all, ambiguous) = pair_objects(&old_side, &new_side, whole && *are_files, is_asked);
     // An object is not added or removed if it may be in an unreadable document.
     all.retain(|pair| !pair.may_be_hidden(&hidden_before, &hidden_after));
     let revisions = [&old_side, &new_side, &shared];
     let (mut found, contents) =
         findings::predict_apply(&all, &ambiguous, &exports, revisions, sources, settings);
     let shoots = contents.each_ref().map(MaterializedObjects::landscape);
-    let revision = |files, landscape| Revision {
+    let revision = |files, landscape| RevisionFiles {
         files: [files, context],
         landscapes: [landscape, &shared],
     };
-    found.extend(shadows::new_ones(
+    found.extend(shadows::newly_shadowed_entries(
         sources,
         revision(old, &old_side),
         revision(new, &new_side),
@@ -163,7 +164,7 @@ pub fn diff<T>(
     let mut open = open_questions::unpaired_objects(&ambiguous, is_asked);
     let has_objects = all.iter().any(|pair| pair.asked) || !open.is_empty();
 
-    let landscapes = objects::Landscapes {
+    let landscapes = objects::ComparedRevisions {
         old: &old_side,
         new: &new_side,
         context: &shared,
@@ -173,11 +174,11 @@ pub fn diff<T>(
         sources,
         settings,
     };
-    open.extend(open_questions::open(&all, &landscapes));
-    open.extend(unknown::open(&all, &landscapes));
-    let jobs = landscapes.jobs(&all);
-    let matchers = objects::matchers(&jobs);
-    let referred = landscapes.of_shoots(&all);
+    open.extend(open_questions::find_open_questions(&all, &landscapes));
+    open.extend(unreadable_values::find_unreadable_values(&all, &landscapes));
+    let jobs = landscapes.prepare_comparisons(&all);
+    let matchers = objects::build_matchers(&jobs);
+    let referred = landscapes.shoot_profiles(&all);
     let of_shoots = referred
         .as_ref()
         .map(|sides| sides.each_ref().map(|side| side.matchers(settings.preview)));
@@ -187,8 +188,8 @@ pub fn diff<T>(
         .map(|(profiles, matchers)| [0, 1].map(|i| OneSide::new(profiles[i], &matchers[i], now)));
     let objects = landscapes.compare(&jobs, &matchers, sides.as_ref());
     // An unchanged unreadable document matters only if it may use something that changes.
-    let asks_users =
-        open_questions::take_away(&all) || objects.iter().any(ChangedObject::may_concern_users);
+    let asks_users = open_questions::any_removes_entries(&all)
+        || objects.iter().any(ChangedObject::may_concern_users);
     unreadable.retain(|finding| {
         let document = (finding.place.file, finding.subject.document);
         let may_use = with_users.get(&document);
@@ -216,7 +217,7 @@ pub fn diff<T>(
 impl<'s> Revisions<'s> {
     /// The files of both revisions and the context, without duplicates.
     #[must_use]
-    pub fn texts(&self) -> Vec<&ReadFile<'s>> {
+    pub fn texts(&self) -> Vec<&ParsedFile<'s>> {
         let mut known = BTreeSet::new();
         self.old
             .iter()
@@ -226,3 +227,10 @@ impl<'s> Revisions<'s> {
             .collect()
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ChangeState as State, ChangeVerdict as Verdict, DanglingReferences as Lost,
+    OpenQuestion as Open, OpenReason as Why,
+};

@@ -2,27 +2,27 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::pairing::{Ambiguous, Rivals, Standing};
-use crate::analysis::landscape::{Body, Item};
-use crate::analysis::resolution::references::{Profiles, refers};
-use crate::analysis::resolution::usable::Usable;
-use crate::analysis::uses::in_use::{self, Gone};
-use crate::analysis::uses::stored::InFull;
+use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing, ObjectId};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::references::{ProfileIndex, refers_to_profile};
+use crate::analysis::uses::in_use::{self, RemovedVersions};
+use crate::analysis::uses::version_prefixes::ResolvedPrefixes;
 use crate::base::finding::Subject;
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::object::qualified;
+use crate::base::model::object::qualified_name;
 use crate::base::model::shoot::Shoot;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Span};
-use crate::ops::diff::State;
-use crate::ops::diff::objects::{Landscapes, Pair};
+use crate::ops::diff::ChangeState;
+use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::removed;
 
 /// Missing information on which the verdict depends.
 #[derive(Clone, Debug)]
-pub struct Open {
+pub struct OpenQuestion {
     /// What is missing.
-    pub why: Why,
+    pub why: OpenReason,
     /// The affected profile, or the ambiguous name.
     pub subject: Subject,
     /// The locations of the affected objects or removed versions.
@@ -33,9 +33,9 @@ pub struct Open {
 
 /// The reason why a verdict is uncertain.
 #[derive(Clone, Debug)]
-pub enum Why {
+pub enum OpenReason {
     /// Several objects have the same name, and cannot be paired between the revisions.
-    Pairing(Rivals),
+    Pairing(AmbiguousPairing),
     /// A reference matches several equally near profiles.
     Reference,
     /// Shoots whose NamespacedCloudProfile is missing may use a removed entry. Holds the qualified
@@ -61,14 +61,14 @@ pub enum Why {
     Unreadable(Vec<String>),
 }
 
-impl Open {
-    pub(super) fn pairing(group: &Ambiguous<'_>) -> Self {
-        let rivals = Rivals::new(group);
+impl OpenQuestion {
+    pub(super) fn pairing(group: &AmbiguousGroup<'_>) -> Self {
+        let rivals = AmbiguousPairing::new(group);
         Self {
             subject: rivals.subject.clone(),
             places: [&rivals.old[..], &rivals.new, rivals.beside.as_slice()].concat(),
             users: Vec::new(),
-            why: Why::Pairing(rivals),
+            why: OpenReason::Pairing(rivals),
         }
     }
 
@@ -82,9 +82,9 @@ impl Open {
 
 /// Returns a question for each ambiguous group that includes a selected file.
 pub(super) fn unpaired_objects(
-    ambiguous: &[Ambiguous<'_>],
+    ambiguous: &[AmbiguousGroup<'_>],
     is_selected: impl Fn(FileId) -> bool,
-) -> Vec<Open> {
+) -> Vec<OpenQuestion> {
     let selected = ambiguous.iter().filter(|group| {
         group
             .old
@@ -92,20 +92,26 @@ pub(super) fn unpaired_objects(
             .chain(&group.new)
             .any(|item| is_selected(item.file))
     });
-    selected.map(Open::pairing).collect()
+    selected.map(OpenQuestion::pairing).collect()
 }
 
 /// Returns the open questions about the paired objects.
-pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Open> {
+pub(super) fn find_open_questions<'a>(
+    all: &[ObjectPair<'a>],
+    landscapes: &ComparedRevisions<'a>,
+) -> Vec<OpenQuestion> {
     let [before, after] = &landscapes.snapshots;
     let (items, index) = (after.objects(), after.index());
     let mut open = Vec::new();
-    let removed = removed::Removed::new(all, landscapes);
-    for pair in all.iter().filter(|pair| pair.asked && takes_away(pair)) {
+    let removed = removed::RemovedObjects::new(all, landscapes);
+    for pair in all
+        .iter()
+        .filter(|pair| pair.asked && removes_entries(pair))
+    {
         let Some(item) = pair.new.or(pair.old) else {
             continue;
         };
-        let question = |why, users| Open {
+        let question = |why, users| OpenQuestion {
             why,
             subject: (**item.subject()).clone(),
             places: vec![item.name_at()],
@@ -116,25 +122,25 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
             let profiles = missing.iter().filter_map(|shoot| profile_of(shoot));
             let profiles: BTreeSet<String> = profiles.collect_ordered();
             open.push(question(
-                Why::MissingProfiles(profiles.into_iter().collect()),
+                OpenReason::MissingProfiles(profiles.into_iter().collect()),
                 missing.iter().map(|shoot| shoot.name_at()).collect(),
             ));
         }
         if after.has_shoots(item) {
             let users = removed.users_of(pair);
             if !users.is_empty() {
-                open.push(question(Why::RemovedUsers, users));
+                open.push(question(OpenReason::RemovedUsers, users));
             }
         } else {
-            let why = Why::NoShoots {
+            let why = OpenReason::NoShoots {
                 removed: pair.old.is_some_and(|old| before.has_shoots(old)),
-                elsewhere: items.iter().any(|shoot| refers(shoot, item)),
+                elsewhere: items.iter().any(|shoot| refers_to_profile(shoot, item)),
             };
             open.push(question(why, Vec::new()));
         }
     }
-    let changes = |pair: &&Pair<'a>| pair.asked && pair.state != State::Same;
-    let changed: BTreeMap<Standing<'a>, &'a Item<'a>> = all
+    let changes = |pair: &&ObjectPair<'a>| pair.asked && pair.state != ChangeState::Same;
+    let changed: BTreeMap<ObjectId<'a>, &'a DecodedObject<'a>> = all
         .iter()
         .filter(changes)
         .filter_map(|pair| pair.new)
@@ -142,7 +148,7 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
         .collect_ordered();
     open.extend(unnamed_versions(all, (items, index), landscapes));
     for tie in &after.ties().all {
-        let is_changed = |item: &&Item<'_>| changed.contains_key(&item.standing());
+        let is_changed = |item: &&DecodedObject<'_>| changed.contains_key(&item.standing());
         let namesakes = tie.users.first().map(|user| index.namesakes(user));
         let mut namesakes = namesakes
             .into_iter()
@@ -154,8 +160,8 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
         if users.is_empty() {
             continue;
         }
-        open.push(Open {
-            why: Why::Reference,
+        open.push(OpenQuestion {
+            why: OpenReason::Reference,
             subject: tie
                 .profiles
                 .first()
@@ -169,30 +175,30 @@ pub(super) fn open<'a>(all: &[Pair<'a>], landscapes: &Landscapes<'a>) -> Vec<Ope
 }
 
 /// The qualified name of a Shoot's NamespacedCloudProfile, such as `garden-a/own`.
-fn profile_of(shoot: &Item<'_>) -> Option<String> {
-    let Body::Shoot(reference) = &shoot.body else {
+fn profile_of(shoot: &DecodedObject<'_>) -> Option<String> {
+    let ObjectSpec::Shoot(reference) = &shoot.body else {
         return None;
     };
     let name = *(*reference)?.name;
-    Some(qualified(shoot.object.namespace(), name))
+    Some(qualified_name(shoot.object.namespace(), name))
 }
 
 /// Whether any selected profile loses something that Shoots may use.
-pub(super) fn take_away(all: &[Pair<'_>]) -> bool {
-    all.iter().any(|pair| pair.asked && takes_away(pair))
+pub(super) fn any_removes_entries(all: &[ObjectPair<'_>]) -> bool {
+    all.iter().any(|pair| pair.asked && removes_entries(pair))
 }
 
 /// Finds removed versions that existing Shoots may be running without specifying them.
 fn unnamed_versions<'a>(
-    all: &[Pair<'a>],
-    (items, index): (&[&'a Item<'a>], &Profiles<'a>),
-    landscapes: &Landscapes<'a>,
-) -> Vec<Open> {
+    all: &[ObjectPair<'a>],
+    (items, index): (&[&'a DecodedObject<'a>], &ProfileIndex<'a>),
+    landscapes: &ComparedRevisions<'a>,
+) -> Vec<OpenQuestion> {
     let (sources, now) = (landscapes.sources, landscapes.settings.now);
-    let profile_of = |item: &'a Item<'a>| items.get(index.referred_by(item)?).copied();
+    let profile_of = |item: &'a DecodedObject<'a>| items.get(index.referred_by(item)?).copied();
     let mut open = Vec::new();
-    let changed = |pair: &&Pair<'a>| pair.asked && pair.state == State::Changed;
-    let mut by_profile: Option<BTreeMap<Standing<'a>, Vec<Stored<'a>>>> = None;
+    let changed = |pair: &&ObjectPair<'a>| pair.asked && pair.state == ChangeState::Changed;
+    let mut by_profile: Option<BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>>> = None;
     for pair in all.iter().filter(changed) {
         let (Some(old), Some(item)) = (pair.old, pair.new) else {
             continue;
@@ -200,7 +206,7 @@ fn unnamed_versions<'a>(
         let (Some(before), Some(after)) = (old.body.profile(), item.body.profile()) else {
             continue;
         };
-        let mut gone = Gone::new(before, after, now);
+        let mut gone = RemovedVersions::new(before, after, now);
         // Removing an override does not remove the parent's version.
         if let Some(parent) = profile_of(item).and_then(|item| item.body.profile()) {
             let offers = |version: &str| {
@@ -209,7 +215,7 @@ fn unnamed_versions<'a>(
             };
             gone.kubernetes.retain(|version, _| !offers(version));
             gone.images
-                .retain(|(image, version), _| !lists(parent, image, version));
+                .retain(|(image, version), _| !has_image_version(parent, image, version));
         }
         if gone.kubernetes.is_empty() && gone.images.is_empty() {
             continue;
@@ -221,13 +227,14 @@ fn unnamed_versions<'a>(
             .map_or(&[][..], Vec::as_slice);
         // The version that a prefix resolves to today is definitely in use, and is reported as a
         // rejection.
-        let mut in_full = InFull::default();
-        for group in shoots
-            .chunk_by(|a, b| a.profiles[0].map(Item::standing) == b.profiles[0].map(Item::standing))
-        {
+        let mut in_full = ResolvedPrefixes::default();
+        for group in shoots.chunk_by(|a, b| {
+            a.profiles[0].map(DecodedObject::standing) == b.profiles[0].map(DecodedObject::standing)
+        }) {
             let own = group[0].profiles[0].filter(|own| own.standing() != item.standing());
             let old = own.unwrap_or(old);
-            if let Some(Ok(profile)) = Usable::new(old, landscapes.snapshots[0].parents(), sources)
+            if let Some(Ok(profile)) =
+                EffectiveProfile::new(old, landscapes.snapshots[0].parents(), sources)
             {
                 in_full.add(group.iter().map(|shoot| shoot.item), &profile, now);
             }
@@ -241,11 +248,11 @@ fn unnamed_versions<'a>(
                 file: old.file,
                 span: *span,
             };
-            open.push(Open {
+            open.push(OpenQuestion {
                 subject: (**item.subject()).clone(),
                 places: unnamed.versions.values().map(place).collect(),
                 users: unnamed.users,
-                why: Why::UnnamedVersions {
+                why: OpenReason::UnnamedVersions {
                     versions: unnamed.versions.into_keys().collect(),
                     by_pools,
                 },
@@ -257,26 +264,29 @@ fn unnamed_versions<'a>(
 
 /// Indexes the existing Shoots with unknown stored versions by their profile and by its parent.
 fn unresolved_shoots<'a>(
-    all: &[Pair<'a>],
-    (items, index): (&[&'a Item<'a>], &Profiles<'a>),
-    landscapes: &Landscapes<'a>,
-) -> BTreeMap<Standing<'a>, Vec<Stored<'a>>> {
+    all: &[ObjectPair<'a>],
+    (items, index): (&[&'a DecodedObject<'a>], &ProfileIndex<'a>),
+    landscapes: &ComparedRevisions<'a>,
+) -> BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>> {
     let sources = landscapes.sources;
-    let profile_of = |item: &'a Item<'a>| items.get(index.referred_by(item)?).copied();
-    let new: BTreeSet<Standing<'a>> = all
+    let profile_of = |item: &'a DecodedObject<'a>| items.get(index.referred_by(item)?).copied();
+    let new: BTreeSet<ObjectId<'a>> = all
         .iter()
-        .filter(|pair| pair.state == State::Added)
+        .filter(|pair| pair.state == ChangeState::Added)
         .filter_map(|pair| Some(pair.new?.standing()))
         .collect_ordered();
-    let mut all: BTreeMap<_, Vec<Stored<'a>>> = BTreeMap::new();
-    let stored = |shoot: &&&'a Item<'a>| {
+    let mut all: BTreeMap<_, Vec<UnresolvedShoot<'a>>> = BTreeMap::new();
+    let stored = |shoot: &&&'a DecodedObject<'a>| {
         let stored = landscapes.stored_shoots.get(&shoot.standing());
         !stored.is_some_and(|[stored, _]| stored.is_stored_state(sources))
             && !shoot.object.meta.is_deleted()
             && !new.contains(&shoot.standing())
     };
     for shoot in items.iter().filter(stored) {
-        let Some(spec) = shoot.shoot().filter(|spec| !in_use::names_all(spec)) else {
+        let Some(spec) = shoot
+            .shoot()
+            .filter(|spec| !in_use::has_full_versions(spec))
+        else {
             continue;
         };
         let Some(own) = profile_of(shoot) else {
@@ -284,7 +294,7 @@ fn unresolved_shoots<'a>(
         };
         let parent = profile_of(own);
         for profile in std::iter::once(own).chain(parent) {
-            let stored = Stored {
+            let stored = UnresolvedShoot {
                 item: shoot,
                 spec: spec.clone(),
                 profiles: [Some(own), parent],
@@ -297,13 +307,16 @@ fn unresolved_shoots<'a>(
 
 /// The possible users of the removed Kubernetes versions, and of the removed image versions.
 fn possible_users<'a>(
-    shoots: &[Stored<'a>],
+    shoots: &[UnresolvedShoot<'a>],
     before: &CloudProfile<'a>,
-    gone: &Gone<'a>,
-    in_full: &InFull<'a>,
-) -> (Unnamed, Unnamed) {
-    let (mut kubernetes, mut images) = (Unnamed::default(), Unnamed::default());
-    for Stored {
+    gone: &RemovedVersions<'a>,
+    in_full: &ResolvedPrefixes<'a>,
+) -> (PossibleVersionUsers, PossibleVersionUsers) {
+    let (mut kubernetes, mut images) = (
+        PossibleVersionUsers::default(),
+        PossibleVersionUsers::default(),
+    );
+    for UnresolvedShoot {
         item: shoot,
         spec,
         profiles,
@@ -328,12 +341,12 @@ fn possible_users<'a>(
                     .filter_map(|item| item.body.profile());
                 std::iter::once(before)
                     .chain(others)
-                    .any(|profile| lists(profile, image, version))
+                    .any(|profile| has_image_version(profile, image, version))
             };
             let full = full.images.get(&position);
             let may = gone.images.iter().filter(|(removed, _)| {
                 let is_it = |(image, full): &(String, String)| (&**image, &**full) == **removed;
-                in_use::may_have(worker, **removed, lists) && !full.is_some_and(is_it)
+                in_use::may_run_image(worker, **removed, lists) && !full.is_some_and(is_it)
             });
             let named = |((image, version), span): (&(&str, &str), &Span)| {
                 (format!("version {version} of image {image}"), *span)
@@ -345,22 +358,22 @@ fn possible_users<'a>(
 }
 
 /// An existing Shoot that omits or abbreviates a version.
-struct Stored<'a> {
-    item: &'a Item<'a>,
+struct UnresolvedShoot<'a> {
+    item: &'a DecodedObject<'a>,
     spec: Shoot<'a>,
     /// Its profile, and that profile's parent.
-    profiles: [Option<&'a Item<'a>>; 2],
+    profiles: [Option<&'a DecodedObject<'a>>; 2],
 }
 
 /// Removed versions, and the Shoots or worker pools that may be running them.
 #[derive(Default)]
-struct Unnamed {
+struct PossibleVersionUsers {
     /// Maps a description of each version to its location.
     versions: BTreeMap<String, Span>,
     users: Vec<Place>,
 }
 
-impl Unnamed {
+impl PossibleVersionUsers {
     /// Adds a possible user, unless `versions` is empty.
     fn add(&mut self, user: Place, versions: impl Iterator<Item = (String, Span)>) {
         let mut versions = versions.peekable();
@@ -371,7 +384,7 @@ impl Unnamed {
     }
 }
 
-fn lists(profile: &CloudProfile<'_>, image: &str, version: &str) -> bool {
+fn has_image_version(profile: &CloudProfile<'_>, image: &str, version: &str) -> bool {
     profile.machine_images.iter().any(|entry| {
         *entry.name == image
             && entry
@@ -382,19 +395,21 @@ fn lists(profile: &CloudProfile<'_>, image: &str, version: &str) -> bool {
 }
 
 /// Whether a profile loses something that Shoots may use.
-fn takes_away(pair: &Pair<'_>) -> bool {
-    let is_child = |item: &Item<'_>| matches!(item.body, Body::NamespacedCloudProfile(_));
+fn removes_entries(pair: &ObjectPair<'_>) -> bool {
+    let is_child =
+        |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
     match (
         pair.state,
         pair.old.and_then(|item| item.body.profile()),
         pair.new.and_then(|item| item.body.profile()),
     ) {
-        (State::Removed, Some(_), _) => true,
-        (State::Changed, Some(old), Some(new)) => {
+        (ChangeState::Removed, Some(_), _) => true,
+        (ChangeState::Changed, Some(old), Some(new)) => {
             // A NamespacedCloudProfile may inherit capability definitions.
             let vocabulary = !new.machine_capabilities.is_empty() || pair.new.is_some_and(is_child);
             // Admission checks the provider type on every Shoot update.
-            in_use::asks_shoots(old, new, vocabulary) || *old.provider_type != *new.provider_type
+            in_use::depends_on_shoots(old, new, vocabulary)
+                || *old.provider_type != *new.provider_type
         }
         _ => false,
     }

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::impact::Kind;
+use crate::analysis::impact::ImpactKind;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Sources, Span};
@@ -20,7 +20,10 @@ impl Diff<'_> {
         let may_harm_users = impacts.any(|impact| {
             matches!(
                 impact.kind(),
-                Kind::Flavor | Kind::Artifact | Kind::Classification | Kind::Stuck
+                ImpactKind::Flavor
+                    | ImpactKind::Artifact
+                    | ImpactKind::Classification
+                    | ImpactKind::Stuck
             )
         });
         for gap in &sources.gaps {

@@ -3,38 +3,38 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::pairing::Standing;
-use crate::analysis::landscape::{Body, Item, Landscape, ReadFile};
-use crate::base::config::{Choice, Layer, Operation, Settings};
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, ParsedFile};
+use crate::base::config::{Operation, RuleSelection, SelectionLayer, Settings};
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::lint_read;
-use crate::check::rules::{self, Role};
-use crate::ops::diff::State;
+use crate::check::lint::lint_parsed;
+use crate::check::rules::{self, RuleRole};
+use crate::ops::diff::ChangeState;
 
-use crate::ops::diff::objects::Pair;
+use crate::ops::diff::objects::ObjectPair;
 
 /// The objects of a revision.
 #[derive(Clone, Copy)]
-pub(super) struct Revision<'r, 'a> {
+pub(super) struct RevisionFiles<'r, 'a> {
     /// The revision's own files, and the context.
-    pub files: [&'r [ReadFile<'a>]; 2],
+    pub files: [&'r [ParsedFile<'a>]; 2],
     pub landscapes: [&'r Landscape<'a>; 2],
 }
 
 /// Returns the findings for newly shadowed entries.
-pub(super) fn new_ones(
+pub(super) fn newly_shadowed_entries(
     sources: &Sources,
-    old: Revision<'_, '_>,
-    new: Revision<'_, '_>,
-    all: &[Pair<'_>],
+    old: RevisionFiles<'_, '_>,
+    new: RevisionFiles<'_, '_>,
+    all: &[ObjectPair<'_>],
     settings: &Settings,
 ) -> Vec<Finding> {
     let changed = all
         .iter()
-        .filter(|pair| pair.asked && pair.state == State::Changed)
+        .filter(|pair| pair.asked && pair.state == ChangeState::Changed)
         .filter_map(|pair| pair.new);
     let parents: BTreeSet<&str> = changed
         .filter(|item| item.object.kind == ObjectKind::CloudProfile)
@@ -45,11 +45,11 @@ pub(super) fn new_ones(
     }
     // Match findings by child and message, because locations may shift. Unpaired objects are the
     // same in both revisions.
-    let partners: BTreeMap<Standing<'_>, Standing<'_>> = all
+    let partners: BTreeMap<ObjectId<'_>, ObjectId<'_>> = all
         .iter()
         .filter_map(|pair| Some((pair.new?.standing(), pair.old?.standing())))
         .collect_ordered();
-    let mut known: BTreeMap<(Standing<'_>, String), usize> = BTreeMap::new();
+    let mut known: BTreeMap<(ObjectId<'_>, String), usize> = BTreeMap::new();
     for (child, finding) in old.shadowed(sources, &parents, settings) {
         *known
             .entry((child.standing(), finding.message))
@@ -70,12 +70,12 @@ pub(super) fn new_ones(
     found.into_iter().map(|(_, finding)| finding).collect()
 }
 
-fn is_child_of(item: &Item<'_>, parents: &BTreeSet<&str>) -> bool {
-    matches!(&item.body, Body::NamespacedCloudProfile(child) if parents.contains(*child.parent.name))
+fn is_child_of(item: &DecodedObject<'_>, parents: &BTreeSet<&str>) -> bool {
+    matches!(&item.body, ObjectSpec::NamespacedCloudProfile(child) if parents.contains(*child.parent.name))
 }
 
-impl<'a> Revision<'_, 'a> {
-    fn items(&self) -> impl Iterator<Item = &Item<'a>> {
+impl<'a> RevisionFiles<'_, 'a> {
+    fn items(&self) -> impl Iterator<Item = &DecodedObject<'a>> {
         self.landscapes
             .iter()
             .flat_map(|landscape| &landscape.items)
@@ -87,8 +87,8 @@ impl<'a> Revision<'_, 'a> {
         sources: &Sources,
         parents: &BTreeSet<&str>,
         settings: &Settings,
-    ) -> Vec<(&Item<'a>, Finding)> {
-        let children: Vec<&Item<'a>> = self
+    ) -> Vec<(&DecodedObject<'a>, Finding)> {
+        let children: Vec<&DecodedObject<'a>> = self
             .items()
             .filter(|item| is_child_of(item, parents))
             .collect();
@@ -100,23 +100,24 @@ impl<'a> Revision<'_, 'a> {
             .map(|item| item.file)
             .collect_ordered();
         let texts = || self.files.iter().flat_map(|files| files.iter());
-        let input: Vec<&ReadFile<'_>> = texts().filter(|read| files.contains(&read.file)).collect();
-        let context: Vec<&ReadFile<'_>> = texts()
+        let input: Vec<&ParsedFile<'_>> =
+            texts().filter(|read| files.contains(&read.file)).collect();
+        let context: Vec<&ParsedFile<'_>> = texts()
             .filter(|read| parents.contains(&read.file) && !files.contains(&read.file))
             .collect();
-        let only = Layer {
-            select: rules::of_role(Role::Shadow)
+        let only = SelectionLayer {
+            select: rules::with_role(RuleRole::Shadow)
                 .map(|rule| rule.name.to_owned())
                 .collect(),
-            ..Layer::default()
+            ..SelectionLayer::default()
         };
         // Validate as an update, so that expired entries are not dropped.
         let settings = Settings {
             operation: Operation::Update,
-            choice: Choice { layers: vec![only] },
+            choice: RuleSelection { layers: vec![only] },
             ..settings.clone()
         };
-        let mut by_document: BTreeMap<(FileId, usize), Vec<&Item<'a>>> = BTreeMap::new();
+        let mut by_document: BTreeMap<(FileId, usize), Vec<&DecodedObject<'a>>> = BTreeMap::new();
         children.iter().for_each(|child| {
             by_document
                 .entry((child.file, child.document.index))
@@ -126,9 +127,9 @@ impl<'a> Revision<'_, 'a> {
         let with_child = |finding: Finding| {
             let here = by_document.get(&(finding.place.file, finding.subject.document))?;
             let child = here.iter().find(|child| child.is_meant_by(&finding))?;
-            (rules::role(finding.rule) == Some(Role::Shadow)).then_some((*child, finding))
+            (rules::role(finding.rule) == Some(RuleRole::Shadow)).then_some((*child, finding))
         };
-        lint_read(sources, [&input, &context, &[]], &settings, &mut |_, _| {})
+        lint_parsed(sources, [&input, &context, &[]], &settings, &mut |_, _| {})
             .findings
             .into_iter()
             .filter_map(with_child)

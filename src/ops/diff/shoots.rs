@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value as Json;
 
-use crate::analysis::impact::{self, Impact, OfShoot, Side};
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::referred::{Matchers, Referred};
+use crate::analysis::impact::{self, Impact, ProfileRevision, ShootRevision};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
@@ -14,21 +14,25 @@ use crate::gardener::provider;
 
 /// The profiles that the Shoots of one revision reference.
 pub(super) struct OneSide<'m> {
-    referred: &'m Referred<'m>,
-    sides: BTreeMap<usize, Side<'m>>,
+    referred: &'m ShootProfiles<'m>,
+    sides: BTreeMap<usize, ProfileRevision<'m>>,
 }
 
 impl<'m> OneSide<'m> {
-    pub fn new(referred: &'m Referred<'m>, matchers: &'m Matchers<'m, 'm>, now: Time) -> Self {
+    pub fn new(
+        referred: &'m ShootProfiles<'m>,
+        matchers: &'m ProfileMatchers<'m, 'm>,
+        now: Time,
+    ) -> Self {
         let sides = matchers
             .iter()
-            .map(|(at, (usable, matcher))| (*at, Side::new(usable, matcher, now)))
+            .map(|(at, (usable, matcher))| (*at, ProfileRevision::new(usable, matcher, now)))
             .collect();
         Self { referred, sides }
     }
 
-    fn of(&self, item: &'m Item<'m>) -> OfShoot<'_, 'm> {
-        OfShoot {
+    fn of(&self, item: &'m DecodedObject<'m>) -> ShootRevision<'_, 'm> {
+        ShootRevision {
             item,
             profile: self
                 .referred
@@ -42,14 +46,14 @@ impl<'m> OneSide<'m> {
 pub(super) fn compare<'m>(
     old: &OneSide<'m>,
     new: &OneSide<'m>,
-    items: (&'m Item<'m>, &'m Item<'m>),
+    items: (&'m DecodedObject<'m>, &'m DecodedObject<'m>),
     now: Time,
 ) -> Vec<Impact<'m>> {
     impact::compare_shoots(old.of(items.0), new.of(items.1), now)
 }
 
 /// The fields of a Shoot's `spec` whose effect is analyzed.
-const JUDGED: &[&[&str]] = &[
+const ANALYZED_FIELDS: &[&[&str]] = &[
     &["cloudProfile"],
     &["cloudProfileName"],
     &["region"],
@@ -64,7 +68,7 @@ const JUDGED: &[&[&str]] = &[
 ];
 
 /// The worker pool fields whose effect is not analyzed.
-const OF_POOL_NOT_JUDGED: &[&[&str]] = &[
+const UNANALYZED_POOL_FIELDS: &[&[&str]] = &[
     &["providerConfig"],
     &["controlPlane"],
     &["machine", "image", "providerConfig"],
@@ -76,13 +80,16 @@ const WORKER_CONFIG: &str = "spec.provider.workers[].providerConfig";
 const RESERVED: &str = "kubeReserved";
 
 /// The changed fields of a Shoot whose effect is not analyzed.
-pub(super) fn not_judged(old: &Item<'_>, new: &Item<'_>) -> Vec<String> {
+pub(super) fn unanalyzed_shoot_fields(
+    old: &DecodedObject<'_>,
+    new: &DecodedObject<'_>,
+) -> Vec<String> {
     let mut found = Vec::new();
     if new.object.kind == ObjectKind::Shoot {
-        let json = |item: &Item<'_>| item.document.tree.to_json(item.object.node);
+        let json = |item: &DecodedObject<'_>| item.document.tree.to_json(item.object.node);
         let (old, new) = (json(old), json(new));
         let mut path = Vec::new();
-        differing(old.get("spec"), new.get("spec"), &mut path, &mut found);
+        collect_unanalyzed(old.get("spec"), new.get("spec"), &mut path, &mut found);
         let provider = new.pointer("/spec/provider/type").and_then(Json::as_str);
         if provider
             .and_then(provider::find)
@@ -94,21 +101,24 @@ pub(super) fn not_judged(old: &Item<'_>, new: &Item<'_>) -> Vec<String> {
     found
 }
 
-fn differing<'j>(
+fn collect_unanalyzed<'j>(
     old: Option<&'j Json>,
     new: Option<&'j Json>,
     path: &mut Vec<&'j str>,
     found: &mut Vec<String>,
 ) {
     if path == &["provider", "workers"] {
-        of_pools(old, new, found);
+        collect_unanalyzed_in_pools(old, new, found);
         return;
     }
-    let is_analyzed = JUDGED.contains(&path.as_slice());
+    let is_analyzed = ANALYZED_FIELDS.contains(&path.as_slice());
     if old == new || is_analyzed {
         return;
     }
-    if !JUDGED.iter().any(|analyzed| analyzed.starts_with(path)) {
+    if !ANALYZED_FIELDS
+        .iter()
+        .any(|analyzed| analyzed.starts_with(path))
+    {
         found.push(format!("spec.{}", path.join(".")));
         return;
     }
@@ -120,18 +130,18 @@ fn differing<'j>(
     for name in names {
         let value_in = |side: Option<&'j Json>| side.and_then(|side| side.get(name));
         path.push(name);
-        differing(value_in(old), value_in(new), path, found);
+        collect_unanalyzed(value_in(old), value_in(new), path, found);
         path.pop();
     }
 }
 
 /// Adds the unanalyzed changes of worker pools, which are matched by name.
-fn of_pools(old: Option<&Json>, new: Option<&Json>, found: &mut Vec<String>) {
+fn collect_unanalyzed_in_pools(old: Option<&Json>, new: Option<&Json>, found: &mut Vec<String>) {
     for pool in pools(new) {
         let before = pools(old)
             .iter()
             .find(|before| before.get("name") == pool.get("name"));
-        for path in OF_POOL_NOT_JUDGED {
+        for path in UNANALYZED_POOL_FIELDS {
             let value_in = |pool: &Json| {
                 let mut value = path
                     .iter()

@@ -3,14 +3,14 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::pairing::Standing;
-use crate::analysis::landscape::{Item, Landscape};
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::base::model::object::ObjectKind;
 use crate::check::apply::{ApplyRequest, Simulation};
 use crate::gardener::apply::has_unresolved_versions;
 
 /// The stored and the merged revision of Shoots, keyed by their new manifest.
-pub(super) type StoredShoots<'a> = HashMap<Standing<'a>, [&'a Item<'a>; 2]>;
+pub(super) type StoredShoots<'a> = HashMap<ObjectId<'a>, [&'a DecodedObject<'a>; 2]>;
 
 /// Selects the Shoots that were exported, or that change and retain a default which affects impacts.
 pub(super) fn select_shoots<'a>(
@@ -27,7 +27,7 @@ pub(super) fn select_shoots<'a>(
         .collect()
 }
 
-fn relies_on_defaults(shoot: &Item<'_>) -> bool {
+fn relies_on_defaults(shoot: &DecodedObject<'_>) -> bool {
     let spec = shoot.cursor().field("spec");
     let auto_update = spec.field("maintenance").field("autoUpdate");
     let workers = spec.field("provider").field("workers");

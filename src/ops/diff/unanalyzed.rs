@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cursor::Cursor;
 
 /// The fields that the impact analysis compares. `[]` marks a list of named entries.
@@ -34,7 +34,10 @@ const ANALYZED: &[&str] = &[
 const PROVIDER_IMAGES: &str = "spec.providerConfig.machineImages";
 
 /// Returns the paths of the changed fields whose effect is not analyzed, in alphabetical order.
-pub(super) fn unanalyzed_profile_fields(old: &Usable<'_>, new: &Usable<'_>) -> Vec<String> {
+pub(super) fn unanalyzed_profile_fields(
+    old: &EffectiveProfile<'_>,
+    new: &EffectiveProfile<'_>,
+) -> Vec<String> {
     let mut paths = BTreeSet::new();
     let roots = [old.item.cursor(), new.item.cursor()];
     for name in ["annotations", "labels"] {

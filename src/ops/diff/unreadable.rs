@@ -3,19 +3,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::ReadFile;
+use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::{Finding, Severity};
-use crate::base::model::object::{self, ObjectKind, Unit};
+use crate::base::model::object::{self, DocumentContent, ObjectKind};
 use crate::base::model::path::FieldPath;
 use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::{FileId, Sources};
-use crate::base::yaml::{Document, Value};
+use crate::base::yaml::{NodeValue, YamlDocument};
 use crate::check::lint;
 use crate::check::rules::yaml::IGNORED_CONTENT;
 
 /// The objects that unreadable documents may contain.
 #[derive(Debug, Default)]
-pub(super) struct Hidden {
+pub(super) struct HiddenObjects {
     /// Objects with a readable kind, namespace and name.
     named: BTreeSet<(ObjectKind, String, String)>,
     /// The names of objects of unknown kind.
@@ -24,7 +24,7 @@ pub(super) struct Hidden {
     documents: BTreeSet<(FileId, usize)>,
 }
 
-impl Hidden {
+impl HiddenObjects {
     /// Whether the given object may be in an unreadable document.
     pub fn may_hold(&self, kind: ObjectKind, namespace: &str, name: &str) -> bool {
         self.anything
@@ -40,15 +40,15 @@ impl Hidden {
     }
 }
 
-impl Hidden {
+impl HiddenObjects {
     /// Records the unrecognized parts of a document that is otherwise compared.
-    fn add_part(&mut self, file: &ReadFile<'_>, document: &Document<'_>) {
+    fn add_part(&mut self, file: &ParsedFile<'_>, document: &YamlDocument<'_>) {
         self.anything |= file.lost_manifest(document).is_some();
-        for unit in object::units(&document.tree, file.text) {
+        for unit in object::classify_document(&document.tree, file.text) {
             let prefix = match &unit {
-                Unit::Unknown(unknown) => &unknown.prefix,
-                Unit::Foreign(foreign) => &foreign.prefix,
-                Unit::Object(_) | Unit::List(_) => continue,
+                DocumentContent::Unknown(unknown) => &unknown.prefix,
+                DocumentContent::Foreign(foreign) => &foreign.prefix,
+                DocumentContent::Object(_) | DocumentContent::List(_) => continue,
             };
             if unit.may_be_ours() {
                 match name_at(document, prefix) {
@@ -61,7 +61,7 @@ impl Hidden {
 }
 
 /// Reads the name of an object of unknown kind.
-fn name_at(document: &Document<'_>, prefix: &FieldPath) -> Option<String> {
+fn name_at(document: &YamlDocument<'_>, prefix: &FieldPath) -> Option<String> {
     let name = prefix.clone().field("metadata").field("name");
     let tree = &document.tree;
     let node = name
@@ -69,27 +69,32 @@ fn name_at(document: &Document<'_>, prefix: &FieldPath) -> Option<String> {
         .iter()
         .try_fold(tree.root()?, |node, step| step.node(tree, node))?;
     match tree.value(node) {
-        Value::String(name) if !name.is_empty() => Some(name.to_owned()),
+        NodeValue::String(name) if !name.is_empty() => Some(name.to_owned()),
         _ => None,
     }
 }
 
 /// Removes unreadable documents from `files`. Those in `stays` are unchanged, so they cannot hide
 /// an added or removed object.
-pub(super) fn set_aside(files: &mut [ReadFile<'_>], stays: &BTreeSet<(FileId, usize)>) -> Hidden {
-    let mut hidden = Hidden::default();
+pub(super) fn remove_unreadable(
+    files: &mut [ParsedFile<'_>],
+    stays: &BTreeSet<(FileId, usize)>,
+) -> HiddenObjects {
+    let mut hidden = HiddenObjects::default();
     for file in files {
         let id = file.file;
-        for document in unreadable(file).filter(|document| !stays.contains(&(id, document.index))) {
+        for document in
+            unreadable_documents(file).filter(|document| !stays.contains(&(id, document.index)))
+        {
             hidden.documents.insert((id, document.index));
             if !is_broken(file, document) {
                 hidden.add_part(file, document);
                 continue;
             }
             let mut named = false;
-            for unit in object::units(&document.tree, file.text) {
+            for unit in object::classify_document(&document.tree, file.text) {
                 // A truncated list may contain further objects.
-                if let Unit::Object(object) = unit
+                if let DocumentContent::Object(object) = unit
                     && object.prefix.is_root()
                     && !object.meta.name.is_empty()
                 {
@@ -103,7 +108,7 @@ pub(super) fn set_aside(files: &mut [ReadFile<'_>], stays: &BTreeSet<(FileId, us
             }
             hidden.anything |= !named;
         }
-        let broken: BTreeSet<usize> = unreadable(file)
+        let broken: BTreeSet<usize> = unreadable_documents(file)
             .filter(|document| is_broken(file, document))
             .map(|document| document.index)
             .collect_ordered();
@@ -114,12 +119,15 @@ pub(super) fn set_aside(files: &mut [ReadFile<'_>], stays: &BTreeSet<(FileId, us
 }
 
 /// The unreadable documents whose text occurs equally often in both revisions.
-pub(super) fn unchanged(old: &[ReadFile<'_>], new: &[ReadFile<'_>]) -> BTreeSet<(FileId, usize)> {
+pub(super) fn unchanged_documents(
+    old: &[ParsedFile<'_>],
+    new: &[ParsedFile<'_>],
+) -> BTreeSet<(FileId, usize)> {
     let mut by_text: BTreeMap<&str, [Vec<(FileId, usize)>; 2]> = BTreeMap::new();
     for (side, files) in [old, new].into_iter().enumerate() {
         for (file, document) in files
             .iter()
-            .flat_map(|file| unreadable(file).map(move |document| (file, document)))
+            .flat_map(|file| unreadable_documents(file).map(move |document| (file, document)))
         {
             let text = file.text.get(document.span.range()).unwrap_or_default();
             by_text.entry(text).or_default()[side].push((file.file, document.index));
@@ -135,19 +143,19 @@ pub(super) fn unchanged(old: &[ReadFile<'_>], new: &[ReadFile<'_>]) -> BTreeSet<
 
 /// Maps each unchanged unreadable document to whether it may contain a Shoot or
 /// NamespacedCloudProfile. Only documents that declare nothing but CloudProfiles cannot.
-pub(super) fn with_users(
-    new: &[ReadFile<'_>],
-    context: &[ReadFile<'_>],
+pub(super) fn possible_user_documents(
+    new: &[ParsedFile<'_>],
+    context: &[ParsedFile<'_>],
     stays: &BTreeSet<(FileId, usize)>,
 ) -> BTreeMap<(FileId, usize), bool> {
-    let may_use = |file: &ReadFile<'_>, document: &Document<'_>| {
-        let units = object::units(&document.tree, file.text);
-        let is_profile = |unit: &Unit<'_>| match unit {
-            Unit::Object(object) => {
+    let may_use = |file: &ParsedFile<'_>, document: &YamlDocument<'_>| {
+        let units = object::classify_document(&document.tree, file.text);
+        let is_profile = |unit: &DocumentContent<'_>| match unit {
+            DocumentContent::Object(object) => {
                 object.kind == ObjectKind::CloudProfile && object.prefix.is_root()
             }
-            Unit::Unknown(unknown) => *unknown.kind == ObjectKind::CloudProfile.as_str(),
-            Unit::Foreign(_) | Unit::List(_) => false,
+            DocumentContent::Unknown(unknown) => *unknown.kind == ObjectKind::CloudProfile.as_str(),
+            DocumentContent::Foreign(_) | DocumentContent::List(_) => false,
         };
         file.lost_manifest(document).is_some() || units.is_empty() || !units.iter().all(is_profile)
     };
@@ -157,7 +165,7 @@ pub(super) fn with_users(
         .collect_ordered();
     let sides = new.iter().map(|file| (file, false));
     for (file, is_context) in sides.chain(context.iter().map(|file| (file, true))) {
-        for document in unreadable(file) {
+        for document in unreadable_documents(file) {
             let id = (file.file, document.index);
             if stays.contains(&id) || is_context && !is_broken(file, document) {
                 all.insert(id, may_use(file, document));
@@ -168,21 +176,21 @@ pub(super) fn with_users(
 }
 
 /// Returns the first lint finding for each unreadable document.
-pub(super) fn reasons(sources: &Sources, files: &[&ReadFile<'_>]) -> Vec<Finding> {
+pub(super) fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -> Vec<Finding> {
     let broken = files
         .iter()
         .copied()
-        .flat_map(|file| unreadable(file).map(|document| (file.file, document.index)));
+        .flat_map(|file| unreadable_documents(file).map(|document| (file.file, document.index)));
     let documents: BTreeSet<(FileId, usize)> = broken.collect_ordered();
-    let concerned = |file: &&&ReadFile<'_>| {
+    let concerned = |file: &&&ParsedFile<'_>| {
         documents
             .range((file.file, 0)..=(file.file, usize::MAX))
             .next()
             .is_some()
     };
-    let files: Vec<&ReadFile<'_>> = files.iter().filter(concerned).copied().collect();
-    let mut findings = lint::texts(sources, files.iter().copied());
-    findings.extend(lint::unknown(files.iter().copied()));
+    let files: Vec<&ParsedFile<'_>> = files.iter().filter(concerned).copied().collect();
+    let mut findings = lint::check_syntax(sources, files.iter().copied());
+    findings.extend(lint::check_unknown_kinds(files.iter().copied()));
     let mut seen = BTreeSet::new();
     let place = |finding: &Finding| (finding.place.file, finding.place.span.start);
     // Prefer errors to warnings.
@@ -198,22 +206,24 @@ pub(super) fn reasons(sources: &Sources, files: &[&ReadFile<'_>]) -> Vec<Finding
     findings
 }
 
-fn unreadable<'f, 's>(file: &'f ReadFile<'s>) -> impl Iterator<Item = &'f Document<'s>> {
+fn unreadable_documents<'f, 's>(
+    file: &'f ParsedFile<'s>,
+) -> impl Iterator<Item = &'f YamlDocument<'s>> {
     file.documents
         .iter()
         .filter(|document| is_broken(file, document) || is_partial(file, document))
 }
 
-fn is_broken(file: &ReadFile<'_>, document: &Document<'_>) -> bool {
+fn is_broken(file: &ParsedFile<'_>, document: &YamlDocument<'_>) -> bool {
     !document.readable() || file.is_broken_template(document)
 }
 
 /// Whether a readable document has content that is not recognized as an object.
-fn is_partial(file: &ReadFile<'_>, document: &Document<'_>) -> bool {
+fn is_partial(file: &ParsedFile<'_>, document: &YamlDocument<'_>) -> bool {
     file.lost_manifest(document).is_some()
         || !file.strangers.contains(&document.index)
             && file.patch_of.is_none()
-            && object::units(&document.tree, file.text)
+            && object::classify_document(&document.tree, file.text)
                 .iter()
-                .any(Unit::may_be_ours)
+                .any(DocumentContent::may_be_ours)
 }

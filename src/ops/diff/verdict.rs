@@ -6,7 +6,7 @@ use crate::ops::diff::{ChangedObject, Diff};
 
 /// The overall result of a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum ChangeVerdict {
     /// The API server would accept every object, possibly only in a particular order.
     Accepted,
     /// An object would be rejected, a profile in use is deleted, or later Shoot updates are
@@ -19,17 +19,17 @@ pub enum Verdict {
 impl Diff<'_> {
     /// Decides the verdict. The exit code and every output format use this function.
     #[must_use]
-    pub fn verdict(&self) -> Verdict {
+    pub fn verdict(&self) -> ChangeVerdict {
         let breaks = |object: &ChangedObject<'_>| {
             object.is_removed_in_use() || object.broken().next().is_some()
         };
         if !self.refused.is_empty() || self.objects.iter().any(breaks) {
-            Verdict::Refused
+            ChangeVerdict::Refused
         } else if !self.unreadable.is_empty() || !self.unchecked.is_empty() || !self.open.is_empty()
         {
-            Verdict::NotKnown
+            ChangeVerdict::NotKnown
         } else {
-            Verdict::Accepted
+            ChangeVerdict::Accepted
         }
     }
 }

@@ -2,13 +2,15 @@
 //!
 //! All new versions are sent in one request, so if it is rejected, none of them takes effect.
 
-use super::{Step, WindowAnswer};
-use crate::analysis::resolution::prepared::Prepared;
+use super::{UpdateOutcome, WindowForecast};
+use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::config::Gates;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::gardener::maintenance::{Cluster, Window};
-use crate::gardener::shoot::{Known, Offer, Reason, Request, judge};
+use crate::gardener::maintenance::{Cluster, SimulatedWindow};
+use crate::gardener::shoot::{
+    ProfileAvailability, ProfileCatalog, ShootErrorReason, ShootRequest, admit_shoot,
+};
 
 /// The `fault` of a version whose update is rejected.
 pub(crate) const UPDATE_REJECTED: &str = "updateRejected";
@@ -16,8 +18,8 @@ pub(crate) const UPDATE_REJECTED: &str = "updateRejected";
 /// Returns why the API server would reject a window's update. `profile` is prepared for `start`.
 pub(super) fn rejection<'v>(
     stored: &Shoot<'v>,
-    window: &Window<'v>,
-    profile: &'v Prepared<'v>,
+    window: &SimulatedWindow<'v>,
+    profile: &'v PreparedProfile<'v>,
     start: Time,
 ) -> Option<String> {
     if !window.plan.moves() {
@@ -33,7 +35,7 @@ pub(super) fn rejection<'v>(
     first_new_error(
         &old,
         &new,
-        &Offer::for_release(
+        &ProfileCatalog::for_release(
             profile.usable.item.release(),
             profile.maintenance.matcher(),
             profile.usable.identity(),
@@ -56,12 +58,16 @@ fn with_versions<'v>(stored: &Shoot<'v>, cluster: &Cluster<'v>) -> Shoot<'v> {
     shoot
 }
 
-fn first_new_error<'v>(old: &Shoot<'v>, new: &Shoot<'v>, offer: &Offer<'v>) -> Option<String> {
-    let profile = Known::Offer(offer);
+fn first_new_error<'v>(
+    old: &Shoot<'v>,
+    new: &Shoot<'v>,
+    offer: &ProfileCatalog<'v>,
+) -> Option<String> {
+    let profile = ProfileAvailability::Offer(offer);
     let validate = |shoot: &Shoot<'v>| {
-        judge(
+        admit_shoot(
             shoot,
-            Request {
+            ShootRequest {
                 profile,
                 old: Some((old, profile)),
                 create: false,
@@ -76,7 +82,7 @@ fn first_new_error<'v>(old: &Shoot<'v>, new: &Shoot<'v>, offer: &Offer<'v>) -> O
         fault.error.is_some() && before.faults().all(|known| known.path != fault.path)
     })?;
     Some(match fault.reason {
-        Reason::KubeletConstraint { kubelet, .. } => {
+        ShootErrorReason::KubeletConstraint { kubelet, .. } => {
             format!("{} does not support kubelet {kubelet}", fault.path)
         }
         _ => format!("{} becomes invalid", fault.path),
@@ -84,11 +90,11 @@ fn first_new_error<'v>(old: &Shoot<'v>, new: &Shoot<'v>, offer: &Offer<'v>) -> O
 }
 
 /// Turns every update in a window into a failure.
-pub(super) fn reject_window(window: &mut WindowAnswer<'_>, error: &str) {
+pub(super) fn reject_window(window: &mut WindowForecast<'_>, error: &str) {
     window.fails = true;
     for version in &mut window.versions {
         if let Some(target) = version.after.take() {
-            version.outcome = Step::Fails;
+            version.outcome = UpdateOutcome::Fails;
             version.fault = Some(UPDATE_REJECTED);
             version.chosen = None;
             version.moves_to_nothing = false;

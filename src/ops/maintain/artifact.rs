@@ -1,17 +1,20 @@
 //! Looks up the image references of a Shoot's worker pools.
 
 use crate::analysis::messages::artifacts;
-use crate::analysis::resolution::prepared::Prepared;
+use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::Demand;
-use crate::gardener::provider::lookup::Missing;
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::provider::lookup::MissingArtifact;
 
 /// Returns the image reference for a pool index and an index into `Matcher::versions`.
-pub type Artifact<'v> = Box<dyn Fn(usize, usize) -> Result<String, Missing> + 'v>;
+pub type PoolArtifactLookup<'v> = Box<dyn Fn(usize, usize) -> Result<String, MissingArtifact> + 'v>;
 
 /// Creates the lookup for a defaulted Shoot, if the provider is supported.
 #[must_use]
-pub fn artifact<'v>(profile: &'v Prepared<'v>, stored: &Shoot<'v>) -> Option<Artifact<'v>> {
+pub fn pool_artifact_lookup<'v>(
+    profile: &'v PreparedProfile<'v>,
+    stored: &Shoot<'v>,
+) -> Option<PoolArtifactLookup<'v>> {
     let catalog = profile.catalog.as_ref()?;
     let region = *stored.region;
     let provider_type = *stored.provider.provider_type;
@@ -19,15 +22,15 @@ pub fn artifact<'v>(profile: &'v Prepared<'v>, stored: &Shoot<'v>) -> Option<Art
         (
             *worker.machine_type,
             worker.architecture.unwrap_or_default(),
-            Demand::of(worker, provider_type),
+            WorkerRequirements::of(worker, provider_type),
         )
     };
-    let pools: Vec<(&str, &str, Demand)> = stored.workers.iter().map(pool).collect();
+    let pools: Vec<(&str, &str, WorkerRequirements)> = stored.workers.iter().map(pool).collect();
     Some(Box::new(move |pool, version| {
         let (machine_type, architecture, demand) = pools.get(pool).copied().unwrap_or_default();
         let version = profile.offer.version_at(version);
         let version = (*version.image.name, *version.version.version());
         let found = catalog.find_for(version, region, machine_type, architecture, demand);
-        found.map(|artifact| artifacts::name(&artifact))
+        found.map(|artifact| artifacts::format_reference(&artifact))
     }))
 }

@@ -2,48 +2,48 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::Current;
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::gardener::maintenance::{Maintenance, Way};
+use crate::gardener::maintenance::{Maintenance, UpgradePath};
 use crate::gardener::matching::Matcher;
-use crate::ops::maintain::ProfileAnswer;
-use crate::ops::maintain::profile::profile;
+use crate::ops::maintain::ProfileForecast;
+use crate::ops::maintain::profile::forecast_profile;
 
 /// The lifecycles of a profile's versions.
 #[derive(Debug)]
-pub(crate) struct Calendar<'v> {
+pub(crate) struct VersionCalendar<'v> {
     /// The manifest.
-    pub item: &'v Item<'v>,
-    pub profile: ProfileAnswer<'v>,
+    pub item: &'v DecodedObject<'v>,
+    pub profile: ProfileForecast<'v>,
     /// Its versions: Kubernetes first, then image by image, in the order of the profile.
-    pub lives: Vec<Life<'v>>,
+    pub lives: Vec<VersionTimeline<'v>>,
 }
 
 /// The lifecycle of one version.
 #[derive(Debug)]
-pub(crate) struct Life<'v> {
+pub(crate) struct VersionTimeline<'v> {
     /// The image; none for Kubernetes.
     pub image: Option<&'v str>,
     pub version: &'v str,
     /// Its initial classification.
-    pub first: Current<'v>,
+    pub first: CurrentClassification<'v>,
     /// When it changes, and to what.
-    pub changes: Vec<(Time, Current<'v>)>,
+    pub changes: Vec<(Time, CurrentClassification<'v>)>,
     /// Its future expiration date, if that forces updates.
     pub ends: Option<Time>,
     /// The targets of those forced updates.
-    pub targets: Vec<Target<'v>>,
-    /// How it differs from the other revision, after [`compare`].
-    pub fate: Option<Fate>,
+    pub targets: Vec<ForcedUpdateTarget<'v>>,
+    /// How it differs from the other revision, after [`compare_calendars`].
+    pub fate: Option<TimelineChange>,
 }
 
 /// How a version differs between two revisions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Fate {
+pub(crate) enum TimelineChange {
     /// Only the new revision lists it.
     Added,
     /// Only the old revision lists it.
@@ -52,7 +52,7 @@ pub(crate) enum Fate {
     Changed,
 }
 
-impl Fate {
+impl TimelineChange {
     pub const ALL: [Self; 3] = [Self::Added, Self::Removed, Self::Changed];
 
     pub const fn as_str(self) -> &'static str {
@@ -66,7 +66,7 @@ impl Fate {
 
 /// The target of a forced update.
 #[derive(Debug)]
-pub(crate) struct Target<'v> {
+pub(crate) struct ForcedUpdateTarget<'v> {
     pub version: &'v str,
     /// The machine types that get this target. Empty if all do.
     pub machine_types: Vec<&'v str>,
@@ -75,15 +75,17 @@ pub(crate) struct Target<'v> {
 }
 
 /// Builds a profile's calendar for the inclusive `range`.
-pub(crate) fn calendar<'v>(
-    usable: &Usable<'v>,
+pub(crate) fn build_calendar<'v>(
+    usable: &EffectiveProfile<'v>,
     now: Time,
     range: (Time, Time),
     sources: &'v Sources,
-) -> Calendar<'v> {
+) -> VersionCalendar<'v> {
     let matcher = Matcher::new(&usable.profile);
     let maintenance = Maintenance::new(&matcher);
-    let life = |image: Option<&'v str>, version: &ExpirableVersion<'v>, ways: Vec<Way<'v>>| Life {
+    let life = |image: Option<&'v str>,
+                version: &ExpirableVersion<'v>,
+                ways: Vec<UpgradePath<'v>>| VersionTimeline {
         image,
         version: *version.version,
         first: version.classification_at(Time::MIN),
@@ -104,18 +106,18 @@ pub(crate) fn calendar<'v>(
             lives.push(life(Some(*image.name), version, ways));
         }
     }
-    Calendar {
+    VersionCalendar {
         item: usable.item,
-        profile: profile(usable, &maintenance, now, range, sources),
+        profile: forecast_profile(usable, &maintenance, now, range, sources),
         lives,
     }
 }
 
 /// Reduces two calendars to the version lists that differ. Returns `None` if they are equal.
-pub(crate) fn compare<'v>(
-    mut old: Calendar<'v>,
-    mut new: Calendar<'v>,
-) -> Option<[Calendar<'v>; 2]> {
+pub(crate) fn compare_calendars<'v>(
+    mut old: VersionCalendar<'v>,
+    mut new: VersionCalendar<'v>,
+) -> Option<[VersionCalendar<'v>; 2]> {
     let (mut before, mut after) = (BTreeMap::new(), BTreeMap::new());
     for (key, life) in old.numbered() {
         before.insert(key, (life.first, life.changes.clone()));
@@ -123,9 +125,9 @@ pub(crate) fn compare<'v>(
     for (key, life) in new.numbered() {
         after.insert(key, (life.first, life.changes.clone()));
     }
-    old.mark(&after, Fate::Removed);
-    new.mark(&before, Fate::Added);
-    let differ = |life: &&Life<'v>| life.fate.is_some();
+    old.mark(&after, TimelineChange::Removed);
+    new.mark(&before, TimelineChange::Added);
+    let differ = |life: &&VersionTimeline<'v>| life.fate.is_some();
     let lives = old.lives.iter().chain(&new.lives);
     let lists: BTreeSet<Option<&str>> = lives.filter(differ).map(|life| life.image).collect();
     old.keep(|life| lists.contains(&life.image));
@@ -134,37 +136,44 @@ pub(crate) fn compare<'v>(
 }
 
 /// Identifies a version by image, name and, for duplicates, occurrence.
-pub(crate) type Numbered<'v> = (Option<&'v str>, &'v str, usize);
-type Stages<'v> = (Current<'v>, Vec<(Time, Current<'v>)>);
+pub(crate) type TimelineKey<'v> = (Option<&'v str>, &'v str, usize);
+type TimelineStages<'v> = (
+    CurrentClassification<'v>,
+    Vec<(Time, CurrentClassification<'v>)>,
+);
 
-impl<'v> Calendar<'v> {
+impl<'v> VersionCalendar<'v> {
     /// Returns the versions with their unique keys.
-    pub fn numbered(&self) -> Vec<(Numbered<'v>, &Life<'v>)> {
+    pub fn numbered(&self) -> Vec<(TimelineKey<'v>, &VersionTimeline<'v>)> {
         let mut known: BTreeMap<(Option<&str>, &str), usize> = BTreeMap::new();
-        let number = |life: &'_ Life<'v>| {
+        let number = |life: &'_ VersionTimeline<'v>| {
             let before = known.entry((life.image, life.version)).or_default();
             *before += 1;
             (life.image, life.version, *before - 1)
         };
-        let keys: Vec<Numbered<'v>> = self.lives.iter().map(number).collect();
+        let keys: Vec<TimelineKey<'v>> = self.lives.iter().map(number).collect();
         keys.into_iter().zip(&self.lives).collect()
     }
 
     /// Marks the versions that differ from `other`. Those missing there are marked with `alone`.
-    fn mark(&mut self, other: &BTreeMap<Numbered<'v>, Stages<'v>>, alone: Fate) {
-        let fate = |(key, life): (Numbered<'v>, &Life<'v>)| match other.get(&key) {
+    fn mark(
+        &mut self,
+        other: &BTreeMap<TimelineKey<'v>, TimelineStages<'v>>,
+        alone: TimelineChange,
+    ) {
+        let fate = |(key, life): (TimelineKey<'v>, &VersionTimeline<'v>)| match other.get(&key) {
             None => Some(alone),
             Some((first, changes)) if (*first, changes) == (life.first, &life.changes) => None,
-            Some(_) => Some(Fate::Changed),
+            Some(_) => Some(TimelineChange::Changed),
         };
-        let fates: Vec<Option<Fate>> = self.numbered().into_iter().map(fate).collect();
+        let fates: Vec<Option<TimelineChange>> = self.numbered().into_iter().map(fate).collect();
         for (life, fate) in self.lives.iter_mut().zip(fates) {
             life.fate = fate;
         }
     }
 
     /// Keeps only the selected versions.
-    pub fn keep(&mut self, kept: impl Fn(&Life<'v>) -> bool) {
+    pub fn keep(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
         self.lives.retain(kept);
         let lives = self.lives.iter();
         let known: BTreeSet<_> = lives.map(|life| (life.image, life.version)).collect();
@@ -174,7 +183,7 @@ impl<'v> Calendar<'v> {
     }
 }
 
-fn target<'v>(matcher: &Matcher<'_, 'v>, way: &Way<'v>) -> Target<'v> {
+fn target<'v>(matcher: &Matcher<'_, 'v>, way: &UpgradePath<'v>) -> ForcedUpdateTarget<'v> {
     let usable = matcher
         .machines()
         .iter()
@@ -182,7 +191,7 @@ fn target<'v>(matcher: &Matcher<'_, 'v>, way: &Way<'v>) -> Target<'v> {
         .count();
     let all = way.machines.len() == usable;
     let named = way.machines.iter().filter(|_| !all);
-    Target {
+    ForcedUpdateTarget {
         version: way.to,
         machine_types: named
             .filter_map(|at| matcher.machines().get(*at))

@@ -3,29 +3,32 @@
 
 mod admission;
 mod artifact;
-mod ask;
 mod calendar;
 mod profile;
 mod shoot;
+mod simulation;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::codes::codes;
-use crate::analysis::resolution::usable::ProfileName;
+use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::{
-    Absence, Cause, Fault, Filter, How, ImagesFault, Outcome, Stay, Transition,
+    Absence, ImageFilter, ImagesFault, NoUpdateReason, Outcome, Transition, UpdateCause,
+    UpdateFailure, UpdateMethod,
 };
 
 pub(crate) use admission::UPDATE_REJECTED;
-pub(crate) use artifact::{Artifact, artifact};
-pub use ask::{Maintained, profiles, shoots};
-pub(crate) use calendar::{Calendar, Fate, Life, calendar, compare};
-pub(crate) use profile::stuck;
-pub use shoot::{Asked, shoot};
+pub(crate) use artifact::{PoolArtifactLookup, pool_artifact_lookup};
+pub(crate) use calendar::{
+    TimelineChange, VersionCalendar, VersionTimeline, build_calendar, compare_calendars,
+};
+pub(crate) use profile::find_missing_upgrade_paths;
+pub use shoot::{ForecastOptions, forecast_shoot};
+pub use simulation::{MaintenanceForecast, forecast_profiles, forecast_shoots};
 
 /// The version of the JSON format. Adding fields does not change it.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -33,7 +36,7 @@ pub const SCHEMA_VERSION: u32 = 1;
 /// The location of an object.
 #[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonPlace")]
-pub struct Place<'v> {
+pub struct DocumentLocation<'v> {
     /// The file.
     pub file: &'v str,
     /// Position of the document in the file, from 0.
@@ -42,7 +45,7 @@ pub struct Place<'v> {
 
 /// The kind of simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum SimulationMode {
     /// Only the next window.
     Next,
     /// Independent windows at the start and on each date that changes the result.
@@ -51,7 +54,7 @@ pub enum Kind {
     Settled,
 }
 
-codes!(Kind { Self::Next => "next", Self::Timeline => "timeline", Self::Settled => "settled" });
+codes!(SimulationMode { Self::Next => "next", Self::Timeline => "timeline", Self::Settled => "settled" });
 
 /// The output of `cpcap maintain --format json`.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -61,17 +64,17 @@ pub struct MaintainReport<'a> {
     pub schema_version: u32,
     /// The simulated Shoots.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub shoots: Vec<ShootAnswer<'a>>,
+    pub shoots: Vec<ShootForecast<'a>>,
     /// The profiles, if the input contains no Shoots.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub profiles: Vec<ProfileAnswer<'a>>,
+    pub profiles: Vec<ProfileForecast<'a>>,
 }
 
 /// A Shoot.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonShoot")]
-pub struct ShootAnswer<'a> {
+pub struct ShootForecast<'a> {
     /// Its namespace.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub namespace: Option<&'a str>,
@@ -79,20 +82,20 @@ pub struct ShootAnswer<'a> {
     pub name: &'a str,
     /// Its location.
     #[serde(flatten)]
-    pub place: Place<'a>,
+    pub place: DocumentLocation<'a>,
     /// Its profile.
     pub profile: ProfileName<'a>,
     /// Its automatic update settings.
-    pub auto_update: Automatic,
+    pub auto_update: AutoUpdateReport,
     /// `next`: only the next window. `timeline`: independent windows at the start and on each date
     /// that changes the result. `settled`: consecutive windows until no updates remain.
-    #[schemars(with = "String", extend("enum" = Kind::CODES))]
-    pub windows_are: Kind,
+    #[schemars(with = "String", extend("enum" = SimulationMode::CODES))]
+    pub windows_are: SimulationMode,
     /// The windows.
-    pub windows: Vec<WindowAnswer<'a>>,
+    pub windows: Vec<WindowForecast<'a>>,
     /// The location of its profile.
     #[serde(skip)]
-    pub profile_place: Place<'a>,
+    pub profile_place: DocumentLocation<'a>,
     /// Whether it has worker pools.
     #[serde(skip)]
     pub has_pools: bool,
@@ -105,7 +108,7 @@ pub struct ShootAnswer<'a> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonAutoUpdate")]
-pub struct Automatic {
+pub struct AutoUpdateReport {
     /// Whether Kubernetes is updated automatically.
     pub kubernetes_version: bool,
     /// Whether machine images are updated automatically.
@@ -115,7 +118,7 @@ pub struct Automatic {
 /// A maintenance window.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonWindow")]
-pub struct WindowAnswer<'a> {
+pub struct WindowForecast<'a> {
     /// The lifecycle date that this window immediately follows. Omitted for the initial windows.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
@@ -126,23 +129,23 @@ pub struct WindowAnswer<'a> {
     /// Whether maintenance fails.
     pub fails: bool,
     /// The result for the control plane, followed by those for the worker pools.
-    pub versions: Vec<VersionAnswer<'a>>,
+    pub versions: Vec<VersionForecast<'a>>,
 }
 
 /// The component that a version belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum VersionOf {
+pub enum VersionComponent {
     /// The control plane, or the kubelets of a worker pool.
     Kubernetes,
     /// The machine image of a worker pool.
     Image,
 }
 
-codes!(VersionOf { Self::Kubernetes => "kubernetes", Self::Image => "image" });
+codes!(VersionComponent { Self::Kubernetes => "kubernetes", Self::Image => "image" });
 
 /// The result of a window for one version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Step {
+pub enum UpdateOutcome {
     /// The version is unchanged.
     Stays,
     /// The version is updated automatically.
@@ -153,16 +156,16 @@ pub enum Step {
     Fails,
 }
 
-codes!(Step { Self::Stays => "stays", Self::Automatic => "automatic", Self::Forced => "forced", Self::Fails => "fails" });
+codes!(UpdateOutcome { Self::Stays => "stays", Self::Automatic => "automatic", Self::Forced => "forced", Self::Fails => "fails" });
 
 /// A version of a Shoot in a window.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonVersion")]
-pub struct VersionAnswer<'a> {
+pub struct VersionForecast<'a> {
     /// The component. `kubernetes` without a `pool` is the control plane.
-    #[schemars(with = "String", extend("enum" = VersionOf::CODES))]
-    pub what: VersionOf,
+    #[schemars(with = "String", extend("enum" = VersionComponent::CODES))]
+    pub what: VersionComponent,
     /// The worker pool.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pool: Option<&'a str>,
@@ -174,28 +177,28 @@ pub struct VersionAnswer<'a> {
     #[schemars(extend("enum" = ["patch", "minor", "major"]))]
     pub strategy: Option<&'static str>,
     /// Before the window.
-    pub before: Side<'a>,
+    pub before: VersionDetails<'a>,
     /// After the window, if the version is updated.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub after: Option<Side<'a>>,
+    pub after: Option<VersionDetails<'a>>,
     /// The result: unchanged (`stays`), an `automatic` or `forced` update, or a failure (`fails`).
-    #[schemars(with = "String", extend("enum" = Step::CODES))]
-    pub outcome: Step,
+    #[schemars(with = "String", extend("enum" = UpdateOutcome::CODES))]
+    pub outcome: UpdateOutcome,
     /// Why it is unchanged.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = ["autoUpdateOff", "upToDate"]))]
-    pub stays: Option<Stay>,
+    pub stays: Option<NoUpdateReason>,
     /// What triggers the update.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>", extend("enum" = Cause::CODES))]
-    pub cause: Option<Cause<'a>>,
+    #[schemars(with = "Option<String>", extend("enum" = UpdateCause::CODES))]
+    pub cause: Option<UpdateCause<'a>>,
     /// Why it is missing.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub missing: Option<Missing<'a>>,
+    pub missing: Option<MissingVersionReport<'a>>,
     /// How the new version was chosen.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>", extend("enum" = How::CODES))]
-    pub chosen: Option<How>,
+    #[schemars(with = "Option<String>", extend("enum" = UpdateMethod::CODES))]
+    pub chosen: Option<UpdateMethod>,
     /// Why the update fails. `unknownMachineType` and `unknownImage` in any pool block the image
     /// updates of all pools. `updateRejected` means that the API server rejects the updated Shoot.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -207,7 +210,7 @@ pub struct VersionAnswer<'a> {
     pub reason: String,
     /// The image's versions, each with the reason that rules out an automatic update.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub candidates: Vec<Candidate<'a>>,
+    pub candidates: Vec<UpdateCandidate<'a>>,
     /// The planned outcome. An error means that no pool's image is updated.
     #[serde(skip)]
     pub becomes: Result<Outcome<'a>, ImagesFault>,
@@ -223,7 +226,7 @@ pub struct VersionAnswer<'a> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonSide")]
-pub struct Side<'a> {
+pub struct VersionDetails<'a> {
     /// The version.
     pub version: &'a str,
     /// Its classification at that time. Omitted if the profile does not list it.
@@ -247,23 +250,23 @@ pub struct Side<'a> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonMissing")]
-pub struct Missing<'a> {
+pub struct MissingVersionReport<'a> {
     /// `unlisted`: the profile does not list it. `otherCase`: the image name differs in letter
     /// case. `filtered`: a filter excludes it.
     #[schemars(extend("enum" = Absence::CODES))]
     pub why: &'a str,
     /// The filter.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub filter: Option<FilterAnswer<'a>>,
+    pub filter: Option<FilterReport<'a>>,
 }
 
 /// A filter.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonFilter")]
-pub struct FilterAnswer<'a> {
+pub struct FilterReport<'a> {
     /// The filter's name.
-    #[schemars(extend("enum" = Filter::CODES))]
+    #[schemars(extend("enum" = ImageFilter::CODES))]
     pub name: &'a str,
     /// The relevant values: supported architectures, missing container runtimes, the kubelet
     /// constraint, or the minimum version for in-place updates.
@@ -275,7 +278,7 @@ pub struct FilterAnswer<'a> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonCandidate")]
-pub struct Candidate<'a> {
+pub struct UpdateCandidate<'a> {
     /// The version.
     pub version: &'a str,
     /// Its classification at that time.
@@ -298,20 +301,20 @@ pub struct Candidate<'a> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonProfile")]
-pub struct ProfileAnswer<'a> {
+pub struct ProfileForecast<'a> {
     /// Its kind, namespace and name.
     #[serde(flatten)]
     pub name: ProfileName<'a>,
     /// Its location.
     #[serde(flatten)]
-    pub place: Place<'a>,
+    pub place: DocumentLocation<'a>,
     /// The time from which upgrade paths are checked.
     #[schemars(with = "String")]
     pub now: Time,
     /// The changes of classifications, by date.
     pub transitions: Vec<Transition<'a>>,
     /// The versions that expire without an upgrade path for some configuration.
-    pub stuck: Vec<StuckAnswer<'a>>,
+    pub stuck: Vec<MissingUpgradePath<'a>>,
     /// The inclusive time range, with `Time::MIN` or `Time::MAX` for an open end.
     #[serde(skip)]
     pub range: (Time, Time),
@@ -324,7 +327,7 @@ pub struct ProfileAnswer<'a> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonStuck")]
-pub struct StuckAnswer<'a> {
+pub struct MissingUpgradePath<'a> {
     /// Its expiration date. Omitted if it has already expired.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
@@ -343,8 +346,8 @@ pub struct StuckAnswer<'a> {
     /// Whether only pools with in-place updates are affected.
     pub in_place: bool,
     /// Why there is no upgrade path.
-    #[schemars(with = "String", extend("enum" = Fault::CODES))]
-    pub fault: Fault,
+    #[schemars(with = "String", extend("enum" = UpdateFailure::CODES))]
+    pub fault: UpdateFailure,
     /// An explanation of `fault`.
     pub reason: String,
     /// Whether all usable machine types are affected.
@@ -352,10 +355,10 @@ pub struct StuckAnswer<'a> {
     pub of_every_machine_type: bool,
 }
 
-impl<'a> Place<'a> {
+impl<'a> DocumentLocation<'a> {
     /// Returns the location of an object.
     #[must_use]
-    pub fn of(item: &Item<'_>, sources: &'a Sources) -> Self {
+    pub fn of(item: &DecodedObject<'_>, sources: &'a Sources) -> Self {
         Self {
             file: sources.get(item.file).name(),
             document: item.document.index,
@@ -373,7 +376,7 @@ impl Default for MaintainReport<'_> {
     }
 }
 
-impl ShootAnswer<'_> {
+impl ShootForecast<'_> {
     /// Whether a window fails, or selects a version without an image reference.
     #[must_use]
     pub fn fails(&self) -> bool {
@@ -387,24 +390,36 @@ impl ShootAnswer<'_> {
     }
 
     /// The most severe result in any window.
-    pub(crate) fn worst(&self) -> Step {
+    pub(crate) fn worst(&self) -> UpdateOutcome {
         let versions = self.windows.iter().flat_map(|window| &window.versions);
         match self.fails() {
-            true => Step::Fails,
+            true => UpdateOutcome::Fails,
             false => versions
                 .map(|version| version.outcome)
                 .max()
-                .unwrap_or(Step::Stays),
+                .unwrap_or(UpdateOutcome::Stays),
         }
     }
 }
 
-impl VersionAnswer<'_> {
+impl VersionForecast<'_> {
     pub(crate) fn moves(&self) -> bool {
         self.after.is_some()
     }
 
     pub(crate) fn fails(&self) -> bool {
-        self.outcome == Step::Fails
+        self.outcome == UpdateOutcome::Fails
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AutoUpdateReport as Automatic, DocumentLocation as Place, FilterReport as FilterAnswer,
+    ForecastOptions as Asked, MaintenanceForecast as Maintained, MissingUpgradePath as StuckAnswer,
+    MissingVersionReport as Missing, ProfileForecast as ProfileAnswer,
+    ShootForecast as ShootAnswer, SimulationMode as Kind, UpdateCandidate as Candidate,
+    UpdateOutcome as Step, VersionComponent as VersionOf, VersionDetails as Side,
+    VersionForecast as VersionAnswer, WindowForecast as WindowAnswer,
+    forecast_profiles as profiles, forecast_shoot as shoot, forecast_shoots as shoots,
+};

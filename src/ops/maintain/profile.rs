@@ -1,24 +1,24 @@
 //! Finds the classification changes and missing upgrade paths of a profile.
 
-use crate::analysis::messages::Names;
-use crate::analysis::messages::maintenance::no_way;
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::messages::QuoteStyle;
+use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::gardener::maintenance::{Maintenance, Stuck, StuckOn};
-use crate::ops::maintain::{Place, ProfileAnswer, StuckAnswer};
+use crate::gardener::maintenance::{DeadEndVersion, Maintenance, StuckOn};
+use crate::ops::maintain::{DocumentLocation, MissingUpgradePath, ProfileForecast};
 
 /// Reports on a profile for the inclusive `range`.
 #[must_use]
-pub(super) fn profile<'v>(
-    usable: &Usable<'v>,
+pub(super) fn forecast_profile<'v>(
+    usable: &EffectiveProfile<'v>,
     maintenance: &Maintenance<'_, '_, 'v>,
     now: Time,
     range: (Time, Time),
     sources: &'v Sources,
-) -> ProfileAnswer<'v> {
+) -> ProfileForecast<'v> {
     let profile = maintenance.matcher().profile();
     let of_images = profile
         .machine_images
@@ -26,35 +26,38 @@ pub(super) fn profile<'v>(
         .flat_map(|image| image.versions.iter());
     let expired = Classification::Expired;
     let expires = |version: &ExpirableVersion<'_>| {
-        let ends = |(date, to): (Time, Current<'_>)| date <= range.1 && to == expired;
+        let ends = |(date, to): (Time, CurrentClassification<'_>)| date <= range.1 && to == expired;
         version.classification_at(now) == expired || version.transitions().into_iter().any(ends)
     };
-    ProfileAnswer {
+    ProfileForecast {
         expires: profile.kubernetes_versions.iter().any(expires)
             || of_images.map(|version| &version.expirable).any(expires),
         name: usable.name(),
-        place: Place::of(usable.item, sources),
+        place: DocumentLocation::of(usable.item, sources),
         now,
         transitions: maintenance.transitions(range.0, range.1),
         stuck: maintenance
             .stuck(now, range.1)
             .into_iter()
-            .map(|stuck| answer(maintenance, stuck))
+            .map(|stuck| report_missing_path(maintenance, stuck))
             .collect(),
         range,
     }
 }
 
 /// Returns the versions that expire without an upgrade path for some configuration.
-pub(crate) fn stuck<'v>(
+pub(crate) fn find_missing_upgrade_paths<'v>(
     maintenance: &Maintenance<'_, '_, 'v>,
     now: Time,
-) -> impl Iterator<Item = StuckAnswer<'v>> {
+) -> impl Iterator<Item = MissingUpgradePath<'v>> {
     let all = maintenance.stuck(now, Time::MAX).into_iter();
-    all.map(|stuck| answer(maintenance, stuck))
+    all.map(|stuck| report_missing_path(maintenance, stuck))
 }
 
-fn answer<'v>(maintenance: &Maintenance<'_, '_, 'v>, stuck: Stuck<'v>) -> StuckAnswer<'v> {
+fn report_missing_path<'v>(
+    maintenance: &Maintenance<'_, '_, 'v>,
+    stuck: DeadEndVersion<'v>,
+) -> MissingUpgradePath<'v> {
     let matcher = maintenance.matcher();
     let name = |machine: usize| {
         matcher
@@ -94,7 +97,7 @@ fn answer<'v>(maintenance: &Maintenance<'_, '_, 'v>, stuck: Stuck<'v>) -> StuckA
         .iter()
         .filter(|machine| machine.machine_type.usable.value != Some(false))
         .count();
-    StuckAnswer {
+    MissingUpgradePath {
         date: stuck.date,
         image,
         version,
@@ -103,6 +106,6 @@ fn answer<'v>(maintenance: &Maintenance<'_, '_, 'v>, stuck: Stuck<'v>) -> StuckA
         kubernetes,
         in_place,
         fault: stuck.fault,
-        reason: no_way(stuck.fault, Names::Plain),
+        reason: describe_missing_upgrade_path(stuck.fault, QuoteStyle::Plain),
     }
 }

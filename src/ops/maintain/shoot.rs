@@ -1,29 +1,33 @@
 //! Simulates the maintenance windows of one Shoot.
 
 use super::admission::{reject_window, rejection};
-use crate::analysis::landscape::Item;
-use crate::analysis::messages::maintenance::{self, InPool, end, no_way, since};
-use crate::analysis::messages::{Names, artifacts, day};
-use crate::analysis::resolution::prepared::Prepared;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::maintenance::{
+    self, PoolContext, describe_missing_upgrade_path, last_transition, next_expiration,
+};
+use crate::analysis::messages::{QuoteStyle, artifacts, format_date};
+use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::gardener::capability::Selected;
+use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::maintenance::{
-    Absence, Cause, Cluster, Filter, How, ImagesFault, InPlaceFault, KubernetesStep, Maintenance,
-    Move, Next, Outcome, Pool, Reach, Removed, Stay, Strategy, Window,
+    Absence, CandidateExclusion, Cluster, ForcedUpdateScope, ImageFilter, ImagesFault,
+    InPlaceFault, KubernetesStep, MaintainedPool, Maintenance, NoUpdateReason, Outcome,
+    SimulatedWindow, Strategy, UpdateCause, UpdateMethod, UpdateScope, VersionUpdate,
 };
 use crate::gardener::provider::lookup;
 use crate::ops::maintain::{
-    Artifact, Automatic, Candidate, FilterAnswer, Kind, Missing, Place, ShootAnswer, Side, Step,
-    VersionAnswer, VersionOf, WindowAnswer, artifact,
+    AutoUpdateReport, DocumentLocation, FilterReport, MissingVersionReport, PoolArtifactLookup,
+    ShootForecast, SimulationMode, UpdateCandidate, UpdateOutcome, VersionComponent,
+    VersionDetails, VersionForecast, WindowForecast, pool_artifact_lookup,
 };
 
 /// Selects the maintenance windows to simulate.
 #[derive(Clone, Copy, Debug)]
-pub struct Asked {
+pub struct ForecastOptions {
     /// The time of the first window.
     pub start: Time,
     /// The end of the timeline, if one is requested.
@@ -36,26 +40,32 @@ pub struct Asked {
 
 /// Simulates the maintenance of a Shoot. `stored` is the Shoot after defaulting.
 #[must_use]
-pub fn shoot<'v>(
-    item: &'v Item<'v>,
+pub fn forecast_shoot<'v>(
+    item: &'v DecodedObject<'v>,
     stored: &Shoot<'v>,
-    profile: &'v Prepared<'v>,
-    asked: Asked,
+    profile: &'v PreparedProfile<'v>,
+    asked: ForecastOptions,
     sources: &'v Sources,
-) -> ShootAnswer<'v> {
+) -> ShootForecast<'v> {
     let (maintenance, cluster, start) = (&profile.maintenance, Cluster::new(stored), asked.start);
     let (windows_are, windows) = match (asked.until, asked.settle) {
-        (None, false) => (Kind::Next, maintenance.timeline(&cluster, start, start)),
-        (None, true) => (Kind::Settled, maintenance.settle(&cluster, start)),
-        (Some(until), false) => (Kind::Timeline, maintenance.timeline(&cluster, start, until)),
+        (None, false) => (
+            SimulationMode::Next,
+            maintenance.timeline(&cluster, start, start),
+        ),
+        (None, true) => (SimulationMode::Settled, maintenance.settle(&cluster, start)),
+        (Some(until), false) => (
+            SimulationMode::Timeline,
+            maintenance.timeline(&cluster, start, until),
+        ),
         (Some(until), true) => (
-            Kind::Settled,
+            SimulationMode::Settled,
             maintenance.settle_over(&cluster, start, until),
         ),
     };
     let reporter = WindowReporter {
         maintenance,
-        artifact: artifact(profile, stored),
+        artifact: pool_artifact_lookup(profile, stored),
         explain: asked.explain,
     };
     let mut answers = Vec::new();
@@ -67,23 +77,23 @@ pub fn shoot<'v>(
         }
         answers.push(answer);
         // Later windows assume that this one succeeded.
-        if error.is_some() && windows_are == Kind::Settled {
+        if error.is_some() && windows_are == SimulationMode::Settled {
             break;
         }
     }
     let meta = &item.object.meta;
-    ShootAnswer {
+    ShootForecast {
         namespace: Some(*meta.namespace).filter(|namespace| !namespace.is_empty()),
         name: *meta.name,
-        place: Place::of(item, sources),
+        place: DocumentLocation::of(item, sources),
         profile: profile.usable.name(),
-        auto_update: Automatic {
+        auto_update: AutoUpdateReport {
             kubernetes_version: cluster.auto_update.kubernetes,
             machine_image_version: cluster.auto_update.images,
         },
         windows_are,
         windows: answers,
-        profile_place: Place::of(profile.usable.item, sources),
+        profile_place: DocumentLocation::of(profile.usable.item, sources),
         has_pools: !cluster.pools.is_empty(),
         later: windows
             .last()
@@ -95,15 +105,15 @@ pub fn shoot<'v>(
 struct WindowReporter<'v> {
     maintenance: &'v Maintenance<'v, 'v, 'v>,
     /// Looks up image references, if the provider is supported.
-    artifact: Option<Artifact<'v>>,
+    artifact: Option<PoolArtifactLookup<'v>>,
     explain: bool,
 }
 
 /// A version of a Shoot in a window.
 struct VersionRow<'w, 'v> {
-    window: &'w Window<'v>,
+    window: &'w SimulatedWindow<'v>,
     /// The worker pool and its index, or `None` for the control plane.
-    pool: Option<(usize, &'w Pool<'v>)>,
+    pool: Option<(usize, &'w MaintainedPool<'v>)>,
     what: ShootComponent<'v>,
     version: &'v str,
     /// The version's index in the profile, if it is listed.
@@ -120,7 +130,7 @@ enum ShootComponent<'t> {
 }
 
 impl<'v> WindowReporter<'v> {
-    fn window(&self, window: &Window<'v>) -> WindowAnswer<'v> {
+    fn window(&self, window: &SimulatedWindow<'v>) -> WindowForecast<'v> {
         let pools = &window.cluster.pools;
         let nth = |row: &VersionRow<'_, 'v>| {
             row.pool.map_or(1, |(at, pool)| {
@@ -128,14 +138,14 @@ impl<'v> WindowReporter<'v> {
                 1 + before.filter(|other| other.name == pool.name).count()
             })
         };
-        let versions = rows(window)
+        let versions = version_rows(window)
             .iter()
-            .map(|row| VersionAnswer {
+            .map(|row| VersionForecast {
                 nth: nth(row),
                 ..self.version(row)
             })
             .collect();
-        WindowAnswer {
+        WindowForecast {
             date: window.date,
             at: window.at,
             fails: window.plan.fails(),
@@ -143,30 +153,30 @@ impl<'v> WindowReporter<'v> {
         }
     }
 
-    fn version(&self, row: &VersionRow<'_, 'v>) -> VersionAnswer<'v> {
+    fn version(&self, row: &VersionRow<'_, 'v>) -> VersionForecast<'v> {
         let (image, strategy) = match row.what {
             ShootComponent::Kubernetes => (None, None),
             ShootComponent::Image(name, strategy) => (Some(name), strategy.map(Strategy::as_str)),
         };
         let (outcome, stays, fault) = match row.outcome {
-            Err(fault) => (Step::Fails, None, Some(fault.code())),
-            Ok(Outcome::Fails { fault, .. }) => (Step::Fails, None, Some(fault.code())),
-            Ok(Outcome::Stays(Stay::Nothing)) => (Step::Stays, None, None),
-            Ok(Outcome::Stays(why)) => (Step::Stays, Some(*why), None),
-            Ok(Outcome::Moves(to)) if to.cause.forces() => (Step::Forced, None, None),
-            Ok(Outcome::Moves(_)) => (Step::Automatic, None, None),
+            Err(fault) => (UpdateOutcome::Fails, None, Some(fault.code())),
+            Ok(Outcome::Fails { fault, .. }) => (UpdateOutcome::Fails, None, Some(fault.code())),
+            Ok(Outcome::Stays(NoUpdateReason::Nothing)) => (UpdateOutcome::Stays, None, None),
+            Ok(Outcome::Stays(why)) => (UpdateOutcome::Stays, Some(*why), None),
+            Ok(Outcome::Moves(to)) if to.cause.forces() => (UpdateOutcome::Forced, None, None),
+            Ok(Outcome::Moves(_)) => (UpdateOutcome::Automatic, None, None),
         };
         let cause = row.outcome.ok().and_then(|outcome| outcome.cause());
         let to = row.outcome.ok().and_then(|outcome| outcome.moves());
         let nothing = to.and_then(|to| {
             self.artifact(row, to.index)?
                 .err()
-                .filter(lookup::Missing::is_certain)
+                .filter(lookup::MissingArtifact::is_certain)
         });
-        VersionAnswer {
+        VersionForecast {
             what: match row.what {
-                ShootComponent::Kubernetes => VersionOf::Kubernetes,
-                ShootComponent::Image(..) => VersionOf::Image,
+                ShootComponent::Kubernetes => VersionComponent::Kubernetes,
+                ShootComponent::Image(..) => VersionComponent::Image,
             },
             pool: row.pool.map(|(_, pool)| pool.name),
             image,
@@ -176,14 +186,14 @@ impl<'v> WindowReporter<'v> {
             outcome,
             stays,
             cause: cause.cloned(),
-            missing: if let Some(Cause::Missing(absence)) = cause {
-                Some(missing(absence))
+            missing: if let Some(UpdateCause::Missing(absence)) = cause {
+                Some(report_missing_version(absence))
             } else {
                 None
             },
             chosen: to.map(|to| to.how),
             fault,
-            reason: self.why(row, nothing.as_ref()),
+            reason: self.explain_outcome(row, nothing.as_ref()),
             candidates: if self.explain || fault.is_some() {
                 self.candidates(row)
             } else {
@@ -195,18 +205,23 @@ impl<'v> WindowReporter<'v> {
         }
     }
 
-    fn side(&self, row: &VersionRow<'_, 'v>, version: &'v str, index: Option<usize>) -> Side<'v> {
+    fn side(
+        &self,
+        row: &VersionRow<'_, 'v>,
+        version: &'v str,
+        index: Option<usize>,
+    ) -> VersionDetails<'v> {
         let listed = index.and_then(|index| self.listed(row.what, index));
         let (artifact, no_artifact) = match self.artifact(row, index) {
             None => (None, None),
             Some(Ok(name)) => (Some(name), None),
-            Some(Err(missing)) => (None, Some(artifacts::reason(&missing.why))),
+            Some(Err(missing)) => (None, Some(artifacts::describe_lookup_failure(&missing.why))),
         };
         let (flavor, tied) = self
             .flavor(row, index)
-            .map_or((None, &[][..]), Selected::parts);
+            .map_or((None, &[][..]), SelectionOutcome::parts);
         let classification = listed.map(|listed| listed.classification_at(row.window.at).as_str());
-        Side {
+        VersionDetails {
             version,
             classification,
             flavor,
@@ -229,7 +244,7 @@ impl<'v> WindowReporter<'v> {
     }
 
     /// Returns the flavor selected for a pool, if the version has flavors.
-    fn flavor(&self, row: &VersionRow<'_, '_>, index: Option<usize>) -> Option<&Selected> {
+    fn flavor(&self, row: &VersionRow<'_, '_>, index: Option<usize>) -> Option<&SelectionOutcome> {
         let matcher = self.maintenance.matcher();
         let version = matcher.versions().get(index?)?;
         let (_, pool) = row
@@ -245,7 +260,7 @@ impl<'v> WindowReporter<'v> {
         &self,
         row: &VersionRow<'_, '_>,
         index: Option<usize>,
-    ) -> Option<Result<String, lookup::Missing>> {
+    ) -> Option<Result<String, lookup::MissingArtifact>> {
         let artifact = self
             .artifact
             .as_ref()
@@ -254,29 +269,34 @@ impl<'v> WindowReporter<'v> {
     }
 
     /// Lists the image's versions, each with the reason that rules out an automatic update.
-    fn candidates(&self, row: &VersionRow<'_, 'v>) -> Vec<Candidate<'v>> {
+    fn candidates(&self, row: &VersionRow<'_, 'v>) -> Vec<UpdateCandidate<'v>> {
         let (ShootComponent::Image(_, Some(strategy)), Some((at, pool)), Ok(steps)) =
             (row.what, row.pool, &row.window.plan.images)
         else {
             return Vec::new();
         };
         let moves = row.outcome.is_ok_and(|outcome| outcome.moves().is_some());
-        let candidate = |(index, removed): (usize, Option<Removed<'v>>)| {
+        let candidate = |(index, removed): (usize, Option<CandidateExclusion<'v>>)| {
             let version = &self.maintenance.matcher().versions()[index].version;
             let (removed_by, values, message) = match &removed {
                 None if moves => ("candidate", Vec::new(), "is eligible".to_owned()),
                 None => ("candidate", Vec::new(), "passes every filter".to_owned()),
                 Some(removed) => {
-                    let message =
-                        in_pool(row).kept_back(removed, row.index == Some(index), strategy);
+                    let message = in_pool(row).describe_exclusion(
+                        removed,
+                        row.index == Some(index),
+                        strategy,
+                    );
                     match removed {
-                        Removed::By(filter) => (filter.code(), values(filter), message),
-                        Removed::Aside(aside) => (aside.code(), Vec::new(), message),
+                        CandidateExclusion::By(filter) => {
+                            (filter.code(), filter_values(filter), message)
+                        }
+                        CandidateExclusion::Aside(aside) => (aside.code(), Vec::new(), message),
                     }
                 }
             };
             let classification = version.expirable.classification_at(row.window.at).as_str();
-            Candidate {
+            UpdateCandidate {
                 version: *version.version(),
                 classification,
                 removed_by,
@@ -292,77 +312,89 @@ impl<'v> WindowReporter<'v> {
     }
 
     /// Explains an outcome. `nothing` is set if the target has no image reference.
-    fn why(&self, row: &VersionRow<'_, '_>, nothing: Option<&lookup::Missing>) -> String {
+    fn explain_outcome(
+        &self,
+        row: &VersionRow<'_, '_>,
+        nothing: Option<&lookup::MissingArtifact>,
+    ) -> String {
         let outcome = match row.outcome {
-            Err(fault) => return blocked(row.window, fault),
+            Err(fault) => return describe_blocked_images(row.window, fault),
             Ok(outcome) => outcome,
         };
         let why = match outcome {
-            Outcome::Stays(Stay::Nothing) => String::new(),
-            Outcome::Stays(Stay::NotAsked) => "automatic updates are off".to_owned(),
-            Outcome::Stays(Stay::UpToDate) => format!("no eligible update {}", within(row.what)),
-            Outcome::Moves(to) if to.cause.forces() => {
-                format!("{}; {}", self.because(row, &to.cause), self.chosen(row, to))
+            Outcome::Stays(NoUpdateReason::Nothing) => String::new(),
+            Outcome::Stays(NoUpdateReason::NotAsked) => "automatic updates are off".to_owned(),
+            Outcome::Stays(NoUpdateReason::UpToDate) => {
+                format!("no eligible update {}", describe_update_range(row.what))
             }
-            Outcome::Moves(to) => self.chosen(row, to),
+            Outcome::Moves(to) if to.cause.forces() => {
+                format!(
+                    "{}; {}",
+                    self.explain_cause(row, &to.cause),
+                    self.explain_target(row, to)
+                )
+            }
+            Outcome::Moves(to) => self.explain_target(row, to),
             Outcome::Fails { cause, fault } => format!(
                 "{}, and {}",
-                self.because(row, cause),
-                no_way(*fault, Names::Plain)
+                self.explain_cause(row, cause),
+                describe_missing_upgrade_path(*fault, QuoteStyle::Plain)
             ),
         };
         let nothing = nothing.map(|missing| {
             format!(
                 "; the target has no image reference: {}",
-                artifacts::means(missing.webhook)
+                artifacts::describe_consequence(missing.webhook)
             )
         });
         why + &nothing.unwrap_or_default()
     }
 
     /// Explains why an update is forced.
-    fn because(&self, row: &VersionRow<'_, '_>, cause: &Cause<'_>) -> String {
+    fn explain_cause(&self, row: &VersionRow<'_, '_>, cause: &UpdateCause<'_>) -> String {
         let since = row
             .index
-            .and_then(|index| since(self.listed(row.what, index)?, row.window.at));
-        maintenance::because(cause, since, "the profile", &in_pool(row))
+            .and_then(|index| last_transition(self.listed(row.what, index)?, row.window.at));
+        maintenance::describe_cause(cause, since, "the profile", &in_pool(row))
     }
 
     /// Why this version was chosen.
-    fn chosen(&self, row: &VersionRow<'_, '_>, to: &Move<'_>) -> String {
+    fn explain_target(&self, row: &VersionRow<'_, '_>, to: &VersionUpdate<'_>) -> String {
         let mut text = match to.how {
-            How::Automatic(Reach::Minor) => "the highest patch version".to_owned(),
-            How::Automatic(Reach::Major) => {
+            UpdateMethod::Automatic(UpdateScope::Minor) => "the highest patch version".to_owned(),
+            UpdateMethod::Automatic(UpdateScope::Major) => {
                 "the highest version of the same major, because there is no newer patch".to_owned()
             }
-            How::Automatic(Reach::Everything) => {
+            UpdateMethod::Automatic(UpdateScope::Everything) => {
                 "the highest version, because there is no newer patch".to_owned()
             }
-            How::Forced(Next::Minor) => {
+            UpdateMethod::Forced(ForcedUpdateScope::Minor) => {
                 "the highest version of the next available minor".to_owned()
             }
-            How::Forced(Next::Major) => {
+            UpdateMethod::Forced(ForcedUpdateScope::Major) => {
                 "the highest version of the next available major".to_owned()
             }
-            How::Capped => "limited to the control plane version".to_owned(),
+            UpdateMethod::Capped => "limited to the control plane version".to_owned(),
         };
         match to.state {
-            Some(Current::Known(Classification::Deprecated)) => {
+            Some(CurrentClassification::Known(Classification::Deprecated)) => {
                 text.push_str(match to.how {
-                    How::Automatic(_) => "; deprecated, because no supported version qualifies",
-                    How::Forced(_) | How::Capped => "; deprecated",
+                    UpdateMethod::Automatic(_) => {
+                        "; deprecated, because no supported version qualifies"
+                    }
+                    UpdateMethod::Forced(_) | UpdateMethod::Capped => "; deprecated",
                 });
-                let end = to
-                    .index
-                    .and_then(|index| end(self.listed(row.what, index)?, row.window.at));
+                let end = to.index.and_then(|index| {
+                    next_expiration(self.listed(row.what, index)?, row.window.at)
+                });
                 if let Some(end) = end {
-                    text.push_str(&format!("; expires {}", day(end)));
+                    text.push_str(&format!("; expires {}", format_date(end)));
                 }
             }
-            Some(Current::Known(Classification::Expired)) => {
+            Some(CurrentClassification::Known(Classification::Expired)) => {
                 text.push_str("; also expired, because there is no other target");
             }
-            Some(Current::Known(Classification::Unavailable)) => {
+            Some(CurrentClassification::Known(Classification::Unavailable)) => {
                 text.push_str("; not available yet, which maintenance accepts");
             }
             _ => {}
@@ -372,7 +404,7 @@ impl<'v> WindowReporter<'v> {
 }
 
 /// The versions of the Shoot in a window: the control plane, then pool by pool.
-fn rows<'w, 'v>(window: &'w Window<'v>) -> Vec<VersionRow<'w, 'v>> {
+fn version_rows<'w, 'v>(window: &'w SimulatedWindow<'v>) -> Vec<VersionRow<'w, 'v>> {
     let (cluster, plan) = (&window.cluster, &window.plan);
     let kubernetes = |pool, version, step: &'w KubernetesStep<'v>| {
         let (what, index, outcome) = (ShootComponent::Kubernetes, step.current, Ok(&step.outcome));
@@ -405,32 +437,36 @@ fn rows<'w, 'v>(window: &'w Window<'v>) -> Vec<VersionRow<'w, 'v>> {
     rows
 }
 
-fn missing<'v>(absence: &Absence<'v>) -> Missing<'v> {
+fn report_missing_version<'v>(absence: &Absence<'v>) -> MissingVersionReport<'v> {
     let filter = match absence {
         Absence::Unlisted | Absence::OtherCase(_) => None,
-        Absence::Filtered(filter) => Some(FilterAnswer {
+        Absence::Filtered(filter) => Some(FilterReport {
             name: filter.code(),
-            values: values(filter),
+            values: filter_values(filter),
         }),
     };
-    Missing {
+    MissingVersionReport {
         why: absence.code(),
         filter,
     }
 }
 
-fn values<'v>(filter: &Filter<'v>) -> Vec<&'v str> {
+fn filter_values<'v>(filter: &ImageFilter<'v>) -> Vec<&'v str> {
     match filter {
-        Filter::Architecture(values) | Filter::ContainerRuntimes(values) => values.clone(),
-        Filter::Kubelet(value) | Filter::InPlace(InPlaceFault::BelowMinimum(value)) => vec![value],
-        Filter::Capabilities
-        | Filter::Cri
-        | Filter::InPlace(InPlaceFault::Unsupported | InPlaceFault::NoMinimum) => Vec::new(),
+        ImageFilter::Architecture(values) | ImageFilter::ContainerRuntimes(values) => {
+            values.clone()
+        }
+        ImageFilter::Kubelet(value) | ImageFilter::InPlace(InPlaceFault::BelowMinimum(value)) => {
+            vec![value]
+        }
+        ImageFilter::Capabilities
+        | ImageFilter::Cri
+        | ImageFilter::InPlace(InPlaceFault::Unsupported | InPlaceFault::NoMinimum) => Vec::new(),
     }
 }
 
 /// Describes the range of automatic updates.
-fn within(what: ShootComponent<'_>) -> &'static str {
+fn describe_update_range(what: ShootComponent<'_>) -> &'static str {
     match what {
         ShootComponent::Kubernetes | ShootComponent::Image(_, Some(Strategy::Patch)) => {
             "within the minor version"
@@ -440,15 +476,15 @@ fn within(what: ShootComponent<'_>) -> &'static str {
     }
 }
 
-fn in_pool<'w, 'v>(row: &VersionRow<'w, 'v>) -> InPool<'w, 'v> {
-    InPool {
+fn in_pool<'w, 'v>(row: &VersionRow<'w, 'v>) -> PoolContext<'w, 'v> {
+    PoolContext {
         pool: row.pool.map(|(_, pool)| pool),
         kubernetes: row.window.cluster.kubernetes,
-        names: Names::Plain,
+        names: QuoteStyle::Plain,
     }
 }
 
-fn blocked(window: &Window<'_>, fault: ImagesFault) -> String {
+fn describe_blocked_images(window: &SimulatedWindow<'_>, fault: ImagesFault) -> String {
     let (ImagesFault::UnknownMachineType(at) | ImagesFault::UnknownImage(at)) = fault;
     let Some(pool) = window.cluster.pools.get(at) else {
         return String::new();
@@ -457,5 +493,5 @@ fn blocked(window: &Window<'_>, fault: ImagesFault) -> String {
         ImagesFault::UnknownMachineType(_) => ("machine type", pool.machine_type),
         ImagesFault::UnknownImage(_) => ("image", pool.image.map_or("", |image| image.name)),
     };
-    maintenance::blocked("the profile", thing, name, pool.name, Names::Plain)
+    maintenance::describe_blocked_updates("the profile", thing, name, pool.name, QuoteStyle::Plain)
 }

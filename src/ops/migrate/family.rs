@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::images;
-use crate::analysis::resolution::parents::Parent;
-use crate::analysis::resolution::provided::Provided;
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::resolution::parents::ParentProfile;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::effective;
@@ -12,23 +12,23 @@ use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 /// The capability values that a CloudProfile's children require.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Needs {
+pub(super) struct ChildRequirements {
     pub architectures: BTreeSet<String>,
     /// Whether one of their image versions enables accelerated networking.
     pub accelerates: bool,
 }
 
-impl Needs {
+impl ChildRequirements {
     /// Adds a child's requirements.
-    pub fn add(&mut self, child: &CloudProfile<'_>, provided: Option<&Provided<'_>>) {
-        let architectures = in_use(&effective::stored(child));
+    pub fn add(&mut self, child: &CloudProfile<'_>, provided: Option<&ProfileExtension<'_>>) {
+        let architectures = used_architectures(&effective::stored(child));
         self.architectures.extend(architectures);
         self.accelerates |= accelerates(provided);
     }
 }
 
 /// Whether a legacy image version enables accelerated networking.
-pub(super) fn accelerates(provided: Option<&Provided<'_>>) -> bool {
+pub(super) fn accelerates(provided: Option<&ProfileExtension<'_>>) -> bool {
     let part = provided.and_then(|provided| provided.part.as_ref());
     part.is_some_and(|part| {
         let mut images = part.config.images.iter();
@@ -38,24 +38,24 @@ pub(super) fn accelerates(provided: Option<&Provided<'_>>) -> bool {
 
 /// A profile's role in a migration.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Family<'a> {
+pub(super) enum MigrationRole<'a> {
     /// A CloudProfile, with the requirements of its children.
-    Parent(&'a Needs),
+    Parent(&'a ChildRequirements),
     /// A NamespacedCloudProfile, with its parent.
-    Child(Under<'a>),
+    Child(MigratedParent<'a>),
 }
 
 /// The parent of a NamespacedCloudProfile that is migrated.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Under<'a> {
+pub(super) struct MigratedParent<'a> {
     /// The migrated parent.
-    pub parent: &'a Parent<'a>,
+    pub parent: &'a ParentProfile<'a>,
     /// Whether the parent was migrated in this run.
     pub was_legacy: bool,
 }
 
 /// The architectures of machine types and image versions.
-pub(super) fn in_use(profile: &CloudProfile<'_>) -> Vec<String> {
+pub(super) fn used_architectures(profile: &CloudProfile<'_>) -> Vec<String> {
     let of_images = profile
         .machine_images
         .iter()

@@ -9,20 +9,20 @@ use crate::edit::{Fragment, FragmentEntry, FragmentItem, SourceLayout};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
-use crate::gardener::provider::config::{ArchitectureAt, RegionMapping, Version};
-use crate::gardener::provider::lookup::Entries;
+use crate::gardener::provider::config::{ArchitectureAt, ProviderVersion, RegionMapping};
+use crate::gardener::provider::lookup::EntrySelection;
 
-pub(super) type Says = Vec<(String, Vec<String>)>;
+pub(super) type DeclaredCapabilities = Vec<(String, Vec<String>)>;
 
 /// What to do with a legacy entry.
-pub(super) enum Entry {
+pub(super) enum LegacyEntryAction {
     Keep,
     Remove,
     Replace(Fragment),
 }
 
 /// The inputs that determine a version's flavors.
-pub(super) struct Wanted<'a> {
+pub(super) struct FlavorRequirements<'a> {
     pub provider: &'static Provider,
     /// The version's architectures in `spec.machineImages`, in order of preference.
     pub architectures: Vec<&'a str>,
@@ -32,30 +32,30 @@ pub(super) struct Wanted<'a> {
 
 /// The result for one image: an action per entry, the flavors per version, and the unreachable
 /// references that are dropped.
-pub(super) struct Done<'t> {
-    pub entries: Vec<Entry>,
-    pub declared: BTreeMap<&'t str, Vec<Says>>,
+pub(super) struct MigratedImage<'t> {
+    pub entries: Vec<LegacyEntryAction>,
+    pub declared: BTreeMap<&'t str, Vec<DeclaredCapabilities>>,
     pub left_out: Vec<(&'t str, String)>,
 }
 
-pub(super) fn image<'t, 'w>(
+pub(super) fn migrate_image<'t, 'w>(
     layout: SourceLayout<'_>,
-    versions: &[Version<'t>],
+    versions: &[ProviderVersion<'t>],
     (list, items): (NodeId, &[NodeId]),
-    wanted: impl Fn(&str) -> Wanted<'w>,
-) -> Done<'t> {
+    wanted: impl Fn(&str) -> FlavorRequirements<'w>,
+) -> MigratedImage<'t> {
     let mut groups: BTreeMap<&'t str, Vec<usize>> = BTreeMap::new();
     for (at, version) in versions.iter().enumerate() {
         groups.entry(*version.version).or_default().push(at);
     }
-    let mut done = Done {
-        entries: items.iter().map(|_| Entry::Keep).collect(),
+    let mut done = MigratedImage {
+        entries: items.iter().map(|_| LegacyEntryAction::Keep).collect(),
         declared: BTreeMap::new(),
         left_out: Vec::new(),
     };
     for (name, mut group) in groups {
         let wanted = wanted(name);
-        if wanted.provider.lookup.entries != Entries::Merged {
+        if wanted.provider.lookup.entries != EntrySelection::Merged {
             group.truncate(1);
         }
         let mut builder = FlavorBuilder {
@@ -97,9 +97,9 @@ pub(super) fn image<'t, 'w>(
             let is_replaced =
                 |name: &str| LEGACY_FIELDS.contains(&name) || name == "capabilityFlavors";
             done.entries[*at] = if position == first {
-                Entry::Keep
+                LegacyEntryAction::Keep
             } else {
-                Entry::Remove
+                LegacyEntryAction::Remove
             };
             if position == first {
                 let mut pairs: Vec<FragmentEntry> = pairs(layout, items[*at])
@@ -114,7 +114,7 @@ pub(super) fn image<'t, 'w>(
                     "capabilityFlavors",
                     Fragment::List(std::mem::take(&mut flavors)),
                 ));
-                done.entries[*at] = Entry::Replace(if in_line {
+                done.entries[*at] = LegacyEntryAction::Replace(if in_line {
                     Fragment::FlowMap(pairs)
                 } else {
                     Fragment::Map(pairs)
@@ -149,7 +149,7 @@ pub(super) fn pairs(layout: SourceLayout<'_>, node: NodeId) -> Vec<(NodeId, Node
         .collect()
 }
 
-pub(super) fn capabilities(declared: &Says) -> Json {
+pub(super) fn capabilities_json(declared: &DeclaredCapabilities) -> Json {
     Json::Object(
         declared
             .iter()
@@ -159,7 +159,7 @@ pub(super) fn capabilities(declared: &Says) -> Json {
 }
 
 /// Builds a block map with one line per capability.
-pub(super) fn lines(declared: &Says) -> Fragment {
+pub(super) fn capabilities_fragment(declared: &DeclaredCapabilities) -> Fragment {
     Fragment::Map(
         declared
             .iter()
@@ -170,14 +170,14 @@ pub(super) fn lines(declared: &Says) -> Fragment {
 
 struct FlavorBuilder<'a, 'w, 't> {
     layout: SourceLayout<'a>,
-    wanted: &'w Wanted<'t>,
+    wanted: &'w FlavorRequirements<'t>,
     flavors: Vec<FragmentItem>,
-    declared: Vec<Says>,
+    declared: Vec<DeclaredCapabilities>,
     left_out: Vec<String>,
 }
 
 impl FlavorBuilder<'_, '_, '_> {
-    fn entry(&mut self, version: &Version<'_>, node: NodeId) {
+    fn entry(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
         let fields = &self.wanted.provider.fields;
         if !version.flavors.is_empty() {
             let list = self
@@ -252,7 +252,12 @@ impl FlavorBuilder<'_, '_, '_> {
     }
 
     /// Groups regional references into one flavor per architecture.
-    fn regional(&mut self, version: &Version<'_>, node: NodeId, moved: &[(NodeId, NodeId)]) {
+    fn regional(
+        &mut self,
+        version: &ProviderVersion<'_>,
+        node: NodeId,
+        moved: &[(NodeId, NodeId)],
+    ) {
         let (tree, layout) = (self.layout.tree, self.layout);
         let regions = moved
             .iter()
@@ -349,8 +354,16 @@ impl FlavorBuilder<'_, '_, '_> {
     }
 
     /// Adds a flavor with the comments of `lead`. The first entry's comments stay in place.
-    fn flavor(&mut self, lead: Option<NodeId>, declared: Says, mut moved: Vec<FragmentEntry>) {
-        let mut pairs = vec![FragmentEntry::New("capabilities", lines(&declared))];
+    fn flavor(
+        &mut self,
+        lead: Option<NodeId>,
+        declared: DeclaredCapabilities,
+        mut moved: Vec<FragmentEntry>,
+    ) {
+        let mut pairs = vec![FragmentEntry::New(
+            "capabilities",
+            capabilities_fragment(&declared),
+        )];
         pairs.append(&mut moved);
         let lead = lead.filter(|_| !self.flavors.is_empty());
         self.declared.push(declared);
@@ -362,7 +375,7 @@ impl FlavorBuilder<'_, '_, '_> {
 }
 
 /// Whether a legacy entry enables accelerated networking.
-pub(super) fn accelerates(versions: &[Version<'_>]) -> bool {
+pub(super) fn accelerates(versions: &[ProviderVersion<'_>]) -> bool {
     versions.iter().any(|version| {
         version.flavors.is_empty() && version.accelerated_networking.value == Some(true)
     })

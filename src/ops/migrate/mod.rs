@@ -1,45 +1,48 @@
 //! Migrates profiles from the legacy format to machine capabilities, and verifies that every worker
 //! pool keeps its image.
 
-mod answer;
-mod axes;
-mod chosen;
+mod capability_options;
+mod documents;
 mod family;
 mod images;
-mod job;
+mod merge_versions;
 mod plan;
 mod pools;
-mod proof;
+mod selection;
 mod stages;
+mod steps;
 mod suggest;
-mod unite;
-mod units;
+mod types;
+mod verification;
 
 use std::collections::BTreeSet;
 
-pub use answer::{Plan, Planned, Refusal, Request};
-pub use axes::{Axis, Given};
-pub use plan::plan;
-pub use pools::{Got, PoolChange, Pools};
-pub use proof::{Cause, Difference, Proof, Question, Text, prove};
-pub use stages::Stage;
-pub use suggest::{Suggested, Suggestion, United};
-pub use units::Texts;
+pub use capability_options::{CapabilityAssignment, CapabilitySpec};
+pub use documents::MigrationInputs;
+pub use plan::plan_migration;
+pub use pools::{PoolChange, PoolImageResult, PoolVerification};
+pub use stages::MigrationStage;
+pub use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
+pub use types::{MigrationFailure, MigrationPlan, MigrationRequest, ProfileMigration};
+pub use verification::{
+    ArtifactDifference, DifferenceCause, FileRevision, MigrationVerification, VerificationRequest,
+    prove,
+};
 
-use crate::analysis::landscape::{Body, Item};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages;
-use crate::analysis::resolution::provided::Provided;
+use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::config::ProviderRules;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::provider::part::Webhook;
 
-use axes::Axes;
-use family::Family;
-use job::Job;
+use capability_options::CapabilityOptions;
+use family::MigrationRole;
+use steps::ProfileMigrator;
 
 /// The steps of a migration, in rollout order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Step {
+pub enum MigrationStep {
     /// Adds `spec.machineCapabilities`.
     Vocabulary,
     MachineTypes,
@@ -49,7 +52,7 @@ pub enum Step {
     Finish,
 }
 
-impl Step {
+impl MigrationStep {
     /// All steps in order.
     pub const ALL: [Self; 5] = [
         Self::Vocabulary,
@@ -73,11 +76,11 @@ impl Step {
 }
 
 /// The steps to perform.
-pub type Steps = BTreeSet<Step>;
+pub type MigrationSteps = BTreeSet<MigrationStep>;
 
 /// The result of a migration.
 #[derive(Debug)]
-pub struct Migrated {
+pub struct MigrationChanges {
     /// The edited file, or `None` if there is nothing to migrate.
     pub text: Option<String>,
     /// The capability definitions that were added.
@@ -95,34 +98,34 @@ pub struct Migrated {
 }
 
 /// An error message.
-pub type Refused = String;
+pub type MigrationErrorMessage = String;
 
 /// Migrates a CloudProfile, or a NamespacedCloudProfile whose parent defines capabilities. `family`
 /// must match the object's kind.
 ///
 /// # Errors
 /// Fails if the profile is unreadable, its provider has no flavors, or it cannot be edited safely.
-fn migrate(
-    item: &Item<'_>,
-    family: Family<'_>,
+fn migrate_profile(
+    item: &DecodedObject<'_>,
+    family: MigrationRole<'_>,
     rules: &ProviderRules,
-    (steps, axes): (&Steps, Axes<'_>),
-) -> Result<Migrated, Refused> {
-    let what = messages::object(item);
+    (steps, axes): (&MigrationSteps, CapabilityOptions<'_>),
+) -> Result<MigrationChanges, MigrationErrorMessage> {
+    let what = messages::describe_object(item);
     let (written, kind, parent) = match (&item.body, family) {
-        (Body::CloudProfile(written), Family::Parent(_)) => {
+        (ObjectSpec::CloudProfile(written), MigrationRole::Parent(_)) => {
             (&**written, *written.provider_type, None)
         }
-        (Body::NamespacedCloudProfile(child), Family::Child(under)) => {
+        (ObjectSpec::NamespacedCloudProfile(child), MigrationRole::Child(under)) => {
             let kind = *under.parent.profile.provider_type;
             (&child.spec, kind, Some(under))
         }
         _ => return Err(format!("cannot migrate {what}")),
     };
     if item.document.incomplete || !item.is_decoded() {
-        return Err(messages::undecodable(&what));
+        return Err(messages::describe_undecodable(&what));
     }
-    let provided = Provided::new(item, kind, rules);
+    let provided = ProfileExtension::new(item, kind, rules);
     let known = provided
         .as_ref()
         .or_else(|| parent.and_then(|under| under.parent.provided.as_ref()));
@@ -143,7 +146,7 @@ fn migrate(
         .as_ref()
         .is_some_and(|provided| provided.undecodable(Webhook::Validator).is_some())
     {
-        return Err(messages::undecodable(&format!(
+        return Err(messages::describe_undecodable(&format!(
             "`providerConfig` of {what}"
         )));
     }
@@ -155,7 +158,7 @@ fn migrate(
             .iter()
             .any(|definition| *definition.name == ARCHITECTURE)
     {
-        let owner = parent.map_or(what, |under| messages::object(under.parent.item));
+        let owner = parent.map_or(what, |under| messages::describe_object(under.parent.item));
         return Err(format!(
             "`machineCapabilities` of {owner} does not define `{ARCHITECTURE}`; add it first"
         ));
@@ -170,7 +173,7 @@ fn migrate(
             provider.title, axis.name
         ));
     }
-    let job = Job::new(
+    let job = ProfileMigrator::new(
         item,
         written,
         definitions,
@@ -185,3 +188,16 @@ fn migrate(
         )
     })
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ArtifactDifference as Difference, CapabilityAssignment as Given, CapabilitySpec as Axis,
+    CapabilitySuggestion as Suggestion, DifferenceCause as Cause, FileRevision as Text,
+    MigrationChanges as Migrated, MigrationErrorMessage as Refused, MigrationFailure as Refusal,
+    MigrationInputs as Texts, MigrationPlan as Plan, MigrationRequest as Request,
+    MigrationStage as Stage, MigrationStep as Step, MigrationSteps as Steps,
+    MigrationVerification as Proof, PoolImageResult as Got, PoolVerification as Pools,
+    ProfileMigration as Planned, SuggestionSelection as Suggested, VerificationRequest as Question,
+    VersionMerge as United, plan_migration as plan,
+};

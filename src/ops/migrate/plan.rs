@@ -2,24 +2,28 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::answer::{Plan, Planned, Refusal, Request};
-use super::chosen::{Chosen, Key, choose, name_users};
-use super::family::{Family, Needs, Under};
-use super::pools::pools;
-use super::proof::{Difference, Proof, Question, Text, verify_migration};
-use super::stages::stages;
-use super::suggest::United;
-use super::unite::unite;
-use super::units::{Texts, Units};
-use super::{Refused, Step, Steps, migrate};
+use super::documents::{MigrationInputs, SplitDocuments};
+use super::family::{ChildRequirements, MigratedParent, MigrationRole};
+use super::merge_versions::merge_variant_versions;
+use super::pools::verify_pools;
+use super::selection::{
+    MigratedProfileKey, SelectedCapabilities, record_users, select_capabilities,
+};
+use super::stages::plan_stages;
+use super::suggest::VersionMerge;
+use super::types::{MigrationFailure, MigrationPlan, MigrationRequest, ProfileMigration};
+use super::verification::{
+    ArtifactDifference, FileRevision, MigrationVerification, VerificationRequest, verify_migration,
+};
+use super::{MigrationErrorMessage, MigrationStep, MigrationSteps, migrate_profile};
 use crate::analysis::Manifests;
-use crate::analysis::landscape::{Body, Input, Item, read};
+use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_files};
 use crate::analysis::messages;
-use crate::analysis::resolution::parents::{Parent, namespaced};
+use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Source, Sources};
-use crate::check::lint::lint_among;
+use crate::check::lint::lint_with_context;
 
 /// The maximum number of existing errors listed per profile.
 const MAX_LISTED_ERRORS: usize = 3;
@@ -58,10 +62,14 @@ const MAX_LISTED_ERRORS: usize = 3;
 ///
 /// # Errors
 /// Fails if the options do not match the profiles.
-pub fn plan(texts: Texts<'_>, request: Request<'_>, settings: &Settings) -> Result<Plan, Refused> {
-    let units = Units::new(texts.sources, texts.inputs);
+pub fn plan_migration(
+    texts: MigrationInputs<'_>,
+    request: MigrationRequest<'_>,
+    settings: &Settings,
+) -> Result<MigrationPlan, MigrationErrorMessage> {
+    let units = SplitDocuments::new(texts.sources, texts.inputs);
     let mut run = MigrationRun {
-        texts: Texts {
+        texts: MigrationInputs {
             sources: &units.sources,
             inputs: &units.inputs,
             context: texts.context,
@@ -71,9 +79,9 @@ pub fn plan(texts: Texts<'_>, request: Request<'_>, settings: &Settings) -> Resu
         settings,
         needs: BTreeMap::new(),
         chosen: BTreeMap::new(),
-        of_user: Chosen::of_user(request),
+        of_user: SelectedCapabilities::from_request(request),
         context: Vec::new(),
-        plan: Plan {
+        plan: MigrationPlan {
             texts: units
                 .inputs
                 .iter()
@@ -105,19 +113,22 @@ pub fn plan(texts: Texts<'_>, request: Request<'_>, settings: &Settings) -> Resu
     for (input, _) in &mut plan.refused {
         *input = units.input(*input);
     }
-    plan.pools = pools(texts, &plan.texts, settings);
+    plan.pools = verify_pools(texts, &plan.texts, settings);
     Ok(plan)
 }
 
 /// Fails if a selected suggestion is ambiguous.
-fn require_applicable(chosen: &Chosen, item: &Item<'_>) -> Result<(), Refusal> {
+fn require_applicable(
+    chosen: &SelectedCapabilities,
+    item: &DecodedObject<'_>,
+) -> Result<(), MigrationFailure> {
     let hurdles = chosen.taken().flat_map(|suggestion| &suggestion.hurdles);
     let hurdles: Vec<String> = hurdles.cloned().collect();
     if !hurdles.is_empty() {
-        return Err(Refusal {
+        return Err(MigrationFailure {
             why: format!(
                 "cannot migrate {}, because a selected suggestion is ambiguous:",
-                messages::object(item)
+                messages::describe_object(item)
             ),
             details: hurdles,
         });
@@ -125,7 +136,7 @@ fn require_applicable(chosen: &Chosen, item: &Item<'_>) -> Result<(), Refusal> {
     Ok(())
 }
 
-impl Texts<'_> {
+impl MigrationInputs<'_> {
     fn source(&self, input: usize) -> &Source {
         self.sources.get(self.inputs[input].file)
     }
@@ -159,25 +170,25 @@ struct ContextChild {
     origin: OriginalParent,
 }
 
-/// The state of a migration. Here, each input is one document from [`Units`].
+/// The state of a migration. Here, each input is one document from [`SplitDocuments`].
 struct MigrationRun<'s> {
-    texts: Texts<'s>,
-    units: &'s Units,
-    request: Request<'s>,
+    texts: MigrationInputs<'s>,
+    units: &'s SplitDocuments,
+    request: MigrationRequest<'s>,
     settings: &'s Settings,
     /// The requirements of each CloudProfile's children.
-    needs: BTreeMap<Key, Needs>,
+    needs: BTreeMap<MigratedProfileKey, ChildRequirements>,
     /// The additional capabilities of each CloudProfile.
-    chosen: BTreeMap<Key, Chosen>,
+    chosen: BTreeMap<MigratedProfileKey, SelectedCapabilities>,
     /// The additional capabilities of all other profiles.
-    of_user: Chosen,
+    of_user: SelectedCapabilities,
     /// The NamespacedCloudProfiles of the context.
     context: Vec<ContextChild>,
-    plan: Plan,
+    plan: MigrationPlan,
 }
 
 impl MigrationRun<'_> {
-    fn verify(&self, question: &Question<'_>) -> Option<Proof> {
+    fn verify(&self, question: &VerificationRequest<'_>) -> Option<MigrationVerification> {
         verify_migration(
             question,
             self.texts.sources.deployment().apply_mode,
@@ -198,21 +209,21 @@ impl MigrationRun<'_> {
             }
             let united = self.united(parent);
             let like_child = self.texts.sources.get(child.file);
-            let own = Text {
+            let own = FileRevision {
                 like: like_child,
                 text: like_child.text(),
             };
-            let question = Question {
+            let question = VerificationRequest {
                 before: own,
                 stored: own,
                 after: own,
-                around: Some([like.text(), new].map(|text| Text { like, text })),
+                around: Some([like.text(), new].map(|text| FileRevision { like, text })),
                 position: child.position,
                 united: &united,
                 users: &[],
             };
             // Removing a version that the child overrides is already reported as a rejection.
-            let is_merged = |difference: &Difference| {
+            let is_merged = |difference: &ArtifactDifference| {
                 united
                     .iter()
                     .any(|one| one.has(&difference.image, &difference.version))
@@ -262,7 +273,7 @@ impl MigrationRun<'_> {
                 );
                 Some((profile.input, why.into()))
             });
-            let mut orphans: Vec<(usize, Refusal)> = orphans.collect();
+            let mut orphans: Vec<(usize, MigrationFailure)> = orphans.collect();
             // Report one reason per file.
             orphans.dedup_by_key(|(unit, _)| self.units.input(*unit));
             self.plan.refused.append(&mut orphans);
@@ -271,13 +282,16 @@ impl MigrationRun<'_> {
     }
 
     /// Resolves the parent of each NamespacedCloudProfile and records the child's requirements.
-    fn parents_of_children(&mut self, whole: Texts<'_>) -> Result<ParentIndex, Refused> {
-        let Texts {
+    fn parents_of_children(
+        &mut self,
+        whole: MigrationInputs<'_>,
+    ) -> Result<ParentIndex, MigrationErrorMessage> {
+        let MigrationInputs {
             sources,
             inputs,
             context,
         } = whole;
-        let (primary, around) = (read(sources, inputs), read(sources, context));
+        let (primary, around) = (parse_files(sources, inputs), parse_files(sources, context));
         let manifests = Manifests::new(&primary, &around);
         let snapshot = manifests.snapshot(sources, &self.settings.provider_rules);
         let (primary, around, parents) = (snapshot.input, snapshot.context, snapshot.parents());
@@ -288,10 +302,10 @@ impl MigrationRun<'_> {
             let position = positions.entry((item.file, own)).or_default();
             let at = *position;
             *position += 1;
-            let Some(child) = namespaced(item) else {
+            let Some(child) = as_namespaced(item) else {
                 continue;
             };
-            let is_migrated = |object: &Item<'_>| {
+            let is_migrated = |object: &DecodedObject<'_>| {
                 self.units
                     .find(object.file, object.document.index)
                     .is_some()
@@ -299,7 +313,7 @@ impl MigrationRun<'_> {
             if let Some(tie) = snapshot.ties().of_user(item)
                 && (own.is_some() || tie.profiles.iter().copied().any(is_migrated))
             {
-                return Err(messages::tied(tie, sources));
+                return Err(messages::describe_ambiguous_profile(tie, sources));
             }
             let origin = parents.find(item, child, sources).map(|found| {
                 let parent = found.parent.item;
@@ -323,7 +337,7 @@ impl MigrationRun<'_> {
                 (None, Some(origin)) => self.context.push(ContextChild {
                     file: item.file,
                     position: at,
-                    title: messages::object(item),
+                    title: messages::describe_object(item),
                     origin,
                 }),
                 (None, None) => {}
@@ -331,8 +345,9 @@ impl MigrationRun<'_> {
         }
         let landscapes = [primary, around];
         let (request, settings) = (self.request, self.settings);
-        self.chosen = choose(request, landscapes, self.units, &mut self.needs, settings)?;
-        name_users(&mut self.chosen, landscapes, self.units, sources, settings);
+        self.chosen =
+            select_capabilities(request, landscapes, self.units, &mut self.needs, settings)?;
+        record_users(&mut self.chosen, landscapes, self.units, sources, settings);
         Ok(known)
     }
 
@@ -341,8 +356,8 @@ impl MigrationRun<'_> {
         &self,
         unit: usize,
         name: &str,
-        under: Option<(&Parent<'_>, OriginalParent)>,
-    ) -> &Chosen {
+        under: Option<(&ParentProfile<'_>, OriginalParent)>,
+    ) -> &SelectedCapabilities {
         let key = match under {
             None => Some((unit, name.to_owned())),
             Some((parent, origin)) => match origin.place {
@@ -357,7 +372,7 @@ impl MigrationRun<'_> {
     }
 
     /// Returns the version merges in a document.
-    fn united(&self, unit: usize) -> Vec<United> {
+    fn united(&self, unit: usize) -> Vec<VersionMerge> {
         let of_unit = self.chosen.range((unit, String::new())..);
         of_unit
             .take_while(|((index, _), _)| *index == unit)
@@ -366,12 +381,12 @@ impl MigrationRun<'_> {
     }
 
     /// Returns all other original documents, which may use a merged version.
-    fn beside(&self, own: usize) -> Vec<Text<'_>> {
+    fn other_documents(&self, own: usize) -> Vec<FileRevision<'_>> {
         let others = (0..self.texts.inputs.len()).filter(|unit| *unit != own);
         let others = others.map(|unit| self.texts.source(unit));
         let context = self.texts.context.iter();
         let context = context.map(|input| self.texts.sources.get(input.file));
-        let text = |like| Text {
+        let text = |like| FileRevision {
             like,
             text: Source::text(like),
         };
@@ -384,20 +399,20 @@ impl MigrationRun<'_> {
         let mut position = 0;
         loop {
             let mut sources = Sources::default();
-            let own = [Input {
+            let own = [InputFile {
                 file: sources.add(self.texts.source(input).with_text(&*self.plan.texts[input])),
                 fault: None,
             }];
-            let around: Vec<Input> = known
+            let around: Vec<InputFile> = known
                 .into_iter()
                 .flat_map(|known| known.range((input, 0)..(input + 1, 0)))
-                .filter_map(|(_, origin)| self.around(input, (*origin)?))
-                .map(|[_, after]| Input {
+                .filter_map(|(_, origin)| self.parent_revisions(input, (*origin)?))
+                .map(|[_, after]| InputFile {
                     file: sources.add(after.like.with_text(after.text)),
                     fault: None,
                 })
                 .collect();
-            let files = [&own[..], &around].map(|inputs| read(&sources, inputs));
+            let files = [&own[..], &around].map(|inputs| parse_files(&sources, inputs));
             let manifests = Manifests::new(&files[0], &files[1]);
             let snapshot = manifests.snapshot(&sources, &self.settings.provider_rules);
             let (primary, parents) = (snapshot.input, snapshot.parents());
@@ -405,11 +420,13 @@ impl MigrationRun<'_> {
             let all = primary.all();
             while let Some(item) = all.get(position).copied().filter(|_| !is_new) {
                 let done = match (&item.body, known) {
-                    (Body::CloudProfile(_), None) => self.one((input, position), item, None),
-                    (Body::NamespacedCloudProfile(child), Some(known)) => {
+                    (ObjectSpec::CloudProfile(_), None) => {
+                        self.migrate_and_verify((input, position), item, None)
+                    }
+                    (ObjectSpec::NamespacedCloudProfile(child), Some(known)) => {
                         let found = parents.find(item, child, &sources);
                         let origin = known.get(&(input, position)).copied().flatten();
-                        self.child(
+                        self.migrate_child(
                             (input, position),
                             item,
                             found.map(|found| found.parent),
@@ -440,25 +457,25 @@ impl MigrationRun<'_> {
     }
 
     /// Migrates a NamespacedCloudProfile under its parent.
-    fn child(
+    fn migrate_child(
         &self,
         at: (usize, usize),
-        item: &Item<'_>,
-        parent: Option<&Parent<'_>>,
+        item: &DecodedObject<'_>,
+        parent: Option<&ParentProfile<'_>>,
         origin: Option<OriginalParent>,
-    ) -> Result<Planned, Refusal> {
+    ) -> Result<ProfileMigration, MigrationFailure> {
         let (Some(parent), Some(origin)) = (parent, origin) else {
             return Err(format!(
                 "the parent of {} is not in the input; pass it with --with",
-                messages::object(item)
+                messages::describe_object(item)
             )
             .into());
         };
         if parent.vocabulary.is_empty() && matches!(origin.place, ParentLocation::Input(_)) {
             return Err(format!(
                 "skipped {}, because {} was not migrated",
-                messages::object(item),
-                messages::object(parent.item)
+                messages::describe_object(item),
+                messages::describe_object(parent.item)
             )
             .into());
         }
@@ -466,53 +483,57 @@ impl MigrationRun<'_> {
             return Err(format!(
                 "cannot migrate {}, because {} defines no `machineCapabilities`; migrate the \
                  parent first, or both together",
-                messages::object(item),
-                messages::object(parent.item)
+                messages::describe_object(item),
+                messages::describe_object(parent.item)
             )
             .into());
         }
-        self.one(at, item, Some((parent, origin)))
+        self.migrate_and_verify(at, item, Some((parent, origin)))
     }
 
     /// Returns the parent's document before and after migration, unless it also contains the child.
-    fn around<'r>(&'r self, own: usize, origin: OriginalParent) -> Option<[Text<'r>; 2]> {
+    fn parent_revisions<'r>(
+        &'r self,
+        own: usize,
+        origin: OriginalParent,
+    ) -> Option<[FileRevision<'r>; 2]> {
         match origin.place {
             ParentLocation::Input(input) if input == own => None,
             ParentLocation::Input(input) => {
                 let like = self.texts.source(input);
                 let after = self.plan.texts[input].as_str();
-                Some([like.text(), after].map(|text| Text { like, text }))
+                Some([like.text(), after].map(|text| FileRevision { like, text }))
             }
             ParentLocation::Context(file) => {
                 let like = self.texts.sources.get(file);
                 let text = like.text();
-                Some([Text { like, text }; 2])
+                Some([FileRevision { like, text }; 2])
             }
         }
     }
 
     /// Migrates and verifies one profile.
-    fn one(
+    fn migrate_and_verify(
         &self,
         (input, position): (usize, usize),
-        item: &Item<'_>,
-        under: Option<(&Parent<'_>, OriginalParent)>,
-    ) -> Result<Planned, Refusal> {
+        item: &DecodedObject<'_>,
+        under: Option<(&ParentProfile<'_>, OriginalParent)>,
+    ) -> Result<ProfileMigration, MigrationFailure> {
         let origin = under.map(|(_, origin)| origin);
-        let around = origin.and_then(|origin| self.around(input, origin));
+        let around = origin.and_then(|origin| self.parent_revisions(input, origin));
         let like = self.texts.source(input);
         let (before, current) = (like.text(), self.plan.texts[input].as_str());
-        let own = Text { like, text: before };
+        let own = FileRevision { like, text: before };
         let chosen = self.chosen(input, *item.object.meta.name, under);
         if under.is_none() {
             require_applicable(chosen, item)?;
         }
         let united = chosen.united();
         let users = match under {
-            None if !united.is_empty() => self.beside(input),
+            None if !united.is_empty() => self.other_documents(input),
             _ => Vec::new(),
         };
-        let question = Question {
+        let question = VerificationRequest {
             before: own,
             stored: own,
             after: own,
@@ -521,53 +542,53 @@ impl MigrationRun<'_> {
             united: &united,
             users: &users,
         };
-        let nothing = Needs::default();
+        let nothing = ChildRequirements::default();
         let family = match under {
-            Some((parent, origin)) => Family::Child(Under {
+            Some((parent, origin)) => MigrationRole::Child(MigratedParent {
                 parent,
                 was_legacy: origin.is_legacy,
             }),
             None => {
                 let key = (input, (*item.object.meta.name).to_owned());
-                Family::Parent(self.needs.get(&key).unwrap_or(&nothing))
+                MigrationRole::Parent(self.needs.get(&key).unwrap_or(&nothing))
             }
         };
-        let with = |steps: &Steps| {
+        let with = |steps: &MigrationSteps| {
             let rules = &self.settings.provider_rules;
-            let done = migrate(item, family, rules, (steps, chosen.axes()))?;
-            let unites = [Step::Images, Step::Provider]
+            let done = migrate_profile(item, family, rules, (steps, chosen.axes()))?;
+            let unites = [MigrationStep::Images, MigrationStep::Provider]
                 .iter()
                 .all(|step| steps.contains(step));
             if unites && under.is_none() {
-                unite(done, chosen, own, (position, current))
+                merge_variant_versions(done, chosen, own, (position, current))
             } else {
                 Ok(done)
             }
         };
-        let mut steps = Steps::from(Step::ALL);
+        let mut steps = MigrationSteps::from(MigrationStep::ALL);
         if !self.request.drop_legacy {
-            steps.remove(&Step::Finish);
+            steps.remove(&MigrationStep::Finish);
         }
         let mut migrated = with(&steps)?;
         self.require_valid_profile(input, item, origin)?;
         let (mut stage, mut stored) = (None, before.to_owned());
         if let Some(last) = self.request.stage {
             let is_accepted = |stored: &str, after: &str| {
-                self.verify(&question.of(stored, after))
+                self.verify(&question.with_revisions(stored, after))
                     .is_some_and(|proof| proof.holds_as_update())
             };
-            let (what, staged) = stages(last, current, with, is_accepted)?;
+            let (what, staged) = plan_stages(last, current, with, is_accepted)?;
             (migrated, stage, stored) = (staged.migrated, Some(what), staged.stored);
         }
         let (_, namespace, name) = item.key();
-        let mut planned = Planned {
+        let mut planned = ProfileMigration {
             input,
             parent_input: origin.and_then(|origin| match origin.place {
                 ParentLocation::Input(input) => Some(input),
                 ParentLocation::Context(_) => None,
             }),
             document: item.document.index,
-            title: messages::object(item),
+            title: messages::describe_object(item),
             namespace: namespace.to_owned(),
             name: name.to_owned(),
             migrated,
@@ -583,13 +604,15 @@ impl MigrationRun<'_> {
             || origin.is_some_and(|origin| origin.is_legacy);
         let after = planned.migrated.text.as_deref();
         if let Some(after) = after.or(stays.then_some(current)) {
-            let proof = self.verify(&question.of(&stored, after)).ok_or_else(|| {
-                format!(
-                    "cannot verify the migration of {}, because the result cannot be \
+            let proof = self
+                .verify(&question.with_revisions(&stored, after))
+                .ok_or_else(|| {
+                    format!(
+                        "cannot verify the migration of {}, because the result cannot be \
                      compared with the original",
-                    planned.title
-                )
-            })?;
+                        planned.title
+                    )
+                })?;
             planned.proof = Some(proof);
         }
         Ok(planned)
@@ -600,11 +623,11 @@ impl MigrationRun<'_> {
     fn require_valid_profile(
         &self,
         input: usize,
-        item: &Item<'_>,
+        item: &DecodedObject<'_>,
         parent: Option<OriginalParent>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), MigrationFailure> {
         let is_legacy = match (&item.body, parent) {
-            (Body::CloudProfile(profile), _) => profile.machine_capabilities.is_empty(),
+            (ObjectSpec::CloudProfile(profile), _) => profile.machine_capabilities.is_empty(),
             (_, parent) => parent.is_some_and(|parent| parent.is_legacy),
         };
         if self.request.force || !is_legacy {
@@ -613,10 +636,10 @@ impl MigrationRun<'_> {
         let own = std::slice::from_ref(&self.texts.inputs[input]);
         let around = match parent.map(|parent| parent.place) {
             Some(ParentLocation::Input(unit)) if unit != input => vec![self.texts.inputs[unit]],
-            Some(ParentLocation::Context(file)) => vec![Input { file, fault: None }],
+            Some(ParentLocation::Context(file)) => vec![InputFile { file, fault: None }],
             _ => Vec::new(),
         };
-        let outcome = lint_among(self.texts.sources, own, &around, &[], self.settings);
+        let outcome = lint_with_context(self.texts.sources, own, &around, &[], self.settings);
         let errors = outcome.errors_of(self.texts.inputs[input].file, item.document.index);
         let mut errors: Vec<String> = errors.iter().map(Finding::told).collect();
         if errors.is_empty() {
@@ -627,10 +650,10 @@ impl MigrationRun<'_> {
         if more > 0 {
             errors.push(format!("and {more} more"));
         }
-        Err(Refusal {
+        Err(MigrationFailure {
             why: format!(
                 "{} already has errors; fix them first (run `cpcap lint` for details)",
-                messages::object(item)
+                messages::describe_object(item)
             ),
             details: errors,
         })

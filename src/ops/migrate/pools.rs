@@ -2,20 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::units::Texts;
+use super::documents::MigrationInputs;
 use crate::analysis::Manifests;
-use crate::analysis::landscape::{Input, Item, ReadFile, read};
+use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use crate::analysis::messages::{self, artifacts};
-use crate::analysis::resolution::prepared::Prepared;
-use crate::analysis::resolution::usable::DECISIVE;
+use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
+use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::config::{Preview, Settings};
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::source::{FileId, Sources};
-use crate::gardener::capability::Demand;
+use crate::gardener::capability::WorkerRequirements;
 
 /// The result of comparing all worker pools.
 #[derive(Debug)]
-pub struct Pools {
+pub struct PoolVerification {
     /// How many Shoots were compared.
     pub shoots: usize,
     /// How many worker pools they have.
@@ -36,13 +36,13 @@ pub struct PoolChange {
     pub namespace: String,
     pub shoot: String,
     pub pool: String,
-    pub before: Got,
-    pub after: Got,
+    pub before: PoolImageResult,
+    pub after: PoolImageResult,
 }
 
 /// The image that a worker pool resolves to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Got {
+pub struct PoolImageResult {
     /// The image name.
     pub image: String,
     pub version: String,
@@ -52,7 +52,7 @@ pub struct Got {
     pub is_refused: bool,
 }
 
-impl Pools {
+impl PoolVerification {
     /// Whether every change repairs a broken pool.
     #[must_use]
     pub fn holds(&self) -> bool {
@@ -60,10 +60,10 @@ impl Pools {
     }
 }
 
-impl Got {
+impl PoolImageResult {
     /// Compares results, ignoring the format-specific reason for a missing reference.
     fn is_same(&self, other: &Self) -> bool {
-        fn artifact(resolved: &Got) -> Option<Option<&String>> {
+        fn artifact(resolved: &PoolImageResult) -> Option<Option<&String>> {
             Some(resolved.artifact.as_ref()?.as_ref().ok())
         }
         (&self.image, &self.version, self.is_refused, artifact(self))
@@ -85,7 +85,7 @@ impl PoolChange {
             return !after.is_refused && matches!(after.artifact, Some(Ok(_)));
         }
         // The image is unchanged, and is now also valid for new Shoots.
-        let if_accepted = Got {
+        let if_accepted = PoolImageResult {
             is_refused: false,
             ..before.clone()
         };
@@ -94,11 +94,15 @@ impl PoolChange {
 }
 
 /// The resolved pools of each Shoot, by file and object index.
-type ResolvedShoots = BTreeMap<(FileId, usize), Option<Vec<(String, Got)>>>;
+type ResolvedShoots = BTreeMap<(FileId, usize), Option<Vec<(String, PoolImageResult)>>>;
 
 /// Compares the pools of all Shoots. `after` holds the migrated input files.
-pub(super) fn pools(texts: Texts<'_>, after: &[String], settings: &Settings) -> Option<Pools> {
-    let own = |input: &Input| texts.sources.get(input.file).text();
+pub(super) fn verify_pools(
+    texts: MigrationInputs<'_>,
+    after: &[String],
+    settings: &Settings,
+) -> Option<PoolVerification> {
+    let own = |input: &InputFile| texts.sources.get(input.file).text();
     if texts
         .inputs
         .iter()
@@ -107,34 +111,34 @@ pub(super) fn pools(texts: Texts<'_>, after: &[String], settings: &Settings) -> 
     {
         return None;
     }
-    let context = read(texts.sources, texts.context);
-    let before = read(texts.sources, texts.inputs);
+    let context = parse_files(texts.sources, texts.context);
+    let before = parse_files(texts.sources, texts.inputs);
     let all = || before.iter().chain(&context);
-    let has_shoots = |file: &ReadFile<'_>| file.text.contains("Shoot");
+    let has_shoots = |file: &ParsedFile<'_>| file.text.contains("Shoot");
     if !all().any(has_shoots) {
         return None;
     }
     let mut sources = texts.sources.clone();
     let mut files = BTreeMap::new();
-    let inputs: Vec<Input> = texts
+    let inputs: Vec<InputFile> = texts
         .inputs
         .iter()
         .zip(after)
         .map(|(input, text)| {
             let file = sources.add(texts.sources.get(input.file).with_text(text));
             files.insert(file, input.file);
-            Input { file, ..*input }
+            InputFile { file, ..*input }
         })
         .collect();
-    let new = read(&sources, &inputs);
-    let was = found(all(), texts.sources, settings);
-    let is: ResolvedShoots = found(new.iter().chain(&context), &sources, settings)
+    let new = parse_files(&sources, &inputs);
+    let was = resolve_shoots(all(), texts.sources, settings);
+    let is: ResolvedShoots = resolve_shoots(new.iter().chain(&context), &sources, settings)
         .into_iter()
         .map(|((file, at), got)| ((files.get(&file).copied().unwrap_or(file), at), got))
         .collect();
     let landscape = Manifests::with_preview(all(), [], Preview::default()).input;
     let mut positions = BTreeMap::new();
-    let mut pools = Pools {
+    let mut pools = PoolVerification {
         shoots: 0,
         pools: 0,
         changes: Vec::new(),
@@ -148,7 +152,7 @@ pub(super) fn pools(texts: Texts<'_>, after: &[String], settings: &Settings) -> 
             continue;
         };
         let (Some(was), Some(is)) = (was, is) else {
-            pools.unjudged.push(messages::object(item));
+            pools.unjudged.push(messages::describe_object(item));
             continue;
         };
         pools.shoots += 1;
@@ -171,8 +175,8 @@ pub(super) fn pools(texts: Texts<'_>, after: &[String], settings: &Settings) -> 
 }
 
 /// Resolves the pools of all Shoots whose profile is in `files`. Unreadable Shoots map to `None`.
-fn found<'f>(
-    files: impl Iterator<Item = &'f ReadFile<'f>>,
+fn resolve_shoots<'f>(
+    files: impl Iterator<Item = &'f ParsedFile<'f>>,
     sources: &Sources,
     settings: &Settings,
 ) -> ResolvedShoots {
@@ -180,7 +184,7 @@ fn found<'f>(
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let (landscape, referred) = (snapshot.input, snapshot.referred());
     let matchers = referred.matchers(Preview::default());
-    let prepared = Prepared::all(&matchers, settings.now);
+    let prepared = PreparedProfile::all(&matchers, settings.now);
     let mut found = ResolvedShoots::new();
     let mut positions: BTreeMap<FileId, usize> = BTreeMap::new();
     for item in &landscape.items {
@@ -195,7 +199,7 @@ fn found<'f>(
         };
         let is_read = snapshot
             .profile_for(item)
-            .is_ok_and(|usable| usable.unread(DECISIVE).is_none())
+            .is_ok_and(|usable| usable.unread(SHOOT_RELEVANT_FIELDS).is_none())
             && item.unread.is_empty();
         let profile = prepared.get(&at).filter(|_| is_read);
         found.insert(
@@ -207,10 +211,10 @@ fn found<'f>(
 }
 
 fn resolve_shoot<'v>(
-    item: &Item<'v>,
+    item: &DecodedObject<'v>,
     shoot: &Shoot<'v>,
-    profile: &Prepared<'v>,
-) -> Vec<(String, Got)> {
+    profile: &PreparedProfile<'v>,
+) -> Vec<(String, PoolImageResult)> {
     let in_deletion = item.object.meta.is_deleted();
     let judged = profile.judged(shoot, false, in_deletion);
     let refused: BTreeSet<usize> = judged
@@ -231,14 +235,14 @@ fn resolve_shoot<'v>(
 fn resolve_pool<'v>(
     shoot: &Shoot<'v>,
     worker: &Worker<'v>,
-    profile: &Prepared<'v>,
+    profile: &PreparedProfile<'v>,
     is_refused: bool,
-) -> Got {
+) -> PoolImageResult {
     let (image, version) = worker.image.as_ref().map_or(("", ""), |image| {
         (*image.name, image.version.unwrap_or_default())
     });
     let found = profile.catalog.as_ref().map(|catalog| {
-        let demand = Demand::of(worker, *shoot.provider.provider_type);
+        let demand = WorkerRequirements::of(worker, *shoot.provider.provider_type);
         let architecture = worker.architecture.unwrap_or_default();
         let machine_type = *worker.machine_type;
         catalog.find_for(
@@ -256,16 +260,16 @@ fn resolve_pool<'v>(
         let given = usable.artifacts.as_ref().zip(types.next());
         given.is_some_and(|(given, machine)| given.accelerates(&usable.profile, machine, artifact))
     };
-    Got {
+    PoolImageResult {
         image: image.to_owned(),
         version: version.to_owned(),
         artifact: found.map(|found| match found {
             Ok(artifact) if accelerates(&artifact) => Ok(format!(
                 "{}, accelerated networking",
-                artifacts::name(&artifact)
+                artifacts::format_reference(&artifact)
             )),
-            Ok(artifact) => Ok(artifacts::name(&artifact)),
-            Err(why) => Err(artifacts::reason(&why.why)),
+            Ok(artifact) => Ok(artifacts::format_reference(&artifact)),
+            Err(why) => Err(artifacts::describe_lookup_failure(&why.why)),
         }),
         is_refused,
     }

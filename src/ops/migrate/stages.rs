@@ -1,41 +1,44 @@
 //! Splits a migration into stages that can be rolled out separately.
 
-use super::{Migrated, Refused, Step, Steps};
+use super::{MigrationChanges, MigrationErrorMessage, MigrationStep, MigrationSteps};
 
 /// A migration stage, which is a valid update of the previous one.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stage {
-    pub step: Step,
+pub struct MigrationStage {
+    pub step: MigrationStep,
     /// The later steps that must be included for it to pass verification.
-    pub brought_forward: Vec<Step>,
+    pub brought_forward: Vec<MigrationStep>,
 }
 
 /// The result of a stage, and the revision that it updates.
-pub(super) struct Staged {
-    pub migrated: Migrated,
+pub(super) struct StageResult {
+    pub migrated: MigrationChanges,
     pub stored: String,
 }
 
 /// Computes the stages up to `last`, including later steps wherever a stage fails verification
 /// without them.
-pub(super) fn stages(
-    last: Step,
+pub(super) fn plan_stages(
+    last: MigrationStep,
     current: &str,
-    migrate: impl Fn(&Steps) -> Result<Migrated, Refused>,
+    migrate: impl Fn(&MigrationSteps) -> Result<MigrationChanges, MigrationErrorMessage>,
     is_accepted: impl Fn(&str, &str) -> bool,
-) -> Result<(Stage, Staged), Refused> {
-    let text = |migrated: &Migrated| migrated.text.as_deref().unwrap_or(current).to_owned();
-    let mut steps = Steps::new();
-    let mut done = Staged {
+) -> Result<(MigrationStage, StageResult), MigrationErrorMessage> {
+    let text = |migrated: &MigrationChanges| migrated.text.as_deref().unwrap_or(current).to_owned();
+    let mut steps = MigrationSteps::new();
+    let mut done = StageResult {
         migrated: migrate(&steps)?,
         stored: current.to_owned(),
     };
-    for step in Step::ALL.into_iter().take_while(|step| *step <= last) {
+    for step in MigrationStep::ALL
+        .into_iter()
+        .take_while(|step| *step <= last)
+    {
         done.stored = text(&done.migrated);
         steps.insert(step);
         done.migrated = migrate(&steps)?;
         let mut tried = steps.clone();
-        let mut next = Step::ALL.into_iter();
+        let mut next = MigrationStep::ALL.into_iter();
         let taken = loop {
             let candidate = migrate(&tried)?;
             let after = text(&candidate);
@@ -51,7 +54,7 @@ pub(super) fn stages(
             (steps, done.migrated) = (tried, candidate);
         }
     }
-    let stage = Stage {
+    let stage = MigrationStage {
         step: last,
         brought_forward: steps.into_iter().filter(|step| *step > last).collect(),
     };

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value as Json;
 
-use super::axes::{Axis, Given};
-use crate::analysis::landscape::Item;
+use super::capability_options::{CapabilityAssignment, CapabilitySpec};
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
-use crate::analysis::resolution::provided::Provided;
+use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::version::Version;
 use crate::gardener::capability::ARCHITECTURE;
@@ -17,7 +17,7 @@ use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
 
 /// Selects the suggestions to apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Suggested<'r> {
+pub enum SuggestionSelection<'r> {
     #[default]
     Nothing,
     All,
@@ -25,7 +25,7 @@ pub enum Suggested<'r> {
     Named(&'r [String]),
 }
 
-impl Suggested<'_> {
+impl SuggestionSelection<'_> {
     pub(super) fn takes(self, name: &str) -> bool {
         match self {
             Self::Nothing => false,
@@ -37,13 +37,13 @@ impl Suggested<'_> {
 
 /// A capability that a profile could have.
 #[derive(Clone, Debug)]
-pub struct Suggestion {
+pub struct CapabilitySuggestion {
     /// Its name and values.
-    pub axis: Axis,
+    pub axis: CapabilitySpec,
     /// For each value, the machine types whose names imply it.
     pub machine_types: Vec<(String, Vec<String>)>,
     /// The versions that become flavors of one version.
-    pub united: Vec<United>,
+    pub united: Vec<VersionMerge>,
     /// The ambiguities that prevent applying it.
     pub hurdles: Vec<String>,
     /// Whether it is applied.
@@ -52,7 +52,7 @@ pub struct Suggestion {
 
 /// Versions that become flavors of one version.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct United {
+pub struct VersionMerge {
     pub image: String,
     /// The resulting version.
     pub version: String,
@@ -62,15 +62,15 @@ pub struct United {
     pub users: Vec<String>,
 }
 
-impl United {
+impl VersionMerge {
     /// Whether a version is part of this merge.
     pub(super) fn has(&self, image: &str, version: &str) -> bool {
         self.image == image && self.members.iter().any(|(member, _)| member == version)
     }
 }
 
-impl Suggestion {
-    fn new(axis: Axis) -> Self {
+impl CapabilitySuggestion {
+    fn new(axis: CapabilitySpec) -> Self {
         Self {
             axis,
             machine_types: Vec::new(),
@@ -81,9 +81,11 @@ impl Suggestion {
     }
 
     /// Returns the values to assign to machine types.
-    pub(super) fn given(&self) -> impl Iterator<Item = Given> {
+    pub(super) fn given(&self) -> impl Iterator<Item = CapabilityAssignment> {
         self.machine_types.iter().flat_map(|(value, names)| {
-            let assign = |name: &String| Given::of(&self.axis.name, value, name);
+            let assign = |name: &String| {
+                CapabilityAssignment::for_machine_type(&self.axis.name, value, name)
+            };
             names.iter().filter_map(assign)
         })
     }
@@ -91,7 +93,7 @@ impl Suggestion {
 
 /// A capability, and the keywords that imply its values.
 struct CapabilityKeywords {
-    axis: Axis,
+    axis: CapabilitySpec,
     /// The value for names without a keyword, if known.
     plain: Option<String>,
     words: Vec<(String, String)>,
@@ -101,22 +103,22 @@ struct CapabilityKeywords {
 }
 
 /// The inputs for one profile's suggestions.
-pub(super) struct About<'a> {
-    pub item: &'a Item<'a>,
+pub(super) struct SuggestionContext<'a> {
+    pub item: &'a DecodedObject<'a>,
     pub written: &'a CloudProfile<'a>,
-    pub provided: Option<&'a Provided<'a>>,
+    pub provided: Option<&'a ProfileExtension<'a>>,
     /// The capabilities from the command line.
-    pub axes: &'a [Axis],
-    pub given: &'a [Given],
+    pub axes: &'a [CapabilitySpec],
+    pub given: &'a [CapabilityAssignment],
     /// Whether the migration adds the networking capability anyway.
     pub accelerates: bool,
 }
 
 /// The suggestions for a CloudProfile.
-pub(super) fn suggestions(about: &About<'_>) -> Vec<Suggestion> {
-    let all = known(about);
-    let mut found: Vec<Suggestion> = Vec::new();
-    suffixes(about, &all, &mut found);
+pub(super) fn suggest_capabilities(about: &SuggestionContext<'_>) -> Vec<CapabilitySuggestion> {
+    let all = known_keywords(about);
+    let mut found: Vec<CapabilitySuggestion> = Vec::new();
+    suggest_from_suffixes(about, &all, &mut found);
     for words in all.iter().filter(|words| !words.is_set) {
         let (named, hurdles) = by_name(about, words);
         if named.is_empty() && hurdles.is_empty() {
@@ -135,26 +137,29 @@ pub(super) fn suggestions(about: &About<'_>) -> Vec<Suggestion> {
     found
 }
 
-fn suggestion_for<'f>(found: &'f mut Vec<Suggestion>, axis: &Axis) -> &'f mut Suggestion {
+fn suggestion_for<'f>(
+    found: &'f mut Vec<CapabilitySuggestion>,
+    axis: &CapabilitySpec,
+) -> &'f mut CapabilitySuggestion {
     let at = found
         .iter()
         .position(|suggestion| suggestion.axis.name == axis.name)
         .unwrap_or(found.len());
     if at == found.len() {
-        found.push(Suggestion::new(axis.clone()));
+        found.push(CapabilitySuggestion::new(axis.clone()));
     }
     &mut found[at]
 }
 
 /// Returns the requested and defined capabilities, followed by the well-known ones.
-fn known(about: &About<'_>) -> Vec<CapabilityKeywords> {
+fn known_keywords(about: &SuggestionContext<'_>) -> Vec<CapabilityKeywords> {
     let given = |name: &str| about.given.iter().any(|assignment| assignment.axis == name);
     let mut all: Vec<CapabilityKeywords> = Vec::new();
     let defined = about
         .written
         .machine_capabilities
         .iter()
-        .map(|definition| Axis {
+        .map(|definition| CapabilitySpec {
             name: (*definition.name).to_owned(),
             values: definition
                 .values
@@ -162,7 +167,7 @@ fn known(about: &About<'_>) -> Vec<CapabilityKeywords> {
                 .map(|value| value.value.to_owned())
                 .collect(),
         });
-    let defined: Vec<Axis> = defined.collect();
+    let defined: Vec<CapabilitySpec> = defined.collect();
     for axis in about.axes.iter().chain(&defined) {
         let is_known = all.iter().any(|keywords| keywords.axis.name == axis.name);
         if is_known || axis.name == NETWORKING || axis.name == ARCHITECTURE {
@@ -202,7 +207,7 @@ fn known(about: &About<'_>) -> Vec<CapabilityKeywords> {
             .map(|(word, value)| ((*word).to_owned(), (*value).to_owned()))
             .collect();
         all.push(CapabilityKeywords {
-            axis: Axis {
+            axis: CapabilitySpec {
                 name: familiar.name.to_owned(),
                 values: owned(familiar.values),
             },
@@ -223,7 +228,7 @@ fn trait_words(version: &str, values: &BTreeSet<String>) -> BTreeSet<String> {
 }
 
 /// Removes a keyword from a suffix, turning `1.0.0-gen2-rc1` into `1.0.0-rc1`.
-fn without(version: &str, word: &str) -> Option<String> {
+fn strip_keyword(version: &str, word: &str) -> Option<String> {
     let pre = Version::parse(version)?.pre;
     let start = version.find('-')? + 1;
     let end = start + pre.len();
@@ -244,8 +249,8 @@ fn without(version: &str, word: &str) -> Option<String> {
 }
 
 /// A placeholder capability for a keyword whose alternative value is unknown.
-fn unknown(word: &str) -> Axis {
-    Axis {
+fn unknown(word: &str) -> CapabilitySpec {
+    CapabilitySpec {
         name: word.to_owned(),
         values: vec![word.to_owned()],
     }
@@ -261,7 +266,11 @@ struct VariantGroup {
 }
 
 /// Finds the versions that differ only by a capability keyword.
-fn suffixes(about: &About<'_>, all: &[CapabilityKeywords], found: &mut Vec<Suggestion>) {
+fn suggest_from_suffixes(
+    about: &SuggestionContext<'_>,
+    all: &[CapabilityKeywords],
+    found: &mut Vec<CapabilitySuggestion>,
+) {
     let values: BTreeSet<String> = all
         .iter()
         .flat_map(|keywords| keywords.words.iter().map(|(word, _)| word.clone()))
@@ -281,10 +290,10 @@ fn suffixes(about: &About<'_>, all: &[CapabilityKeywords], found: &mut Vec<Sugge
             };
             let (mut found_traits, mut shorter) = (BTreeSet::new(), text.to_owned());
             for word in trait_words(text, &values) {
-                let Some(base) = without(text, &word) else {
+                let Some(base) = strip_keyword(text, &word) else {
                     continue;
                 };
-                shorter = without(&shorter, &word).unwrap_or(shorter);
+                shorter = strip_keyword(&shorter, &word).unwrap_or(shorter);
                 let has_base = texts.contains(base.as_str());
                 let claims: Vec<usize> = (0..all.len())
                     .filter(|at| all[*at].words.iter().any(|(known, _)| *known == word))
@@ -314,8 +323,10 @@ fn suffixes(about: &About<'_>, all: &[CapabilityKeywords], found: &mut Vec<Sugge
                             "`{word}` in the suffix of {} is a value of the capabilities {}; use \
                          it in only one of them",
                             subject(),
-                            messages::all(claims.iter().map(|at| all[*at].axis.name.as_str()))
-                        ))
+                            messages::quoted_list(
+                                claims.iter().map(|at| all[*at].axis.name.as_str())
+                            )
+                        ));
                     }
                     _ => {}
                 }
@@ -324,7 +335,7 @@ fn suffixes(about: &About<'_>, all: &[CapabilityKeywords], found: &mut Vec<Sugge
             let alone = || {
                 let bases = found_traits
                     .iter()
-                    .filter_map(|(_, word)| without(text, word));
+                    .filter_map(|(_, word)| strip_keyword(text, word));
                 bases.into_iter().all(|base| !texts.contains(base.as_str()))
             };
             if let Some((at, _)) = found_traits.first().filter(|_| found_traits.len() > 1)
@@ -335,7 +346,7 @@ fn suffixes(about: &About<'_>, all: &[CapabilityKeywords], found: &mut Vec<Sugge
                     "{} differs from `{shorter}` in several capabilities: {}; add an \
                      intermediate version, or remove one of them from the suffix",
                     subject(),
-                    messages::all(found_traits.iter().map(|(_, word)| word.as_str()))
+                    messages::quoted_list(found_traits.iter().map(|(_, word)| word.as_str()))
                 ));
             }
         }
@@ -346,10 +357,10 @@ fn suffixes(about: &About<'_>, all: &[CapabilityKeywords], found: &mut Vec<Sugge
 }
 
 fn suggest_merge(
-    about: &About<'_>,
+    about: &SuggestionContext<'_>,
     all: &[CapabilityKeywords],
     group: VariantGroup,
-    found: &mut Vec<Suggestion>,
+    found: &mut Vec<CapabilitySuggestion>,
 ) {
     let (keywords, image) = (&all[group.axis], &about.written.machine_images[group.image]);
     let text = |at: usize| *image.versions[at].version();
@@ -404,7 +415,7 @@ fn suggest_merge(
             messages::quoted(text(other)),
         ));
     }
-    suggestion.united.push(United {
+    suggestion.united.push(VersionMerge {
         image: (*image.name).to_owned(),
         version: group.base,
         members: members
@@ -420,7 +431,7 @@ const FLAVOR_FIELDS: [&str; 3] = ["version", "architectures", "capabilityFlavors
 
 /// Finds a field whose values prevent a merge.
 fn conflicting_field(
-    about: &About<'_>,
+    about: &SuggestionContext<'_>,
     image: usize,
     members: &[(usize, String)],
 ) -> Option<(String, usize, usize)> {
@@ -452,7 +463,7 @@ fn conflicting_field(
 
 /// Groups machine types by the value that their names imply, and lists ambiguous names.
 fn by_name(
-    about: &About<'_>,
+    about: &SuggestionContext<'_>,
     keywords: &CapabilityKeywords,
 ) -> (Vec<(String, Vec<String>)>, Vec<String>) {
     let mut hurdles = Vec::new();
@@ -473,7 +484,7 @@ fn by_name(
                  values with --capability and --set",
                 messages::quoted(&name),
                 keywords.axis.name,
-                messages::all(values.iter().map(|value| value.as_str()))
+                messages::quoted_list(values.iter().map(|value| value.as_str()))
             ));
         }
         match values.into_iter().next() {
@@ -500,7 +511,7 @@ fn by_name(
 }
 
 /// Suggests the networking capability if only machine types enable acceleration.
-fn networking(about: &About<'_>) -> Option<Suggestion> {
+fn networking(about: &SuggestionContext<'_>) -> Option<CapabilitySuggestion> {
     let provided = about.provided?;
     provided.provider.accelerates?;
     if about.accelerates || !about.written.machine_capabilities.is_empty() {
@@ -514,7 +525,7 @@ fn networking(about: &About<'_>) -> Option<Suggestion> {
     if names.is_empty() {
         return None;
     }
-    let mut suggestion = Suggestion::new(Axis {
+    let mut suggestion = CapabilitySuggestion::new(CapabilitySpec {
         name: NETWORKING.to_owned(),
         values: [ACCELERATED, BASIC].map(str::to_owned).to_vec(),
     });
@@ -525,6 +536,6 @@ fn networking(about: &About<'_>) -> Option<Suggestion> {
 }
 
 /// Whether the migration adds this capability automatically.
-pub(super) fn is_own(name: &str) -> bool {
+pub(super) fn is_built_in(name: &str) -> bool {
     name == ARCHITECTURE || name == NETWORKING
 }

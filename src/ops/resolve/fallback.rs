@@ -5,11 +5,11 @@
 
 use std::fmt;
 
-use super::PoolView;
-use crate::analysis::messages::capabilities;
-use crate::analysis::resolution::prepared::Prepared;
+use super::ResolvedPool;
+use crate::analysis::messages::format_capabilities;
+use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::{Demand, Selected};
+use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::lookup::Artifact;
 
@@ -28,10 +28,10 @@ impl FlavorFallback {
     pub fn find<'t>(
         matcher: &Matcher<'_, 't>,
         version: usize,
-        selected: &Selected,
+        selected: &SelectionOutcome,
         artifact: &Artifact<'t>,
     ) -> Option<Self> {
-        let (&Selected::One(preferred), Some(_)) = (selected, artifact.flavor) else {
+        let (&SelectionOutcome::One(preferred), Some(_)) = (selected, artifact.flavor) else {
             return None;
         };
         // `providerConfig` may list its flavors in a different order, so compare capabilities.
@@ -43,20 +43,20 @@ impl FlavorFallback {
         (used != preferred).then(|| Self {
             preferred,
             used,
-            capabilities: capabilities(&artifact.capabilities),
+            capabilities: format_capabilities(&artifact.capabilities),
         })
     }
 
     /// Returns the fallback of each worker pool of a defaulted Shoot.
     pub(super) fn for_pools<'v>(
-        profile: &'v Prepared<'v>,
+        profile: &'v PreparedProfile<'v>,
         shoot: &Shoot<'v>,
-        pools: &[PoolView<'v>],
+        pools: &[ResolvedPool<'v>],
     ) -> Vec<Option<Self>> {
-        let fallback = |(worker, pool): (&Worker<'v>, &PoolView<'v>)| {
+        let fallback = |(worker, pool): (&Worker<'v>, &ResolvedPool<'v>)| {
             let selected = pool.flavor.filter(|_| pool.artifact.is_some())?;
             let (image, version) = (pool.image.value, pool.version.value);
-            let demand = Demand::of(worker, *shoot.provider.provider_type);
+            let demand = WorkerRequirements::of(worker, *shoot.provider.provider_type);
             let catalog = profile.catalog.as_ref()?;
             let artifact = catalog
                 .find_for(

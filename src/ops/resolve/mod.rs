@@ -1,8 +1,8 @@
 //! Shoot defaulting and admission: the default values, and each worker pool's version, flavor and
 //! image reference.
 
-mod ask;
 mod fallback;
+mod shoots;
 mod write;
 
 use std::collections::BTreeMap;
@@ -10,54 +10,56 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::prepared::Unanswered;
-use crate::analysis::resolution::usable::ProfileName;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::effective_profile::ProfileName;
+use crate::analysis::resolution::prepared::UnresolvedShoot;
 use crate::base::finding::{ErrorType, Finding};
-use crate::base::model::lifecycle::Current;
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
-use crate::base::yaml::Step;
-use crate::gardener::capability::{Demand, Selected};
-use crate::gardener::provider::lookup::Missing;
-use crate::gardener::shoot::{FillRule, Filled, Judged, Offer, Unjudged};
-use crate::ops::maintain::{Artifact, Place};
+use crate::base::yaml::AnnotationStep;
+use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
+use crate::gardener::provider::lookup::MissingArtifact;
+use crate::gardener::shoot::{
+    AdmittedShoot, DefaultSource, DefaultedField, PoolSkipReason, ProfileCatalog,
+};
+use crate::ops::maintain::{DocumentLocation, PoolArtifactLookup};
 
-pub(crate) use ask::resolve_one;
-pub use ask::{Resolved, resolve, resolve_snapshot};
 pub(crate) use fallback::FlavorFallback;
-pub use write::NotWritten;
+pub(crate) use shoots::resolve_one;
+pub use shoots::{ResolvedShoots, resolve, resolve_snapshot};
+pub use write::WriteDefaultsError;
 
 /// A Shoot after defaulting.
 #[derive(Debug)]
-pub struct ShootView<'v> {
+pub struct ResolvedShoot<'v> {
     /// The decoded object.
-    pub item: &'v Item<'v>,
+    pub item: &'v DecodedObject<'v>,
     /// Set if the result is incomplete because part of the profile is unreadable.
-    pub unread: Option<Unanswered<'v>>,
+    pub unread: Option<UnresolvedShoot<'v>>,
     /// Its namespace.
     pub namespace: &'v str,
     /// Its name.
     pub name: &'v str,
     /// Its location.
-    pub place: Place<'v>,
+    pub place: DocumentLocation<'v>,
     /// Its profile.
     pub profile: ProfileName<'v>,
     /// The location of its profile.
-    pub profile_place: Place<'v>,
+    pub profile_place: DocumentLocation<'v>,
     /// The time at which version classifications are evaluated.
     pub now: Time,
     /// The Kubernetes version of the control plane.
-    pub kubernetes: Value<'v>,
+    pub kubernetes: ResolvedValue<'v>,
     /// Its worker pools, in source order.
-    pub pools: Vec<PoolView<'v>>,
+    pub pools: Vec<ResolvedPool<'v>>,
     /// The defaults that the API server sets.
-    pub filled: Vec<Filled<'v>>,
+    pub filled: Vec<DefaultedField<'v>>,
     /// Whether the API server admits the Shoot.
-    pub admitted: Admitted,
+    pub admitted: AdmissionResult,
     /// The admission errors.
-    pub refusals: Vec<Refusal>,
+    pub refusals: Vec<ShootRejection>,
     /// Indices into `refusals`, by pool.
     by_pool: BTreeMap<Option<usize>, Vec<usize>>,
     /// One entry per pool.
@@ -67,20 +69,20 @@ pub struct ShootView<'v> {
 /// A value and, if it is a default, the rule that selected it.
 #[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonValue")]
-pub struct Value<'v> {
+pub struct ResolvedValue<'v> {
     /// The value.
     pub value: &'v str,
     /// The defaulting rule. Omitted if the Shoot specifies the value.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>", extend("enum" = FillRule::CODES))]
-    pub rule: Option<FillRule>,
+    #[schemars(with = "Option<String>", extend("enum" = DefaultSource::CODES))]
+    pub rule: Option<DefaultSource>,
 }
 
 /// The defaulting rules that applied, by pool index and field.
-struct Rules(BTreeMap<(Option<usize>, String), FillRule>);
+struct AppliedDefaults(BTreeMap<(Option<usize>, String), DefaultSource>);
 
-impl Rules {
-    fn new(filled: &[Filled<'_>]) -> Self {
+impl AppliedDefaults {
+    fn new(filled: &[DefaultedField<'_>]) -> Self {
         let rules = filled
             .iter()
             .map(|default| ((default.worker, path(default)), default.rule));
@@ -88,9 +90,9 @@ impl Rules {
     }
 
     /// Attaches the defaulting rule to a value. `field` is relative to the pool, or to `spec`.
-    fn of<'v>(&self, pool: Option<usize>, field: &str, value: &'v str) -> Value<'v> {
+    fn of<'v>(&self, pool: Option<usize>, field: &str, value: &'v str) -> ResolvedValue<'v> {
         let rule = self.0.get(&(pool, field.to_owned())).copied();
-        Value { value, rule }
+        ResolvedValue { value, rule }
     }
 }
 
@@ -99,48 +101,48 @@ const KUBERNETES: &str = "kubernetes.version";
 
 /// A worker pool after defaulting.
 #[derive(Debug)]
-pub struct PoolView<'v> {
+pub struct ResolvedPool<'v> {
     /// Its name.
     pub name: &'v str,
     /// Its Kubernetes version: its own, or the control plane's.
-    pub kubernetes: Value<'v>,
+    pub kubernetes: ResolvedValue<'v>,
     /// Whether the pool specifies its own Kubernetes version.
     pub own_kubernetes: bool,
     /// Its machine type.
     pub machine_type: &'v str,
     /// The architecture of its machines.
-    pub architecture: Value<'v>,
+    pub architecture: ResolvedValue<'v>,
     /// The name of its image.
-    pub image: Value<'v>,
+    pub image: ResolvedValue<'v>,
     /// The version of its image.
-    pub version: Value<'v>,
+    pub version: ResolvedValue<'v>,
     /// The image version's current classification, if the profile defines the version.
-    pub classification: Option<Current<'v>>,
-    /// The preferred flavor, if the image version has flavors. [`ShootView::used_flavor`] also takes
+    pub classification: Option<CurrentClassification<'v>>,
+    /// The preferred flavor, if the image version has flavors. [`ResolvedShoot::used_flavor`] also takes
     /// the region into account.
-    pub flavor: Option<&'v Selected>,
+    pub flavor: Option<&'v SelectionOutcome>,
     /// The provider's image reference or the lookup error. `None` if it cannot be determined.
-    pub artifact: Option<Result<String, Missing>>,
+    pub artifact: Option<Result<String, MissingArtifact>>,
     /// Whether the API server admits the pool.
-    pub admitted: Admitted,
+    pub admitted: AdmissionResult,
 }
 
 /// Whether the API server admits a Shoot or worker pool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Admitted {
+pub enum AdmissionResult {
     /// It passed validation.
     Yes,
     /// It is rejected.
     No,
     /// The result cannot be determined.
-    Unknown(Unknown),
+    Unknown(UnknownAdmission),
 }
 
 /// Why the admission result cannot be determined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unknown {
+pub enum UnknownAdmission {
     /// Validation stopped before reaching the worker pools.
-    Unjudged(Unjudged),
+    Unjudged(PoolSkipReason),
     /// An error was found but not reported, because it is suppressed or depends on an unreadable
     /// field.
     Unsaid,
@@ -152,27 +154,31 @@ pub enum Unknown {
     Copies,
 }
 
-impl Admitted {
+impl AdmissionResult {
     /// The result for one pool, ignoring errors elsewhere in the Shoot.
-    fn of_pool(at: usize, judged: &Judged<'_>, refusals: &[Refusal]) -> Self {
+    fn of_pool(at: usize, judged: &AdmittedShoot<'_>, refusals: &[ShootRejection]) -> Self {
         if refusals.iter().any(|refusal| refusal.pool == Some(at)) {
             Self::No
         } else if judged.faults().any(|fault| fault.worker == Some(at)) {
-            Self::Unknown(Unknown::Unsaid)
+            Self::Unknown(UnknownAdmission::Unsaid)
         } else {
-            judged
-                .unjudged
-                .map_or(Self::Yes, |why| Self::Unknown(Unknown::Unjudged(why)))
+            judged.unjudged.map_or(Self::Yes, |why| {
+                Self::Unknown(UnknownAdmission::Unjudged(why))
+            })
         }
     }
 
-    fn of_shoot(pools: &[PoolView<'_>], judged: &Judged<'_>, refusals: &[Refusal]) -> Self {
+    fn of_shoot(
+        pools: &[ResolvedPool<'_>],
+        judged: &AdmittedShoot<'_>,
+        refusals: &[ShootRejection],
+    ) -> Self {
         if !refusals.is_empty() {
             Self::No
         } else if judged.faults().next().is_some() {
-            Self::Unknown(Unknown::Unsaid)
+            Self::Unknown(UnknownAdmission::Unsaid)
         } else if pools.iter().any(|pool| pool.admitted != Self::Yes) {
-            Self::Unknown(Unknown::Pools)
+            Self::Unknown(UnknownAdmission::Pools)
         } else {
             Self::Yes
         }
@@ -181,7 +187,7 @@ impl Admitted {
 
 /// An admission error of a Shoot.
 #[derive(Clone, Debug)]
-pub struct Refusal {
+pub struct ShootRejection {
     /// The index of the affected worker pool, if any.
     pub pool: Option<usize>,
     /// The name of the lint rule.
@@ -194,7 +200,7 @@ pub struct Refusal {
     pub message: String,
 }
 
-impl Refusal {
+impl ShootRejection {
     /// Converts a finding. `prefix` is the object's path within a `List`.
     fn new(finding: &Finding, prefix: &FieldPath) -> Self {
         let own = FieldPath::of(finding.field.below(prefix).unwrap_or_default());
@@ -215,14 +221,14 @@ impl Refusal {
     }
 }
 
-impl<'v> PoolView<'v> {
+impl<'v> ResolvedPool<'v> {
     /// Resolves all pools of a defaulted Shoot.
     fn all(
         stored: &Shoot<'v>,
-        offer: &Offer<'v>,
-        artifact: Option<&Artifact<'_>>,
-        (judged, refusals): (&Judged<'_>, &[Refusal]),
-        rules: &Rules,
+        offer: &ProfileCatalog<'v>,
+        artifact: Option<&PoolArtifactLookup<'_>>,
+        (judged, refusals): (&AdmittedShoot<'_>, &[ShootRejection]),
+        rules: &AppliedDefaults,
     ) -> Vec<Self> {
         let pool = |(position, worker): (usize, &Worker<'v>)| {
             let (image, version) = worker.image.map_or(("", ""), |image| {
@@ -245,7 +251,7 @@ impl<'v> PoolView<'v> {
                                 .answer_for(
                                     machine,
                                     version,
-                                    Demand::of(worker, *stored.provider.provider_type),
+                                    WorkerRequirements::of(worker, *stored.provider.provider_type),
                                 )
                                 .selected
                         })
@@ -270,20 +276,20 @@ impl<'v> PoolView<'v> {
                 artifact: artifact
                     .zip(at)
                     .map(|(artifact, at)| artifact(position, at)),
-                admitted: Admitted::of_pool(position, judged, refusals),
+                admitted: AdmissionResult::of_pool(position, judged, refusals),
             }
         };
         stored.workers.iter().enumerate().map(pool).collect()
     }
 }
 
-impl<'v> ShootView<'v> {
+impl<'v> ResolvedShoot<'v> {
     /// Returns the flavor that the pool at this index gets in the Shoot's region. It differs from
-    /// [`PoolView::flavor`] if the preferred flavor has no artifact there.
+    /// [`ResolvedPool::flavor`] if the preferred flavor has no artifact there.
     #[must_use]
-    pub fn used_flavor(&self, pool: usize) -> Option<Selected> {
+    pub fn used_flavor(&self, pool: usize) -> Option<SelectionOutcome> {
         match self.flavor_fallback(pool) {
-            Some(fallback) => Some(Selected::One(fallback.used)),
+            Some(fallback) => Some(SelectionOutcome::One(fallback.used)),
             None => self.pools.get(pool)?.flavor.cloned(),
         }
     }
@@ -293,7 +299,7 @@ impl<'v> ShootView<'v> {
     }
 
     /// The errors of one pool or, for `None`, those outside any pool.
-    pub(crate) fn refusals(&self, pool: Option<usize>) -> impl Iterator<Item = &Refusal> {
+    pub(crate) fn refusals(&self, pool: Option<usize>) -> impl Iterator<Item = &ShootRejection> {
         self.by_pool
             .get(&pool)
             .into_iter()
@@ -303,11 +309,11 @@ impl<'v> ShootView<'v> {
 }
 
 /// The path of a defaulted field, relative to its pool or to `spec`.
-fn path(filled: &Filled<'_>) -> String {
+fn path(filled: &DefaultedField<'_>) -> String {
     let skipped = if filled.worker.is_some() { 4 } else { 1 };
-    let name = |step: &Step| match step {
-        Step::Key(name) => name.clone(),
-        Step::Item(index) => index.to_string(),
+    let name = |step: &AnnotationStep| match step {
+        AnnotationStep::Key(name) => name.clone(),
+        AnnotationStep::Item(index) => index.to_string(),
     };
     filled
         .path
@@ -317,3 +323,11 @@ fn path(filled: &Filled<'_>) -> String {
         .collect::<Vec<_>>()
         .join(".")
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AdmissionResult as Admitted, ResolvedPool as PoolView, ResolvedShoot as ShootView,
+    ResolvedShoots as Resolved, ResolvedValue as Value, ShootRejection as Refusal,
+    UnknownAdmission as Unknown, WriteDefaultsError as NotWritten,
+};

@@ -4,21 +4,21 @@ use std::fmt;
 
 use serde_json::{Value, json};
 
-use crate::base::yaml::Step;
+use crate::base::yaml::AnnotationStep;
 use crate::edit;
-use crate::gardener::shoot::{Filled, FilledValue};
-use crate::ops::resolve::ShootView;
+use crate::gardener::shoot::{DefaultedField, DefaultedValue};
+use crate::ops::resolve::ResolvedShoot;
 
 /// Why the defaults cannot be written into a manifest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NotWritten {
+pub enum WriteDefaultsError {
     /// The Shoot is an item of a `List`.
     InList,
     /// The edit would also change other values.
     Entangled,
 }
 
-impl fmt::Display for NotWritten {
+impl fmt::Display for WriteDefaultsError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::InList => "is part of a List; move it to its own document to write its defaults",
@@ -29,32 +29,32 @@ impl fmt::Display for NotWritten {
     }
 }
 
-impl std::error::Error for NotWritten {}
+impl std::error::Error for WriteDefaultsError {}
 
-impl ShootView<'_> {
+impl ResolvedShoot<'_> {
     /// The Shoot's manifest with the defaults added and its formatting preserved.
     ///
     /// # Errors
     /// Fails if the Shoot is in a `List` or the edit would affect other values.
-    pub fn written(&self) -> Result<String, NotWritten> {
+    pub fn written(&self) -> Result<String, WriteDefaultsError> {
         let item = self.item;
         if !item.object.prefix.is_root() {
-            return Err(NotWritten::InList);
+            return Err(WriteDefaultsError::InList);
         }
         let text = item
             .text
             .get(item.document.span.range())
             .unwrap_or_default();
-        let value = |filled: &Filled<'_>| -> (Vec<Step>, Value) {
+        let value = |filled: &DefaultedField<'_>| -> (Vec<AnnotationStep>, Value) {
             let value = match filled.value {
-                FilledValue::Text(text) => json!(text),
-                FilledValue::Bool(value) => json!(value),
-                FilledValue::Int(value) => json!(value),
+                DefaultedValue::Text(text) => json!(text),
+                DefaultedValue::Bool(value) => json!(value),
+                DefaultedValue::Int(value) => json!(value),
             };
             (filled.path.clone(), value)
         };
         let values: Vec<_> = self.filled.iter().map(value).collect();
-        let mut text = edit::fill(text, &values).ok_or(NotWritten::Entangled)?;
+        let mut text = edit::fill(text, &values).ok_or(WriteDefaultsError::Entangled)?;
         if !text.ends_with('\n') {
             text.push('\n');
         }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::impact::{Impact, Kind};
-use crate::analysis::uses::{How, Key, ProfileUses, What, versions};
+use crate::analysis::impact::{Impact, ImpactKind};
+use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses, UsageKind, sibling_versions};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
-use crate::base::model::object::qualified;
+use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::ops::retire::Retirement;
@@ -24,8 +24,8 @@ impl<'a> Retirement<'a> {
                 })
             })
             .filter(|impact| match impact.kind() {
-                Kind::Stuck => impact.before.is_none() && impact.after.is_some(),
-                Kind::Maintenance => impact.after.as_deref() == Some("fails"),
+                ImpactKind::Stuck => impact.before.is_none() && impact.after.is_some(),
+                ImpactKind::Maintenance => impact.after.as_deref() == Some("fails"),
                 _ => false,
             })
             .filter(counts)
@@ -36,11 +36,11 @@ impl<'a> Retirement<'a> {
 pub(super) fn lost_upgrade_paths(
     profile: &ProfileUses<'_>,
     spec: &CloudProfile<'_>,
-    entry: Key<'_>,
+    entry: EntryKey<'_>,
     now: Time,
 ) -> Vec<String> {
     // Maintenance never selects a preview version, but does pass through expired ones.
-    let mut targets: Vec<Version<'_>> = versions(spec, entry)
+    let mut targets: Vec<Version<'_>> = sibling_versions(spec, entry)
         .filter(|version| version.classification_at(now) != Classification::Preview)
         .filter_map(|version| Version::parse(*version.version))
         .collect();
@@ -51,7 +51,7 @@ pub(super) fn lost_upgrade_paths(
     targets.retain(|target| *target != removed);
     let highest = targets.iter().max().copied();
     // Kubernetes upgrades cannot skip a minor version.
-    let leaves_gap = entry.what == What::KubernetesVersion
+    let leaves_gap = entry.what == EntryKind::KubernetesVersion
         && !targets
             .iter()
             .any(|target| (target.major, target.minor) == (removed.major, removed.minor));
@@ -64,10 +64,10 @@ pub(super) fn lost_upgrade_paths(
         for user in used
             .users
             .iter()
-            .filter(|user| is_stranded && matches!(user.how, How::Shoot { .. }))
+            .filter(|user| is_stranded && matches!(user.how, UsageKind::Shoot { .. }))
         {
             let (_, namespace, name) = user.item.key();
-            shoots.insert(qualified(namespace, name));
+            shoots.insert(qualified_name(namespace, name));
         }
     }
     shoots.into_iter().collect()

@@ -1,8 +1,8 @@
 //! Sets an expiration date without computing a full retirement plan.
 
-use super::{announce, expiration, spec_of, version_of};
-use crate::analysis::landscape::{Item, ReadFile};
-use crate::analysis::uses::Key;
+use super::{deprecation, expiration_date, spec_of, version_of};
+use crate::analysis::landscape::{DecodedObject, ParsedFile};
+use crate::analysis::uses::EntryKey;
 use crate::base::config::Settings;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::{SECONDS_PER_DAY, Time};
@@ -10,7 +10,7 @@ use crate::base::source::Sources;
 use crate::ops::editing::EditedFiles;
 
 /// The default notice period of 90 days, in seconds.
-pub const NOTICE: i64 = 90 * SECONDS_PER_DAY;
+pub const DEFAULT_NOTICE_SECONDS: i64 = 90 * SECONDS_PER_DAY;
 
 /// Rounds a time up to midnight UTC.
 #[must_use]
@@ -23,19 +23,21 @@ pub fn next_midnight(time: Time) -> Time {
 /// Returns the profile's file with the version deprecated and expiring on `date`. Returns `None` if
 /// it already expires, cannot be edited, or would be rejected.
 #[must_use]
-pub fn announced(
-    item: &Item<'_>,
-    entry: Key<'_>,
+pub fn with_expiration_date(
+    item: &DecodedObject<'_>,
+    entry: EntryKey<'_>,
     date: Time,
-    (sources, files): (&Sources, &[ReadFile<'_>]),
+    (sources, files): (&Sources, &[ParsedFile<'_>]),
     settings: &Settings,
 ) -> Option<String> {
     let spec = spec_of(item).filter(|_| item.is_decoded())?;
     let (version, now) = (version_of(spec, entry)?, settings.now);
-    if expiration(version).is_some() || version.classification_at(now) == Classification::Expired {
+    if expiration_date(version).is_some()
+        || version.classification_at(now) == Classification::Expired
+    {
         return None;
     }
-    let text = announce::edit(item, spec, entry, date, now)?;
+    let text = deprecation::deprecate_entry(item, spec, entry, date, now)?;
     let edited = EditedFiles::new(sources, [(item.file, text.as_str())]);
     edited
         .new_errors(files, settings)

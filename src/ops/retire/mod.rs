@@ -1,7 +1,7 @@
 //! Plans the retirement of a profile entry: its Shoots, the sequence of edits that the API server
 //! accepts, and the resulting maintenance updates.
 
-mod announce;
+mod deprecation;
 mod effects;
 mod expiring;
 mod next_edit;
@@ -10,40 +10,40 @@ mod removal;
 mod selection;
 mod usage;
 
-pub(super) use announce::deprecate_version;
-pub use expiring::{NOTICE, announced, next_midnight};
+pub(super) use deprecation::deprecate_version;
+pub use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 pub(crate) use plan::plan_retirement;
-pub use removal::Removal;
+pub use removal::EntryRemoval;
 
-use crate::analysis::landscape::{Body, Input, Item};
-use crate::analysis::resolution::prepared::Prepared;
-use crate::analysis::uses::{Key, versions};
+use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec};
+use crate::analysis::resolution::prepared::PreparedProfile;
+use crate::analysis::uses::{EntryKey, sibling_versions};
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
 use crate::ops::diff::Diff;
-use crate::ops::maintain::StuckAnswer;
+use crate::ops::maintain::MissingUpgradePath;
 
 /// The input files.
 #[derive(Clone, Copy, Debug)]
-pub struct Texts<'s> {
+pub struct EditInputs<'s> {
     /// The file contents.
     pub sources: &'s Sources,
     /// The files that may contain the profile, followed by the context files.
-    pub inputs: &'s [Input],
+    pub inputs: &'s [InputFile],
     /// The number of leading `inputs` that may contain the profile.
     pub asked: usize,
 }
 
 /// The entry to retire and its notice period.
 #[derive(Clone, Copy, Debug)]
-pub struct Request<'r> {
+pub struct RetireRequest<'r> {
     /// A Kubernetes version, image version or machine type.
-    pub entry: Key<'r>,
+    pub entry: EntryKey<'r>,
     /// The CloudProfile's name. Required if several list the entry.
     pub profile: Option<&'r str>,
     /// The expiration date of a version that has none.
@@ -55,7 +55,7 @@ pub struct Request<'r> {
 
 /// The progress of a retirement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub enum RetirementState {
     /// The entry has to be deprecated.
     Announce,
     /// The version expires on this date.
@@ -72,17 +72,17 @@ pub struct Retirement<'a> {
     /// The original and the edited files.
     pub sources: &'a Sources,
     /// The profile before the edit.
-    pub profile: &'a Item<'a>,
+    pub profile: &'a DecodedObject<'a>,
     /// The entry to retire.
-    pub entry: Key<'a>,
+    pub entry: EntryKey<'a>,
     /// Where the profile lists it.
     pub place: Place,
     /// The version's current classification.
-    pub classification: Option<Current<'a>>,
+    pub classification: Option<CurrentClassification<'a>>,
     /// The version's current expiration date.
     pub expires: Option<Time>,
     /// The progress so far.
-    pub state: State,
+    pub state: RetirementState,
     /// The expiration date after deprecation.
     pub date: Option<Time>,
     /// The profile's file after deprecation, if that is the next edit.
@@ -90,17 +90,17 @@ pub struct Retirement<'a> {
     /// The errors that the deprecation introduces.
     pub refused: Vec<String>,
     /// The NamespacedCloudProfiles that list the entry too.
-    pub children: Vec<&'a Item<'a>>,
+    pub children: Vec<&'a DecodedObject<'a>>,
     /// The Shoots that use it.
-    pub shoots: Vec<Mover<'a>>,
+    pub shoots: Vec<RetirementShoot<'a>>,
     /// The Shoots that use it, but whose maintenance cannot be simulated.
-    pub unjudged: Vec<&'a Item<'a>>,
+    pub unjudged: Vec<&'a DecodedObject<'a>>,
     /// The Shoots that may use it through a missing NamespacedCloudProfile.
-    pub dangling: Vec<&'a Item<'a>>,
+    pub dangling: Vec<&'a DecodedObject<'a>>,
     /// Whether unreadable input may use it.
     pub hides_users: bool,
     /// The unreadable fields that may refer to it.
-    pub untold: Vec<(&'a Item<'a>, FieldPath)>,
+    pub untold: Vec<(&'a DecodedObject<'a>, FieldPath)>,
     /// Whether a file may contain unrecognised objects.
     pub hides_objects: bool,
     /// Whether the list of Shoots may be incomplete.
@@ -113,7 +113,7 @@ pub struct Retirement<'a> {
     /// The comments that the next edit deletes.
     pub lost: Vec<String>,
     /// The removal, if that is the next edit. It applies to NamespacedCloudProfiles first.
-    pub removal: Option<Removal>,
+    pub removal: Option<EntryRemoval>,
     /// How many errors the profile has before the edit.
     pub errors: usize,
     /// The number of existing errors that remain, and also get the edit rejected.
@@ -130,20 +130,20 @@ pub struct Retirement<'a> {
     pub others: Vec<&'a str>,
     /// The configurations without an upgrade path once the version expires, whether or not a Shoot
     /// uses them.
-    pub stuck: Vec<StuckAnswer<'a>>,
+    pub stuck: Vec<MissingUpgradePath<'a>>,
     /// The impact of the next edit, if there is one.
     pub diff: Option<&'a Diff<'a>>,
 }
 
 /// A Shoot that uses the entry.
 #[derive(Debug)]
-pub struct Mover<'a> {
+pub struct RetirementShoot<'a> {
     /// The manifest.
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// The Shoot after defaulting.
     pub stored: Shoot<'a>,
     /// Its profile after deprecation.
-    pub profile: &'a Prepared<'a>,
+    pub profile: &'a PreparedProfile<'a>,
     /// Whether the control plane uses the entry.
     pub whole: bool,
     /// The worker pools that use the entry.
@@ -151,7 +151,7 @@ pub struct Mover<'a> {
 }
 
 /// An error message.
-pub type Refused = String;
+pub type EditErrorMessage = String;
 
 /// Plans the retirement of an entry. The plan borrows temporary data, so it is passed to `tell`.
 ///
@@ -193,11 +193,11 @@ pub type Refused = String;
 /// # Errors
 /// Fails unless exactly one profile lists the entry.
 pub fn retire<T>(
-    texts: Texts<'_>,
-    request: Request<'_>,
+    texts: EditInputs<'_>,
+    request: RetireRequest<'_>,
     settings: &Settings,
     tell: impl FnOnce(&Retirement<'_>) -> T,
-) -> Result<T, Refused> {
+) -> Result<T, EditErrorMessage> {
     plan_retirement(
         texts,
         request,
@@ -208,15 +208,15 @@ pub fn retire<T>(
 }
 
 /// The spec of a CloudProfile.
-fn spec_of<'i, 't>(item: &'i Item<'t>) -> Option<&'i CloudProfile<'t>> {
+fn spec_of<'i, 't>(item: &'i DecodedObject<'t>) -> Option<&'i CloudProfile<'t>> {
     match &item.body {
-        Body::CloudProfile(profile) => Some(profile),
-        Body::NamespacedCloudProfile(_) | Body::Shoot(_) => None,
+        ObjectSpec::CloudProfile(profile) => Some(profile),
+        ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => None,
     }
 }
 
 /// The date at which a version expires.
-fn expiration(version: &ExpirableVersion<'_>) -> Option<Time> {
+fn expiration_date(version: &ExpirableVersion<'_>) -> Option<Time> {
     let mut all = version.transitions().into_iter();
     all.find(|(_, to)| *to == Classification::Expired)
         .map(|(date, _)| date)
@@ -225,7 +225,15 @@ fn expiration(version: &ExpirableVersion<'_>) -> Option<Time> {
 /// Looks up the version that `entry` refers to.
 fn version_of<'p, 't>(
     spec: &'p CloudProfile<'t>,
-    entry: Key<'_>,
+    entry: EntryKey<'_>,
 ) -> Option<&'p ExpirableVersion<'t>> {
-    versions(spec, entry).find(|version| *version.version == entry.name)
+    sibling_versions(spec, entry).find(|version| *version.version == entry.name)
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    DEFAULT_NOTICE_SECONDS as NOTICE, EditErrorMessage as Refused, EditInputs as Texts,
+    EntryRemoval as Removal, RetireRequest as Request, RetirementShoot as Mover,
+    RetirementState as State, with_expiration_date as announced,
+};

@@ -1,25 +1,27 @@
 //! Decides which edit a retirement needs next, and validates it.
 
 use super::usage::EntryUsage;
-use super::{Removal, Request, State, announce, expiration, removal, version_of};
-use crate::analysis::landscape::{Item, ReadFile};
-use crate::analysis::resolution::provided::Provided;
+use super::{
+    EntryRemoval, RetireRequest, RetirementState, deprecation, expiration_date, removal, version_of,
+};
+use crate::analysis::landscape::{DecodedObject, ParsedFile};
+use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::{brought, judged_as_update};
+use crate::check::lint::{introduced_errors, lint_as_update};
 use crate::edit::lost_comments;
 use crate::ops::editing::EditedFiles;
 
 /// See the fields of [`super::Retirement`].
 pub(super) struct NextEdit {
-    pub state: State,
+    pub state: RetirementState,
     pub date: Option<Time>,
     pub until: Option<Time>,
     pub text: Option<String>,
-    pub removal: Option<Removal>,
+    pub removal: Option<EntryRemoval>,
     pub rejections: Vec<String>,
     pub existing_errors: usize,
     pub remaining_errors: usize,
@@ -30,30 +32,32 @@ pub(super) struct NextEdit {
 
 impl NextEdit {
     pub fn new<'a>(
-        item: &'a Item<'a>,
+        item: &'a DecodedObject<'a>,
         spec: &CloudProfile<'a>,
         usage: &EntryUsage<'a>,
-        request: Request<'_>,
+        request: RetireRequest<'_>,
         allow_removal: bool,
         settings: &Settings,
     ) -> Self {
         let (entry, now) = (request.entry, settings.now);
         let version = version_of(spec, entry);
-        let expires = version.and_then(expiration);
+        let expires = version.and_then(expiration_date);
         let has_ended = match version {
             Some(version) => version.classification_at(now) == Classification::Expired,
-            None => announce::is_unusable(spec, entry.name),
+            None => deprecation::is_unusable(spec, entry.name),
         };
         let is_unused = usage.is_unused_by_shoots() && usage.children.is_empty();
         let state = match expires {
-            _ if is_unused && (allow_removal || has_ended) => State::Removable,
-            _ if has_ended => State::InUse,
-            Some(date) if date == request.notice || !request.replaces => State::Wait(date),
-            _ => State::Announce,
+            _ if is_unused && (allow_removal || has_ended) => RetirementState::Removable,
+            _ if has_ended => RetirementState::InUse,
+            Some(date) if date == request.notice || !request.replaces => {
+                RetirementState::Wait(date)
+            }
+            _ => RetirementState::Announce,
         };
         let (text, date) = match state {
-            State::Announce => (
-                announce::edit(item, spec, entry, request.notice, now),
+            RetirementState::Announce => (
+                deprecation::deprecate_entry(item, spec, entry, request.notice, now),
                 version.map(|_| request.notice),
             ),
             _ => (None, expires),
@@ -62,20 +66,21 @@ impl NextEdit {
         let extensions = usage
             .children
             .iter()
-            .filter_map(|child| expiration(version_of(child.body.profile()?, entry)?));
+            .filter_map(|child| expiration_date(version_of(child.body.profile()?, entry)?));
         let until = extensions.chain(date).max().filter(|until| *until > now);
         // The API server rejects the removal while a child lists the version, so children go first.
         let remove_from = match state {
             _ if !allow_removal => None,
-            State::Removable => Some(vec![item]),
-            State::InUse if usage.is_unused_by_shoots() && until.is_none() => {
+            RetirementState::Removable => Some(vec![item]),
+            RetirementState::InUse if usage.is_unused_by_shoots() && until.is_none() => {
                 Some(usage.children.clone())
             }
             _ => None,
         };
         let removal = remove_from.as_ref().map(|items| {
-            let provided = Provided::new(item, *spec.provider_type, &settings.provider_rules);
-            Removal {
+            let provided =
+                ProfileExtension::new(item, *spec.provider_type, &settings.provider_rules);
+            EntryRemoval {
                 texts: removal::remove_entry(
                     items,
                     entry,
@@ -108,16 +113,16 @@ impl NextEdit {
     pub fn is_possible(&self) -> bool {
         match &self.removal {
             Some(removal) => removal.texts.is_some(),
-            None => self.text.is_some() || self.state != State::Announce,
+            None => self.text.is_some() || self.state != RetirementState::Announce,
         }
     }
 
     /// Applies the edit in memory, and records the errors that it introduces or leaves.
     pub fn validate(
         &mut self,
-        profile: &Item<'_>,
+        profile: &DecodedObject<'_>,
         sources: &Sources,
-        files: &[ReadFile<'_>],
+        files: &[ParsedFile<'_>],
         settings: &Settings,
     ) -> EditedFiles {
         let removed = self
@@ -139,7 +144,7 @@ impl NextEdit {
         let is_edited = |file: FileId| edited.copies.contains_key(&file);
         let is_relevant = |file: FileId| file == profile.file || is_edited(file);
         let old: Vec<_> = files.iter().filter(|file| is_relevant(file.file)).collect();
-        let before = judged_as_update(sources, files, &old, is_relevant, settings);
+        let before = lint_as_update(sources, files, &old, is_relevant, settings);
         self.existing_errors = before.errors_of(profile.file, profile.document.index).len();
         if edited.copies.is_empty() {
             return edited;
@@ -150,7 +155,7 @@ impl NextEdit {
             .any(|(file, document)| !before.errors_of(*file, *document).is_empty())
         {
             let new = edited.parse();
-            let after = judged_as_update(
+            let after = lint_as_update(
                 &edited.sources,
                 files,
                 &new.iter().collect::<Vec<_>>(),
@@ -159,14 +164,14 @@ impl NextEdit {
             );
             for (file, document) in &self.documents {
                 let errors = after.errors_of(edited.copies[file].file, *document);
-                self.remaining_errors +=
-                    errors.len() - brought(&before.errors_of(*file, *document), errors).len();
+                self.remaining_errors += errors.len()
+                    - introduced_errors(&before.errors_of(*file, *document), errors).len();
             }
         }
         let rejections = edited.describe(&edited.new_errors(files, settings));
         match &mut self.removal {
             Some(removal) => {
-                (removal.refused, removal.remaining) = (rejections, self.remaining_errors)
+                (removal.refused, removal.remaining) = (rejections, self.remaining_errors);
             }
             None => self.rejections = rejections,
         }

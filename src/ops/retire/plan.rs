@@ -7,14 +7,15 @@ use super::next_edit::NextEdit;
 use super::selection::{require_unambiguous, select_profile};
 use super::usage::EntryUsage;
 use super::{
-    Mover, Refused, Request, Retirement, State, Texts, announce, expiration, spec_of, version_of,
+    EditErrorMessage, EditInputs, RetireRequest, Retirement, RetirementShoot, RetirementState,
+    deprecation, expiration_date, spec_of, version_of,
 };
-use crate::analysis::landscape::{Item, read};
-use crate::analysis::resolution::prepared::Prepared;
+use crate::analysis::landscape::{DecodedObject, parse_files};
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
+use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::resolution::references::shoots_near;
-use crate::analysis::resolution::referred::Referred;
-use crate::analysis::resolution::usable::{DECISIVE, Usable};
-use crate::analysis::uses::{Key, What, versions};
+use crate::analysis::resolution::shoot_profiles::ShootProfiles;
+use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
 use crate::analysis::{Manifests, messages};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::CloudProfile;
@@ -25,18 +26,18 @@ use crate::base::source::{FileId, Place};
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
 use crate::ops::diff::diff;
-use crate::ops::maintain::{self, StuckAnswer};
+use crate::ops::maintain::{self, MissingUpgradePath};
 
 /// Like [`super::retire`]. `report` also receives the Shoots that lose their upgrade path.
 pub(crate) fn plan_retirement<T>(
-    texts: Texts<'_>,
-    request: Request<'_>,
+    texts: EditInputs<'_>,
+    request: RetireRequest<'_>,
     allow_removal: bool,
     settings: &Settings,
     report: impl FnOnce(&Retirement<'_>, Vec<String>) -> T,
-) -> Result<T, Refused> {
+) -> Result<T, EditErrorMessage> {
     let (sources, entry, now) = (texts.sources, request.entry, settings.now);
-    let files = read(sources, texts.inputs);
+    let files = parse_files(sources, texts.inputs);
     let manifests = Manifests::new(&files, &[]);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let uses = snapshot.uses(now);
@@ -48,12 +49,13 @@ pub(crate) fn plan_retirement<T>(
     let profile = select_profile(&uses.profiles, request, &primary, sources)?;
     require_unambiguous(profile, &snapshot, &primary)?;
     let item = profile.item;
-    let spec = spec_of(item).ok_or_else(|| messages::undecodable(&messages::object(item)))?;
+    let spec = spec_of(item)
+        .ok_or_else(|| messages::describe_undecodable(&messages::describe_object(item)))?;
     let usage = EntryUsage::new(&snapshot, profile, entry);
     let mut edit = NextEdit::new(item, spec, &usage, request, allow_removal, settings);
     let edited = edit.validate(item, sources, &files, settings);
     let stranded = match edit.state {
-        State::Removable => lost_upgrade_paths(profile, spec, entry, now),
+        RetirementState::Removable => lost_upgrade_paths(profile, spec, entry, now),
         _ => Vec::new(),
     };
 
@@ -66,8 +68,8 @@ pub(crate) fn plan_retirement<T>(
     let new_snapshot = new_manifests.snapshot(&edited.sources, &settings.provider_rules);
     let old_matchers = snapshot.referred().matchers(Preview::default());
     let new_matchers = new_snapshot.referred().matchers(Preview::default());
-    let old_profiles = Prepared::all(&old_matchers, now);
-    let new_profiles = Prepared::all(&new_matchers, now);
+    let old_profiles = PreparedProfile::all(&old_matchers, now);
+    let new_profiles = PreparedProfile::all(&new_matchers, now);
     let (old_items, new_items) = (&snapshot.input.items, &new_snapshot.input.items);
     let (shoots, unjudged) = affected_shoots(&usage, old_items, |index| {
         let old = profile_of(&old_items[index], snapshot.referred(), &old_profiles);
@@ -80,14 +82,14 @@ pub(crate) fn plan_retirement<T>(
     let classification = version.map(|version| version.classification_at(now));
     let others = other_versions(spec, entry, now);
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();
-    let (file, span) = (item.file, announce::place(spec, entry));
+    let (file, span) = (item.file, deprecation::name_span(spec, entry));
     let retirement = Retirement {
         sources: &edited.sources,
         profile: item,
         entry,
         place: Place { file, span },
         classification,
-        expires: version.and_then(expiration),
+        expires: version.and_then(expiration_date),
         is_editable: edit.is_possible(),
         state: edit.state,
         date: edit.date,
@@ -128,15 +130,15 @@ pub(crate) fn plan_retirement<T>(
 /// Shoot's profile before and after the edit.
 fn affected_shoots<'a>(
     usage: &EntryUsage<'a>,
-    items: &'a [Item<'a>],
-    profiles: impl Fn(usize) -> Option<(&'a Prepared<'a>, &'a Prepared<'a>)>,
-) -> (Vec<Mover<'a>>, Vec<&'a Item<'a>>) {
+    items: &'a [DecodedObject<'a>],
+    profiles: impl Fn(usize) -> Option<(&'a PreparedProfile<'a>, &'a PreparedProfile<'a>)>,
+) -> (Vec<RetirementShoot<'a>>, Vec<&'a DecodedObject<'a>>) {
     let (mut shoots, mut unknown) = (Vec::new(), Vec::new());
     for (index, (control_plane, pools)) in &usage.shoots {
         let item = &items[*index];
         match item.shoot().zip(profiles(*index)) {
             // The stored Shoot was defaulted before the edit.
-            Some((shoot, (before, profile))) => shoots.push(Mover {
+            Some((shoot, (before, profile))) => shoots.push(RetirementShoot {
                 item,
                 stored: before.stored(&shoot).shoot,
                 profile,
@@ -150,26 +152,26 @@ fn affected_shoots<'a>(
 }
 
 fn missing_upgrade_paths<'a>(
-    usable: &Usable<'a>,
-    entry: Key<'_>,
+    usable: &EffectiveProfile<'a>,
+    entry: EntryKey<'_>,
     now: Time,
-) -> Vec<StuckAnswer<'a>> {
+) -> Vec<MissingUpgradePath<'a>> {
     let matcher = Matcher::new(&usable.profile);
-    let image = (entry.what != What::KubernetesVersion).then_some(entry.image);
-    maintain::stuck(&Maintenance::new(&matcher), now)
+    let image = (entry.what != EntryKind::KubernetesVersion).then_some(entry.image);
+    maintain::find_missing_upgrade_paths(&Maintenance::new(&matcher), now)
         .filter(|stuck| (stuck.image, stuck.version) == (image, entry.name))
         .collect()
 }
 
 /// Returns a Shoot's profile, if all fields that affect its versions are readable.
 fn profile_of<'p, 'v>(
-    shoot: &Item<'v>,
-    referred: &Referred<'v>,
-    prepared: &'p BTreeMap<usize, Prepared<'v>>,
-) -> Option<&'p Prepared<'v>> {
+    shoot: &DecodedObject<'v>,
+    referred: &ShootProfiles<'v>,
+    prepared: &'p BTreeMap<usize, PreparedProfile<'v>>,
+) -> Option<&'p PreparedProfile<'v>> {
     let (at, found) = referred.of(shoot)?;
     let usable = found.as_ref().ok()?;
-    let is_read = shoot.unread.is_empty() && usable.unread(DECISIVE).is_none();
+    let is_read = shoot.unread.is_empty() && usable.unread(SHOOT_RELEVANT_FIELDS).is_none();
     prepared.get(&at).filter(|_| is_read)
 }
 
@@ -180,8 +182,8 @@ fn is_above(name: &str, others: &[&str]) -> bool {
 }
 
 /// Returns the other supported versions, as targets for a manual upgrade.
-fn other_versions<'t>(spec: &CloudProfile<'t>, entry: Key<'_>, now: Time) -> Vec<&'t str> {
-    versions(spec, entry)
+fn other_versions<'t>(spec: &CloudProfile<'t>, entry: EntryKey<'_>, now: Time) -> Vec<&'t str> {
+    sibling_versions(spec, entry)
         .filter(|version| *version.version != entry.name)
         .filter(|version| {
             let current = version.classification_at(now);

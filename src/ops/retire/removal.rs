@@ -2,19 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use super::announce::{EntryLocation, locate};
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::written::lists;
-use crate::analysis::uses::{Key, What};
+use super::deprecation::{EntryLocation, locate_entry};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::image_locations::find_version_lists;
+use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
 use crate::base::yaml::NodeId;
-use crate::edit::{ObjectEditor, finish};
+use crate::edit::{ObjectEditor, finish_all};
 use crate::gardener::provider::Provider;
 
 /// The removal of an entry from objects.
 #[derive(Debug)]
-pub struct Removal {
+pub struct EntryRemoval {
     /// The edited files, or `None` if one cannot be edited safely.
     pub texts: Option<BTreeMap<FileId, String>>,
     /// The errors that the removal introduces.
@@ -25,8 +25,8 @@ pub struct Removal {
 
 /// Removes an entry and its `providerConfig` mappings from profiles. Returns the edited files.
 pub(super) fn remove_entry(
-    items: &[&Item<'_>],
-    entry: Key<'_>,
+    items: &[&DecodedObject<'_>],
+    entry: EntryKey<'_>,
     provider: Option<&'static Provider>,
 ) -> Option<BTreeMap<FileId, String>> {
     let mut editors: BTreeMap<FileId, Vec<ObjectEditor<'_>>> = BTreeMap::new();
@@ -36,22 +36,22 @@ pub(super) fn remove_entry(
     }
     editors
         .into_iter()
-        .map(|(file, editors)| Some((file, finish(&editors)?)))
+        .map(|(file, editors)| Some((file, finish_all(&editors)?)))
         .collect()
 }
 
 /// Prepares the removal from one object.
 fn prepare_removal<'i>(
-    item: &'i Item<'_>,
-    entry: Key<'_>,
+    item: &'i DecodedObject<'_>,
+    entry: EntryKey<'_>,
     provider: Option<&Provider>,
 ) -> Option<ObjectEditor<'i>> {
-    let EntryLocation { path, .. } = locate(item, item.body.profile()?, entry)?;
+    let EntryLocation { path, .. } = locate_entry(item, item.body.profile()?, entry)?;
     let mut editor = ObjectEditor::new(item)?;
     remove_items(&mut editor, item, &path.parent()?, &[position(&path)?])?;
-    let in_part = provider.filter(|_| entry.what == What::ImageVersion);
+    let in_part = provider.filter(|_| entry.what == EntryKind::ImageVersion);
     let lists = in_part.map_or_else(Vec::new, |provider| {
-        lists(item, &provider.fields, entry.image)
+        find_version_lists(item, &provider.fields, entry.image)
     });
     for list in lists {
         let versions = list.versions.iter().enumerate();
@@ -68,7 +68,7 @@ fn prepare_removal<'i>(
 /// `kubernetes` section that has no other purpose.
 fn remove_items(
     editor: &mut ObjectEditor<'_>,
-    item: &Item<'_>,
+    item: &DecodedObject<'_>,
     list: &FieldPath,
     indices: &[usize],
 ) -> Option<()> {
@@ -77,7 +77,7 @@ fn remove_items(
     let items = tree.items(node);
     if indices.is_empty() || items.len() > indices.len() {
         for at in indices.iter().rev() {
-            editor.remove_element(node, *items.get(*at)?)?;
+            editor.remove_item(node, *items.get(*at)?)?;
             let expected = editor.expected_at(list)?.as_array_mut()?;
             (*at < expected.len()).then(|| expected.remove(*at))?;
         }
@@ -102,7 +102,7 @@ fn position(path: &FieldPath) -> Option<usize> {
 }
 
 /// The node that a path of the object leads to.
-fn node_at(item: &Item<'_>, path: &FieldPath) -> Option<NodeId> {
+fn node_at(item: &DecodedObject<'_>, path: &FieldPath) -> Option<NodeId> {
     let (tree, mut steps) = (&item.document.tree, path.steps().iter());
     steps.try_fold(item.object.node, |node, step| step.node(tree, node))
 }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::{Refused, Request, spec_of};
+use super::{EditErrorMessage, RetireRequest, spec_of};
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
-use crate::analysis::uses::{Presence, ProfileUses, What, may_list, title};
+use crate::analysis::uses::{EntryKind, EntryPresence, ProfileUses, entry_title, may_list};
 use crate::base::source::{FileId, Sources};
 
 const MAX_LISTED: usize = 8;
@@ -16,13 +16,15 @@ pub(super) fn require_unambiguous<'a>(
     profile: &ProfileUses<'a>,
     snapshot: &Snapshot<'a>,
     files: &BTreeSet<FileId>,
-) -> Result<(), Refused> {
+) -> Result<(), EditErrorMessage> {
     let item = profile.item;
     if !item.is_decoded() {
-        return Err(messages::undecodable(&messages::object(item)));
+        return Err(messages::describe_undecodable(&messages::describe_object(
+            item,
+        )));
     }
     if let Some(copies) = snapshot.input.unclear_with(item) {
-        return Err(messages::unclear(&copies, snapshot.sources));
+        return Err(messages::describe_duplicates(&copies, snapshot.sources));
     }
     let ties = snapshot.ties();
     // A profile in the primary files takes precedence over one of the same name in the context.
@@ -32,7 +34,7 @@ pub(super) fn require_unambiguous<'a>(
             .any(|other| files.contains(&other.file) && other.standing() != item.standing())
     });
     match own.or_else(|| profile.children.iter().find_map(|child| ties.of(child))) {
-        Some(tie) => Err(messages::tied(tie, snapshot.sources)),
+        Some(tie) => Err(messages::describe_ambiguous_profile(tie, snapshot.sources)),
         None => Ok(()),
     }
 }
@@ -40,10 +42,10 @@ pub(super) fn require_unambiguous<'a>(
 /// The profile that lists an entry.
 pub(super) fn select_profile<'u, 'a>(
     profiles: &'u [ProfileUses<'a>],
-    Request { entry, profile, .. }: Request<'_>,
+    RetireRequest { entry, profile, .. }: RetireRequest<'_>,
     files: &BTreeSet<FileId>,
     sources: &Sources,
-) -> Result<&'u ProfileUses<'a>, Refused> {
+) -> Result<&'u ProfileUses<'a>, EditErrorMessage> {
     let candidates = || {
         profiles
             .iter()
@@ -52,7 +54,7 @@ pub(super) fn select_profile<'u, 'a>(
             })
             .filter(|candidate| profile.is_none_or(|name| candidate.item.is_called(name)))
     };
-    let title = title(entry);
+    let title = entry_title(entry);
     let found: Vec<&ProfileUses<'_>> = candidates()
         .filter(|profile| profile.listed(entry).is_some())
         .collect();
@@ -65,11 +67,13 @@ pub(super) fn select_profile<'u, 'a>(
         [] => {
             if let Some(unreadable) = candidates().find(|candidate| may_list(candidate.item, entry))
             {
-                return Err(messages::undecodable(&messages::object(unreadable.item)));
+                return Err(messages::describe_undecodable(&messages::describe_object(
+                    unreadable.item,
+                )));
             }
             let known: BTreeSet<&str> = candidates()
                 .flat_map(|profile| &profile.entries)
-                .filter(|known| known.presence == Presence::Listed)
+                .filter(|known| known.presence == EntryPresence::Listed)
                 .filter(|known| known.key.what == entry.what && known.key.image == entry.image)
                 .map(|known| known.key.name)
                 .collect();
@@ -78,17 +82,17 @@ pub(super) fn select_profile<'u, 'a>(
                 .filter(|candidate| {
                     spec_of(candidate.item).is_none() && candidate.listed(entry).is_some()
                 })
-                .map(|candidate| messages::object(candidate.item))
+                .map(|candidate| messages::describe_object(candidate.item))
                 .collect();
             let what = match entry.what {
-                What::MachineType => "machine types",
+                EntryKind::MachineType => "machine types",
                 _ => "versions",
             };
             let instead = match children.len() {
-                0 => messages::instead(entry.name, what, &known),
+                0 => messages::suggest_alternatives(entry.name, what, &known),
                 number => format!(
                     "; {} {} it, but `cpcap retire` only supports CloudProfiles",
-                    messages::first(&children, MAX_LISTED, MAX_LISTED),
+                    messages::join_truncated(&children, MAX_LISTED, MAX_LISTED),
                     if number == 1 { "lists" } else { "list" }
                 ),
             };
@@ -97,8 +101,8 @@ pub(super) fn select_profile<'u, 'a>(
             ))
         }
         _ => {
-            let items: Vec<&Item<'_>> = found.iter().map(|profile| profile.item).collect();
-            Err(messages::name_one(&title, &items, sources))
+            let items: Vec<&DecodedObject<'_>> = found.iter().map(|profile| profile.item).collect();
+            Err(messages::ask_to_select_profile(&title, &items, sources))
         }
     }
 }

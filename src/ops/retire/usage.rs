@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use crate::analysis::landscape::Item;
-use crate::analysis::uses::{How, Key, ProfileUses, What};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses, UsageKind};
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::model::path::FieldPath;
 
@@ -12,18 +12,18 @@ use crate::base::model::path::FieldPath;
 pub(super) struct EntryUsage<'a> {
     /// By object index: whether the control plane uses the entry, and which worker pools do.
     pub shoots: BTreeMap<usize, (bool, Vec<&'a str>)>,
-    pub children: Vec<&'a Item<'a>>,
-    pub orphaned_shoots: Vec<&'a Item<'a>>,
-    pub unreadable_fields: Vec<(&'a Item<'a>, FieldPath)>,
+    pub children: Vec<&'a DecodedObject<'a>>,
+    pub orphaned_shoots: Vec<&'a DecodedObject<'a>>,
+    pub unreadable_fields: Vec<(&'a DecodedObject<'a>, FieldPath)>,
     pub hides_users: bool,
     pub may_be_used: bool,
     pub knows_shoots: bool,
 }
 
 impl<'a> EntryUsage<'a> {
-    pub fn new(snapshot: &Snapshot<'a>, profile: &ProfileUses<'a>, entry: Key<'a>) -> Self {
+    pub fn new(snapshot: &Snapshot<'a>, profile: &ProfileUses<'a>, entry: EntryKey<'a>) -> Self {
         let users = snapshot.users_of(profile, entry);
-        let address = |item: &Item<'_>| std::ptr::from_ref(item).addr();
+        let address = |item: &DecodedObject<'_>| std::ptr::from_ref(item).addr();
         let indices: HashMap<usize, usize> =
             snapshot.input.items.iter().map(address).zip(0..).collect();
         let mut usage = Self {
@@ -34,10 +34,10 @@ impl<'a> EntryUsage<'a> {
         for user in users.definite {
             match (user.how, indices.get(&address(user.item))) {
                 // A child's machine types do not depend on its parent's.
-                (How::Child(_), _) if entry.what != What::MachineType => {
-                    usage.children.push(user.item)
+                (UsageKind::Child(_), _) if entry.what != EntryKind::MachineType => {
+                    usage.children.push(user.item);
                 }
-                (How::Shoot { pool, .. }, Some(index)) => {
+                (UsageKind::Shoot { pool, .. }, Some(index)) => {
                     let (control_plane, pools) = usage.shoots.entry(*index).or_default();
                     *control_plane |= pool.is_none();
                     pools.extend(pool);
@@ -49,7 +49,7 @@ impl<'a> EntryUsage<'a> {
             match reason {
                 Uncertainty::MissingProfile(shoot) => usage.orphaned_shoots.push(shoot),
                 Uncertainty::UnreadableField(user, path) => {
-                    usage.unreadable_fields.push((user, path))
+                    usage.unreadable_fields.push((user, path));
                 }
                 Uncertainty::PartialVersion(_) => usage.may_be_used = true,
                 Uncertainty::NoShoots(_) => usage.knows_shoots = false,

@@ -5,10 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::model::cloudprofile::{Region, Zone};
 use crate::gardener::matching::{Matcher, nth};
 use crate::ops::table::filter::is_usable;
-use crate::ops::table::{Column, Empty, Filters, Kind, Mark, Options, Row, Sheet, bare, rows};
+use crate::ops::table::{
+    CellValue, EmptyTable, ProfileTable, TableColumn, TableFilters, TableKind, TableOptions,
+    TableRow, empty_table, merge_rows,
+};
 
 /// A zone of a region, or a region without zones.
-struct Place<'p, 't> {
+struct ZoneAvailability<'p, 't> {
     region: &'p Region<'t>,
     region_index: usize,
     zone: Option<&'p Zone<'t>>,
@@ -19,9 +22,9 @@ struct Place<'p, 't> {
 
 pub(super) fn machine_types<'t>(
     matcher: &Matcher<'_, 't>,
-    filters: &Filters,
-    options: Options,
-) -> Result<Sheet<'t>, Empty> {
+    filters: &TableFilters,
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, EmptyTable> {
     let machines = filters.machines(matcher)?;
     let types = machines.iter().map(|machine| {
         (
@@ -34,9 +37,9 @@ pub(super) fn machine_types<'t>(
 
 pub(super) fn volume_types<'t>(
     matcher: &Matcher<'_, 't>,
-    filters: &Filters,
-    options: Options,
-) -> Result<Sheet<'t>, Empty> {
+    filters: &TableFilters,
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, EmptyTable> {
     let volumes = matcher.profile().volume_types.iter();
     let types = volumes.map(|volume| (volume.name.value, is_usable(volume.usable.value)));
     let left: Vec<(&str, bool)> = types
@@ -48,7 +51,7 @@ pub(super) fn volume_types<'t>(
         } else {
             vec!["--usable".to_owned()]
         };
-        return Err(Empty {
+        return Err(EmptyTable {
             what: "volume type",
             flags,
         });
@@ -59,11 +62,11 @@ pub(super) fn volume_types<'t>(
 fn sheet<'t>(
     matcher: &Matcher<'_, 't>,
     types: Vec<(&'t str, bool)>,
-    options: Options,
-) -> Result<Sheet<'t>, Empty> {
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, EmptyTable> {
     let places = places(&matcher.profile().regions, options.kind);
     if places.is_empty() {
-        return Err(Empty {
+        return Err(EmptyTable {
             what: "region",
             flags: Vec::new(),
         });
@@ -79,7 +82,7 @@ fn sheet<'t>(
             .collect();
         let next = patterns.len();
         let key = *patterns.entry(pattern).or_insert(next);
-        all.push(Row {
+        all.push(TableRow {
             names: vec![name],
             nth: vec![nth(&mut known, name)],
             usable,
@@ -93,18 +96,18 @@ fn sheet<'t>(
         by_key[key] = pattern;
     }
     let columns = columns(&places, &by_key, options.expand);
-    let mut sheet = bare(
+    let mut sheet = empty_table(
         matcher,
         options,
-        rows(all.into_iter(), options.expand),
+        merge_rows(all.into_iter(), options.expand),
         columns,
     );
     sheet.keys = places.len();
     let mark = |available: &bool| {
         if *available {
-            Mark::Available
+            CellValue::Available
         } else {
-            Mark::Unavailable
+            CellValue::Unavailable
         }
     };
     sheet.marks = by_key
@@ -115,8 +118,12 @@ fn sheet<'t>(
 }
 
 /// Creates one column per group of zones with identical availability in a region.
-fn columns<'t>(places: &[Place<'_, 't>], by_key: &[Vec<bool>], expand: bool) -> Vec<Column<'t>> {
-    let mut columns: Vec<Column<'t>> = Vec::new();
+fn columns<'t>(
+    places: &[ZoneAvailability<'_, 't>],
+    by_key: &[Vec<bool>],
+    expand: bool,
+) -> Vec<TableColumn<'t>> {
+    let mut columns: Vec<TableColumn<'t>> = Vec::new();
     let mut known: BTreeMap<(usize, Vec<bool>), usize> = BTreeMap::new();
     for (key, place) in places.iter().enumerate() {
         let pattern = (
@@ -131,7 +138,7 @@ fn columns<'t>(places: &[Place<'_, 't>], by_key: &[Vec<bool>], expand: bool) -> 
             }
             None => {
                 known.insert(pattern, columns.len());
-                columns.push(Column {
+                columns.push(TableColumn {
                     group: place.region.name.value,
                     nth: names.iter().map(|_| place.nth).collect(),
                     group_nth: 1,
@@ -147,12 +154,12 @@ fn columns<'t>(places: &[Place<'_, 't>], by_key: &[Vec<bool>], expand: bool) -> 
     columns
 }
 
-fn places<'p, 't>(regions: &'p [Region<'t>], kind: Kind) -> Vec<Place<'p, 't>> {
+fn places<'p, 't>(regions: &'p [Region<'t>], kind: TableKind) -> Vec<ZoneAvailability<'p, 't>> {
     let mut places = Vec::new();
     let mut known = BTreeMap::new();
     for (region_index, region) in regions.iter().enumerate() {
         let unavailable = |zone: &'p Zone<'t>| {
-            let list = if kind == Kind::VolumeTypes {
+            let list = if kind == TableKind::VolumeTypes {
                 &zone.unavailable_volume_types
             } else {
                 &zone.unavailable_machine_types
@@ -160,7 +167,7 @@ fn places<'p, 't>(regions: &'p [Region<'t>], kind: Kind) -> Vec<Place<'p, 't>> {
             list.iter().map(|name| name.value).collect()
         };
         for zone in region.zones.iter() {
-            places.push(Place {
+            places.push(ZoneAvailability {
                 region,
                 region_index,
                 zone: Some(zone),
@@ -169,7 +176,7 @@ fn places<'p, 't>(regions: &'p [Region<'t>], kind: Kind) -> Vec<Place<'p, 't>> {
             });
         }
         if region.zones.is_empty() {
-            places.push(Place {
+            places.push(ZoneAvailability {
                 region,
                 region_index,
                 zone: None,

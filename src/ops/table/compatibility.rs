@@ -3,24 +3,25 @@
 use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::Flavor;
-use crate::base::model::lifecycle::Current;
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::version;
-use crate::gardener::capability::Selected;
-use crate::gardener::matching::{Answer, Machine, Matcher};
+use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::matching::{IndexedMachineType, Matcher, PairCompatibility};
 use crate::ops::table::filter::is_usable;
 use crate::ops::table::{
-    Column, Empty, Filters, FlavorText, Mark, Options, Row, Sheet, bare, rows,
+    CellValue, EmptyTable, FlavorText, ProfileTable, TableColumn, TableFilters, TableOptions,
+    TableRow, empty_table, merge_rows,
 };
 
 /// Machine types by image versions.
 pub(super) fn versions<'t>(
     matcher: &Matcher<'_, 't>,
-    filters: &Filters,
-    options: Options,
-) -> Result<Sheet<'t>, Empty> {
+    filters: &TableFilters,
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, EmptyTable> {
     let rows = machine_rows(&filters.machines(matcher)?, options.expand);
     let columns = version_columns(matcher, &filters.versions(matcher, options.now)?, options);
-    let mut sheet = bare(matcher, options, rows, columns);
+    let mut sheet = empty_table(matcher, options, rows, columns);
     sheet.keys = matcher.version_classes();
     let classes = (0..matcher.machine_classes())
         .flat_map(|machine| (0..matcher.version_classes()).map(move |version| (machine, version)));
@@ -32,12 +33,12 @@ pub(super) fn versions<'t>(
 
 pub(super) fn flavors<'t>(
     matcher: &Matcher<'_, 't>,
-    filters: &Filters,
-    options: Options,
-) -> Result<Sheet<'t>, Empty> {
+    filters: &TableFilters,
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, EmptyTable> {
     let machines = filters.machines(matcher)?;
     let positions = filters.versions(matcher, options.now)?;
-    let mut sheet = bare(
+    let mut sheet = empty_table(
         matcher,
         options,
         machine_rows(&machines, options.expand),
@@ -62,14 +63,14 @@ pub(super) fn flavors<'t>(
         for (flavor, flavor_values) in version.version.capability_flavors.iter().enumerate() {
             let next = known.len();
             let flavor_values = *known.entry(text(flavor_values)).or_insert(next);
-            sheet.columns.push(Column {
+            sheet.columns.push(TableColumn {
                 flavor: Some((flavor, flavor_values)),
                 key: first_keys[class] + flavor,
                 ..column.clone()
             });
         }
         if version.flavors.is_empty() {
-            sheet.columns.push(Column {
+            sheet.columns.push(TableColumn {
                 key: first_keys[class],
                 ..column
             });
@@ -96,9 +97,10 @@ fn text<'t>(flavor: &Flavor<'t>) -> FlavorText<'t> {
 }
 
 /// Computes the cells for every machine class and every flavor of every version class.
-fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Vec<Mark<'t>> {
+fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Vec<CellValue<'t>> {
     let mut marks = Vec::new();
-    let mut machines: Vec<Option<&Machine<'_, 't>>> = vec![None; matcher.machine_classes()];
+    let mut machines: Vec<Option<&IndexedMachineType<'_, 't>>> =
+        vec![None; matcher.machine_classes()];
     for machine in matcher.machines() {
         machines[machine.class].get_or_insert(machine);
     }
@@ -109,10 +111,10 @@ fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Ve
         {
             let answer = matcher.answer(machine, version);
             let flavor = |(at, row)| match &answer.selected {
-                _ if !matcher.layout().compatible(&machine.row, row) => Mark::Unfit,
-                Selected::One(taken) if *taken == at => Mark::Taken,
-                Selected::Ambiguous(tied) if tied.contains(&at) => Mark::Tied,
-                _ => Mark::Passed,
+                _ if !matcher.layout().compatible(&machine.row, row) => CellValue::Unfit,
+                SelectionOutcome::One(taken) if *taken == at => CellValue::Taken,
+                SelectionOutcome::Ambiguous(tied) if tied.contains(&at) => CellValue::Tied,
+                _ => CellValue::Passed,
             };
             marks.extend(version.flavors.iter().enumerate().map(flavor));
             if version.flavors.is_empty() {
@@ -124,19 +126,19 @@ fn flavor_marks<'t>(matcher: &Matcher<'_, 't>, examples: &[Option<usize>]) -> Ve
 }
 
 /// Converts a matching result to a cell.
-pub(super) fn mark<'t>(answer: &Answer) -> Mark<'t> {
+pub(super) fn mark<'t>(answer: &PairCompatibility) -> CellValue<'t> {
     match &answer.selected {
-        _ if !answer.compatible => Mark::Unfit,
-        Selected::Nothing => Mark::Fits,
-        Selected::Ambiguous(flavors) => Mark::Ambiguous(flavors.clone()),
-        Selected::One(taken) => {
+        _ if !answer.compatible => CellValue::Unfit,
+        SelectionOutcome::Nothing => CellValue::Fits,
+        SelectionOutcome::Ambiguous(flavors) => CellValue::Ambiguous(flavors.clone()),
+        SelectionOutcome::One(taken) => {
             let documented = match &answer.documented {
                 same if *same == answer.selected => Vec::new(),
-                Selected::Nothing => Vec::new(),
-                Selected::One(other) => vec![*other],
-                Selected::Ambiguous(others) => others.clone(),
+                SelectionOutcome::Nothing => Vec::new(),
+                SelectionOutcome::One(other) => vec![*other],
+                SelectionOutcome::Ambiguous(others) => others.clone(),
             };
-            Mark::Flavor {
+            CellValue::Flavor {
                 taken: *taken,
                 documented,
             }
@@ -145,8 +147,11 @@ pub(super) fn mark<'t>(answer: &Answer) -> Mark<'t> {
 }
 
 /// Creates one row per machine class.
-pub(super) fn machine_rows<'t>(machines: &[&Machine<'_, 't>], expand: bool) -> Vec<Row<'t>> {
-    let row = |machine: &&Machine<'_, 't>| Row {
+pub(super) fn machine_rows<'t>(
+    machines: &[&IndexedMachineType<'_, 't>],
+    expand: bool,
+) -> Vec<TableRow<'t>> {
+    let row = |machine: &&IndexedMachineType<'_, 't>| TableRow {
         names: vec![machine.machine_type.name.value],
         nth: vec![machine.nth],
         usable: is_usable(machine.machine_type.usable.value),
@@ -154,7 +159,7 @@ pub(super) fn machine_rows<'t>(machines: &[&Machine<'_, 't>], expand: bool) -> V
         listed: None,
         key: machine.class,
     };
-    rows(machines.iter().map(row), expand)
+    merge_rows(machines.iter().map(row), expand)
 }
 
 /// Creates one column per image, version class and classification, so that merging never hides a
@@ -162,9 +167,9 @@ pub(super) fn machine_rows<'t>(machines: &[&Machine<'_, 't>], expand: bool) -> V
 fn version_columns<'t>(
     matcher: &Matcher<'_, 't>,
     positions: &[usize],
-    options: Options,
-) -> Vec<Column<'t>> {
-    let mut columns: Vec<(Column<'t>, Vec<usize>)> = Vec::new();
+    options: TableOptions,
+) -> Vec<TableColumn<'t>> {
+    let mut columns: Vec<(TableColumn<'t>, Vec<usize>)> = Vec::new();
     let mut known: BTreeMap<(usize, usize, &str), usize> = BTreeMap::new();
     for at in positions {
         let version = &matcher.versions()[*at];
@@ -195,7 +200,7 @@ fn version_columns<'t>(
     let ranks = ranks(matcher);
     columns
         .into_iter()
-        .map(|(column, members)| Column {
+        .map(|(column, members)| TableColumn {
             range: range(&members, &ranks),
             ..column
         })
@@ -206,10 +211,10 @@ fn new_column<'t>(
     group: &'t str,
     name: &'t str,
     nth: usize,
-    classification: Current<'t>,
+    classification: CurrentClassification<'t>,
     key: usize,
-) -> Column<'t> {
-    Column {
+) -> TableColumn<'t> {
+    TableColumn {
         group,
         names: vec![name],
         nth: vec![nth],

@@ -4,21 +4,23 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::lifecycle::{Classification, Current};
-use crate::base::model::near::near;
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::model::spelling::near;
 use crate::base::model::time::Time;
 use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::matching::{Machine, Matcher, NamePattern, Version, VersionPattern};
-use crate::ops::table::Kind;
+use crate::gardener::matching::{
+    IndexedImageVersion, IndexedMachineType, Matcher, NamePattern, VersionPattern,
+};
+use crate::ops::table::TableKind;
 
 /// The number of names that an error lists when it has no suggestion.
 const NAMES: usize = 5;
 /// Limits the cost of searching for a suggestion.
-const MOST_CANDIDATES: usize = 2000;
+const MAX_CANDIDATES: usize = 2000;
 
 /// The table filters. An empty list matches everything.
 #[derive(Clone, Debug, Default)]
-pub struct Filters {
+pub struct TableFilters {
     pub machine_types: Vec<NamePattern>,
     pub images: Vec<NamePattern>,
     /// Image versions or version prefixes.
@@ -32,14 +34,14 @@ pub struct Filters {
 
 /// The table would have no rows or no columns.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Empty {
+pub struct EmptyTable {
     /// The kind of entry that is missing, such as `machine type`.
     pub what: &'static str,
     /// The flags that excluded all entries. Empty if the profile has none.
     pub flags: Vec<String>,
 }
 
-impl fmt::Display for Empty {
+impl fmt::Display for EmptyTable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.flags[..] {
             [] => write!(f, "it has no {}s", self.what),
@@ -56,10 +58,10 @@ impl fmt::Display for Empty {
     }
 }
 
-impl Filters {
+impl TableFilters {
     /// Returns the first flag that does not apply to this kind of table, with the reason.
     #[must_use]
-    pub fn out_of_place(&self, kind: Kind) -> Option<(&'static str, &'static str)> {
+    pub fn out_of_place(&self, kind: TableKind) -> Option<(&'static str, &'static str)> {
         let by_image = "--by image always selects the default from all versions";
         let by_zone = "availability does not depend on images";
         let volumes = "the table shows volume types";
@@ -72,11 +74,11 @@ impl Filters {
             ("--usable", self.usable),
         ];
         let (flags, why): (&[usize], &str) = match kind {
-            Kind::Versions | Kind::Flavors => return None,
-            Kind::Images => (&[3, 4], by_image),
-            Kind::MachineTypes => (&[2, 3, 4], by_zone),
-            Kind::VolumeTypes => (&[0, 1, 2, 3, 4], volumes),
-            Kind::Regions => (&[0, 5], "the table shows image versions"),
+            TableKind::Versions | TableKind::Flavors => return None,
+            TableKind::Images => (&[3, 4], by_image),
+            TableKind::MachineTypes => (&[2, 3, 4], by_zone),
+            TableKind::VolumeTypes => (&[0, 1, 2, 3, 4], volumes),
+            TableKind::Regions => (&[0, 5], "the table shows image versions"),
         };
         flags
             .iter()
@@ -89,16 +91,17 @@ impl Filters {
     pub(super) fn machines<'m, 'a, 't>(
         &self,
         matcher: &'m Matcher<'a, 't>,
-    ) -> Result<Vec<&'m Machine<'a, 't>>, Empty> {
-        let passes = |machine: &&Machine<'a, 't>| {
-            passes(&self.machine_types, *machine.machine_type.name)
+    ) -> Result<Vec<&'m IndexedMachineType<'a, 't>>, EmptyTable> {
+        let passes = |machine: &&IndexedMachineType<'a, 't>| {
+            matches_any(&self.machine_types, *machine.machine_type.name)
                 && self
                     .architecture
                     .as_deref()
                     .is_none_or(|name| has_architecture(matcher, machine, name))
                 && (!self.usable || is_usable(machine.machine_type.usable.value))
         };
-        let left: Vec<&Machine<'a, 't>> = matcher.machines().iter().filter(passes).collect();
+        let left: Vec<&IndexedMachineType<'a, 't>> =
+            matcher.machines().iter().filter(passes).collect();
         if !left.is_empty() {
             return Ok(left);
         }
@@ -116,7 +119,7 @@ impl Filters {
             );
             flags.extend(self.usable.then(|| "--usable".to_owned()));
         }
-        Err(Empty {
+        Err(EmptyTable {
             what: "machine type",
             flags,
         })
@@ -127,11 +130,11 @@ impl Filters {
         &self,
         matcher: &Matcher<'_, '_>,
         now: Time,
-    ) -> Result<Vec<usize>, Empty> {
+    ) -> Result<Vec<usize>, EmptyTable> {
         let all = matcher.versions();
         let named = self.named_versions(all);
-        let passes = |at: usize, version: &Version<'_, '_>| {
-            passes(&self.images, *version.image.name)
+        let passes = |at: usize, version: &IndexedImageVersion<'_, '_>| {
+            matches_any(&self.images, *version.image.name)
                 && named.as_ref().is_none_or(|named| named.contains(&at))
                 && self
                     .architecture
@@ -169,14 +172,14 @@ impl Filters {
                 flags.push(format!("--classification {}", words.join(",")));
             }
         }
-        Err(Empty {
+        Err(EmptyTable {
             what: "image version",
             flags,
         })
     }
 
     /// Applies `--version` to each image separately. Returns `None` if the flag is absent.
-    fn named_versions(&self, all: &[Version<'_, '_>]) -> Option<BTreeSet<usize>> {
+    fn named_versions(&self, all: &[IndexedImageVersion<'_, '_>]) -> Option<BTreeSet<usize>> {
         if self.versions.is_empty() {
             return None;
         }
@@ -199,14 +202,14 @@ impl Filters {
         Some(named)
     }
 
-    fn has_classification(&self, current: Current<'_>) -> bool {
+    fn has_classification(&self, current: CurrentClassification<'_>) -> bool {
         self.classifications.is_empty()
             || self.classifications.iter().any(|wanted| current == *wanted)
     }
 }
 
 /// Returns whether any pattern matches. An empty list matches every name.
-pub(super) fn passes(patterns: &[NamePattern], name: &str) -> bool {
+pub(super) fn matches_any(patterns: &[NamePattern], name: &str) -> bool {
     patterns.is_empty() || patterns.iter().any(|pattern| pattern.matches(name))
 }
 
@@ -216,7 +219,11 @@ pub(super) fn is_usable(usable: Option<bool>) -> bool {
 }
 
 /// Whether a machine type has, or may have, an architecture.
-fn has_architecture(matcher: &Matcher<'_, '_>, machine: &Machine<'_, '_>, name: &str) -> bool {
+fn has_architecture(
+    matcher: &Matcher<'_, '_>,
+    machine: &IndexedMachineType<'_, '_>,
+    name: &str,
+) -> bool {
     match machine.architecture {
         Some(architecture) => architecture == name,
         None => {
@@ -231,7 +238,7 @@ fn has_architecture(matcher: &Matcher<'_, '_>, machine: &Machine<'_, '_>, name: 
 /// Returns an error message, with suggestions, for each pattern that matches nothing in any
 /// profile.
 #[must_use]
-pub fn unmatched(filters: &Filters, profiles: &[&CloudProfile<'_>]) -> Vec<String> {
+pub fn unmatched_patterns(filters: &TableFilters, profiles: &[&CloudProfile<'_>]) -> Vec<String> {
     let images = || {
         profiles
             .iter()
@@ -255,7 +262,9 @@ pub fn unmatched(filters: &Filters, profiles: &[&CloudProfile<'_>]) -> Vec<Strin
     }
     for pattern in &filters.versions {
         let versions: Vec<&str> = images()
-            .filter(|image| passes(&filters.images, *image.name) && pattern.applies_to(*image.name))
+            .filter(|image| {
+                matches_any(&filters.images, *image.name) && pattern.applies_to(*image.name)
+            })
             .flat_map(|image| image.versions.iter().map(|version| *version.version()))
             .collect();
         // If no image matches, `versions` is empty and only the image is reported.
@@ -282,7 +291,7 @@ fn hint(pattern: &str, what: &str, names: &[&str]) -> String {
         names
             .iter()
             .copied()
-            .take(MOST_CANDIDATES)
+            .take(MAX_CANDIDATES)
             .filter(|name| !name.is_empty())
     };
     let plain: String = pattern

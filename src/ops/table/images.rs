@@ -2,19 +2,23 @@
 
 use std::collections::BTreeMap;
 
-use crate::gardener::matching::{self, Machine, Matcher, Wanted, default_image, nth};
+use crate::gardener::matching::{
+    self, ImageRequest, IndexedMachineType, Matcher, default_image, nth,
+};
 use crate::ops::table::compatibility::{machine_rows, mark};
-use crate::ops::table::filter::passes;
-use crate::ops::table::{Column, Empty, Filters, Mark, Options, Sheet, bare};
+use crate::ops::table::filter::matches_any;
+use crate::ops::table::{
+    CellValue, EmptyTable, ProfileTable, TableColumn, TableFilters, TableOptions, empty_table,
+};
 
 /// Applies when the machine type specifies no architecture.
 const DEFAULT_ARCHITECTURE: &str = "amd64";
 
 pub(super) fn sheet<'t>(
     matcher: &Matcher<'_, 't>,
-    filters: &Filters,
-    options: Options,
-) -> Result<Sheet<'t>, Empty> {
+    filters: &TableFilters,
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, EmptyTable> {
     let machines = filters.machines(matcher)?;
     // Version filters do not apply to this table. This only checks that some image matches.
     filters.versions(matcher, options.now)?;
@@ -22,8 +26,8 @@ pub(super) fn sheet<'t>(
     let images = matcher.profile().machine_images.iter().enumerate();
     let images = images.map(|(key, image)| (key, image, nth(&mut known, *image.name)));
     let columns = images
-        .filter(|(_, image, _)| passes(&filters.images, *image.name))
-        .map(|(key, image, group_nth)| Column {
+        .filter(|(_, image, _)| matches_any(&filters.images, *image.name))
+        .map(|(key, image, group_nth)| TableColumn {
             group: image.name.value,
             names: Vec::new(),
             nth: Vec::new(),
@@ -33,14 +37,14 @@ pub(super) fn sheet<'t>(
             flavor: None,
             key,
         });
-    let mut sheet = bare(
+    let mut sheet = empty_table(
         matcher,
         options,
         machine_rows(&machines, options.expand),
         columns.collect(),
     );
     sheet.keys = matcher.profile().machine_images.len();
-    sheet.marks = vec![Mark::Unfit; sheet.keys * matcher.machine_classes()];
+    sheet.marks = vec![CellValue::Unfit; sheet.keys * matcher.machine_classes()];
     let mut known = vec![false; matcher.machine_classes()];
     for machine in machines {
         if std::mem::replace(&mut known[machine.class], true) {
@@ -56,23 +60,23 @@ pub(super) fn sheet<'t>(
 
 fn cell<'t>(
     matcher: &Matcher<'_, 't>,
-    machine: &Machine<'_, 't>,
-    column: &Column<'t>,
-    options: Options,
-) -> Mark<'t> {
+    machine: &IndexedMachineType<'_, 't>,
+    column: &TableColumn<'t>,
+    options: TableOptions,
+) -> CellValue<'t> {
     let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-    let wanted = Wanted {
+    let wanted = ImageRequest {
         image: Some(column.group),
         architecture,
-        ..Wanted::default()
+        ..ImageRequest::default()
     };
     match default_image(matcher, Some(machine), wanted, options.now) {
-        Ok(matching::Default::Chosen { version, .. }) => Mark::Default {
+        Ok(matching::DefaultImageVersion::Chosen { version, .. }) => CellValue::Default {
             version: version.version.version().value,
             classification: version.version.expirable.classification_at(options.now),
             fit: Box::new(mark(matcher.answer(machine, version))),
         },
-        Ok(matching::Default::Kept) => Mark::NoDefault,
+        Ok(matching::DefaultImageVersion::Kept) => CellValue::NoDefault,
         Err(_) => {
             let mut of_image = matcher
                 .versions()
@@ -82,7 +86,11 @@ fn cell<'t>(
                 version.architectures.contains(&architecture)
                     && matcher.answer(machine, version).compatible
             });
-            if fits { Mark::NoDefault } else { Mark::Unfit }
+            if fits {
+                CellValue::NoDefault
+            } else {
+                CellValue::Unfit
+            }
         }
     }
 }

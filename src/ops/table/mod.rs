@@ -1,6 +1,6 @@
 //! Builds the compatibility and availability tables of `cpcap table`.
 //!
-//! A [`Sheet`] holds plain values, which `output::views::table` and the HTML pages render.
+//! A [`ProfileTable`] holds plain values, which `output::views::table` and the HTML pages render.
 
 mod availability;
 mod compatibility;
@@ -12,17 +12,17 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::analysis::messages::artifacts;
-use crate::analysis::resolution::usable::{ProfileName, Usable};
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::lifecycle::Current;
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::gardener::matching::Matcher;
 
-pub use filter::{Empty, Filters, unmatched};
-pub use regions::{Found, Listed, Placed, sheet as regions};
+pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
+pub use regions::{ArtifactAvailability, RegionRowDetails, RegionalArtifact, sheet as regions};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum TableKind {
     /// Machine types by image versions.
     Versions,
     /// Machine types by flavors of image versions.
@@ -37,8 +37,8 @@ pub enum Kind {
 
 /// The options for building a table.
 #[derive(Clone, Copy, Debug)]
-pub struct Options {
-    pub kind: Kind,
+pub struct TableOptions {
+    pub kind: TableKind,
     /// Do not merge identical rows or columns.
     pub expand: bool,
     pub now: Time,
@@ -47,7 +47,7 @@ pub struct Options {
 /// The reason why a table cannot be built.
 #[derive(Debug)]
 pub enum TableError {
-    Empty(Empty),
+    Empty(EmptyTable),
     /// The provider is not supported, or its configuration cannot be decoded.
     UnknownArtifacts(String),
     NoProviderConfig,
@@ -69,7 +69,7 @@ impl std::error::Error for TableError {}
 
 /// Identifies the profile that a table describes.
 #[derive(Clone, Copy, Debug)]
-pub struct Subject<'t> {
+pub struct TableSubject<'t> {
     pub file: &'t str,
     /// The zero-based index of the YAML document in the file.
     pub document: usize,
@@ -78,19 +78,19 @@ pub struct Subject<'t> {
 
 /// A table, independent of its output format.
 #[derive(Debug)]
-pub struct Sheet<'t> {
-    pub subject: Subject<'t>,
-    pub kind: Kind,
+pub struct ProfileTable<'t> {
+    pub subject: TableSubject<'t>,
+    pub kind: TableKind,
     /// The reference time for classifications.
     pub now: Time,
     /// Whether the profile has no `machineCapabilities`, so that only architectures are compared.
     pub legacy: bool,
-    pub rows: Vec<Row<'t>>,
-    pub columns: Vec<Column<'t>>,
-    /// The distinct flavors of the columns. Used only by [`Kind::Flavors`].
+    pub rows: Vec<TableRow<'t>>,
+    pub columns: Vec<TableColumn<'t>>,
+    /// The distinct flavors of the columns. Used only by [`TableKind::Flavors`].
     pub flavors: Vec<FlavorText<'t>>,
     /// The cells, indexed by row key and column key.
-    pub(crate) marks: Vec<Mark<'t>>,
+    pub(crate) marks: Vec<CellValue<'t>>,
     /// The number of column keys.
     keys: usize,
 }
@@ -98,7 +98,7 @@ pub struct Sheet<'t> {
 /// Machine types with the same capabilities, types with the same availability, or versions of an
 /// image with artifacts in the same regions.
 #[derive(Clone, Debug)]
-pub struct Row<'t> {
+pub struct TableRow<'t> {
     /// Their names, in the order of the profile.
     pub names: Vec<&'t str>,
     /// The one-based occurrence of each name, which distinguishes duplicates.
@@ -107,16 +107,16 @@ pub struct Row<'t> {
     pub usable: bool,
     /// The architecture, if it is known and relevant.
     pub architecture: Option<&'t str>,
-    /// The image and flavor. Used only by [`Kind::Regions`], where the names are versions.
-    pub listed: Option<Box<Listed<'t>>>,
+    /// The image and flavor. Used only by [`TableKind::Regions`], where the names are versions.
+    pub listed: Option<Box<RegionRowDetails<'t>>>,
     key: usize,
 }
 
 /// Versions of an image with the same flavors and classification, an image, zones of a region with
 /// the same types, or regions with the same artifacts.
 #[derive(Clone, Debug)]
-pub struct Column<'t> {
-    /// The image or region name. Empty for [`Kind::Regions`].
+pub struct TableColumn<'t> {
+    /// The image or region name. Empty for [`TableKind::Regions`].
     pub group: &'t str,
     /// The versions, zones or regions in profile order. Empty for an image column, a region without
     /// zones, or global images.
@@ -129,8 +129,8 @@ pub struct Column<'t> {
     /// The indexes of the lowest and highest version, if the versions are consecutive.
     pub range: Option<(usize, usize)>,
     /// The classification of all these versions.
-    pub classification: Option<Current<'t>>,
-    /// The flavor's index in the version, and its index in [`Sheet::flavors`].
+    pub classification: Option<CurrentClassification<'t>>,
+    /// The flavor's index in the version, and its index in [`ProfileTable::flavors`].
     pub flavor: Option<(usize, usize)>,
     key: usize,
 }
@@ -140,7 +140,7 @@ pub type FlavorText<'t> = Vec<(&'t str, Vec<&'t str>)>;
 
 /// The value of a cell. Flavors are indexes into `capabilityFlavors`.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Mark<'t> {
+pub enum CellValue<'t> {
     Unfit,
     /// The version is compatible and has no flavors.
     Fits,
@@ -162,31 +162,31 @@ pub enum Mark<'t> {
     /// The version that a Shoot gets by default.
     Default {
         version: &'t str,
-        classification: Current<'t>,
-        fit: Box<Mark<'t>>,
+        classification: CurrentClassification<'t>,
+        fit: Box<CellValue<'t>>,
     },
     /// There are compatible versions, but none can be the default.
     NoDefault,
     Available,
     Unavailable,
-    Listed(Found),
+    Listed(ArtifactAvailability),
 }
 
-impl<'t> Sheet<'t> {
+impl<'t> ProfileTable<'t> {
     #[must_use]
-    pub fn mark(&self, row: &Row<'t>, column: &Column<'t>) -> &Mark<'t> {
+    pub fn mark(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> &CellValue<'t> {
         &self.marks[self.index(row, column)]
     }
 
     /// Returns a cell's index in `marks`. Equivalent cells share an index.
-    pub(crate) fn index(&self, row: &Row<'t>, column: &Column<'t>) -> usize {
+    pub(crate) fn index(&self, row: &TableRow<'t>, column: &TableColumn<'t>) -> usize {
         row.key * self.keys + column.key
     }
 
     /// Returns the values of the visible cells, once per index.
-    pub(crate) fn occurring(&self) -> impl Iterator<Item = &Mark<'t>> {
+    pub(crate) fn visible_cells(&self) -> impl Iterator<Item = &CellValue<'t>> {
         let mut used = vec![false; self.marks.len()];
-        for key in once_each(self.rows.iter().map(|row| row.key)) {
+        for key in distinct_keys(self.rows.iter().map(|row| row.key)) {
             for column in &self.columns {
                 used[key * self.keys + column.key] = true;
             }
@@ -203,22 +203,22 @@ impl<'t> Sheet<'t> {
 ///
 /// # Errors
 /// Fails if the table would be empty.
-pub fn sheet<'t>(
+pub fn build_core_table<'t>(
     profile: &CloudProfile<'t>,
-    subject: Subject<'t>,
-    filters: &Filters,
-    options: Options,
-) -> Result<Sheet<'t>, Empty> {
+    subject: TableSubject<'t>,
+    filters: &TableFilters,
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, EmptyTable> {
     let matcher = Matcher::new(profile);
     let mut sheet = match options.kind {
-        Kind::Versions => compatibility::versions(&matcher, filters, options)?,
-        Kind::Flavors => compatibility::flavors(&matcher, filters, options)?,
-        Kind::Images => images::sheet(&matcher, filters, options)?,
-        Kind::MachineTypes => availability::machine_types(&matcher, filters, options)?,
-        Kind::VolumeTypes => availability::volume_types(&matcher, filters, options)?,
+        TableKind::Versions => compatibility::versions(&matcher, filters, options)?,
+        TableKind::Flavors => compatibility::flavors(&matcher, filters, options)?,
+        TableKind::Images => images::sheet(&matcher, filters, options)?,
+        TableKind::MachineTypes => availability::machine_types(&matcher, filters, options)?,
+        TableKind::VolumeTypes => availability::volume_types(&matcher, filters, options)?,
         // This table needs `providerConfig`, so `regions` builds it.
-        Kind::Regions => {
-            return Err(Empty {
+        TableKind::Regions => {
+            return Err(EmptyTable {
                 what: "provider image",
                 flags: Vec::new(),
             });
@@ -232,16 +232,17 @@ pub fn sheet<'t>(
 ///
 /// # Errors
 /// Fails if the table would be empty or the provider images are unknown.
-pub fn of_profile<'t>(
-    profile: &Usable<'t>,
-    subject: Subject<'t>,
-    filters: &Filters,
-    options: Options,
-) -> Result<Sheet<'t>, TableError> {
-    if options.kind != Kind::Regions {
-        return sheet(&profile.profile, subject, filters, options).map_err(TableError::Empty);
+pub fn build_table<'t>(
+    profile: &EffectiveProfile<'t>,
+    subject: TableSubject<'t>,
+    filters: &TableFilters,
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, TableError> {
+    if options.kind != TableKind::Regions {
+        return build_core_table(&profile.profile, subject, filters, options)
+            .map_err(TableError::Empty);
     }
-    if let Some(why) = artifacts::unnamed(profile) {
+    if let Some(why) = artifacts::describe_unavailable_lookup(profile) {
         return Err(TableError::UnknownArtifacts(why));
     }
     let is_there = profile
@@ -254,14 +255,14 @@ pub fn of_profile<'t>(
 }
 
 /// Creates a table without cells or a subject.
-fn bare<'t>(
+fn empty_table<'t>(
     matcher: &Matcher<'_, 't>,
-    options: Options,
-    rows: Vec<Row<'t>>,
-    columns: Vec<Column<'t>>,
-) -> Sheet<'t> {
-    Sheet {
-        subject: Subject {
+    options: TableOptions,
+    rows: Vec<TableRow<'t>>,
+    columns: Vec<TableColumn<'t>>,
+) -> ProfileTable<'t> {
+    ProfileTable {
+        subject: TableSubject {
             file: "",
             document: 0,
             name: ProfileName::default(),
@@ -278,8 +279,8 @@ fn bare<'t>(
 }
 
 /// Merges identical rows, in order of first appearance.
-fn rows<'t>(all: impl Iterator<Item = Row<'t>>, expand: bool) -> Vec<Row<'t>> {
-    let mut rows: Vec<Row<'t>> = Vec::new();
+fn merge_rows<'t>(all: impl Iterator<Item = TableRow<'t>>, expand: bool) -> Vec<TableRow<'t>> {
+    let mut rows: Vec<TableRow<'t>> = Vec::new();
     let mut known = BTreeMap::new();
     for row in all {
         let next = rows.len();
@@ -297,9 +298,9 @@ fn rows<'t>(all: impl Iterator<Item = Row<'t>>, expand: bool) -> Vec<Row<'t>> {
     rows
 }
 
-impl Row<'_> {
+impl TableRow<'_> {
     /// Returns whether this row shows another flavor of the previous row's versions.
-    pub(crate) fn goes_on(&self, before: &Self) -> bool {
+    pub(crate) fn continues(&self, before: &Self) -> bool {
         match (&self.listed, &before.listed) {
             (Some(own), Some(other)) => {
                 own.image == other.image && self.names == before.names && self.nth == before.nth
@@ -309,7 +310,7 @@ impl Row<'_> {
     }
 }
 
-fn once_each(keys: impl Iterator<Item = usize>) -> Vec<usize> {
+fn distinct_keys(keys: impl Iterator<Item = usize>) -> Vec<usize> {
     let mut keys: Vec<usize> = keys.collect();
     keys.sort_unstable();
     keys.dedup();

@@ -3,48 +3,49 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::messages::codes::codes;
-use crate::base::model::lifecycle::Current;
-use crate::gardener::matching::{Matcher, Version};
-use crate::gardener::provider::listing::Listing;
+use crate::base::model::lifecycle::CurrentClassification;
+use crate::gardener::matching::{IndexedImageVersion, Matcher};
+use crate::gardener::provider::listing::FlavorListing;
 use crate::gardener::provider::lookup::{Artifact, Catalog};
 use crate::ops::table::compatibility::{range, ranks};
 use crate::ops::table::{
-    Column, Empty, Filters, FlavorText, Mark, Options, Row, Sheet, Subject, bare,
+    CellValue, EmptyTable, FlavorText, ProfileTable, TableColumn, TableFilters, TableOptions,
+    TableRow, TableSubject, empty_table,
 };
 
 /// The image, flavor and artifacts of a row in a region table.
 #[derive(Clone, Debug)]
-pub struct Listed<'t> {
+pub struct RegionRowDetails<'t> {
     pub image: &'t str,
     /// The indexes of the lowest and highest version, if the versions are consecutive.
     pub range: Option<(usize, usize)>,
     /// The classification of all these versions.
-    pub classification: Current<'t>,
+    pub classification: CurrentClassification<'t>,
     /// The index in `capabilityFlavors` of `providerConfig`. `None` in the legacy format.
     pub flavor: Option<usize>,
     /// The capabilities as written, or as implied by the legacy format. Absent if the image applies
     /// to all machine types.
     pub says: Option<FlavorText<'t>>,
-    pub artifacts: Vec<Placed<'t>>,
+    pub artifacts: Vec<RegionalArtifact<'t>>,
 }
 
 /// The provider image of a version in a group of regions.
 #[derive(Clone, Debug)]
-pub struct Placed<'t> {
+pub struct RegionalArtifact<'t> {
     pub version: &'t str,
     /// The regions. Empty for providers with global images.
     pub regions: Vec<&'t str>,
     /// The content of the cell.
-    pub found: Found,
+    pub found: ArtifactAvailability,
     /// The `providerConfig` fields that identify the image.
-    pub names: Names<'t>,
+    pub names: ArtifactFields<'t>,
 }
 
 /// The field names and values that identify an artifact.
-pub type Names<'t> = Vec<(&'static str, &'t str)>;
+pub type ArtifactFields<'t> = Vec<(&'static str, &'t str)>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Found {
+pub enum ArtifactAvailability {
     None,
     /// The region has its own image, or the provider's images are global.
     Artifact,
@@ -54,13 +55,13 @@ pub enum Found {
     Nameless,
 }
 
-codes!(Found { Self::None => "none", Self::Artifact => "artifact", Self::Global => "global", Self::Nameless => "nameless" });
+codes!(ArtifactAvailability { Self::None => "none", Self::Artifact => "artifact", Self::Global => "global", Self::Nameless => "nameless" });
 
 /// The non-empty cells of a row, by region index.
-type Pattern = Vec<(usize, Found)>;
+type RegionPattern = Vec<(usize, ArtifactAvailability)>;
 
 /// The key that merges versions: image, classification, and the flavor and pattern of every row.
-type Kind<'t> = (
+type VersionGroupKey<'t> = (
     usize,
     &'t str,
     Vec<(Option<usize>, Option<FlavorText<'t>>, usize)>,
@@ -72,23 +73,23 @@ type Kind<'t> = (
 /// Fails if the table would be empty.
 pub fn sheet<'t>(
     catalog: &Catalog<'_, 't>,
-    subject: Subject<'t>,
-    filters: &Filters,
-    options: Options,
-) -> Result<Sheet<'t>, Empty> {
+    subject: TableSubject<'t>,
+    filters: &TableFilters,
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, EmptyTable> {
     let matcher = Matcher::new(catalog.core());
     let positions = filters.versions(&matcher, options.now)?;
     let regions = regions(catalog);
     if regions.is_empty() && catalog.is_regional() {
-        return Err(Empty {
+        return Err(EmptyTable {
             what: "region",
             flags: Vec::new(),
         });
     }
-    let mut patterns: BTreeMap<Pattern, usize> = BTreeMap::new();
-    let mut groups: Vec<Vec<(Row<'t>, Listed<'t>)>> = Vec::new();
+    let mut patterns: BTreeMap<RegionPattern, usize> = BTreeMap::new();
+    let mut groups: Vec<Vec<(TableRow<'t>, RegionRowDetails<'t>)>> = Vec::new();
     let mut members: Vec<Vec<usize>> = Vec::new();
-    let mut known: BTreeMap<Kind<'t>, usize> = BTreeMap::new();
+    let mut known: BTreeMap<VersionGroupKey<'t>, usize> = BTreeMap::new();
     for position in positions {
         let version = &matcher.versions()[position];
         let mut rows = Vec::new();
@@ -143,8 +144,8 @@ pub fn sheet<'t>(
     let mut rows = Vec::new();
     for (group, members) in groups.into_iter().zip(members) {
         let range = range(&members, &ranks);
-        rows.extend(group.into_iter().map(|(row, listed)| Row {
-            listed: Some(Box::new(Listed { range, ..listed })),
+        rows.extend(group.into_iter().map(|(row, listed)| TableRow {
+            listed: Some(Box::new(RegionRowDetails { range, ..listed })),
             ..row
         }));
     }
@@ -154,12 +155,12 @@ pub fn sheet<'t>(
             .iter()
             .map(|name| format!("--architecture {name}"))
             .collect();
-        return Err(Empty {
+        return Err(EmptyTable {
             what: "provider image",
             flags,
         });
     }
-    let mut sheet = bare(&matcher, options, rows, Vec::new());
+    let mut sheet = empty_table(&matcher, options, rows, Vec::new());
     sheet.subject = subject;
     fill_cells(
         &mut sheet,
@@ -172,9 +173,9 @@ pub fn sheet<'t>(
 
 /// Creates the columns, and one row of cells for each distinct pattern.
 fn fill_cells<'t>(
-    sheet: &mut Sheet<'t>,
+    sheet: &mut ProfileTable<'t>,
     regions: &[&'t str],
-    patterns: BTreeMap<Pattern, usize>,
+    patterns: BTreeMap<RegionPattern, usize>,
     expand: bool,
 ) {
     let mut by_key = vec![Vec::new(); patterns.len()];
@@ -192,7 +193,7 @@ fn fill_cells<'t>(
         .flat_map(|pattern| {
             first_of
                 .iter()
-                .map(|region| Mark::Listed(found_at(pattern, *region)))
+                .map(|region| CellValue::Listed(found_at(pattern, *region)))
         })
         .collect();
 }
@@ -211,24 +212,24 @@ fn regions<'t>(catalog: &Catalog<'_, 't>) -> Vec<&'t str> {
 
 fn row<'t>(
     catalog: &Catalog<'_, 't>,
-    version: &Version<'_, 't>,
-    line: &Listing<'t>,
+    version: &IndexedImageVersion<'_, 't>,
+    line: &FlavorListing<'t>,
     regions: &[&'t str],
-    patterns: &mut BTreeMap<Pattern, usize>,
-    options: Options,
-) -> (Row<'t>, Listed<'t>) {
+    patterns: &mut BTreeMap<RegionPattern, usize>,
+    options: TableOptions,
+) -> (TableRow<'t>, RegionRowDetails<'t>) {
     let name = *version.version.version();
-    let mut pattern = Pattern::new();
-    let mut artifacts: Vec<Placed<'t>> = Vec::new();
-    let mut known: BTreeMap<(Found, Names<'t>), usize> = BTreeMap::new();
+    let mut pattern = RegionPattern::new();
+    let mut artifacts: Vec<RegionalArtifact<'t>> = Vec::new();
+    let mut known: BTreeMap<(ArtifactAvailability, ArtifactFields<'t>), usize> = BTreeMap::new();
     for (region, artifact) in &line.artifacts {
         let found = found(catalog, artifact);
-        let names: Names<'t> = artifact.names().collect();
+        let names: ArtifactFields<'t> = artifact.names().collect();
         pattern.push((*region, found));
         let next = artifacts.len();
         let at = *known.entry((found, names.clone())).or_insert(next);
         if at == next {
-            artifacts.push(Placed {
+            artifacts.push(RegionalArtifact {
                 version: name,
                 regions: Vec::new(),
                 found,
@@ -252,7 +253,7 @@ fn row<'t>(
             })
             .collect::<FlavorText<'t>>()
     });
-    let listed = Listed {
+    let listed = RegionRowDetails {
         image: *version.image.name,
         range: None,
         classification: version.version.expirable.classification_at(options.now),
@@ -261,7 +262,7 @@ fn row<'t>(
         artifacts,
     };
     (
-        Row {
+        TableRow {
             names: vec![name],
             nth: vec![version.nth],
             usable: true,
@@ -273,26 +274,30 @@ fn row<'t>(
     )
 }
 
-fn found(catalog: &Catalog<'_, '_>, artifact: &Artifact<'_>) -> Found {
+fn found(catalog: &Catalog<'_, '_>, artifact: &Artifact<'_>) -> ArtifactAvailability {
     if artifact.names().all(|(_, name)| name.is_empty()) {
-        Found::Nameless
+        ArtifactAvailability::Nameless
     } else if catalog.is_fallback(artifact) {
-        Found::Global
+        ArtifactAvailability::Global
     } else {
-        Found::Artifact
+        ArtifactAvailability::Artifact
     }
 }
 
-fn found_at(pattern: &Pattern, region: usize) -> Found {
+fn found_at(pattern: &RegionPattern, region: usize) -> ArtifactAvailability {
     pattern
         .binary_search_by_key(&region, |(at, _)| *at)
-        .map_or(Found::None, |at| pattern[at].1)
+        .map_or(ArtifactAvailability::None, |at| pattern[at].1)
 }
 
 /// Creates one column per group of regions with identical cells. Its key is the first region's
 /// index.
-fn columns<'t>(regions: &[&'t str], by_key: &[Pattern], expand: bool) -> Vec<Column<'t>> {
-    let column = |names: Vec<&'t str>, key| Column {
+fn columns<'t>(
+    regions: &[&'t str],
+    by_key: &[RegionPattern],
+    expand: bool,
+) -> Vec<TableColumn<'t>> {
+    let column = |names: Vec<&'t str>, key| TableColumn {
         group: "",
         nth: vec![1; names.len()],
         group_nth: 1,
@@ -305,14 +310,14 @@ fn columns<'t>(regions: &[&'t str], by_key: &[Pattern], expand: bool) -> Vec<Col
     if regions.is_empty() {
         return vec![column(Vec::new(), 0)];
     }
-    let mut of_region: Vec<Vec<(usize, Found)>> = vec![Vec::new(); regions.len()];
+    let mut of_region: Vec<Vec<(usize, ArtifactAvailability)>> = vec![Vec::new(); regions.len()];
     for (key, pattern) in by_key.iter().enumerate() {
         for (region, found) in pattern {
             of_region[*region].push((key, *found));
         }
     }
-    let mut columns: Vec<Column<'t>> = Vec::new();
-    let mut known: BTreeMap<Vec<(usize, Found)>, usize> = BTreeMap::new();
+    let mut columns: Vec<TableColumn<'t>> = Vec::new();
+    let mut known: BTreeMap<Vec<(usize, ArtifactAvailability)>, usize> = BTreeMap::new();
     for (key, (name, looks)) in regions.iter().zip(of_region).enumerate() {
         match known.get(&looks).filter(|_| !expand) {
             Some(at) => {

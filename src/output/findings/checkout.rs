@@ -31,12 +31,11 @@ impl Checkout {
             None if self.below.is_empty() => name.to_owned(),
             None => format!("{}/{name}", self.below),
         };
-        match normal(&path) {
+        match normalize_path(&path) {
             Some(path) if path == name => Cow::Borrowed(name),
             Some(path) => Cow::Owned(path),
-            None => {
-                normal(&format!("{}/{path}", self.root)).map_or(Cow::Borrowed(name), Cow::Owned)
-            }
+            None => normalize_path(&format!("{}/{path}", self.root))
+                .map_or(Cow::Borrowed(name), Cow::Owned),
         }
     }
 
@@ -59,7 +58,7 @@ pub(super) fn has_drive(name: &str) -> bool {
 }
 
 /// Resolves `.` and `..`. Returns `None` if the path escapes its base.
-fn normal(path: &str) -> Option<String> {
+fn normalize_path(path: &str) -> Option<String> {
     let mut parts: Vec<&str> = Vec::new();
     for part in path.split('/') {
         match part {

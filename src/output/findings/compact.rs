@@ -4,24 +4,24 @@ use std::io::{self, Write};
 
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::check::lint::Outcome;
-use crate::output::findings::Look;
-use crate::output::findings::fold::{Folded, fold};
-use crate::output::{Document, Span, Style};
+use crate::check::lint::LintOutcome;
+use crate::output::findings::FindingDisplayOptions;
+use crate::output::findings::shoot_groups::{ShootFindingGroup, group_across_shoots};
+use crate::output::{Document, StyledText, TextStyle};
 
 pub(super) fn write(
-    outcome: &Outcome,
+    outcome: &LintOutcome,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     // Never wrap, so that each finding stays on one line.
-    let look = Look {
+    let look = FindingDisplayOptions {
         width: usize::MAX,
         ..look
     };
     if look.folded {
-        for group in fold(&outcome.findings) {
+        for group in group_across_shoots(&outcome.findings) {
             if group.count > 1 {
                 folded(&group, sources, look, out)?;
             } else {
@@ -39,7 +39,7 @@ pub(super) fn write(
 fn single(
     finding: &Finding,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let field = finding.lead();
@@ -54,9 +54,9 @@ fn single(
 
 /// Writes a group at its first location. The field path is omitted because it varies.
 pub(super) fn folded(
-    group: &Folded<'_>,
+    group: &ShootFindingGroup<'_>,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     line(
@@ -72,7 +72,7 @@ fn line(
     finding: &Finding,
     text: &str,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let source = sources.get(finding.place.file);
@@ -80,13 +80,17 @@ fn line(
     // Values can contain line breaks.
     let text = text.replace("\r\n", "\n").replace(['\n', '\r'], " ");
     let line = [
-        Span::new(source.name(), Style::BOLD),
-        Span::from(format!(":{}:{}: ", at.line, at.column)),
-        Span::new(
+        StyledText::new(source.name(), TextStyle::BOLD),
+        StyledText::from(format!(":{}:{}: ", at.line, at.column)),
+        StyledText::new(
             finding.severity.as_str(),
-            Style::of(finding.severity).bold(),
+            TextStyle::for_severity(finding.severity).bold(),
         ),
-        Span::from(format!("[{}] {text}", finding.rule)),
+        StyledText::from(format!("[{}] {text}", finding.rule)),
     ];
-    out.write_all(Document::of_line(line).text(look.of_output()).as_bytes())
+    out.write_all(
+        Document::from_line(line)
+            .text(look.terminal_options())
+            .as_bytes(),
+    )
 }

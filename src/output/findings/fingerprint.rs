@@ -5,11 +5,15 @@ use std::collections::BTreeMap;
 
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::check::lint::Outcome;
-use crate::output::findings::Look;
+use crate::check::lint::LintOutcome;
+use crate::output::findings::FindingDisplayOptions;
 
 /// Returns a unique fingerprint per finding. Duplicates get a sequence number.
-pub(super) fn fingerprints(outcome: &Outcome, sources: &Sources, look: Look<'_>) -> Vec<String> {
+pub(super) fn fingerprints(
+    outcome: &LintOutcome,
+    sources: &Sources,
+    look: FindingDisplayOptions<'_>,
+) -> Vec<String> {
     let mut seen: BTreeMap<u128, usize> = BTreeMap::new();
     let one = |finding: &Finding| {
         let hash = hash(finding, &look.name(sources.get(finding.place.file).name()));

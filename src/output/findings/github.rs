@@ -4,15 +4,15 @@ use std::io::{self, Write};
 
 use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
-use crate::base::sanitize::text as escaped;
+use crate::base::sanitize::escape_text as escaped;
 use crate::base::source::Sources;
-use crate::check::lint::Outcome;
-use crate::output::findings::{Look, full_message};
+use crate::check::lint::LintOutcome;
+use crate::output::findings::{FindingDisplayOptions, full_message};
 
 pub(super) fn write(
-    outcome: &Outcome,
+    outcome: &LintOutcome,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     for of_file in outcome
@@ -23,9 +23,9 @@ pub(super) fn write(
         writeln!(
             out,
             "::group::{}",
-            data(&format!(
+            escape_message(&format!(
                 "{name}: {}",
-                messages::count(of_file.len(), "finding")
+                messages::pluralize(of_file.len(), "finding")
             ))
         )?;
         for finding in of_file {
@@ -39,7 +39,7 @@ pub(super) fn write(
 fn annotation(
     finding: &Finding,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let command = match finding.severity {
@@ -53,8 +53,8 @@ fn annotation(
         source.position(finding.place.span.end),
     );
     let (file, title) = (
-        property(&look.name(source.name())),
-        property(&format!("cpcap ({})", finding.rule)),
+        escape_property(&look.name(source.name())),
+        escape_property(&format!("cpcap ({})", finding.rule)),
     );
     write!(
         out,
@@ -65,31 +65,31 @@ fn annotation(
     if end.line == start.line {
         write!(out, ",endLine={},endColumn={}", end.line, end.column)?;
     }
-    writeln!(out, "::{}", data(&full_message(finding)))
+    writeln!(out, "::{}", escape_message(&full_message(finding)))
 }
 
 /// Escapes a message. A newline would end the command, and `%` starts an escape.
-fn data(text: &str) -> String {
+fn escape_message(text: &str) -> String {
     escaped(&text.replace("\r\n", "\n").replace('\r', "\n"))
         .replace('%', "%25")
         .replace('\n', "%0A")
 }
 
 /// Escapes a property value, in which `:` and `,` are also delimiters.
-fn property(text: &str) -> String {
-    data(text).replace(':', "%3A").replace(',', "%2C")
+fn escape_property(text: &str) -> String {
+    escape_message(text).replace(':', "%3A").replace(',', "%2C")
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{data, property};
+    use super::{escape_message, escape_property};
 
     #[test]
     fn nothing_ends_a_command_early() {
         assert_eq!(
-            data("a%b\r\nc\rd\ne::error::ü\u{1b}"),
+            escape_message("a%b\r\nc\rd\ne::error::ü\u{1b}"),
             "a%25b%0Ac%0Ad%0Ae::error::ü\\u{1b}"
         );
-        assert_eq!(property("a,b:c%"), "a%2Cb%3Ac%25");
+        assert_eq!(escape_property("a,b:c%"), "a%2Cb%3Ac%25");
     }
 }

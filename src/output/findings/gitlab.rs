@@ -7,36 +7,36 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::Sources;
-use crate::check::lint::Outcome;
+use crate::check::lint::LintOutcome;
 use crate::output::findings::fingerprint::fingerprints;
-use crate::output::findings::{Look, full_message};
+use crate::output::findings::{FindingDisplayOptions, full_message};
 use crate::output::json;
 
 #[derive(Serialize)]
-struct Issue<'a> {
+struct CodeQualityIssue<'a> {
     description: String,
     check_name: &'a str,
     fingerprint: String,
     severity: &'static str,
-    location: Location<'a>,
+    location: CodeQualityLocation<'a>,
 }
 
 #[derive(Serialize)]
-struct Location<'a> {
+struct CodeQualityLocation<'a> {
     path: Cow<'a, str>,
-    lines: Lines,
+    lines: CodeQualityLines,
 }
 
 #[derive(Serialize)]
-struct Lines {
+struct CodeQualityLines {
     begin: u32,
     end: u32,
 }
 
 pub(super) fn write(
-    outcome: &Outcome,
+    outcome: &LintOutcome,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let marks = fingerprints(outcome, sources, look);
@@ -52,11 +52,11 @@ fn issue<'a>(
     finding: &'a Finding,
     fingerprint: String,
     sources: &'a Sources,
-    look: Look<'_>,
-) -> Issue<'a> {
+    look: FindingDisplayOptions<'_>,
+) -> CodeQualityIssue<'a> {
     let source = sources.get(finding.place.file);
     let line = |offset| source.position(offset).line;
-    Issue {
+    CodeQualityIssue {
         description: full_message(finding),
         check_name: finding.rule,
         fingerprint,
@@ -65,9 +65,9 @@ fn issue<'a>(
             Severity::Warning => "minor",
             Severity::Note => "info",
         },
-        location: Location {
+        location: CodeQualityLocation {
             path: look.name(source.name()),
-            lines: Lines {
+            lines: CodeQualityLines {
                 begin: line(finding.place.span.start),
                 end: line(finding.place.span.end),
             },

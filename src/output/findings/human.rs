@@ -7,13 +7,13 @@ use crate::base::finding::{Finding, Label, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
-use crate::check::lint::Outcome;
-use crate::output::excerpt::{Artist, Excerpt, LONG_LINE, Title};
-use crate::output::findings::alike::{Alike, alike};
+use crate::check::lint::LintOutcome;
+use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
 use crate::output::findings::compact;
-use crate::output::findings::fold::fold;
-use crate::output::findings::{Look, statistics, summary};
-use crate::output::{self, Block, Color, Document, Paragraph, Style};
+use crate::output::findings::shoot_groups::group_across_shoots;
+use crate::output::findings::similar::{SimilarFindings, group_similar};
+use crate::output::findings::{FindingDisplayOptions, statistics, summary};
+use crate::output::{self, Color, Document, DocumentBlock, Paragraph, TextStyle};
 
 /// A related location within this many lines shares the finding's excerpt.
 const NEAR_LINES: usize = 4;
@@ -21,17 +21,17 @@ const NEAR_LINES: usize = 4;
 const NEAR_COLUMNS: u32 = 80;
 
 pub(super) fn write(
-    outcome: &Outcome,
+    outcome: &LintOutcome,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     if look.statistics {
         statistics::write(outcome, look, out)?;
-        return closing(outcome, look, out);
+        return write_summary(outcome, look, out);
     }
-    let mut renderer = Artist::new(sources, look.of_output());
-    let groups = look.folded.then(|| fold(&outcome.findings));
+    let mut renderer = ExcerptRenderer::new(sources, look.terminal_options());
+    let groups = look.folded.then(|| group_across_shoots(&outcome.findings));
     let findings: Vec<&Finding> = match &groups {
         Some(groups) => groups.iter().map(|group| group.first).collect(),
         // The API server reports some errors twice on update. Show them once.
@@ -50,12 +50,12 @@ pub(super) fn write(
     // Follow-on findings are listed below their cause instead of getting their own excerpt.
     let (findings, consequences) = match look.folded {
         true => (findings, BTreeMap::new()),
-        false => behind(findings),
+        false => split_by_cause(findings),
     };
     let all = look.max_findings == usize::MAX;
-    let alike = alike(&findings, |at| all || folded(at).is_some());
+    let alike = group_similar(&findings, |at| all || folded(at).is_some());
     // When truncating, keep the most severe findings in their original order.
-    let shown = shown(&alike, look.max_findings);
+    let shown = select_visible(&alike, look.max_findings);
     let mut text = String::new();
     for (one, _) in alike.iter().zip(&shown).filter(|(_, shown)| **shown) {
         if let Some(group) = folded(one.at) {
@@ -64,19 +64,19 @@ pub(super) fn write(
             continue;
         }
         text.clear();
-        let whose = whose(one.first, outcome);
+        let whose = object_prefix(one.first, outcome);
         draw(one.first, &whose, sources, look, &mut renderer, &mut text)?;
         out.write_all(text.as_bytes())?;
         let mut more = Document::default();
-        for line in one.more(sources) {
-            more.push(Block::Paragraph(Paragraph {
-                text: output::Span::prose(&line),
+        for line in one.summary_lines(sources) {
+            more.push(DocumentBlock::Paragraph(Paragraph {
+                text: output::StyledText::prose(&line),
                 first: 2,
                 rest: 2,
                 ..Paragraph::default()
             }));
         }
-        out.write_all(more.text(look.of_output()).as_bytes())?;
+        out.write_all(more.text(look.terminal_options()).as_bytes())?;
         let causes = std::iter::once(one.first).chain(one.others.iter().copied());
         let behind = causes.filter_map(|cause| consequences.get(&key(cause)));
         let (inherited, own): (Vec<&Finding>, Vec<_>) = behind
@@ -84,10 +84,10 @@ pub(super) fn write(
             .copied()
             .partition(|finding| is_inherited(finding));
         for consequence in own {
-            write_behind(&leads_to(consequence, sources), look, out)?;
+            write_note(&describe_consequence(consequence, sources), look, out)?;
         }
-        if let Some(line) = inherits(&inherited) {
-            write_behind(&line, look, out)?;
+        if let Some(line) = describe_inheritance(&inherited) {
+            write_note(&line, look, out)?;
         }
         out.write_all(b"\n")?;
     }
@@ -103,14 +103,18 @@ pub(super) fn write(
             "{hidden} more not shown (--max-findings {}; --max-findings 0 shows all)",
             look.max_findings
         );
-        let line = Document::of_line([line]).text(look.of_output());
+        let line = Document::from_line([line]).text(look.terminal_options());
         out.write_all(line.as_bytes())?;
     }
-    closing(outcome, look, out)
+    write_summary(outcome, look, out)
 }
 
 /// Writes the summary line.
-fn closing(outcome: &Outcome, look: Look<'_>, out: &mut dyn Write) -> io::Result<()> {
+fn write_summary(
+    outcome: &LintOutcome,
+    look: FindingDisplayOptions<'_>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     if look.quiet {
         return Ok(());
     }
@@ -121,10 +125,12 @@ fn closing(outcome: &Outcome, look: Look<'_>, out: &mut dyn Write) -> io::Result
             .iter()
             .any(|finding| finding.severity == *severity)
     });
-    let style = worst.map_or(Style::new(Color::Green), Style::of).bold();
+    let style = worst
+        .map_or(TextStyle::new(Color::Green), TextStyle::for_severity)
+        .bold();
     out.write_all(
-        Document::of_line([output::Span::new(line, style)])
-            .text(look.of_output())
+        Document::from_line([output::StyledText::new(line, style)])
+            .text(look.terminal_options())
             .as_bytes(),
     )
 }
@@ -134,16 +140,16 @@ fn closing(outcome: &Outcome, look: Look<'_>, out: &mut dyn Write) -> io::Result
 ///
 /// # Errors
 /// Returns the writer's error.
-pub fn failure(
+pub fn write_fatal_error(
     what: &str,
     message: &str,
     help: Option<&str>,
     place: Place,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let title = Some(Title {
+    let title = Some(ExcerptTitle {
         own: "",
         own_width: 0,
         of_input: what,
@@ -157,21 +163,23 @@ pub fn failure(
         place,
         labels: &[],
     };
-    Artist::new(sources, look.of_output()).draw(&excerpt, &mut text)?;
+    ExcerptRenderer::new(sources, look.terminal_options()).draw(&excerpt, &mut text)?;
     writeln!(out, "{text}")
 }
 
 /// Identifies a finding as the cause of others.
-type Key<'a> = (&'a str, &'a FieldPath, Place);
+type FindingKey<'a> = (&'a str, &'a FieldPath, Place);
 
-fn key(finding: &Finding) -> Key<'_> {
+fn key(finding: &Finding) -> FindingKey<'_> {
     (finding.rule, &finding.field, finding.place)
 }
 
 /// Splits findings into independent ones and follow-on findings, which are keyed by their root
 /// cause.
-fn behind(findings: Vec<&Finding>) -> (Vec<&Finding>, BTreeMap<Key<'_>, Vec<&Finding>>) {
-    let causes: BTreeMap<Key<'_>, Option<Key<'_>>> = findings
+fn split_by_cause(
+    findings: Vec<&Finding>,
+) -> (Vec<&Finding>, BTreeMap<FindingKey<'_>, Vec<&Finding>>) {
+    let causes: BTreeMap<FindingKey<'_>, Option<FindingKey<'_>>> = findings
         .iter()
         .map(|finding| {
             let cause = finding.cause.as_ref();
@@ -179,7 +187,7 @@ fn behind(findings: Vec<&Finding>) -> (Vec<&Finding>, BTreeMap<Key<'_>, Vec<&Fin
             (key(finding), cause)
         })
         .collect_ordered();
-    let mut consequences: BTreeMap<Key<'_>, Vec<&Finding>> = BTreeMap::new();
+    let mut consequences: BTreeMap<FindingKey<'_>, Vec<&Finding>> = BTreeMap::new();
     let mut own = Vec::new();
     for finding in findings {
         let mut first = key(finding);
@@ -206,7 +214,7 @@ fn is_inherited(finding: &Finding) -> bool {
 }
 
 /// Summarizes the NamespacedCloudProfiles that inherit a problem, if any.
-fn inherits(findings: &[&Finding]) -> Option<String> {
+fn describe_inheritance(findings: &[&Finding]) -> Option<String> {
     let children: BTreeSet<(FileId, &Subject)> = findings
         .iter()
         .map(|finding| {
@@ -224,7 +232,7 @@ fn inherits(findings: &[&Finding]) -> Option<String> {
     Some(format!("{those} this from the parent"))
 }
 
-fn leads_to(finding: &Finding, sources: &Sources) -> String {
+fn describe_consequence(finding: &Finding, sources: &Sources) -> String {
     let source = sources.get(finding.place.file);
     let at = source.position(finding.place.span.start).line;
     format!(
@@ -236,19 +244,19 @@ fn leads_to(finding: &Finding, sources: &Sources) -> String {
     )
 }
 
-fn write_behind(line: &str, look: Look<'_>, out: &mut dyn Write) -> io::Result<()> {
+fn write_note(line: &str, look: FindingDisplayOptions<'_>, out: &mut dyn Write) -> io::Result<()> {
     let mut behind = Document::default();
-    behind.push(Block::Paragraph(Paragraph {
-        text: output::Span::prose(line),
+    behind.push(DocumentBlock::Paragraph(Paragraph {
+        text: output::StyledText::prose(line),
         first: 2,
         rest: 4,
         ..Paragraph::default()
     }));
-    out.write_all(behind.text(look.of_output()).as_bytes())
+    out.write_all(behind.text(look.terminal_options()).as_bytes())
 }
 
 /// Selects up to `limit` findings, preferring higher severities.
-fn shown(findings: &[Alike<'_>], limit: usize) -> Vec<bool> {
+fn select_visible(findings: &[SimilarFindings<'_>], limit: usize) -> Vec<bool> {
     let mut shown = vec![findings.len() <= limit; findings.len()];
     let mut left = if findings.len() <= limit { 0 } else { limit };
     for severity in Severity::ALL {
@@ -263,7 +271,7 @@ fn shown(findings: &[Alike<'_>], limit: usize) -> Vec<bool> {
 }
 
 /// Returns the object's kind and name as a prefix, if its file contains several objects.
-fn whose(finding: &Finding, outcome: &Outcome) -> String {
+fn object_prefix(finding: &Finding, outcome: &LintOutcome) -> String {
     let subject = &finding.subject;
     match &subject.kind {
         Some(kind) if outcome.crowded.contains(&finding.place.file) => {
@@ -279,17 +287,17 @@ fn draw(
     finding: &Finding,
     whose: &str,
     sources: &Sources,
-    look: Look<'_>,
-    renderer: &mut Artist<'_>,
+    look: FindingDisplayOptions<'_>,
+    renderer: &mut ExcerptRenderer<'_>,
     out: &mut String,
 ) -> io::Result<()> {
-    let (labels, far) = near(finding, sources);
+    let (labels, far) = partition_labels(finding, sources);
     let own = format!("{}[{}]", finding.severity, link(finding.rule, look));
     let message = finding.says();
     let path = format!("{whose}{}", finding.field);
     let excerpt = Excerpt {
         message: &message,
-        title: Some(Title {
+        title: Some(ExcerptTitle {
             own: &own,
             own_width: finding.severity.as_str().len() + finding.rule.len() + 2,
             of_input: path.trim_end_matches(": "),
@@ -317,10 +325,13 @@ fn draw(
 }
 
 /// The labels that share a finding's excerpt, and those that need their own.
-type Near<'f> = (Vec<(Span, &'f str)>, Vec<&'f Label>);
+type PartitionedLabels<'f> = (Vec<(Span, &'f str)>, Vec<&'f Label>);
 
 /// Splits a finding's related locations into nearby and distant ones.
-pub(crate) fn near<'f>(finding: &'f Finding, sources: &Sources) -> Near<'f> {
+pub(crate) fn partition_labels<'f>(
+    finding: &'f Finding,
+    sources: &Sources,
+) -> PartitionedLabels<'f> {
     let source = sources.get(finding.place.file);
     let near = |label: &&Label| {
         label.place.file == finding.place.file
@@ -346,7 +357,7 @@ fn is_near(source: &Source, a: Span, b: Span) -> bool {
 }
 
 /// Returns the rule name, linked to its documentation if the terminal and the build support that.
-fn link(rule: &str, look: Look<'_>) -> String {
+fn link(rule: &str, look: FindingDisplayOptions<'_>) -> String {
     match (look.links, crate::docs_url(rule)) {
         (true, Some(url)) => format!("\u{1b}]8;;{url}\u{1b}\\{rule}\u{1b}]8;;\u{1b}\\"),
         _ => rule.to_owned(),

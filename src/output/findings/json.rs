@@ -9,11 +9,11 @@ use serde::Serialize;
 use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Source, Sources, Span};
-use crate::check::lint::{Fixable, Outcome, Skipped, Summary};
+use crate::check::lint::{Fixable, LintOutcome, SkippedDocument, Summary};
 use crate::check::rules::shoot::violations::error_type_name;
-use crate::output::findings::Look;
-use crate::output::findings::fold::fold;
-use crate::output::findings::statistics::counts;
+use crate::output::findings::FindingDisplayOptions;
+use crate::output::findings::shoot_groups::group_across_shoots;
+use crate::output::findings::statistics::count_by_rule;
 use crate::output::json;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
@@ -208,15 +208,19 @@ struct JsonEdit<'a> {
 }
 
 pub(super) fn write(
-    outcome: &Outcome,
+    outcome: &LintOutcome,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     json::write(&report(outcome, sources, look), out)
 }
 
-fn report<'a>(outcome: &'a Outcome, sources: &'a Sources, look: Look<'_>) -> Report<'a> {
+fn report<'a>(
+    outcome: &'a LintOutcome,
+    sources: &'a Sources,
+    look: FindingDisplayOptions<'_>,
+) -> Report<'a> {
     Report {
         schema_version: SCHEMA_VERSION,
         summary: outcome.summary,
@@ -235,7 +239,7 @@ fn report<'a>(outcome: &'a Outcome, sources: &'a Sources, look: Look<'_>) -> Rep
     }
 }
 
-fn json_skipped<'a>(skipped: &'a Skipped, sources: &'a Sources) -> JsonSkipped<'a> {
+fn json_skipped<'a>(skipped: &'a SkippedDocument, sources: &'a Sources) -> JsonSkipped<'a> {
     JsonSkipped {
         file: sources.get(skipped.file).name(),
         document: skipped.document,
@@ -244,8 +248,8 @@ fn json_skipped<'a>(skipped: &'a Skipped, sources: &'a Sources) -> JsonSkipped<'
     }
 }
 
-fn json_folded(outcome: &Outcome) -> Vec<JsonFolded<'_>> {
-    let about_shoots = fold(&outcome.findings)
+fn json_folded(outcome: &LintOutcome) -> Vec<JsonFolded<'_>> {
+    let about_shoots = group_across_shoots(&outcome.findings)
         .into_iter()
         .filter(|group| group.shoots() > 0);
     let folded = about_shoots.map(|group| JsonFolded {
@@ -259,8 +263,8 @@ fn json_folded(outcome: &Outcome) -> Vec<JsonFolded<'_>> {
     folded.collect()
 }
 
-fn json_counts(outcome: &Outcome) -> Vec<JsonCount<'_>> {
-    let counts = counts(&outcome.findings)
+fn json_counts(outcome: &LintOutcome) -> Vec<JsonCount<'_>> {
+    let counts = count_by_rule(&outcome.findings)
         .into_iter()
         .map(|total| JsonCount {
             rule: total.rule,

@@ -5,15 +5,15 @@ use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write};
 
 use crate::base::finding::Finding;
-use crate::base::sanitize::{line, text as escaped};
+use crate::base::sanitize::{escape_line, escape_text as escaped};
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::Outcome;
-use crate::output::findings::{Look, full_message};
+use crate::check::lint::LintOutcome;
+use crate::output::findings::{FindingDisplayOptions, full_message};
 
 pub(super) fn write(
-    outcome: &Outcome,
+    outcome: &LintOutcome,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let mut of_file: BTreeMap<&str, Vec<&Finding>> = BTreeMap::new();
@@ -41,7 +41,7 @@ pub(super) fn write(
     )?;
     for (name, findings) in &of_file {
         let (tests, failures) = (findings.len().max(1), findings.iter().filter(fails).count());
-        let name = attribute(name);
+        let name = escape_attribute(name);
         writeln!(
             out,
             "  <testsuite name=\"{name}\" tests=\"{tests}\" failures=\"{failures}\" errors=\"0\" \
@@ -68,7 +68,7 @@ fn unique_title(finding: &Finding, sources: &Sources, seen: &mut HashMap<String,
     let at = sources
         .get(finding.place.file)
         .position(finding.place.span.start);
-    let title = attribute(&format!("{} at {}:{}", finding.rule, at.line, at.column));
+    let title = escape_attribute(&format!("{} at {}:{}", finding.rule, at.line, at.column));
     let count = seen.entry(title.clone()).or_default();
     *count += 1;
     if *count == 1 {
@@ -90,14 +90,14 @@ fn test_case(
     let place = sources.place_of(finding.place);
     let body = text(&format!(
         "{}: {}[{}] {}",
-        line(&place),
+        escape_line(&place),
         finding.severity,
         finding.rule,
         full_message(finding)
     ));
     writeln!(out, "    <testcase name=\"{title}\" classname=\"{file}\">")?;
     if fails {
-        let message = attribute(&finding.says());
+        let message = escape_attribute(&finding.says());
         writeln!(
             out,
             "      <failure type=\"{}\" message=\"{message}\">{body}</failure>",
@@ -122,7 +122,7 @@ fn text(text: &str) -> String {
 }
 
 /// Escapes an attribute value, including the newlines and tabs that parsers would turn into spaces.
-fn attribute(value: &str) -> String {
+fn escape_attribute(value: &str) -> String {
     text(value)
         .replace('"', "&quot;")
         .replace('\n', "&#10;")
@@ -131,7 +131,7 @@ fn attribute(value: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{attribute, text};
+    use super::{escape_attribute, text};
 
     #[test]
     fn nothing_ends_a_text_or_an_attribute_early() {
@@ -139,6 +139,6 @@ mod tests {
             text("<a> ]]> & ü\u{0}\u{ffff}\r\n"),
             "&lt;a&gt; ]]&gt; &amp; ü\\u{0}\\u{ffff}\\u{d}\n"
         );
-        assert_eq!(attribute("\"'\n\t"), "&quot;'&#10;&#9;");
+        assert_eq!(escape_attribute("\"'\n\t"), "&quot;'&#10;&#9;");
     }
 }

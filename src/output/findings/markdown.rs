@@ -6,17 +6,17 @@ use std::io::{self, Write};
 use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{Place, Sources};
-use crate::check::lint::Outcome;
-use crate::output::findings::{Look, named, summary};
+use crate::check::lint::LintOutcome;
+use crate::output::findings::{FindingDisplayOptions, format_counts, summary};
 use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape, escape_html};
 
 /// The bytes reserved for headings and the truncation notice.
 const RESERVE: usize = 2_000;
 
 pub(super) fn write(
-    outcome: &Outcome,
+    outcome: &LintOutcome,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let worst = outcome
@@ -59,7 +59,7 @@ pub(super) fn write(
         if entries.is_empty() {
             continue;
         }
-        let title = messages::count(all.len(), severity.as_str());
+        let title = messages::pluralize(all.len(), severity.as_str());
         let entries = entries.concat();
         if severity == Severity::Error {
             write!(out, "\n**{title}**\n\n{entries}")?;
@@ -71,7 +71,7 @@ pub(super) fn write(
             )?;
         }
     }
-    let left_out = named(&left_out);
+    let left_out = format_counts(&left_out);
     if !left_out.is_empty() {
         writeln!(
             out,
@@ -84,7 +84,7 @@ pub(super) fn write(
 }
 
 /// Formats a finding with its related locations and help.
-fn entry(finding: &Finding, sources: &Sources, look: Look<'_>) -> String {
+fn entry(finding: &Finding, sources: &Sources, look: FindingDisplayOptions<'_>) -> String {
     let place = |place: Place| {
         let source = sources.get(place.file);
         let at = source.position(place.span.start);

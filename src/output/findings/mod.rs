@@ -1,10 +1,8 @@
 //! The output formats of `cpcap lint`, one per module.
 
-mod alike;
 mod checkout;
 mod compact;
 mod fingerprint;
-mod fold;
 mod github;
 mod gitlab;
 mod human;
@@ -14,6 +12,8 @@ mod line_hash;
 pub(crate) mod markdown;
 pub mod rendered;
 mod sarif;
+mod shoot_groups;
+mod similar;
 mod statistics;
 
 use std::borrow::Cow;
@@ -23,20 +23,20 @@ use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize;
 use crate::base::source::Sources;
-use crate::check::lint::{FixCounts, Fixable, Outcome, Summary};
+use crate::check::lint::{FixCounts, Fixable, LintOutcome, Summary};
 use crate::output;
 use crate::output::runner_commands::escape_runner_commands;
 
-pub(crate) use alike::alike;
 pub use checkout::Checkout;
-pub use human::failure;
-pub(crate) use human::near;
+pub(crate) use human::partition_labels;
+pub use human::write_fatal_error;
 pub use json::{Report as JsonReport, SCHEMA_VERSION};
 pub(crate) use sarif::truncation_warning as sarif_truncation_warning;
+pub(crate) use similar::group_similar;
 
 /// An output format for findings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
-pub enum Format {
+pub enum FindingFormat {
     /// Findings with source excerpts.
     #[default]
     Human,
@@ -58,7 +58,7 @@ pub enum Format {
 
 /// Display options for findings, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
-pub struct Look<'a> {
+pub struct FindingDisplayOptions<'a> {
     pub color: bool,
     /// Width to wrap at, in columns.
     pub width: usize,
@@ -78,7 +78,7 @@ pub struct Look<'a> {
     pub checkout: Option<&'a Checkout>,
 }
 
-impl Default for Look<'_> {
+impl Default for FindingDisplayOptions<'_> {
     fn default() -> Self {
         let failing = Severity::Error;
         Self {
@@ -95,9 +95,9 @@ impl Default for Look<'_> {
     }
 }
 
-impl Look<'_> {
-    fn of_output(&self) -> output::Look {
-        output::Look {
+impl FindingDisplayOptions<'_> {
+    fn terminal_options(&self) -> output::TerminalOptions {
+        output::TerminalOptions {
             width: self.width,
             color: self.color,
         }
@@ -115,21 +115,21 @@ impl Look<'_> {
 /// # Errors
 /// Returns the writer's error.
 pub fn write(
-    format: Format,
-    outcome: &Outcome,
+    format: FindingFormat,
+    outcome: &LintOutcome,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     match format {
-        Format::Human => human::write(outcome, sources, look, out),
-        Format::Compact => compact::write(outcome, sources, look, out),
-        Format::Json => json::write(outcome, sources, look, out),
-        Format::Sarif => sarif::write(outcome, sources, look, out),
-        Format::Github => github::write(outcome, sources, look, out),
-        Format::Gitlab => gitlab::write(outcome, sources, look, out),
-        Format::Junit => junit::write(outcome, sources, look, out),
-        Format::Markdown => markdown::write(outcome, sources, look, out),
+        FindingFormat::Human => human::write(outcome, sources, look, out),
+        FindingFormat::Compact => compact::write(outcome, sources, look, out),
+        FindingFormat::Json => json::write(outcome, sources, look, out),
+        FindingFormat::Sarif => sarif::write(outcome, sources, look, out),
+        FindingFormat::Github => github::write(outcome, sources, look, out),
+        FindingFormat::Gitlab => gitlab::write(outcome, sources, look, out),
+        FindingFormat::Junit => junit::write(outcome, sources, look, out),
+        FindingFormat::Markdown => markdown::write(outcome, sources, look, out),
     }
 }
 
@@ -148,15 +148,15 @@ pub fn summary(summary: &Summary) -> String {
         fixable,
         fixes,
     } = *summary;
-    let mut found = named(&[(errors, "error"), (warnings, "warning"), (notes, "note")]);
+    let mut found = format_counts(&[(errors, "error"), (warnings, "warning"), (notes, "note")]);
     if found.is_empty() {
         found.push("no findings".to_owned());
     }
     let mut line = format!(
         "{} in {}, {}",
         found.join(", "),
-        messages::count(files, "file"),
-        messages::count(documents, "document")
+        messages::pluralize(files, "file"),
+        messages::pluralize(documents, "document")
     );
     if documents == 0 {
         line += ": nothing was checked";
@@ -171,7 +171,11 @@ pub fn summary(summary: &Summary) -> String {
         line += &format!(", {ignored} suppressed");
     }
     if let Some(fixes) = fixes {
-        line += &format!("; fixed {}{}", counted(fixes), more(fixes));
+        line += &format!(
+            "; fixed {}{}",
+            format_fix_count(fixes),
+            unsafe_fix_hint(fixes)
+        );
     } else if let Some(fixable) = self::fixable(fixable) {
         line += &format!("; {fixable}");
     }
@@ -180,7 +184,8 @@ pub fn summary(summary: &Summary) -> String {
     } else {
         Severity::Warning
     };
-    let hidden: Vec<String> = named(&[(not_shown.warnings, "warning"), (not_shown.notes, "note")]);
+    let hidden: Vec<String> =
+        format_counts(&[(not_shown.warnings, "warning"), (not_shown.notes, "note")]);
     if !hidden.is_empty() {
         let them = if not_shown.warnings + not_shown.notes == 1 {
             "it"
@@ -208,11 +213,11 @@ fn fixable(Fixable { safe, doubtful }: Fixable) -> Option<String> {
 }
 
 /// Formats the non-zero counts with their nouns.
-fn named(counts: &[(usize, &str)]) -> Vec<String> {
+fn format_counts(counts: &[(usize, &str)]) -> Vec<String> {
     counts
         .iter()
         .filter(|(count, _)| *count > 0)
-        .map(|(count, what)| messages::count(*count, what))
+        .map(|(count, what)| messages::pluralize(*count, what))
         .collect()
 }
 
@@ -220,21 +225,25 @@ fn named(counts: &[(usize, &str)]) -> Vec<String> {
 #[must_use]
 pub fn would_fix(summary: &Summary) -> String {
     let fixes = summary.fixes.unwrap_or_default();
-    format!("would fix {}{}", counted(fixes), more(fixes))
+    format!(
+        "would fix {}{}",
+        format_fix_count(fixes),
+        unsafe_fix_hint(fixes)
+    )
 }
 
-fn counted(fixes: FixCounts) -> String {
+fn format_fix_count(fixes: FixCounts) -> String {
     match fixes.fixed {
         0 => "nothing".to_owned(),
         fixed => format!(
             "{} in {}",
-            messages::count(fixed, "finding"),
-            messages::count(fixes.files, "file")
+            messages::pluralize(fixed, "finding"),
+            messages::pluralize(fixes.files, "file")
         ),
     }
 }
 
-fn more(fixes: FixCounts) -> String {
+fn unsafe_fix_hint(fixes: FixCounts) -> String {
     if fixes.more > 0 {
         format!(" ({} more with --unsafe-fixes)", fixes.more)
     } else {
@@ -246,7 +255,11 @@ fn more(fixes: FixCounts) -> String {
 ///
 /// # Errors
 /// Returns the writer's error.
-pub fn details(outcome: &Outcome, sources: &Sources, out: &mut dyn Write) -> io::Result<()> {
+pub fn write_details(
+    outcome: &LintOutcome,
+    sources: &Sources,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     for skipped in &outcome.skipped {
         let what = match (&skipped.api_version, &skipped.kind) {
             (Some(version), Some(kind)) => format!("{kind} ({version})"),
@@ -258,9 +271,9 @@ pub fn details(outcome: &Outcome, sources: &Sources, out: &mut dyn Write) -> io:
         writeln!(
             out,
             "skipped: {} (document {}): {}",
-            escape_runner_commands(sanitize::line(name).into_owned()),
+            escape_runner_commands(sanitize::escape_line(name).into_owned()),
             skipped.document,
-            escape_runner_commands(sanitize::line(&what).into_owned())
+            escape_runner_commands(sanitize::escape_line(&what).into_owned())
         )?;
     }
     let readers = outcome.readers;
@@ -280,3 +293,10 @@ fn full_message(finding: &Finding) -> String {
         .map_or_else(String::new, |help| format!("\nhelp: {help}"));
     format!("{field}{}{help}", finding.says())
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    FindingDisplayOptions as Look, FindingFormat as Format, write_details as details,
+    write_fatal_error as failure,
+};

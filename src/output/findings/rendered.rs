@@ -2,42 +2,42 @@
 
 use std::io;
 
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::rendered::{ProviderPart, Rendered, Shape};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::rendered::{ProviderConfigMerge, RenderShape, RenderedProfile};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::sanitize;
 use crate::base::source::Sources;
-use crate::base::yaml::{self, Step};
-use crate::gardener::merge::{Entry, Source};
+use crate::base::yaml::{self, AnnotationStep};
+use crate::gardener::merge::{EntryProvenance, MergedEntry};
 use crate::output;
 
 /// An object and how to print it.
 #[derive(Clone, Copy, Debug)]
-pub struct Printed<'r, 'p, 'a> {
-    pub rendered: &'r Rendered<'p, 'a>,
+pub struct RenderOutput<'r, 'p, 'a> {
+    pub rendered: &'r RenderedProfile<'p, 'a>,
     pub sources: &'r Sources,
-    pub shape: Shape,
+    pub shape: RenderShape,
     /// Annotate each entry with its origin. YAML only.
     pub provenance: bool,
 }
 
 /// `NamespacedCloudProfile namespace/name (file)`
 #[must_use]
-pub fn name(item: &Item<'_>, sources: &Sources) -> String {
+pub fn name(item: &DecodedObject<'_>, sources: &Sources) -> String {
     let text = format!(
         "{} {} ({})",
         item.object.kind.as_str(),
         item.object.qualified(),
         sources.get(item.file).name()
     );
-    sanitize::prose(&text).into_owned()
+    sanitize::escape_prose(&text).into_owned()
 }
 
 /// Returns pretty-printed JSON.
 ///
 /// # Errors
 /// Fails only if serialization does.
-pub fn json(printed: &Printed<'_, '_, '_>) -> io::Result<String> {
+pub fn json(printed: &RenderOutput<'_, '_, '_>) -> io::Result<String> {
     output::json::text(&printed.rendered.value(printed.shape))
 }
 
@@ -45,14 +45,14 @@ pub fn json(printed: &Printed<'_, '_, '_>) -> io::Result<String> {
 ///
 /// # Errors
 /// Fails only if serialization does.
-pub fn yaml(printed: &Printed<'_, '_, '_>) -> io::Result<String> {
+pub fn yaml(printed: &RenderOutput<'_, '_, '_>) -> io::Result<String> {
     let rendered = printed.rendered;
     let mut text = format!("# {}\n", name(rendered.item, printed.sources));
     text.push_str(&format!(
         "# merged by cpcap into {}\n",
         name(rendered.parent.item, printed.sources)
     ));
-    if rendered.provider_part == ProviderPart::Unknown {
+    if rendered.provider_part == ProviderConfigMerge::Unknown {
         text.push_str("# without providerConfig, which the provider extension merges\n");
     }
     let document = yaml::write(&rendered.value(printed.shape))?;
@@ -60,16 +60,19 @@ pub fn yaml(printed: &Printed<'_, '_, '_>) -> io::Result<String> {
         return Ok(text + &document);
     }
     text.push_str("# fields of the merged spec without a comment come from the parent\n");
-    Ok(text + &yaml::annotate(document, &comments(rendered, printed.shape)))
+    Ok(text + &yaml::annotate(document, &provenance_comments(rendered, printed.shape)))
 }
 
 /// Returns a provenance comment for each list entry, and for each field that the child contributes
 /// to.
-fn comments(rendered: &Rendered<'_, '_>, shape: Shape) -> Vec<(Vec<Step>, String)> {
-    let key = |name: &&str| Step::Key((*name).to_owned());
-    let root: Vec<Step> = shape.path().iter().map(key).collect();
+fn provenance_comments(
+    rendered: &RenderedProfile<'_, '_>,
+    shape: RenderShape,
+) -> Vec<(Vec<AnnotationStep>, String)> {
+    let key = |name: &&str| AnnotationStep::Key((*name).to_owned());
+    let root: Vec<AnnotationStep> = shape.path().iter().map(key).collect();
     let mut out = Vec::new();
-    let below = |path: &[Step], names: &[&str]| {
+    let below = |path: &[AnnotationStep], names: &[&str]| {
         path.iter()
             .cloned()
             .chain(names.iter().map(key))
@@ -84,21 +87,21 @@ fn comments(rendered: &Rendered<'_, '_>, shape: Shape) -> Vec<(Vec<Step>, String
         .iter()
         .map(date)
         .collect();
-    list(
+    annotate_list(
         &below(&root, &["kubernetes", "versions"]),
         &sources.kubernetes,
         &dates,
         "",
         &mut out,
     );
-    list(
+    annotate_list(
         &below(&root, &["machineTypes"]),
         &sources.machine_types,
         &[],
         "architecture",
         &mut out,
     );
-    list(
+    annotate_list(
         &below(&root, &["volumeTypes"]),
         &sources.volume_types,
         &[],
@@ -113,20 +116,24 @@ fn comments(rendered: &Rendered<'_, '_>, shape: Shape) -> Vec<(Vec<Step>, String
         .zip(&sources.machine_images)
         .enumerate()
     {
-        let at: Vec<Step> = images.iter().cloned().chain([Step::Item(index)]).collect();
+        let at: Vec<AnnotationStep> = images
+            .iter()
+            .cloned()
+            .chain([AnnotationStep::Item(index)])
+            .collect();
         let dates: Vec<bool> = image
             .versions
             .iter()
             .map(|version| date(&version.expirable))
             .collect();
-        list(
+        annotate_list(
             &below(&at, &["versions"]),
             &entry.versions,
             &dates,
             "architectures",
             &mut out,
         );
-        out.push((at, word(entry.source, None)));
+        out.push((at, describe_origin(entry.source, None)));
     }
     let child = rendered.item.raw();
     if child.field("caBundle").is_some() {
@@ -152,7 +159,7 @@ fn comments(rendered: &Rendered<'_, '_>, shape: Shape) -> Vec<(Vec<Step>, String
             "child".to_owned(),
         ));
     }
-    if let ProviderPart::Merged { .. } = rendered.provider_part {
+    if let ProviderConfigMerge::Merged { .. } = rendered.provider_part {
         out.push((
             below(&root, &["providerConfig"]),
             "both: merged as the provider extension does".to_owned(),
@@ -163,15 +170,19 @@ fn comments(rendered: &Rendered<'_, '_>, shape: Shape) -> Vec<(Vec<Step>, String
 
 /// Adds the comments for one list. `dates` says which versions have an expiration date after
 /// merging.
-fn list(
-    path: &[Step],
-    entries: &[Entry],
+fn annotate_list(
+    path: &[AnnotationStep],
+    entries: &[MergedEntry],
     dates: &[bool],
     filled: &str,
-    out: &mut Vec<(Vec<Step>, String)>,
+    out: &mut Vec<(Vec<AnnotationStep>, String)>,
 ) {
     for (index, entry) in entries.iter().enumerate() {
-        let at = path.iter().cloned().chain([Step::Item(index)]).collect();
+        let at = path
+            .iter()
+            .cloned()
+            .chain([AnnotationStep::Item(index)])
+            .collect();
         let computed = if entry.filled {
             format!("; {filled} computed")
         } else {
@@ -179,23 +190,29 @@ fn list(
         };
         out.push((
             at,
-            word(entry.source, dates.get(index).copied()) + &computed,
+            describe_origin(entry.source, dates.get(index).copied()) + &computed,
         ));
     }
 }
 
 /// Describes an entry's origin. For a version, `date` says whether it has an expiration date after
 /// merging.
-fn word(source: Source, date: Option<bool>) -> String {
+fn describe_origin(source: EntryProvenance, date: Option<bool>) -> String {
     let word = match (source, date) {
-        (Source::Parent, _) => "parent",
-        (Source::Child, _) => "child",
-        (Source::Replaced, _) => "child, instead of the parent's",
-        (Source::Adjusted, None) => "both",
-        (Source::Adjusted, Some(true)) => "both: the parent's with the child's expirationDate",
-        (Source::Adjusted, Some(false)) => {
+        (EntryProvenance::Parent, _) => "parent",
+        (EntryProvenance::Child, _) => "child",
+        (EntryProvenance::Replaced, _) => "child, instead of the parent's",
+        (EntryProvenance::Adjusted, None) => "both",
+        (EntryProvenance::Adjusted, Some(true)) => {
+            "both: the parent's with the child's expirationDate"
+        }
+        (EntryProvenance::Adjusted, Some(false)) => {
             "both: the parent's without an expirationDate, as the child has none"
         }
     };
     word.to_owned()
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::RenderOutput as Printed;

@@ -10,13 +10,13 @@ use crate::base::finding::{Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Source, Sources, Span};
-use crate::check::lint::Outcome;
+use crate::check::lint::LintOutcome;
 use crate::check::rules::shoot::violations::error_type_name;
 use crate::check::rules::{self, Rule};
 use crate::output::findings::checkout::has_drive;
 use crate::output::findings::fingerprint::fingerprints;
 use crate::output::findings::line_hash::LineHashes;
-use crate::output::findings::{Look, full_message};
+use crate::output::findings::{FindingDisplayOptions, full_message};
 use crate::output::json;
 
 const SCHEMA: &str =
@@ -29,19 +29,19 @@ const MAX_RESULTS: usize = 25_000;
 const ROOT: &str = "%SRCROOT%";
 
 #[derive(Serialize)]
-struct Log<'a> {
+struct SarifLog<'a> {
     #[serde(rename = "$schema")]
     schema: &'static str,
     version: &'static str,
-    runs: [Run<'a>; 1],
+    runs: [SarifRun<'a>; 1],
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Run<'a> {
+struct SarifRun<'a> {
     tool: Tool,
     column_kind: &'static str,
-    original_uri_base_ids: BTreeMap<&'static str, Base>,
+    original_uri_base_ids: BTreeMap<&'static str, UriBase>,
     results: Vec<SarifResult<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     invocations: Option<[Invocation; 1]>,
@@ -56,14 +56,14 @@ struct Invocation {
 
 #[derive(Serialize)]
 struct Notification {
-    message: Message,
+    message: SarifMessage,
 }
 
 /// Describes a base ID. The URI is omitted, because it would leak a local path and vary between
 /// runs.
 #[derive(Serialize)]
-struct Base {
-    description: Message,
+struct UriBase {
+    description: SarifMessage,
 }
 
 #[derive(Serialize)]
@@ -76,24 +76,24 @@ struct Tool {
 struct Driver {
     name: &'static str,
     semantic_version: &'static str,
-    rules: Vec<Descriptor>,
+    rules: Vec<RuleDescriptor>,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Descriptor {
+struct RuleDescriptor {
     id: &'static str,
-    short_description: Message,
-    full_description: Message,
-    help: Help,
+    short_description: SarifMessage,
+    full_description: SarifMessage,
+    help: RuleHelp,
     #[serde(skip_serializing_if = "Option::is_none")]
     help_uri: Option<String>,
-    default_configuration: Configuration,
+    default_configuration: RuleConfiguration,
     properties: Tags,
 }
 
 #[derive(Serialize)]
-struct Message {
+struct SarifMessage {
     #[serde(serialize_with = "serialize_message")]
     text: String,
 }
@@ -109,14 +109,14 @@ fn serialize_message<S: serde::Serializer>(text: &str, serializer: S) -> Result<
 }
 
 #[derive(Serialize)]
-struct Help {
+struct RuleHelp {
     text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     markdown: Option<&'static str>,
 }
 
 #[derive(Serialize)]
-struct Configuration {
+struct RuleConfiguration {
     /// cpcap's severities have the same names as SARIF levels.
     level: Severity,
 }
@@ -134,38 +134,38 @@ struct SarifResult<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     rule_index: Option<usize>,
     level: Severity,
-    message: Message,
-    locations: [Location<'a>; 1],
+    message: SarifMessage,
+    locations: [SarifLocation<'a>; 1],
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    related_locations: Vec<Location<'a>>,
+    related_locations: Vec<SarifLocation<'a>>,
     partial_fingerprints: BTreeMap<&'static str, String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     fixes: Vec<SarifFix<'a>>,
-    properties: Properties<'a>,
+    properties: ResultProperties<'a>,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Location<'a> {
+struct SarifLocation<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     id: Option<usize>,
-    physical_location: Physical,
+    physical_location: PhysicalLocation,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    logical_locations: Vec<Logical<'a>>,
+    logical_locations: Vec<LogicalLocation<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    message: Option<Message>,
+    message: Option<SarifMessage>,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Physical {
-    artifact_location: Artifact,
-    region: Region,
+struct PhysicalLocation {
+    artifact_location: ArtifactLocation,
+    region: SarifRegion,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Artifact {
+struct ArtifactLocation {
     uri: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     uri_base_id: Option<&'static str>,
@@ -173,7 +173,7 @@ struct Artifact {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Region {
+struct SarifRegion {
     start_line: u32,
     start_column: u32,
     end_line: u32,
@@ -182,7 +182,7 @@ struct Region {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Logical<'a> {
+struct LogicalLocation<'a> {
     fully_qualified_name: &'a FieldPath,
     kind: &'static str,
 }
@@ -190,33 +190,33 @@ struct Logical<'a> {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct SarifFix<'a> {
-    description: Message,
-    artifact_changes: [Change<'a>; 1],
+    description: SarifMessage,
+    artifact_changes: [SarifArtifactChange<'a>; 1],
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Change<'a> {
-    artifact_location: Artifact,
+struct SarifArtifactChange<'a> {
+    artifact_location: ArtifactLocation,
     replacements: Vec<Replacement<'a>>,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Replacement<'a> {
-    deleted_region: Region,
-    inserted_content: Content<'a>,
+    deleted_region: SarifRegion,
+    inserted_content: InsertedContent<'a>,
 }
 
 #[derive(Serialize)]
-struct Content<'a> {
+struct InsertedContent<'a> {
     text: &'a str,
 }
 
 /// Finding properties without a SARIF equivalent.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Properties<'a> {
+struct ResultProperties<'a> {
     origin: Origin,
     #[serde(flatten)]
     subject: &'a Subject,
@@ -228,18 +228,18 @@ struct Properties<'a> {
 
 /// The context for converting locations.
 #[derive(Clone, Copy)]
-struct Texts<'a> {
+struct LocationContext<'a> {
     sources: &'a Sources,
-    look: Look<'a>,
+    look: FindingDisplayOptions<'a>,
 }
 
 pub(super) fn write(
-    outcome: &Outcome,
+    outcome: &LintOutcome,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let texts = Texts { sources, look };
+    let texts = LocationContext { sources, look };
     let index: BTreeMap<&str, usize> = rules::all()
         .enumerate()
         .map(|(index, rule)| (rule.name, index))
@@ -281,12 +281,12 @@ pub(super) fn write(
         semantic_version: env!("CARGO_PKG_VERSION"),
         rules: rules.collect(),
     };
-    let root = Base {
-        description: Message {
+    let root = UriBase {
+        description: SarifMessage {
             text: "The root of the checkout, or the working directory outside of one.".to_owned(),
         },
     };
-    let run = Run {
+    let run = SarifRun {
         tool: Tool { driver },
         // Our columns count characters.
         column_kind: "unicodeCodePoints",
@@ -296,13 +296,13 @@ pub(super) fn write(
             [Invocation {
                 execution_successful: true,
                 tool_execution_notifications: [Notification {
-                    message: Message { text },
+                    message: SarifMessage { text },
                 }],
             }]
         }),
     };
     json::write(
-        &Log {
+        &SarifLog {
             schema: SCHEMA,
             version: "2.1.0",
             runs: [run],
@@ -312,7 +312,7 @@ pub(super) fn write(
 }
 
 /// Returns a warning if the SARIF output omits findings.
-pub(crate) fn truncation_warning(outcome: &Outcome) -> Option<String> {
+pub(crate) fn truncation_warning(outcome: &LintOutcome) -> Option<String> {
     let total = outcome.findings.len();
     (total > MAX_RESULTS).then(|| {
         format!(
@@ -337,24 +337,24 @@ fn result_quotas(findings: &[Finding]) -> [(Severity, usize); 3] {
 
 /// Describes a rule. Its documentation is included only if it has findings, because all pages
 /// together exceed a megabyte.
-fn descriptor(rule: &'static Rule, found: bool) -> Descriptor {
-    let summary = || Message {
+fn descriptor(rule: &'static Rule, found: bool) -> RuleDescriptor {
+    let summary = || SarifMessage {
         text: rule.summary.to_owned(),
     };
     let text = format!(
         "{} Run `cpcap explain {}` for details.",
         rule.summary, rule.name
     );
-    Descriptor {
+    RuleDescriptor {
         id: rule.name,
         short_description: summary(),
         full_description: summary(),
-        help: Help {
+        help: RuleHelp {
             text,
             markdown: found.then_some(rule.docs),
         },
         help_uri: crate::docs_url(rule.name),
-        default_configuration: Configuration {
+        default_configuration: RuleConfiguration {
             level: rule.severity,
         },
         properties: Tags {
@@ -368,9 +368,9 @@ fn result<'a>(
     finding: &'a Finding,
     fingerprint: String,
     index: &BTreeMap<&str, usize>,
-    texts: Texts<'_>,
+    texts: LocationContext<'_>,
 ) -> SarifResult<'a> {
-    let member = Logical {
+    let member = LogicalLocation {
         fully_qualified_name: &finding.field,
         kind: "member",
     };
@@ -383,10 +383,10 @@ fn result<'a>(
         rule_id: finding.rule,
         rule_index: index.get(finding.rule).copied(),
         level: finding.severity,
-        message: Message {
+        message: SarifMessage {
             text: full_message(finding),
         },
-        locations: [Location {
+        locations: [SarifLocation {
             id: None,
             physical_location: physical(finding.place, texts),
             logical_locations: if finding.field.is_root() {
@@ -403,7 +403,7 @@ fn result<'a>(
             .iter()
             .map(|fix| sarif_fix(fix, texts.sources.get(finding.place.file), texts.look))
             .collect(),
-        properties: Properties {
+        properties: ResultProperties {
             origin: finding.origin,
             subject: &finding.subject,
             error_type: error_type_name(finding.rule, finding.error_type),
@@ -412,44 +412,44 @@ fn result<'a>(
     }
 }
 
-fn related<'a>(id: usize, label: &Label, texts: Texts<'_>) -> Location<'a> {
-    Location {
+fn related<'a>(id: usize, label: &Label, texts: LocationContext<'_>) -> SarifLocation<'a> {
+    SarifLocation {
         id: Some(id),
         physical_location: physical(label.place, texts),
         logical_locations: Vec::new(),
-        message: Some(Message {
+        message: Some(SarifMessage {
             text: label.text.clone(),
         }),
     }
 }
 
-fn sarif_fix<'a>(fix: &'a Fix, source: &Source, look: Look<'_>) -> SarifFix<'a> {
+fn sarif_fix<'a>(fix: &'a Fix, source: &Source, look: FindingDisplayOptions<'_>) -> SarifFix<'a> {
     let replacements = fix.edits.iter().map(|edit| Replacement {
         deleted_region: region(source, edit.span),
-        inserted_content: Content { text: &edit.text },
+        inserted_content: InsertedContent { text: &edit.text },
     });
     SarifFix {
-        description: Message {
+        description: SarifMessage {
             text: fix.title.clone(),
         },
-        artifact_changes: [Change {
+        artifact_changes: [SarifArtifactChange {
             artifact_location: artifact(&look.name(source.name())),
             replacements: replacements.collect(),
         }],
     }
 }
 
-fn physical(place: Place, texts: Texts<'_>) -> Physical {
+fn physical(place: Place, texts: LocationContext<'_>) -> PhysicalLocation {
     let source = texts.sources.get(place.file);
-    Physical {
+    PhysicalLocation {
         artifact_location: artifact(&texts.look.name(source.name())),
         region: region(source, place.span),
     }
 }
 
-fn region(source: &Source, span: Span) -> Region {
+fn region(source: &Source, span: Span) -> SarifRegion {
     let (start, end) = (source.position(span.start), source.position(span.end));
-    Region {
+    SarifRegion {
         start_line: start.line,
         start_column: start.column,
         end_line: end.line,
@@ -458,18 +458,18 @@ fn region(source: &Source, span: Span) -> Region {
 }
 
 /// Converts a path to a `file:` URI, or to a URI relative to the checkout root.
-fn artifact(name: &str) -> Artifact {
-    let encoded = encoded(name);
+fn artifact(name: &str) -> ArtifactLocation {
+    let encoded = percent_encode(name);
     match () {
-        () if name.starts_with('/') => Artifact {
+        () if name.starts_with('/') => ArtifactLocation {
             uri: format!("file://{encoded}"),
             uri_base_id: None,
         },
-        () if has_drive(name) => Artifact {
+        () if has_drive(name) => ArtifactLocation {
             uri: format!("file:///{encoded}"),
             uri_base_id: None,
         },
-        () => Artifact {
+        () => ArtifactLocation {
             uri: encoded,
             uri_base_id: Some(ROOT),
         },
@@ -477,7 +477,7 @@ fn artifact(name: &str) -> Artifact {
 }
 
 /// Percent-encodes everything except unreserved characters and slashes.
-fn encoded(name: &str) -> String {
+fn percent_encode(name: &str) -> String {
     let mut uri = String::with_capacity(name.len());
     for byte in name.bytes() {
         if byte.is_ascii_alphanumeric() || b"-._~/".contains(&byte) {

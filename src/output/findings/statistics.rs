@@ -6,13 +6,13 @@ use std::io::{self, Write};
 
 use crate::base::finding::{Finding, Severity};
 use crate::base::ordering::Order as _;
-use crate::check::lint::{Fixable, Outcome};
-use crate::output::findings::{Look, fixable};
-use crate::output::{Block, Cell, Document, Style, Table, Widths};
+use crate::check::lint::{Fixable, LintOutcome};
+use crate::output::findings::{FindingDisplayOptions, fixable};
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// The findings of one rule and severity.
 #[derive(Debug)]
-pub(super) struct Count<'a> {
+pub(super) struct RuleCount<'a> {
     pub rule: &'a str,
     pub severity: Severity,
     pub count: usize,
@@ -21,7 +21,7 @@ pub(super) struct Count<'a> {
 }
 
 /// Counts findings per rule, sorted by descending count and then by name.
-pub(super) fn counts(findings: &[Finding]) -> Vec<Count<'_>> {
+pub(super) fn count_by_rule(findings: &[Finding]) -> Vec<RuleCount<'_>> {
     let mut rules: BTreeMap<(&str, Reverse<Severity>), Vec<&Finding>> = BTreeMap::new();
     for finding in findings {
         rules
@@ -29,9 +29,9 @@ pub(super) fn counts(findings: &[Finding]) -> Vec<Count<'_>> {
             .or_default()
             .push(finding);
     }
-    let mut counts: Vec<Count<'_>> = rules
+    let mut counts: Vec<RuleCount<'_>> = rules
         .into_iter()
-        .map(|((rule, Reverse(severity)), findings)| Count {
+        .map(|((rule, Reverse(severity)), findings)| RuleCount {
             rule,
             severity,
             count: findings.len(),
@@ -42,27 +42,37 @@ pub(super) fn counts(findings: &[Finding]) -> Vec<Count<'_>> {
     counts
 }
 
-pub(super) fn write(outcome: &Outcome, look: Look<'_>, out: &mut dyn Write) -> io::Result<()> {
-    let counts = counts(&outcome.findings);
+pub(super) fn write(
+    outcome: &LintOutcome,
+    look: FindingDisplayOptions<'_>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let counts = count_by_rule(&outcome.findings);
     if counts.is_empty() {
         return Ok(());
     }
-    let mut table = Table {
+    let mut table = DocumentTable {
         padding: (0, 2),
-        ..Table::new(["Rule", "Findings", "Severity", "Fix"], Widths::Natural)
+        ..DocumentTable::new(
+            ["Rule", "Findings", "Severity", "Fix"],
+            ColumnWidths::Natural,
+        )
     };
     for total in &counts {
         table.row([
-            Cell::from(total.rule),
-            Cell::from(total.count.to_string()),
-            Cell::new(total.severity.as_str(), Style::of(total.severity)),
-            Cell::from(fixable(total.fixable).unwrap_or_default()),
+            TableCell::from(total.rule),
+            TableCell::from(total.count.to_string()),
+            TableCell::new(
+                total.severity.as_str(),
+                TextStyle::for_severity(total.severity),
+            ),
+            TableCell::from(fixable(total.fixable).unwrap_or_default()),
         ]);
     }
     let mut document = Document::default();
-    document.push(Block::Table(table));
+    document.push(DocumentBlock::Table(table));
     if !look.quiet {
         document.blank();
     }
-    out.write_all(document.text(look.of_output()).as_bytes())
+    out.write_all(document.text(look.terminal_options()).as_bytes())
 }

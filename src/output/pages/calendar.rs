@@ -5,25 +5,27 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 
-use crate::analysis::messages::count;
-use crate::analysis::uses::{Entry, Key, ProfileUses, What};
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::analysis::messages::pluralize;
+use crate::analysis::uses::{EntryKey, EntryKind, EntryUsage, ProfileUses};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::{SECONDS_PER_DAY as DAY, Time};
-use crate::base::sanitize::named;
-use crate::ops::maintain::{Calendar, Fate, Life, ProfileAnswer, StuckAnswer};
+use crate::base::sanitize::escape_name;
+use crate::ops::maintain::{
+    MissingUpgradePath, ProfileForecast, TimelineChange, VersionCalendar, VersionTimeline,
+};
 
 /// Heights in pixels. Keep them in sync with `calendar.css`.
 const AXIS: usize = 36;
 const ROW: usize = 26;
 const BAR: usize = 16;
 /// More distant dates are not drawn, so that a mistyped year cannot squeeze the timeline.
-const FARTHEST: i64 = 12 * 365 * DAY;
+const MAX_DISTANCE: i64 = 12 * 365 * DAY;
 /// The minimum time shown before and after the reference time.
-const AROUND: i64 = 120 * DAY;
+const MIN_MARGIN: i64 = 120 * DAY;
 
 /// Renders a calendar. `number` is its index on the page, and `explain` lists all names in full.
 pub(super) fn draw(
-    timeline: &Calendar<'_>,
+    timeline: &VersionCalendar<'_>,
     uses: Option<&ProfileUses<'_>>,
     number: usize,
     explain: bool,
@@ -41,18 +43,22 @@ pub(super) fn draw(
 }
 
 /// Draws two revisions above each other on a shared axis.
-pub(super) fn before_and_after([old, new]: &[Calendar<'_>; 2], number: usize) -> Markup {
+pub(super) fn before_and_after([old, new]: &[VersionCalendar<'_>; 2], number: usize) -> Markup {
     drawing(&[(Some("Before"), old), (Some("After"), new)], None, number)
 }
 
 /// A calendar with an optional heading.
-type Part<'c, 'v> = (Option<&'static str>, &'c Calendar<'v>);
+type CalendarPart<'c, 'v> = (Option<&'static str>, &'c VersionCalendar<'v>);
 
-fn drawing(parts: &[Part<'_, '_>], uses: Option<&ProfileUses<'_>>, number: usize) -> Markup {
-    let Some((_, Calendar { profile, .. })) = parts.first() else {
+fn drawing(
+    parts: &[CalendarPart<'_, '_>],
+    uses: Option<&ProfileUses<'_>>,
+    number: usize,
+) -> Markup {
+    let Some((_, VersionCalendar { profile, .. })) = parts.first() else {
         return html! {};
     };
-    let scale = Scale::new(parts, profile);
+    let scale = TimeScale::new(parts, profile);
     let rows = rows(parts);
     html! {
         (tools(parts))
@@ -70,15 +76,17 @@ fn drawing(parts: &[Part<'_, '_>], uses: Option<&ProfileUses<'_>>, number: usize
     }
 }
 
-fn lives<'c, 'v>(parts: &[Part<'c, 'v>]) -> impl Iterator<Item = &'c Life<'v>> {
+fn all_lifecycles<'c, 'v>(
+    parts: &[CalendarPart<'c, 'v>],
+) -> impl Iterator<Item = &'c VersionTimeline<'v>> {
     parts.iter().flat_map(|(_, timeline)| &timeline.lives)
 }
 
 /// Renders the zoom buttons and the upgrade path toggle.
-fn tools(parts: &[Part<'_, '_>]) -> Markup {
+fn tools(parts: &[CalendarPart<'_, '_>]) -> Markup {
     html! {
         div.cal-tools {
-            @if lives(parts).any(|life| !life.targets.is_empty()) {
+            @if all_lifecycles(parts).any(|life| !life.targets.is_empty()) {
                 label.check { input.cal-moves type="checkbox"; " Show upgrade paths" }
             }
             div.cal-zoom role="group" aria-label="Time range" hidden {
@@ -91,14 +99,14 @@ fn tools(parts: &[Part<'_, '_>]) -> Markup {
 }
 
 /// Renders the legend for the classifications and symbols in use.
-fn legend(parts: &[Part<'_, '_>], profile: &ProfileAnswer<'_>, number: usize) -> Markup {
-    let words = |life: &Life<'_>| {
+fn legend(parts: &[CalendarPart<'_, '_>], profile: &ProfileForecast<'_>, number: usize) -> Markup {
+    let words = |life: &VersionTimeline<'_>| {
         let later: Vec<&'static str> = life.changes.iter().map(|(_, to)| class(*to)).collect();
         std::iter::once(class(life.first))
             .chain(later)
             .collect::<Vec<_>>()
     };
-    let all: Vec<&str> = lives(parts).flat_map(words).collect();
+    let all: Vec<&str> = all_lifecycles(parts).flat_map(words).collect();
     let known = Classification::ALL.map(Classification::as_str);
     let shown = known
         .into_iter()
@@ -112,8 +120,8 @@ fn legend(parts: &[Part<'_, '_>], profile: &ProfileAnswer<'_>, number: usize) ->
                     " " (word)
                 }
             }
-            @for fate in Fate::ALL.iter().filter(|fate| lives(parts).any(|life| life.fate == Some(**fate))) {
-                li { (sign(*fate)) " " (fate.as_str()) }
+            @for fate in TimelineChange::ALL.iter().filter(|fate| all_lifecycles(parts).any(|life| life.fate == Some(**fate))) {
+                li { (change_symbol(*fate)) " " (fate.as_str()) }
             }
             @if parts.iter().any(|(_, timeline)| !timeline.profile.stuck.is_empty()) {
                 li { b.red { "✕" } " expires with no upgrade path" }
@@ -146,105 +154,105 @@ fn patterns() -> Markup {
 }
 
 /// A timeline row: a revision heading, a component heading or a version.
-enum Row<'c, 'v> {
+enum TimelineRow<'c, 'v> {
     Part(&'static str, bool),
     Heading(&'v str),
-    Life(LifeRow<'c, 'v>),
+    Life(VersionRow<'c, 'v>),
 }
 
 /// The row of one version.
-struct LifeRow<'c, 'v> {
-    life: &'c Life<'v>,
+struct VersionRow<'c, 'v> {
+    life: &'c VersionTimeline<'v>,
     /// The index of its calendar in the drawing.
     part: usize,
     /// The reference time.
     now: Time,
     /// The first case in which the version has no upgrade path.
-    stuck: Option<&'c StuckAnswer<'v>>,
+    stuck: Option<&'c MissingUpgradePath<'v>>,
 }
 
-fn rows<'c, 'v>(parts: &[Part<'c, 'v>]) -> Vec<Row<'c, 'v>> {
+fn rows<'c, 'v>(parts: &[CalendarPart<'c, 'v>]) -> Vec<TimelineRow<'c, 'v>> {
     let mut rows = Vec::new();
     for (part, (heading, calendar)) in parts.iter().enumerate() {
         let mut stuck = BTreeMap::new();
         for case in &calendar.profile.stuck {
             stuck.entry((case.image, case.version)).or_insert(case);
         }
-        let row = |life: &'c Life<'v>| LifeRow {
+        let row = |life: &'c VersionTimeline<'v>| VersionRow {
             life,
             part,
             now: calendar.profile.now,
             stuck: stuck.get(&(life.image, life.version)).copied(),
         };
-        rows.extend(heading.map(|text| Row::Part(text, calendar.lives.is_empty())));
+        rows.extend(heading.map(|text| TimelineRow::Part(text, calendar.lives.is_empty())));
         for list in calendar
             .lives
             .chunk_by(|one, other| one.image == other.image)
         {
-            rows.push(Row::Heading(list[0].image.unwrap_or("Kubernetes")));
-            rows.extend(list.iter().map(|life| Row::Life(row(life))));
+            rows.push(TimelineRow::Heading(list[0].image.unwrap_or("Kubernetes")));
+            rows.extend(list.iter().map(|life| TimelineRow::Life(row(life))));
         }
     }
     rows
 }
 
 /// Renders the symbol for an added, removed or changed version.
-fn sign(fate: Fate) -> Markup {
+fn change_symbol(fate: TimelineChange) -> Markup {
     let (sign, class) = match fate {
-        Fate::Added => ("+", "green"),
-        Fate::Removed => ("−", "red"),
-        Fate::Changed => ("≠", "yellow"),
+        TimelineChange::Added => ("+", "green"),
+        TimelineChange::Removed => ("−", "red"),
+        TimelineChange::Changed => ("≠", "yellow"),
     };
     html! { b.(class) aria-hidden="true" { (sign) } }
 }
 
-fn name(row: &Row<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
-    let LifeRow { life, stuck, .. } = match row {
-        Row::Part(text, is_empty) => {
+fn name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
+    let VersionRow { life, stuck, .. } = match row {
+        TimelineRow::Part(text, is_empty) => {
             return html! {
                 div.cal-group.cal-part { (text) @if *is_empty { ": no versions" } }
             };
         }
-        Row::Heading(text) => return html! { div.cal-group { (named(text)) } },
-        Row::Life(row) => row,
+        TimelineRow::Heading(text) => return html! { div.cal-group { (escape_name(text)) } },
+        TimelineRow::Life(row) => row,
     };
-    let key = Key {
+    let key = EntryKey {
         what: match life.image {
-            None => What::KubernetesVersion,
-            Some(_) => What::ImageVersion,
+            None => EntryKind::KubernetesVersion,
+            Some(_) => EntryKind::ImageVersion,
         },
         image: life.image.unwrap_or_default(),
         name: life.version,
     };
     let used = uses
         .and_then(|uses| uses.listed(key))
-        .map_or(0, Entry::objects);
+        .map_or(0, EntryUsage::objects);
     html! {
-        div.cal-name title=(named(life.version)) {
-            @if let Some(fate) = life.fate { (sign(fate)) " " }
+        div.cal-name title=(escape_name(life.version)) {
+            @if let Some(fate) = life.fate { (change_symbol(fate)) " " }
             @if stuck.is_some() {
                 b.red title="expires with no upgrade path" { "✕" } " "
             }
-            (named(life.version))
-            @if used > 0 { " " small { (count(used, "reference")) } }
+            (escape_name(life.version))
+            @if used > 0 { " " small { (pluralize(used, "reference")) } }
             @if let Some(fate) = life.fate { " " small { (fate.as_str()) } }
         }
     }
 }
 
 /// The time range of the horizontal axis.
-struct Scale {
+struct TimeScale {
     from: i64,
     until: i64,
     now: Time,
 }
 
-impl Scale {
+impl TimeScale {
     /// Covers all dates near the reference time, up to the end of the requested range.
-    fn new(parts: &[Part<'_, '_>], profile: &ProfileAnswer<'_>) -> Self {
+    fn new(parts: &[CalendarPart<'_, '_>], profile: &ProfileForecast<'_>) -> Self {
         let now = profile.now.unix();
-        let near = |date: &i64| now.saturating_sub(*date).saturating_abs() < FARTHEST;
-        let dates = lives(parts)
+        let near = |date: &i64| now.saturating_sub(*date).saturating_abs() < MAX_DISTANCE;
+        let dates = all_lifecycles(parts)
             .flat_map(|life| &life.changes)
             .map(|(date, _)| date.unix());
         let dates: Vec<i64> = dates.filter(near).collect();
@@ -252,11 +260,11 @@ impl Scale {
         let last = dates.iter().max().map_or(now, |date| *date);
         Self {
             from: first
-                .saturating_sub(AROUND / 2)
-                .min(now.saturating_sub(AROUND)),
+                .saturating_sub(MIN_MARGIN / 2)
+                .min(now.saturating_sub(MIN_MARGIN)),
             until: last
-                .saturating_add(AROUND / 2)
-                .max(now.saturating_add(AROUND))
+                .saturating_add(MIN_MARGIN / 2)
+                .max(now.saturating_add(MIN_MARGIN))
                 .min(profile.range.1.unix()),
             now: profile.now,
         }
@@ -337,7 +345,7 @@ fn percent(part: f64) -> String {
 }
 
 /// Draws the axis as a separate SVG, so that it can stay visible while the chart scrolls.
-fn axis(scale: &Scale) -> Markup {
+fn axis(scale: &TimeScale) -> Markup {
     let now = scale.across(scale.now);
     html! {
         svg aria-hidden="true" width="100%" height=(AXIS) {
@@ -355,7 +363,7 @@ fn axis(scale: &Scale) -> Markup {
     }
 }
 
-fn chart(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
+fn chart(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
     let height = ROW * rows.len() + 4;
     let now = scale.across(scale.now);
     html! {
@@ -363,10 +371,10 @@ fn chart(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
             height=(height) data-days=(scale.days()) data-now=(now) {
             @for (at, row) in rows.iter().enumerate() {
                 @let class = match row {
-                    Row::Part(..) => "cal-list cal-part",
-                    Row::Heading(_) => "cal-list",
-                    Row::Life(row) if row.life.fate.is_some() => "cal-differs",
-                    Row::Life(_) => "",
+                    TimelineRow::Part(..) => "cal-list cal-part",
+                    TimelineRow::Heading(_) => "cal-list",
+                    TimelineRow::Life(row) if row.life.fate.is_some() => "cal-differs",
+                    TimelineRow::Life(_) => "",
                 };
                 @if !class.is_empty() {
                     rect class=(class) width="100%" y=(at * ROW) height=(ROW) {}
@@ -377,7 +385,7 @@ fn chart(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
                 line class={ "cal-tick " (month.class()) } x1=(x) x2=(x) y1="0" y2=(height) {}
             }
             @for (at, row) in rows.iter().enumerate() {
-                @if let Row::Life(row) = row { (stages(row, at * ROW, scale)) }
+                @if let TimelineRow::Life(row) = row { (stages(row, at * ROW, scale)) }
             }
             (arrows(rows, scale))
             line.cal-now x1=(now) x2=(now) y1="0" y2=(height) {}
@@ -386,7 +394,7 @@ fn chart(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
 }
 
 /// Draws a version's bars, and a cross if it expires with no upgrade path.
-fn stages(row: &LifeRow<'_, '_>, top: usize, scale: &Scale) -> Markup {
+fn stages(row: &VersionRow<'_, '_>, top: usize, scale: &TimeScale) -> Markup {
     let life = row.life;
     let starts = std::iter::once((Time::MIN, life.first)).chain(life.changes.iter().copied());
     let ends = life
@@ -400,10 +408,10 @@ fn stages(row: &LifeRow<'_, '_>, top: usize, scale: &Scale) -> Markup {
             @let (left, right) = (scale.part(start.unix()), scale.part(end.unix()));
             @if right > left {
                 svg x=(percent(left)) y=(y) width=(percent(right - left)) height=(BAR) {
-                    title { (span(life, stage, start, end)) }
+                    title { (stage_tooltip(life, stage, start, end)) }
                     @let cut = start > Time::MIN && start.unix() < scale.from;
                     @let since = if cut { " (began earlier)" } else { "" };
-                    (bar(class(stage), &format!("{}{since}", named(stage.as_str()))))
+                    (bar(class(stage), &format!("{}{since}", escape_name(stage.as_str()))))
                 }
             }
         }
@@ -411,17 +419,17 @@ fn stages(row: &LifeRow<'_, '_>, top: usize, scale: &Scale) -> Markup {
             @let date = first.date.unwrap_or(row.now);
             @if scale.has(date) {
                 text.cal-stuck x=(scale.across(date)) y=(top + ROW / 2 + 5) text-anchor="middle" {
-                    title { (named(life.version)) ": " (first.reason) }
+                    title { (escape_name(life.version)) ": " (first.reason) }
                     "✕"
                 }
             }
         }
-        (later(life, top, scale))
+        (later_label(life, top, scale))
     }
 }
 
 /// Labels the right edge if the version changes again after the drawn range.
-fn later(life: &Life<'_>, top: usize, scale: &Scale) -> Markup {
+fn later_label(life: &VersionTimeline<'_>, top: usize, scale: &TimeScale) -> Markup {
     let is_later = life
         .changes
         .iter()
@@ -434,8 +442,17 @@ fn later(life: &Life<'_>, top: usize, scale: &Scale) -> Markup {
 }
 
 /// Returns a tooltip such as `1.31.4 deprecated from … until …`.
-fn span(life: &Life<'_>, stage: Current<'_>, start: Time, end: Time) -> String {
-    let mut text = format!("{} {}", named(life.version), named(stage.as_str()));
+fn stage_tooltip(
+    life: &VersionTimeline<'_>,
+    stage: CurrentClassification<'_>,
+    start: Time,
+    end: Time,
+) -> String {
+    let mut text = format!(
+        "{} {}",
+        escape_name(life.version),
+        escape_name(stage.as_str())
+    );
     if start > Time::MIN {
         text += &format!(" from {start}");
     }
@@ -456,10 +473,10 @@ fn bar(class: &str, word: &str) -> Markup {
     }
 }
 
-fn class(stage: Current<'_>) -> &'static str {
+fn class(stage: CurrentClassification<'_>) -> &'static str {
     match stage {
-        Current::Known(known) => known.as_str(),
-        Current::Unknown(_) => "other",
+        CurrentClassification::Known(known) => known.as_str(),
+        CurrentClassification::Unknown(_) => "other",
     }
 }
 
@@ -467,12 +484,12 @@ fn class(stage: Current<'_>) -> &'static str {
 type Arrow = (String, usize, usize, String);
 
 /// Draws the upgrade paths, offsetting arrows that would overlap.
-fn arrows(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
+fn arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
     let mut drawn: Vec<(Arrow, usize)> = Vec::new();
     let middle = |at: usize| at * ROW + ROW / 2;
     let lives = || {
         rows.iter().enumerate().filter_map(|(at, row)| match row {
-            Row::Life(row) => Some((at, row)),
+            TimelineRow::Life(row) => Some((at, row)),
             _ => None,
         })
     };
@@ -492,7 +509,11 @@ fn arrows(rows: &[Row<'_, '_>], scale: &Scale) -> Markup {
         let x = scale.across(date);
         for target in &life.targets {
             if let Some(to) = places.get(&(row.part, life.image, target.version)) {
-                let tooltip = format!("{} → {}", named(life.version), named(target.version));
+                let tooltip = format!(
+                    "{} → {}",
+                    escape_name(life.version),
+                    escape_name(target.version)
+                );
                 let (from, to) = (middle(at), middle(*to));
                 let ends = ends.entry(x.clone()).or_default();
                 let before = ends.len() - ends.partition_point(|end| *end < from.min(to));

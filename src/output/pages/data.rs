@@ -5,44 +5,44 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
-use crate::analysis::messages::nth;
+use crate::analysis::messages::numbered_name;
 use crate::base::ordering::CollectOrdered as _;
-use crate::base::sanitize::line;
+use crate::base::sanitize::escape_line;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::matching::Matcher;
-use crate::ops::table::{Column, Kind, Row, Sheet};
-use crate::output::Span;
-use crate::output::html::{Shared, SharedData};
-use crate::output::views::match_::reasons::{pairs, placed};
-use crate::output::views::match_::{Mark, ProfileView};
+use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
+use crate::output::StyledText;
+use crate::output::html::{DocumentInterner, InternedDocuments};
+use crate::output::views::match_::explanations::{artifacts_by_region, pairs};
+use crate::output::views::match_::{MatchStatus, MatchView};
 use crate::output::views::table::{Tables, names_of};
 
 /// Above this number of distinct combinations, explanations are omitted so that the page opens
 /// quickly.
-const MOST_PAIRS: usize = 10_000;
+const MAX_EXPLAINED_PAIRS: usize = 10_000;
 
 /// The data that `page.js` reads.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Data<'a> {
+pub(super) struct PageData<'a> {
     /// The page's tables in the `cpcap table` JSON format. Artifacts are in `reasons` instead.
     pub tables: Tables<'a>,
     /// The values that the filters match against, per table.
-    pub shown: Vec<Shown>,
+    pub shown: Vec<TableLabels>,
     /// The cell explanations, by table index.
-    pub reasons: BTreeMap<usize, Reasons>,
+    pub reasons: BTreeMap<usize, CellExplanations>,
 }
 
 /// The displayed row and column labels of a table.
 #[derive(Serialize)]
-pub(super) struct Shown {
-    rows: Vec<Side>,
-    columns: Vec<Side>,
+pub(super) struct TableLabels {
+    rows: Vec<AxisLabels>,
+    columns: Vec<AxisLabels>,
 }
 
 /// The sanitized, filterable values of a row or column.
 #[derive(Default, Serialize)]
-struct Side {
+struct AxisLabels {
     names: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     image: Option<String>,
@@ -57,21 +57,21 @@ struct Side {
     architectures: Vec<String>,
 }
 
-impl Shown {
-    pub fn new(sheet: &Sheet<'_>) -> Self {
+impl TableLabels {
+    pub fn new(sheet: &ProfileTable<'_>) -> Self {
         Self {
-            rows: sheet.rows.iter().map(Side::of_row).collect(),
+            rows: sheet.rows.iter().map(AxisLabels::of_row).collect(),
             columns: sheet
                 .columns
                 .iter()
-                .map(|column| Side::of_column(sheet.kind, column))
+                .map(|column| AxisLabels::of_column(sheet.kind, column))
                 .collect(),
         }
     }
 }
 
-impl Side {
-    fn of_row(row: &Row<'_>) -> Self {
+impl AxisLabels {
+    fn of_row(row: &TableRow<'_>) -> Self {
         let listed = row.listed.as_ref();
         let flavor_values = listed.and_then(|listed| listed.says.as_ref());
         let architectures = flavor_values.into_iter().flatten();
@@ -81,44 +81,46 @@ impl Side {
                 .names
                 .iter()
                 .zip(&row.nth)
-                .map(|(name, number)| shown(name, *number))
+                .map(|(name, number)| display_name(name, *number))
                 .collect(),
-            image: listed.map(|listed| shown(listed.image, 1)),
+            image: listed.map(|listed| display_name(listed.image, 1)),
             region: None,
-            architecture: row.architecture.map(|name| shown(name, 1)),
-            classification: listed.map(|listed| shown(listed.classification.as_str(), 1)),
+            architecture: row.architecture.map(|name| display_name(name, 1)),
+            classification: listed.map(|listed| display_name(listed.classification.as_str(), 1)),
             architectures: architectures
                 .flat_map(|(_, values)| values)
-                .map(|value| shown(value, 1))
+                .map(|value| display_name(value, 1))
                 .collect(),
         }
     }
 
-    fn of_column(kind: Kind, column: &Column<'_>) -> Self {
-        let group = || Some(shown(column.group, 1));
+    fn of_column(kind: TableKind, column: &TableColumn<'_>) -> Self {
+        let group = || Some(display_name(column.group, 1));
         let (image, region) = match kind {
-            Kind::Versions | Kind::Flavors | Kind::Images => (group(), None),
-            Kind::MachineTypes | Kind::VolumeTypes => (None, group()),
-            Kind::Regions => (None, None),
+            TableKind::Versions | TableKind::Flavors | TableKind::Images => (group(), None),
+            TableKind::MachineTypes | TableKind::VolumeTypes => (None, group()),
+            TableKind::Regions => (None, None),
         };
         Self {
             names: names_of(column),
             image,
             region,
-            classification: column.classification.map(|state| shown(state.as_str(), 1)),
+            classification: column
+                .classification
+                .map(|state| display_name(state.as_str(), 1)),
             ..Self::default()
         }
     }
 }
 
-fn shown(name: &str, number: usize) -> String {
-    crate::base::sanitize::named(&nth(name, number)).into_owned()
+fn display_name(name: &str, number: usize) -> String {
+    crate::base::sanitize::escape_name(&numbered_name(name, number)).into_owned()
 }
 
 /// The explanations for a table's cells. Machine types and versions are indexes in profile order.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Reasons {
+pub(super) struct CellExplanations {
     /// The machine types of each row.
     rows: Vec<Vec<usize>>,
     /// The versions of each column.
@@ -135,7 +137,7 @@ pub(super) struct Reasons {
     #[serde(skip_serializing_if = "Option::is_none")]
     unexplained: Option<String>,
     #[serde(flatten)]
-    shared: SharedData,
+    shared: InternedDocuments,
     /// The regions of the profile.
     regions: Vec<String>,
     /// Sets of region indexes that share an artifact.
@@ -149,7 +151,7 @@ pub(super) struct Reasons {
     /// The indexes of the messages that report a missing artifact.
     lacking: BTreeSet<usize>,
     /// The distinct lookup outcomes of each version, as alternating results and region sets.
-    artifacts: Vec<Vec<Vec<Piece>>>,
+    artifacts: Vec<Vec<Vec<OutcomeElement>>>,
     /// The index into `artifacts`, by machine type group and version.
     outcomes: Vec<Vec<usize>>,
     /// The reason why artifacts cannot be determined.
@@ -167,19 +169,23 @@ fn too_many(pairs: usize) -> String {
 /// An element of a lookup outcome.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(untagged)]
-pub(super) enum Piece {
+pub(super) enum OutcomeElement {
     /// An artifact.
     Artifact(String),
     /// The index of a message or a region set.
     At(usize),
 }
 
-impl Reasons {
+impl CellExplanations {
     /// Explains every cell of a compatibility table. `unknown` says why artifacts cannot be
     /// determined.
-    pub fn new(sheet: &Sheet<'_>, view: &ProfileView<'_, '_, '_>, unknown: Option<String>) -> Self {
+    pub fn new(
+        sheet: &ProfileTable<'_>,
+        view: &MatchView<'_, '_, '_>,
+        unknown: Option<String>,
+    ) -> Self {
         let matcher = view.matcher;
-        let mut shared = Shared::default();
+        let mut shared = DocumentInterner::default();
         let mut machine_groups = vec![0; matcher.machines().len()];
         let mut version_groups = vec![0; matcher.versions().len()];
         let mut all: Vec<Vec<usize>> = Vec::new();
@@ -187,7 +193,7 @@ impl Reasons {
         let mut examples: Vec<usize> = Vec::new();
         let mut known = BTreeMap::new();
         let count = pairs(view).count();
-        let unexplained = (count > MOST_PAIRS).then(|| too_many(count));
+        let unexplained = (count > MAX_EXPLAINED_PAIRS).then(|| too_many(count));
         for pair in pairs(view) {
             let machine = pair.machines()[0];
             if examples.last() != Some(&machine) {
@@ -202,7 +208,7 @@ impl Reasons {
             let column = *known.entry(pair.versions()[0]).or_insert(next);
             if column == next {
                 let supported = &matcher.versions()[pair.versions()[0]].architectures;
-                architectures.push(supported.iter().map(|name| shown(name, 1)).collect());
+                architectures.push(supported.iter().map(|name| display_name(name, 1)).collect());
             }
             for at in pair.versions() {
                 version_groups[*at] = column;
@@ -219,12 +225,16 @@ impl Reasons {
             architectures,
             pairs: all,
             unexplained,
-            shared: SharedData::default(),
-            regions: view.regions.iter().map(|name| shown(name, 1)).collect(),
+            shared: InternedDocuments::default(),
+            regions: view
+                .regions
+                .iter()
+                .map(|name| display_name(name, 1))
+                .collect(),
             region_sets: Vec::new(),
             region_names: Vec::new(),
             headings: ["Region", "Provider image"],
-            sign: Mark::Yes.symbol(),
+            sign: MatchStatus::Yes.symbol(),
             lacking: BTreeSet::new(),
             artifacts: Vec::new(),
             outcomes: Vec::new(),
@@ -237,7 +247,7 @@ impl Reasons {
     }
 
     /// Finds the machine types of rows and the versions of columns.
-    fn place(&mut self, sheet: &Sheet<'_>, matcher: &Matcher<'_, '_>) {
+    fn place(&mut self, sheet: &ProfileTable<'_>, matcher: &Matcher<'_, '_>) {
         let machines: BTreeMap<(&str, usize), usize> = matcher
             .machines()
             .iter()
@@ -269,7 +279,12 @@ impl Reasons {
     }
 
     /// Looks up artifacts for one representative of each machine type group.
-    fn look_up(&mut self, view: &ProfileView<'_, '_, '_>, examples: &[usize], shared: &mut Shared) {
+    fn look_up(
+        &mut self,
+        view: &MatchView<'_, '_, '_>,
+        examples: &[usize],
+        shared: &mut DocumentInterner,
+    ) {
         if view
             .artifacts
             .is_none_or(|lookup| lookup.undecodable.is_some())
@@ -285,23 +300,25 @@ impl Reasons {
         let mut sets: BTreeMap<Vec<usize>, usize> = BTreeMap::new();
         self.outcomes = vec![Vec::new(); examples.len()];
         for version in 0..view.matcher.versions().len() {
-            let mut of_version: Vec<Vec<Piece>> = Vec::new();
+            let mut of_version: Vec<Vec<OutcomeElement>> = Vec::new();
             for (group, machine) in examples.iter().enumerate() {
                 let mut pieces = Vec::new();
-                for (regions, mark, text) in placed(view, *machine, version) {
-                    pieces.push(if mark == Mark::Yes {
-                        Piece::Artifact(line(&text).into_owned())
+                for (regions, mark, text) in artifacts_by_region(view, *machine, version) {
+                    pieces.push(if mark == MatchStatus::Yes {
+                        OutcomeElement::Artifact(escape_line(&text).into_owned())
                     } else {
                         let text = format!("{} {text}", mark.symbol());
-                        let at = shared.span(&Span::new(text, mark.style()));
-                        if mark == Mark::No {
+                        let at = shared.span(&StyledText::new(text, mark.style()));
+                        if mark == MatchStatus::No {
                             self.lacking.insert(at);
                         }
-                        Piece::At(at)
+                        OutcomeElement::At(at)
                     });
                     let set = regions.iter().filter_map(|name| places.get(name).copied());
                     let next = sets.len();
-                    pieces.push(Piece::At(*sets.entry(set.collect()).or_insert(next)));
+                    pieces.push(OutcomeElement::At(
+                        *sets.entry(set.collect()).or_insert(next),
+                    ));
                 }
                 let same = of_version.iter().position(|known| *known == pieces);
                 self.outcomes[group].push(same.unwrap_or(of_version.len()));
@@ -328,6 +345,6 @@ impl Reasons {
 }
 
 /// Returns whether this kind of table has cell explanations.
-pub(super) fn explains(kind: Kind) -> bool {
-    matches!(kind, Kind::Versions | Kind::Flavors)
+pub(super) fn has_explanations(kind: TableKind) -> bool {
+    matches!(kind, TableKind::Versions | TableKind::Flavors)
 }

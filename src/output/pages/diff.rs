@@ -3,15 +3,15 @@
 use maud::{Markup, html};
 use serde::Serialize;
 
-use crate::analysis::impact::Kind;
-use crate::analysis::messages::{all, quoted};
+use crate::analysis::impact::ImpactKind;
+use crate::analysis::messages::{quoted, quoted_list};
 use crate::base::model::time::Time;
-use crate::base::sanitize::{line, named, prose};
-use crate::ops::maintain::Calendar;
+use crate::base::sanitize::{escape_line, escape_name, escape_prose};
+use crate::ops::maintain::VersionCalendar;
 use crate::output::html::prose as text;
-use crate::output::pages::{Section, calendar, page};
+use crate::output::pages::{PageSection, calendar, render_page};
 use crate::output::views::diff::{
-    CellChange, ChangeMatrix, ChangeReport, ReportEntry, ReportSection, Status,
+    CellChange, ChangeMatrix, ChangeReport, ReportEntry, ReportSection, ReportStatus,
 };
 use crate::output::views::maintain::changes;
 
@@ -19,30 +19,32 @@ use crate::output::views::maintain::changes;
 const MAX_DRAWN_VERSIONS: usize = 400;
 
 /// The compared inputs, as given on the command line.
-pub(crate) enum Sides {
+pub(crate) enum ComparedInputs {
     /// A git revision range and the paths within it. No paths means the whole repository.
     Git(String, Vec<String>),
     Paths(Vec<String>),
 }
 
 /// The inputs and the reference time of a comparison.
-pub(crate) struct Compared {
-    pub sides: Sides,
+pub(crate) struct ComparisonInfo {
+    pub sides: ComparedInputs,
     pub now: Time,
     /// Whether the time was set on the command line.
     pub is_named: bool,
 }
 
-impl Compared {
+impl ComparisonInfo {
     fn subtitle(&self) -> String {
         let inputs = match &self.sides {
-            Sides::Git(range, paths) if paths.is_empty() => format!("git {}", quoted(range)),
-            Sides::Git(range, paths) => format!(
+            ComparedInputs::Git(range, paths) if paths.is_empty() => {
+                format!("git {}", quoted(range))
+            }
+            ComparedInputs::Git(range, paths) => format!(
                 "{} in git {}",
-                all(paths.iter().map(String::as_str)),
+                quoted_list(paths.iter().map(String::as_str)),
                 quoted(range)
             ),
-            Sides::Paths(paths) => {
+            ComparedInputs::Paths(paths) => {
                 let paths: Vec<String> = paths.iter().map(|path| quoted(path)).collect();
                 paths.join(" with ")
             }
@@ -60,34 +62,41 @@ impl Compared {
 /// `data` is embedded as JSON, and `quiet` omits the verdict and explanations.
 pub(crate) fn diff(
     report: &ChangeReport,
-    compared: &Compared,
-    calendars: Vec<[Calendar<'_>; 2]>,
+    compared: &ComparisonInfo,
+    calendars: Vec<[VersionCalendar<'_>; 2]>,
     data: &impl Serialize,
     quiet: bool,
 ) -> String {
     let mut sections = Vec::new();
     if !quiet {
-        sections.push(Section::new("verdict", "Verdict", verdict_banner(report)));
+        sections.push(PageSection::new(
+            "verdict",
+            "Verdict",
+            verdict_banner(report),
+        ));
     }
     for (section, entries) in report.sections() {
         sections.push(report_section(section, &entries));
     }
     if !report.matrices.is_empty() {
         let body = html! { @for matrix in &report.matrices { (matrix_table(matrix)) } };
-        sections.push(Section::new(
+        sections.push(PageSection::new(
             "combinations",
             "Affected machine types and images",
             body,
         ));
     }
     sections.extend(calendar_sections(calendars, quiet));
-    page(&report.title, &compared.subtitle(), &sections, data)
+    render_page(&report.title, &compared.subtitle(), &sections, data)
 }
 
 /// Draws each calendar before and after the change. Above the size limit, unchanged versions are
 /// dropped first, then whole calendars.
-fn calendar_sections(mut calendars: Vec<[Calendar<'_>; 2]>, quiet: bool) -> Vec<Section> {
-    let size = |[old, new]: &[Calendar<'_>; 2]| old.lives.len() + new.lives.len();
+fn calendar_sections(
+    mut calendars: Vec<[VersionCalendar<'_>; 2]>,
+    quiet: bool,
+) -> Vec<PageSection> {
+    let size = |[old, new]: &[VersionCalendar<'_>; 2]| old.lives.len() + new.lives.len();
     let complete = calendars.iter().map(size).sum::<usize>() <= MAX_DRAWN_VERSIONS;
     for calendar in calendars.iter_mut().flatten().filter(|_| !complete) {
         calendar.keep(|life| life.fate.is_some());
@@ -115,11 +124,11 @@ fn calendar_sections(mut calendars: Vec<[Calendar<'_>; 2]>, quiet: bool) -> Vec<
             drawn += 1;
         }
         sections.push(if calendars.len() == 1 {
-            Section::new("calendar", "Calendar before and after", body)
+            PageSection::new("calendar", "Calendar before and after", body)
         } else {
             let name = revisions[1].profile.name.to_string();
-            let heading = format!("Calendar of {} before and after", named(&name));
-            Section::new(format!("calendar-{}", index + 1), heading, body)
+            let heading = format!("Calendar of {} before and after", escape_name(&name));
+            PageSection::new(format!("calendar-{}", index + 1), heading, body)
         });
     }
     sections
@@ -127,17 +136,17 @@ fn calendar_sections(mut calendars: Vec<[Calendar<'_>; 2]>, quiet: bool) -> Vec<
 
 fn verdict_banner(report: &ChangeReport) -> Markup {
     let class = match report.status {
-        Status::Passed => "yes",
-        Status::Risky | Status::Unknown => "mixed",
-        Status::Incomplete | Status::Failed => "wrong",
+        ReportStatus::Passed => "yes",
+        ReportStatus::Risky | ReportStatus::Unknown => "mixed",
+        ReportStatus::Incomplete | ReportStatus::Failed => "wrong",
     };
     html! {
-        p.verdict.(class) { b { (report.status.symbol()) } " " (text(&prose(&report.headline))) }
-        @if !report.summary.is_empty() { p { (text(&prose(&report.summary))) } }
+        p.verdict.(class) { b { (report.status.symbol()) } " " (text(&escape_prose(&report.headline))) }
+        @if !report.summary.is_empty() { p { (text(&escape_prose(&report.summary))) } }
     }
 }
 
-fn report_section(section: ReportSection, entries: &[&ReportEntry]) -> Section {
+fn report_section(section: ReportSection, entries: &[&ReportEntry]) -> PageSection {
     let (id, class) = match section {
         ReportSection::Rejected => ("errors", "wrong"),
         ReportSection::Risk => ("risks", "mixed"),
@@ -154,7 +163,7 @@ fn report_section(section: ReportSection, entries: &[&ReportEntry]) -> Section {
     };
     let body = html! {
         @for (object, entries) in ReportEntry::group_by_object(entries) {
-            @if !object.is_empty() { h3 { (line(object)) } }
+            @if !object.is_empty() { h3 { (escape_line(object)) } }
             ul.impacts {
                 @for similar in entries.chunk_by(|previous, next| next.repeats(previous)) {
                     li.(if similar[0].symbol == "✗" { "wrong" } else { class }) {
@@ -170,26 +179,26 @@ fn report_section(section: ReportSection, entries: &[&ReportEntry]) -> Section {
             }
         }
     };
-    Section::new(id, section.heading(), body)
+    PageSection::new(id, section.heading(), body)
 }
 
 fn entry_body(entry: &ReportEntry) -> Markup {
     html! {
-        b.kind { (entry.symbol) } " " (text(&prose(&entry.text)))
-        @if !entry.location.is_empty() { " " span.place { "(" (line(&entry.location)) ")" } }
-        @for detail in &entry.details { div.impact-detail { (text(&prose(detail))) } }
+        b.kind { (entry.symbol) } " " (text(&escape_prose(&entry.text)))
+        @if !entry.location.is_empty() { " " span.place { "(" (escape_line(&entry.location)) ")" } }
+        @for detail in &entry.details { div.impact-detail { (text(&escape_prose(detail))) } }
     }
 }
 
 fn matrix_table(matrix: &ChangeMatrix) -> Markup {
     html! {
-        h3 { (line(&matrix.object)) }
+        h3 { (escape_line(&matrix.object)) }
         div.scroll.sheet-box tabindex="0" role="group" aria-label="Machine types by image version" {
             table.sheet.changes {
                 thead {
                     tr {
                         th.corner scope="col" { "Machine type" }
-                        @for column in &matrix.columns { th scope="col" { (named(column)) } }
+                        @for column in &matrix.columns { th scope="col" { (escape_name(column)) } }
                     }
                 }
                 tbody {
@@ -198,7 +207,7 @@ fn matrix_table(matrix: &ChangeMatrix) -> Markup {
                             th scope="row" {
                                 @for (index, machine) in machines.iter().enumerate() {
                                     @if index > 0 { ", " }
-                                    (named(machine))
+                                    (escape_name(machine))
                                 }
                             }
                             @for cell in &cells { (matrix_cell(cell)) }
@@ -213,14 +222,14 @@ fn matrix_table(matrix: &ChangeMatrix) -> Markup {
 fn matrix_cell(changes: &[&CellChange]) -> Markup {
     let class = match changes.iter().map(|change| change.kind).min() {
         None => "no",
-        Some(Kind::Compatible) => "yes",
-        Some(Kind::Flavor | Kind::Artifact) => "mixed",
+        Some(ImpactKind::Compatible) => "yes",
+        Some(ImpactKind::Flavor | ImpactKind::Artifact) => "mixed",
         Some(_) => "wrong",
     };
     html! {
         td class=(class) {
             @for change in changes {
-                div { (change.label) @for value in &change.values { br; small { (line(value)) } } }
+                div { (change.label) @for value in &change.values { br; small { (escape_line(value)) } } }
             }
         }
     }

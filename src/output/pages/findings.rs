@@ -2,42 +2,42 @@
 
 use maud::{Markup, html};
 
-use crate::analysis::messages::count;
+use crate::analysis::messages::pluralize;
 use crate::base::finding::{Finding, Severity};
 use crate::base::ordering::Order as _;
-use crate::base::sanitize::prose;
+use crate::base::sanitize::escape_prose;
 use crate::base::source::Sources;
-use crate::check::lint::Hidden;
-use crate::output::Look;
-use crate::output::excerpt::Artist;
-use crate::output::findings::{alike, near};
+use crate::check::lint::FilteredCounts;
+use crate::output::TerminalOptions;
+use crate::output::excerpt::ExcerptRenderer;
+use crate::output::findings::{group_similar, partition_labels};
 use crate::output::html::prose as text;
 
 /// The maximum number of findings on a page.
-const MOST: usize = 500;
+const MAX_FINDINGS: usize = 500;
 /// The width of an excerpt, in columns.
 const WIDTH: usize = 100;
 
 /// Lists findings, most severe first. `hidden` counts the suppressed and filtered ones.
-pub(super) fn list(findings: &[&Finding], hidden: Hidden, sources: &Sources) -> Markup {
+pub(super) fn list(findings: &[&Finding], hidden: FilteredCounts, sources: &Sources) -> Markup {
     if findings.is_empty() {
-        return match &kept_back(hidden)[..] {
+        return match &describe_hidden(hidden)[..] {
             [] => html! { p { "No findings." } },
             some => html! { p { "No findings to show: " (some.join(", ")) "." } },
         };
     }
     let mut shown: Vec<&Finding> = findings.to_vec();
     shown.order_by_key(|finding| std::cmp::Reverse(finding.severity));
-    shown.truncate(MOST);
+    shown.truncate(MAX_FINDINGS);
     let left_out = findings.len() - shown.len();
     // The API server reports some errors twice on update. Show them once.
     shown.dedup();
-    let look = Look {
+    let look = TerminalOptions {
         width: WIDTH,
         color: false,
     };
-    let mut renderer = Artist::new(sources, look);
-    let groups = alike(&shown, |_| false);
+    let mut renderer = ExcerptRenderer::new(sources, look);
+    let groups = group_similar(&shown, |_| false);
     html! {
         ul.findings {
             @for group in &groups {
@@ -62,28 +62,28 @@ pub(super) fn list(findings: &[&Finding], hidden: Hidden, sources: &Sources) -> 
     }
 }
 
-fn entry(finding: &Finding, sources: &Sources, renderer: &mut Artist<'_>) -> Markup {
-    let (labels, far) = near(finding, sources);
+fn entry(finding: &Finding, sources: &Sources, renderer: &mut ExcerptRenderer<'_>) -> Markup {
+    let (labels, far) = partition_labels(finding, sources);
     let field = finding.field.to_string();
     html! {
         p {
             strong class=(color(finding.severity)) { (finding.severity.as_str()) }
             " "
-            @if !field.is_empty() { code { (prose(&field)) } ": " }
-            (text(&prose(&finding.says())))
+            @if !field.is_empty() { code { (escape_prose(&field)) } ": " }
+            (text(&escape_prose(&finding.says())))
         }
         @if let Some(lines) = renderer.lines(finding.place, &labels) {
             pre.scroll tabindex="0" { (lines) }
         }
         @for label in far {
             details.in1 {
-                summary { (text(&prose(&label.text))) }
+                summary { (text(&escape_prose(&label.text))) }
                 @if let Some(lines) = renderer.lines(label.place, &[]) {
                     pre.scroll tabindex="0" { (lines) }
                 }
             }
         }
-        @if let Some(help) = &finding.help { p.in1 { "help: " (text(&prose(help))) } }
+        @if let Some(help) = &finding.help { p.in1 { "help: " (text(&escape_prose(help))) } }
         p.in1.dim { (rule(finding.rule)) }
     }
 }
@@ -105,19 +105,19 @@ fn color(severity: Severity) -> &'static str {
 }
 
 /// Describes the findings that are not listed, such as `3 findings suppressed`.
-pub(super) fn kept_back(hidden: Hidden) -> Vec<String> {
+pub(super) fn describe_hidden(hidden: FilteredCounts) -> Vec<String> {
     [
         (hidden.silenced, "suppressed"),
         (hidden.not_shown, "hidden"),
     ]
     .into_iter()
     .filter(|(some, _)| *some > 0)
-    .map(|(some, what)| format!("{} {what}", count(some, "finding")))
+    .map(|(some, what)| format!("{} {what}", pluralize(some, "finding")))
     .collect()
 }
 
 /// Returns a summary such as `2 errors, 1 warning`.
-pub(super) fn counted(findings: &[&Finding], hidden: Hidden) -> String {
+pub(super) fn summarize_counts(findings: &[&Finding], hidden: FilteredCounts) -> String {
     let counts = Severity::ALL.map(|severity| {
         let matching = findings
             .iter()
@@ -127,9 +127,9 @@ pub(super) fn counted(findings: &[&Finding], hidden: Hidden) -> String {
     let mut named: Vec<String> = counts
         .iter()
         .filter(|(some, _)| *some > 0)
-        .map(|(some, what)| count(*some, what))
+        .map(|(some, what)| pluralize(*some, what))
         .collect();
-    named.extend(kept_back(hidden));
+    named.extend(describe_hidden(hidden));
     if named.is_empty() {
         "no findings".to_owned()
     } else {

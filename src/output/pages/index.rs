@@ -6,66 +6,66 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 use sha2::{Digest, Sha256};
 
-use crate::analysis::landscape::Item;
-use crate::analysis::messages::count;
-use crate::analysis::uses::Uses;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::pluralize;
+use crate::analysis::uses::UsageIndex;
 use crate::base::finding::{Finding, Severity};
-use crate::base::model::natural::natural;
+use crate::base::model::natural::compare_naturally;
 use crate::base::model::time::Time;
 use crate::base::ordering::Order as _;
-use crate::base::sanitize::{line, prose};
+use crate::base::sanitize::{escape_line, escape_prose};
 use crate::base::source::Sources;
-use crate::check::lint::{Answer, Hidden, Outcome};
-use crate::ops::maintain::Calendar;
+use crate::check::lint::{FilteredCounts, LintOutcome, LintVerdict};
+use crate::ops::maintain::VersionCalendar;
 use crate::output::html::prose as text;
-use crate::output::pages::profile::{Options, ProfilePage, Start};
-use crate::output::pages::{Section, calendar, findings, framed, profiles};
+use crate::output::pages::profile::{PageFrame, ProfilePage, ProfilePageOptions};
+use crate::output::pages::{PageSection, calendar, findings, profiles, render_page_with_parent};
 
 /// The file name of the index page.
 pub(crate) const INDEX: &str = "index.html";
 /// Profile names are truncated to this length in file names.
-const LONGEST: usize = 60;
+const MAX_STEM_LENGTH: usize = 60;
 /// The length of the hash suffix that makes file names unique.
-const DIGITS: usize = 8;
+const HASH_LENGTH: usize = 8;
 /// File names that Windows reserves for devices.
 const DEVICES: &[&str] = &["aux", "con", "nul", "prn"];
 /// Reserved when followed by a digit.
 const NUMBERED_DEVICES: &[&str] = &["com", "lpt"];
 
 /// One profile in the report.
-pub(crate) struct Entry<'r, 't> {
-    pub item: &'r Item<'t>,
+pub(crate) struct ReportedProfile<'r, 't> {
+    pub item: &'r DecodedObject<'t>,
     pub page: ProfilePage<'t>,
     /// `None` if the profile could not be read.
-    pub calendar: Option<Calendar<'r>>,
+    pub calendar: Option<VersionCalendar<'r>>,
     /// The reasons why the profile could not be fully validated.
     pub unknown: Vec<String>,
 }
 
 /// The contents of a report.
-pub(crate) struct Told<'r, 't> {
-    pub entries: Vec<Entry<'r, 't>>,
+pub(crate) struct SiteContents<'r, 't> {
+    pub entries: Vec<ReportedProfile<'r, 't>>,
     /// The lint results.
-    pub outcome: &'r Outcome,
-    pub uses: &'r Uses<'r>,
+    pub outcome: &'r LintOutcome,
+    pub uses: &'r UsageIndex<'r>,
     /// Error messages for other unreadable inputs.
     pub unread: &'r [String],
 }
 
 /// A profile's status, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum State {
+enum ProfileStatus {
     Refused,
     NotKnown,
     Risky,
     Clean,
 }
 
-impl State {
+impl ProfileStatus {
     const ALL: [Self; 4] = [Self::Refused, Self::NotKnown, Self::Risky, Self::Clean];
 
     /// `found` holds the displayed findings, whose severity the configuration may have raised.
-    fn of(entry: &Entry<'_, '_>, answer: &Answer, found: &[&Finding]) -> Self {
+    fn of(entry: &ReportedProfile<'_, '_>, answer: &LintVerdict, found: &[&Finding]) -> Self {
         // A document that kubectl cannot parse never reaches the API server.
         if !entry.item.document.readable() {
             Self::NotKnown
@@ -112,11 +112,11 @@ impl State {
 
 /// Returns the HTML of every page, by file name.
 pub(crate) fn report(
-    contents: Told<'_, '_>,
+    contents: SiteContents<'_, '_>,
     sources: &Sources,
-    options: Options<'_>,
+    options: ProfilePageOptions<'_>,
 ) -> BTreeMap<String, String> {
-    let Told {
+    let SiteContents {
         entries,
         outcome,
         uses,
@@ -125,7 +125,7 @@ pub(crate) fn report(
     let all = &outcome.findings;
     let mut others: Vec<Option<&Finding>> = all.iter().map(Some).collect();
     let names = file_names(&entries, sources);
-    let mut rows: Vec<(State, String, Markup)> = Vec::new();
+    let mut rows: Vec<(ProfileStatus, String, Markup)> = Vec::new();
     let mut files = BTreeMap::new();
     for (entry, file) in entries.into_iter().zip(names) {
         let Some(answer) = outcome.answers.of(entry.item) else {
@@ -135,8 +135,8 @@ pub(crate) fn report(
         for at in &answer.findings {
             others[*at] = None;
         }
-        let state = State::of(&entry, answer, &found);
-        let counted = findings::counted(&found, answer.hidden);
+        let state = ProfileStatus::of(&entry, answer, &found);
+        let counted = findings::summarize_counts(&found, answer.hidden);
         let shown = row(
             state,
             &entry,
@@ -148,17 +148,17 @@ pub(crate) fn report(
         let body = html! {
             p { (state.draw()) " " (state.meaning()) }
             @if !entry.unknown.is_empty() {
-                ul { @for why in &entry.unknown { li { (text(&prose(why))) } } }
+                ul { @for why in &entry.unknown { li { (text(&escape_prose(why))) } } }
             }
             (findings::list(&found, answer.hidden, sources))
         };
-        let section = Section::new("findings", "Findings", body);
+        let section = PageSection::new("findings", "Findings", body);
         let of_profile = uses.of(entry.item);
         let calendar = entry.calendar.map(|timeline| {
             let body = calendar::draw(&timeline, of_profile, 0, false);
-            Section::new("calendar", "Calendar", body)
+            PageSection::new("calendar", "Calendar", body)
         });
-        let start = Start {
+        let start = PageFrame {
             up: Some((INDEX, "All profiles")),
             lead: counted,
             sections: vec![section],
@@ -167,7 +167,9 @@ pub(crate) fn report(
         files.insert(file, profiles(vec![entry.page], start, options));
     }
     // Worst status first, then by name in natural order.
-    rows.order_by(|(a, name, _), (b, other, _)| a.cmp(b).then_with(|| natural(name, other)));
+    rows.order_by(|(a, name, _), (b, other, _)| {
+        a.cmp(b).then_with(|| compare_naturally(name, other))
+    });
     let others: Vec<&Finding> = others.into_iter().flatten().collect();
     let index = index(&rows, &others, outcome, unread, (sources, options.now));
     files.insert(INDEX.to_owned(), index);
@@ -175,10 +177,10 @@ pub(crate) fn report(
 }
 
 fn row(
-    state: State,
-    entry: &Entry<'_, '_>,
+    state: ProfileStatus,
+    entry: &ReportedProfile<'_, '_>,
     found: &[&Finding],
-    (hidden, hides_warnings): (Hidden, bool),
+    (hidden, hides_warnings): (FilteredCounts, bool),
     file: &str,
 ) -> Markup {
     let count_of = |severity: Severity| {
@@ -194,14 +196,14 @@ fn row(
         (_, false) => Severity::Warning,
         (_, true) => Severity::Error,
     };
-    let kept_back = findings::kept_back(hidden);
+    let kept_back = findings::describe_hidden(hidden);
     html! {
         tr {
-            th scope="row" { a href=(file) { (line(page.name())) } }
+            th scope="row" { a href=(file) { (escape_line(page.name())) } }
             td.state {
                 (state.draw())
-                @if state == State::NotKnown {
-                    @for why in &entry.unknown { " " small { (text(&prose(why))) } }
+                @if state == ProfileStatus::NotKnown {
+                    @for why in &entry.unknown { " " small { (text(&escape_prose(why))) } }
                 }
                 @if !kept_back.is_empty() { " " small { (kept_back.join(", ")) } }
             }
@@ -216,15 +218,15 @@ fn row(
                 Some(sizes) => { @for size in sizes { td.number { (size) } } },
                 None => { td.number { "–" } td.number { "–" } td.number { "–" } },
             }
-            td.file { @for part in line(page.place()).split_inclusive('/') { (part) wbr; } }
+            td.file { @for part in escape_line(page.place()).split_inclusive('/') { (part) wbr; } }
         }
     }
 }
 
 fn index(
-    rows: &[(State, String, Markup)],
+    rows: &[(ProfileStatus, String, Markup)],
     others: &[&Finding],
-    outcome: &Outcome,
+    outcome: &LintOutcome,
     unread: &[String],
     (sources, now): (&Sources, Time),
 ) -> String {
@@ -251,7 +253,7 @@ fn index(
             }
         }
         dl.list {
-            @for state in State::ALL {
+            @for state in ProfileStatus::ALL {
                 dt { (state.draw()) }
                 dd { (state.meaning()) }
             }
@@ -259,21 +261,21 @@ fn index(
     };
     let mut sections = Vec::new();
     if !unread.is_empty() {
-        let body = html! { ul { @for why in unread { li { (text(&prose(why))) } } } };
-        sections.push(Section::new("unread", "Unreadable inputs", body));
+        let body = html! { ul { @for why in unread { li { (text(&escape_prose(why))) } } } };
+        sections.push(PageSection::new("unread", "Unreadable inputs", body));
     }
-    sections.push(Section::new("profiles", "Profiles", body));
+    sections.push(PageSection::new("profiles", "Profiles", body));
     if !others.is_empty() {
-        let body = findings::list(others, Hidden::default(), sources);
-        sections.push(Section::new("others", "Other findings", body));
+        let body = findings::list(others, FilteredCounts::default(), sources);
+        sections.push(PageSection::new("others", "Other findings", body));
     }
     let all: Vec<&Finding> = outcome.findings.iter().collect();
     let lead = format!(
         "{} in {}; classifications as of {now}",
-        findings::counted(&all, outcome.answers.hidden),
-        count(outcome.summary.files, "file")
+        findings::summarize_counts(&all, outcome.answers.hidden),
+        pluralize(outcome.summary.files, "file")
     );
-    framed(
+    render_page_with_parent(
         "Profiles",
         &lead,
         None,
@@ -283,16 +285,16 @@ fn index(
 }
 
 /// Derives a file name from each profile name, adding a hash if it would be unsafe or not unique.
-fn file_names(entries: &[Entry<'_, '_>], sources: &Sources) -> Vec<String> {
+fn file_names(entries: &[ReportedProfile<'_, '_>], sources: &Sources) -> Vec<String> {
     let plain: Vec<(String, bool)> = entries
         .iter()
-        .map(|entry| plain(entry.item.object.namespace(), *entry.item.object.meta.name))
+        .map(|entry| safe_file_stem(entry.item.object.namespace(), *entry.item.object.meta.name))
         .collect();
     let mut numbers: BTreeMap<&str, usize> = BTreeMap::new();
     for (name, _) in &plain {
         *numbers.entry(name).or_default() += 1;
     }
-    let name = |(entry, (name, whole)): (&Entry<'_, '_>, &(String, bool))| {
+    let name = |(entry, (name, whole)): (&ReportedProfile<'_, '_>, &(String, bool))| {
         if *whole && numbers.get(name.as_str()) == Some(&1) {
             return format!("{name}.html");
         }
@@ -306,14 +308,14 @@ fn file_names(entries: &[Entry<'_, '_>], sources: &Sources) -> Vec<String> {
         );
         let digest = Sha256::digest(what);
         let digits: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
-        format!("{name}-{}.html", &digits[..DIGITS])
+        format!("{name}-{}.html", &digits[..HASH_LENGTH])
     };
     entries.iter().zip(&plain).map(name).collect()
 }
 
 /// Reduces a name to lowercase letters, digits, hyphens and dots. Also returns whether it is usable
 /// without a hash.
-fn plain(namespace: &str, name: &str) -> (String, bool) {
+fn safe_file_stem(namespace: &str, name: &str) -> (String, bool) {
     let whole = if namespace.is_empty() {
         name.to_owned()
     } else {
@@ -322,7 +324,7 @@ fn plain(namespace: &str, name: &str) -> (String, bool) {
     let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '.';
     let plain: String = whole
         .chars()
-        .take(LONGEST)
+        .take(MAX_STEM_LENGTH)
         .map(|c| if is_plain(c) { c } else { '-' })
         .collect();
     let plain = plain.trim_matches(['-', '.']);
@@ -339,7 +341,7 @@ fn plain(namespace: &str, name: &str) -> (String, bool) {
     }
     // A name that already ends like a hash suffix could collide with a generated one.
     let (_, end) = plain.rsplit_once('-').unwrap_or_default();
-    let has_digits = end.len() == DIGITS && end.chars().all(|c| c.is_ascii_hexdigit());
+    let has_digits = end.len() == HASH_LENGTH && end.chars().all(|c| c.is_ascii_hexdigit());
     let is_alone = plain == whole && plain != "index" && !has_digits;
     (plain.to_owned(), is_alone)
 }

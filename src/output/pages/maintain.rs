@@ -2,22 +2,22 @@
 
 use maud::{Markup, html};
 
-use crate::analysis::messages::count;
-use crate::analysis::uses::Uses;
+use crate::analysis::messages::pluralize;
+use crate::analysis::uses::UsageIndex;
 use crate::base::model::natural::natural_all;
-use crate::base::model::object::qualified;
+use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::base::ordering::Order as _;
-use crate::base::sanitize::named;
+use crate::base::sanitize::escape_name;
 use crate::base::source::Sources;
-use crate::ops::maintain::{Calendar, MaintainReport, ShootAnswer, Step};
+use crate::ops::maintain::{MaintainReport, ShootForecast, UpdateOutcome, VersionCalendar};
 use crate::output::Document;
-use crate::output::pages::{Section, calendar, page};
-use crate::output::views::uses::{Filter, View};
+use crate::output::pages::{PageSection, calendar, render_page};
+use crate::output::views::uses::{UsageFilter, UsesView};
 
 /// The level of detail.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Extent {
+pub(crate) struct MaintainPageOptions {
     /// List all names, and explain why each version is not a target.
     pub explain: bool,
     /// Omit legends and explanations.
@@ -27,16 +27,16 @@ pub(crate) struct Extent {
 /// Renders the page.
 pub(crate) fn maintain(
     report: &MaintainReport<'_>,
-    calendars: &[Calendar<'_>],
-    uses: &Uses<'_>,
+    calendars: &[VersionCalendar<'_>],
+    uses: &UsageIndex<'_>,
     sources: &Sources,
     now: Time,
-    Extent { explain, quiet }: Extent,
+    MaintainPageOptions { explain, quiet }: MaintainPageOptions,
 ) -> String {
     let mut sections = Vec::new();
     if !report.shoots.is_empty() {
         let body = shoots(&report.shoots, explain, quiet);
-        sections.push(Section::new("shoots", "Shoots", body));
+        sections.push(PageSection::new("shoots", "Shoots", body));
     }
     let several = calendars.len() > 1;
     for (number, timeline) in calendars.iter().enumerate() {
@@ -45,20 +45,23 @@ pub(crate) fn maintain(
             false => ("calendar".to_owned(), "Calendar".to_owned()),
             true => (
                 format!("calendar-{}", number + 1),
-                format!("Calendar of {}", named(&timeline.profile.name.to_string())),
+                format!(
+                    "Calendar of {}",
+                    escape_name(&timeline.profile.name.to_string())
+                ),
             ),
         };
         let body = calendar::draw(timeline, of_profile, number, explain);
-        sections.push(Section::new(id, heading, body));
+        sections.push(PageSection::new(id, heading, body));
     }
     if uses.shoots + uses.children > 0 {
-        let view = View {
+        let view = UsesView {
             uses,
             sources,
-            filter: Filter::Used,
+            filter: UsageFilter::Used,
             expand: true,
         };
-        sections.push(Section::new(
+        sections.push(PageSection::new(
             "uses",
             "Usage",
             view.markdown().quiet(quiet).html(),
@@ -66,38 +69,38 @@ pub(crate) fn maintain(
     }
     let title = match (&report.shoots[..], calendars) {
         ([], [one]) => one.profile.name.to_string(),
-        ([], several) => count(several.len(), "profile"),
-        ([one], _) => qualified(one.namespace.unwrap_or_default(), one.name),
-        (several, _) => count(several.len(), "Shoot"),
+        ([], several) => pluralize(several.len(), "profile"),
+        ([one], _) => qualified_name(one.namespace.unwrap_or_default(), one.name),
+        (several, _) => pluralize(several.len(), "Shoot"),
     };
     let lead = match calendars {
         [one] => format!("{}. {}.", one.profile.title(), one.profile.times()),
         _ => format!("As of {now}."),
     };
-    page(&title, &lead, &sections, report)
+    render_page(&title, &lead, &sections, report)
 }
 
 /// Lists the Shoots with failing maintenance first, then forced updates, each sorted by name.
-fn shoots(all: &[ShootAnswer<'_>], explain: bool, quiet: bool) -> Markup {
-    let mut sorted: Vec<(Step, &ShootAnswer<'_>)> =
+fn shoots(all: &[ShootForecast<'_>], explain: bool, quiet: bool) -> Markup {
+    let mut sorted: Vec<(UpdateOutcome, &ShootForecast<'_>)> =
         all.iter().map(|shoot| (shoot.worst(), shoot)).collect();
     sorted.order_by(|(a, one), (b, other)| {
         let [one, other] =
             [one, other].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
         b.cmp(a).then_with(|| natural_all(one, other))
     });
-    let text = |shoot: &ShootAnswer<'_>| {
+    let text = |shoot: &ShootForecast<'_>| {
         let mut out = Document::default();
         shoot.text(explain, &mut out);
         out.quiet(quiet).html()
     };
     let steps = [
-        (Step::Fails, "red", "failing"),
-        (Step::Forced, "yellow", "force-updated"),
-        (Step::Automatic, "green", "auto-updated"),
-        (Step::Stays, "dim", "unchanged"),
+        (UpdateOutcome::Fails, "red", "failing"),
+        (UpdateOutcome::Forced, "yellow", "force-updated"),
+        (UpdateOutcome::Automatic, "green", "auto-updated"),
+        (UpdateOutcome::Stays, "dim", "unchanged"),
     ];
-    let number = |step: Step| sorted.iter().filter(|(worst, _)| *worst == step).count();
+    let number = |step: UpdateOutcome| sorted.iter().filter(|(worst, _)| *worst == step).count();
     let there: Vec<_> = steps
         .iter()
         .filter(|(step, ..)| number(*step) > 0)
@@ -105,7 +108,7 @@ fn shoots(all: &[ShootAnswer<'_>], explain: bool, quiet: bool) -> Markup {
     html! {
         @if all.len() > 1 {
             p {
-                "Maintenance of " (count(all.len(), "Shoot")) ":"
+                "Maintenance of " (pluralize(all.len(), "Shoot")) ":"
                 @for (at, (step, class, what)) in there.iter().enumerate() {
                     @if at > 0 { "," }
                     " " b.(class) { (number(*step)) " " (what) }

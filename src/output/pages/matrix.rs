@@ -2,14 +2,23 @@
 
 use maud::{Markup, html};
 
-use crate::base::model::lifecycle::{Classification, Current};
-use crate::ops::table::{Column, Found, Kind, Mark, Row, Sheet};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::ops::table::{
+    ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
+};
 use crate::output::Document;
 use crate::output::html::prose;
-use crate::output::views::table::{Mood, Words, group_of, listed_names, mood, notes};
+use crate::output::views::table::{
+    CellTone, TableNotation, cell_tone, group_of, listed_names, notes,
+};
 
 /// Renders a table with its caption and legend. `at` is its index on the page.
-pub(super) fn draw(sheet: &Sheet<'_>, at: usize, words: &Words, quiet: bool) -> Markup {
+pub(super) fn draw(
+    sheet: &ProfileTable<'_>,
+    at: usize,
+    words: &TableNotation,
+    quiet: bool,
+) -> Markup {
     let mut legend = Document::default();
     legend.list(words.legend(sheet).into_iter().chain(notes(sheet)));
     html! {
@@ -20,16 +29,16 @@ pub(super) fn draw(sheet: &Sheet<'_>, at: usize, words: &Words, quiet: bool) -> 
     }
 }
 
-fn table(sheet: &Sheet<'_>, at: usize, words: &Words) -> Markup {
-    let second = Words::second_corner(sheet).or_else(|| {
+fn table(sheet: &ProfileTable<'_>, at: usize, words: &TableNotation) -> Markup {
+    let second = TableNotation::second_row_heading(sheet).or_else(|| {
         let known = sheet.rows.iter().any(|row| row.architecture.is_some());
         known.then_some("Architecture")
     });
-    let groups: Vec<&[Column<'_>]> = sheet
+    let groups: Vec<&[TableColumn<'_>]> = sheet
         .columns
         .chunk_by(|one, other| one.group == other.group && one.group_nth == other.group_nth)
         .collect();
-    let grouped = !matches!(sheet.kind, Kind::Images | Kind::Regions);
+    let grouped = !matches!(sheet.kind, TableKind::Images | TableKind::Regions);
     let depth = if grouped { "2" } else { "1" };
     let mut listed = listed_names(sheet).into_iter();
     html! {
@@ -37,9 +46,9 @@ fn table(sheet: &Sheet<'_>, at: usize, words: &Words) -> Markup {
             caption { (prose(&words.subtitle(sheet))) }
             thead {
                 tr {
-                    th.corner scope="col" rowspan=(depth) { (Words::corner(sheet)) }
+                    th.corner scope="col" rowspan=(depth) { (TableNotation::row_heading(sheet)) }
                     @if let Some(second) = second { th scope="col" rowspan=(depth) { (second) } }
-                    th.count scope="col" rowspan=(depth) { (tally(sheet.kind)) }
+                    th.count scope="col" rowspan=(depth) { (totals_heading(sheet.kind)) }
                     @if grouped {
                         @for group in &groups {
                             th.group scope="colgroup" colspan=(group.len()) {
@@ -68,7 +77,7 @@ fn table(sheet: &Sheet<'_>, at: usize, words: &Words) -> Markup {
             }
             tfoot {
                 tr {
-                    th scope="row" { (tally(sheet.kind)) }
+                    th scope="row" { (totals_heading(sheet.kind)) }
                     @if second.is_some() { td {} }
                     td.count {}
                     @for column in &sheet.columns { (count(count_of_column(sheet, column))) }
@@ -78,30 +87,30 @@ fn table(sheet: &Sheet<'_>, at: usize, words: &Words) -> Markup {
     }
 }
 
-fn heading(sheet: &Sheet<'_>, words: &Words, column: &Column<'_>) -> Markup {
+fn heading(sheet: &ProfileTable<'_>, words: &TableNotation, column: &TableColumn<'_>) -> Markup {
     let names = match sheet.kind {
-        Kind::Images => vec![group_of(column)],
-        Kind::Regions => words.regions(sheet, column),
+        TableKind::Images => vec![group_of(column)],
+        TableKind::Regions => words.regions(sheet, column),
         _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
         _ => words.names(column),
     };
     html! {
         th scope="col" {
             span.names { (prose(&names.join(" "))) }
-            @if let Some(classification) = Words::classification(column) {
+            @if let Some(classification) = TableNotation::classification(column) {
                 " " small class=(note_class(column.classification)) { (prose(&classification)) }
             }
-            @if let Some(flavor) = Words::flavor(column) { " " small { (flavor) } }
+            @if let Some(flavor) = TableNotation::flavor(column) { " " small { (flavor) } }
         }
     }
 }
 
-fn row_heading(words: &Words, row: &Row<'_>) -> Markup {
-    let note = Words::note(row);
+fn row_heading(words: &TableNotation, row: &TableRow<'_>) -> Markup {
+    let note = TableNotation::note(row);
     html! {
         th scope="row" {
             @if let Some(listed) = &row.listed {
-                span.of { (prose(&crate::base::sanitize::named(listed.image))) } " "
+                span.of { (prose(&crate::base::sanitize::escape_name(listed.image))) } " "
             }
             span.names { (prose(&words.row_names(row))) }
             @if !note.is_empty() {
@@ -113,36 +122,41 @@ fn row_heading(words: &Words, row: &Row<'_>) -> Markup {
 }
 
 /// Returns the CSS classes that highlight a classification.
-fn note_class(classification: Option<Current<'_>>) -> &'static str {
+fn note_class(classification: Option<CurrentClassification<'_>>) -> &'static str {
     match classification {
-        Some(Current::Known(Classification::Preview)) => "note preview",
-        Some(Current::Known(Classification::Deprecated)) => "note deprecated",
-        Some(Current::Known(Classification::Expired)) => "note expired",
+        Some(CurrentClassification::Known(Classification::Preview)) => "note preview",
+        Some(CurrentClassification::Known(Classification::Deprecated)) => "note deprecated",
+        Some(CurrentClassification::Known(Classification::Expired)) => "note expired",
         _ => "note",
     }
 }
 
-fn second_cell(row: &Row<'_>, listed: Option<String>) -> Markup {
+fn second_cell(row: &TableRow<'_>, listed: Option<String>) -> Markup {
     match listed {
         Some(text) => prose(&text),
-        None => prose(&crate::base::sanitize::named(
+        None => prose(&crate::base::sanitize::escape_name(
             row.architecture.unwrap_or("unknown"),
         )),
     }
 }
 
-fn cell(sheet: &Sheet<'_>, words: &Words, row: &Row<'_>, column: &Column<'_>) -> Markup {
+fn cell(
+    sheet: &ProfileTable<'_>,
+    words: &TableNotation,
+    row: &TableRow<'_>,
+    column: &TableColumn<'_>,
+) -> Markup {
     let mark = sheet.mark(row, column);
     let lines = words.cell(mark);
-    let class = match mood(mark) {
-        _ if *mark == Mark::Unavailable => "hole",
-        Mood::Good => "yes",
-        Mood::Mixed => "mixed",
-        Mood::No => "no",
-        Mood::Wrong => "wrong",
+    let class = match cell_tone(mark) {
+        _ if *mark == CellValue::Unavailable => "hole",
+        CellTone::Good => "yes",
+        CellTone::Mixed => "mixed",
+        CellTone::No => "no",
+        CellTone::Wrong => "wrong",
     };
     html! {
-        td class=(class) data-counts=[(!counts(mark)).then_some("0")] {
+        td class=(class) data-counts=[(!counts_as_match(mark)).then_some("0")] {
             @for (at, line) in lines.iter().enumerate() {
                 @if at > 0 { br; }
                 (line)
@@ -152,38 +166,40 @@ fn cell(sheet: &Sheet<'_>, words: &Words, row: &Row<'_>, column: &Column<'_>) ->
 }
 
 /// Returns whether a cell counts as compatible or available in the totals.
-fn counts(mark: &Mark<'_>) -> bool {
+fn counts_as_match(mark: &CellValue<'_>) -> bool {
     !matches!(
         mark,
-        Mark::Unfit
-            | Mark::Unavailable
-            | Mark::NoDefault
-            | Mark::Listed(Found::None | Found::Nameless)
+        CellValue::Unfit
+            | CellValue::Unavailable
+            | CellValue::NoDefault
+            | CellValue::Listed(ArtifactAvailability::None | ArtifactAvailability::Nameless)
     )
 }
 
 /// Returns the heading of the totals.
-fn tally(kind: Kind) -> &'static str {
+fn totals_heading(kind: TableKind) -> &'static str {
     match kind {
-        Kind::Versions | Kind::Flavors | Kind::Images => "Compatible",
-        Kind::MachineTypes | Kind::VolumeTypes => "Available",
-        Kind::Regions => "Available",
+        TableKind::Versions | TableKind::Flavors | TableKind::Images => "Compatible",
+        TableKind::MachineTypes | TableKind::VolumeTypes => "Available",
+        TableKind::Regions => "Available",
     }
 }
 
-fn count_of_row(sheet: &Sheet<'_>, row: &Row<'_>) -> (usize, usize) {
-    let columns = sheet
-        .columns
-        .iter()
-        .map(|column| (column.names.len().max(1), counts(sheet.mark(row, column))));
+fn count_of_row(sheet: &ProfileTable<'_>, row: &TableRow<'_>) -> (usize, usize) {
+    let columns = sheet.columns.iter().map(|column| {
+        (
+            column.names.len().max(1),
+            counts_as_match(sheet.mark(row, column)),
+        )
+    });
     sum_matches(columns)
 }
 
-fn count_of_column(sheet: &Sheet<'_>, column: &Column<'_>) -> (usize, usize) {
+fn count_of_column(sheet: &ProfileTable<'_>, column: &TableColumn<'_>) -> (usize, usize) {
     let rows = sheet
         .rows
         .iter()
-        .map(|row| (row.names.len(), counts(sheet.mark(row, column))));
+        .map(|row| (row.names.len(), counts_as_match(sheet.mark(row, column))));
     sum_matches(rows)
 }
 
@@ -202,13 +218,13 @@ fn count((some, all): (usize, usize)) -> Markup {
 }
 
 /// Returns the table kind's name in JSON.
-fn kind(kind: Kind) -> &'static str {
+fn kind(kind: TableKind) -> &'static str {
     match kind {
-        Kind::Versions => "versions",
-        Kind::Flavors => "flavors",
-        Kind::Images => "images",
-        Kind::MachineTypes => "machineTypeAvailability",
-        Kind::VolumeTypes => "volumeTypeAvailability",
-        Kind::Regions => "regions",
+        TableKind::Versions => "versions",
+        TableKind::Flavors => "flavors",
+        TableKind::Images => "images",
+        TableKind::MachineTypes => "machineTypeAvailability",
+        TableKind::VolumeTypes => "volumeTypeAvailability",
+        TableKind::Regions => "regions",
     }
 }

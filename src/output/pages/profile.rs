@@ -5,24 +5,26 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 
 use crate::analysis::messages::artifacts;
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::time::Time;
-use crate::base::sanitize::line;
-use crate::gardener::matching::{Asked, Named};
-use crate::ops::table::{self, Filters, Kind, Mark, Sheet, Subject, TableError};
-use crate::output::pages::data::{Data, Reasons, Shown, explains};
-use crate::output::pages::{Section, framed, matrix};
-use crate::output::views::match_::{Asking, ProfileView};
-use crate::output::views::table::{self as tables, Words};
+use crate::base::sanitize::escape_line;
+use crate::gardener::matching::{QueriedSide, ResolvedQuery};
+use crate::ops::table::{
+    self, CellValue, ProfileTable, TableError, TableFilters, TableKind, TableSubject,
+};
+use crate::output::pages::data::{CellExplanations, PageData, TableLabels, has_explanations};
+use crate::output::pages::{PageSection, matrix, render_page_with_parent};
+use crate::output::views::match_::{MatchQuery, MatchView};
+use crate::output::views::table::{self as tables, TableNotation};
 
 /// The options for a profile page.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Options<'f> {
+pub(crate) struct ProfilePageOptions<'f> {
     /// The kind of the first table.
-    pub kind: Kind,
-    pub filters: &'f Filters,
+    pub kind: TableKind,
+    pub filters: &'f TableFilters,
     pub now: Time,
     /// Omit legends and explanations.
     pub quiet: bool,
@@ -32,52 +34,55 @@ pub(crate) struct Options<'f> {
 pub(crate) struct ProfilePage<'t> {
     name: String,
     place: String,
-    tables: Vec<(Kind, Result<Sheet<'t>, TableError>)>,
-    reasons: Option<Reasons>,
+    tables: Vec<(TableKind, Result<ProfileTable<'t>, TableError>)>,
+    reasons: Option<CellExplanations>,
     /// The reason why there are no tables.
     untold: Option<String>,
 }
 
 /// Additional content around the tables.
 #[derive(Default)]
-pub(crate) struct Start {
+pub(crate) struct PageFrame {
     /// The URL and label of the parent page.
     pub up: Option<(&'static str, &'static str)>,
     /// A prefix for the subtitle.
     pub lead: String,
-    pub sections: Vec<Section>,
+    pub sections: Vec<PageSection>,
     /// The sections after the tables.
-    pub last: Vec<Section>,
+    pub last: Vec<PageSection>,
 }
 
 impl<'t> ProfilePage<'t> {
     /// Builds the remaining tables and the cell explanations. `written` is the profile before
     /// defaulting.
     pub fn new(
-        profile: &Usable<'t>,
+        profile: &EffectiveProfile<'t>,
         written: &CloudProfile<'t>,
-        subject: Subject<'t>,
-        first: Result<Sheet<'t>, TableError>,
-        options: Options<'_>,
+        subject: TableSubject<'t>,
+        first: Result<ProfileTable<'t>, TableError>,
+        options: ProfilePageOptions<'_>,
     ) -> Self {
-        let kinds: &[Kind] = match options.kind {
-            Kind::MachineTypes | Kind::VolumeTypes | Kind::Regions => &[],
-            _ => &[Kind::MachineTypes, Kind::Regions],
+        let kinds: &[TableKind] = match options.kind {
+            TableKind::MachineTypes | TableKind::VolumeTypes | TableKind::Regions => &[],
+            _ => &[TableKind::MachineTypes, TableKind::Regions],
         };
-        let table = |kind: Kind| {
-            let of_kind = table::Options {
+        let table = |kind: TableKind| {
+            let of_kind = table::TableOptions {
                 kind,
                 expand: false,
                 now: options.now,
             };
-            let sheet = table::of_profile(profile, subject, options.filters, of_kind);
+            let sheet = table::build_table(profile, subject, options.filters, of_kind);
             (kind, sheet)
         };
-        let explained = first.as_ref().ok().filter(|_| explains(options.kind));
+        let explained = first
+            .as_ref()
+            .ok()
+            .filter(|_| has_explanations(options.kind));
         let reasons = explained.map(|first| reasons(profile, written, first));
         let mut tables = vec![(options.kind, first)];
         tables.extend(kinds.iter().map(|kind| table(*kind)));
-        let place = crate::analysis::messages::place(subject.file, subject.document);
+        let place = crate::analysis::messages::format_document(subject.file, subject.document);
         Self {
             name: subject.name.to_string(),
             place,
@@ -88,10 +93,10 @@ impl<'t> ProfilePage<'t> {
     }
 
     /// Creates a page that shows a reason instead of tables.
-    pub fn untold(subject: Subject<'t>, why: String) -> Self {
+    pub fn without_tables(subject: TableSubject<'t>, why: String) -> Self {
         Self {
             name: subject.name.to_string(),
-            place: crate::analysis::messages::place(subject.file, subject.document),
+            place: crate::analysis::messages::format_document(subject.file, subject.document),
             tables: Vec::new(),
             reasons: None,
             untold: Some(why),
@@ -113,7 +118,7 @@ impl<'t> ProfilePage<'t> {
         let sheet = self.tables.first()?.1.as_ref().ok()?;
         let ambiguous = sheet.rows.iter().flat_map(|row| {
             sheet.columns.iter().map(move |column| {
-                if matches!(sheet.mark(row, column), Mark::Ambiguous(_)) {
+                if matches!(sheet.mark(row, column), CellValue::Ambiguous(_)) {
                     row.names.len() * column.names.len()
                 } else {
                     0
@@ -129,18 +134,23 @@ impl<'t> ProfilePage<'t> {
 }
 
 /// Runs `match` on the whole profile to explain each cell.
-fn reasons<'t>(profile: &Usable<'t>, written: &CloudProfile<'t>, sheet: &Sheet<'_>) -> Reasons {
+fn reasons<'t>(
+    profile: &EffectiveProfile<'t>,
+    written: &CloudProfile<'t>,
+    sheet: &ProfileTable<'_>,
+) -> CellExplanations {
     let matcher = profile.matcher(Preview::default());
     let (catalog, regions) = (profile.catalog(), profile.regions());
-    let unknown = artifacts::unnamed(profile).map(|why| line(&why).into_owned());
-    let all = Named {
+    let unknown =
+        artifacts::describe_unavailable_lookup(profile).map(|why| escape_line(&why).into_owned());
+    let all = ResolvedQuery {
         machines: (0..matcher.machines().len()).collect(),
         images: (0..profile.profile.machine_images.len()).collect(),
         versions: (0..matcher.versions().len()).collect(),
-        ..Named::default()
+        ..ResolvedQuery::default()
     };
-    let asking = Asking {
-        asked: Asked::Pairs,
+    let asking = MatchQuery {
+        asked: QueriedSide::Pairs,
         version: None,
         regions: &regions,
         in_regions: false,
@@ -148,17 +158,21 @@ fn reasons<'t>(profile: &Usable<'t>, written: &CloudProfile<'t>, sheet: &Sheet<'
         now: sheet.now,
     };
     let about = (&matcher, catalog.as_ref());
-    let view = ProfileView::new((profile, written), about, all, asking, sheet.subject.file);
-    Reasons::new(sheet, &view, unknown)
+    let view = MatchView::new((profile, written), about, all, asking, sheet.subject.file);
+    CellExplanations::new(sheet, &view, unknown)
 }
 
 /// Renders one page for one or more profiles.
-pub(crate) fn profiles(pages: Vec<ProfilePage<'_>>, start: Start, options: Options<'_>) -> String {
-    let words = Words::whole(false);
+pub(crate) fn profiles(
+    pages: Vec<ProfilePage<'_>>,
+    start: PageFrame,
+    options: ProfilePageOptions<'_>,
+) -> String {
+    let words = TableNotation::unabridged(false);
     let several = pages.len() > 1;
     let title = match &pages[..] {
         [one] => one.name.clone(),
-        several => crate::analysis::messages::count(several.len(), "profile"),
+        several => crate::analysis::messages::pluralize(several.len(), "profile"),
     };
     let places: Vec<&str> = pages.iter().map(|page| page.place.as_str()).collect();
     let mut lead = match several {
@@ -179,8 +193,8 @@ pub(crate) fn profiles(pages: Vec<ProfilePage<'_>>, start: Start, options: Optio
         let mut links = Vec::new();
         let mut reasons = page.reasons;
         if let Some(why) = page.untold {
-            let body = maud::html! { p { (crate::output::html::prose(&line(&why))) } };
-            sections.push(Section::new("tables", "Tables", body));
+            let body = maud::html! { p { (crate::output::html::prose(&escape_line(&why))) } };
+            sections.push(PageSection::new("tables", "Tables", body));
         }
         for (kind, table) in page.tables {
             let id = match number {
@@ -205,32 +219,32 @@ pub(crate) fn profiles(pages: Vec<ProfilePage<'_>>, start: Start, options: Optio
                     body
                 }
                 Err(why) => {
-                    maud::html! { p { (crate::output::html::prose(&line(&why.to_string()))) } }
+                    maud::html! { p { (crate::output::html::prose(&escape_line(&why.to_string()))) } }
                 }
             };
-            let section = Section::new(id, heading, body);
+            let section = PageSection::new(id, heading, body);
             sections.push(if several { section.unlisted() } else { section });
         }
         listed.push((page.name, page.place, links));
     }
     if several {
         let body = overview(&listed);
-        sections.insert(0, Section::new("profiles", "Profiles", body));
+        sections.insert(0, PageSection::new("profiles", "Profiles", body));
     }
     sections.extend(start.last);
-    let data = Data {
-        shown: sheets.iter().map(Shown::new).collect(),
+    let data = PageData {
+        shown: sheets.iter().map(TableLabels::new).collect(),
         tables: tables::json(&sheets, options.now),
         reasons: all_reasons,
     };
-    framed(&title, &lead, start.up, &sections, &data)
+    render_page_with_parent(&title, &lead, start.up, &sections, &data)
 }
 
 /// A profile's name, its file, and the URL fragment and heading of each table.
-type Listed = (String, String, Vec<(String, &'static str)>);
+type ProfileLinks = (String, String, Vec<(String, &'static str)>);
 
 /// Renders the list of profiles, with links to their tables.
-fn overview(profiles: &[Listed]) -> Markup {
+fn overview(profiles: &[ProfileLinks]) -> Markup {
     html! {
         div.scroll.sheet-box tabindex="0" {
             table.plain {
@@ -240,8 +254,8 @@ fn overview(profiles: &[Listed]) -> Markup {
                 tbody {
                     @for (name, place, links) in profiles {
                         tr {
-                            th scope="row" { (line(name)) }
-                            td { (line(place)) }
+                            th scope="row" { (escape_line(name)) }
+                            td { (escape_line(place)) }
                             td {
                                 @for (at, (id, heading)) in links.iter().enumerate() {
                                     @if at > 0 { ", " }
@@ -256,24 +270,24 @@ fn overview(profiles: &[Listed]) -> Markup {
     }
 }
 
-fn heading(kind: Kind) -> &'static str {
+fn heading(kind: TableKind) -> &'static str {
     match kind {
-        Kind::Versions => "Machine types by image version",
-        Kind::Flavors => "Machine types by flavor",
-        Kind::Images => "Machine types by default version",
-        Kind::MachineTypes => "Machine types by zone",
-        Kind::VolumeTypes => "Volume types by zone",
-        Kind::Regions => "Provider images by region",
+        TableKind::Versions => "Machine types by image version",
+        TableKind::Flavors => "Machine types by flavor",
+        TableKind::Images => "Machine types by default version",
+        TableKind::MachineTypes => "Machine types by zone",
+        TableKind::VolumeTypes => "Volume types by zone",
+        TableKind::Regions => "Provider images by region",
     }
 }
 
-fn slug(kind: Kind) -> &'static str {
+fn slug(kind: TableKind) -> &'static str {
     match kind {
-        Kind::Versions => "versions",
-        Kind::Flavors => "flavors",
-        Kind::Images => "images",
-        Kind::MachineTypes => "zones",
-        Kind::VolumeTypes => "volumes",
-        Kind::Regions => "regions",
+        TableKind::Versions => "versions",
+        TableKind::Flavors => "flavors",
+        TableKind::Images => "images",
+        TableKind::MachineTypes => "zones",
+        TableKind::VolumeTypes => "volumes",
+        TableKind::Regions => "regions",
     }
 }

@@ -1,14 +1,14 @@
 //! Generates JSON Schemas for editors from the strict decoding tables. A schema never rejects what
 //! decoding accepts, and leaves semantic checks such as invalid dates to `cpcap lint`.
 
-mod words;
+mod descriptions;
 
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json, json};
 
 use crate::base::model::schema::{ROOTS, Shape, Type, root};
-use crate::base::yaml::{NodeId, Tree, Value};
+use crate::base::yaml::{NodeId, NodeValue, Tree};
 use crate::gardener::provider::checks::Decoding;
 use crate::gardener::provider::part::{CONFIG_KIND, OTHER_KIND};
 use crate::gardener::provider::{self, Provider};
@@ -31,9 +31,9 @@ pub fn names() -> Vec<(String, String)> {
         MANIFEST.to_owned(),
         "Editor schema for any manifest, selected by its kind".to_owned(),
     );
-    let parts = parts().map(|(provider, kind, _)| {
+    let parts = provider_kinds().map(|(provider, kind, _)| {
         (
-            part_name(provider, kind),
+            provider_schema_name(provider, kind),
             format!("Editor schema for {kind} ({})", provider.title),
         )
     });
@@ -43,7 +43,7 @@ pub fn names() -> Vec<(String, String)> {
 /// Returns the named schema, in draft 2020-12 format.
 #[must_use]
 pub fn find(name: &str) -> Option<Json> {
-    let mut schema = Schema::default();
+    let mut schema = SchemaBuilder::default();
     let (title, about, body) = if name == MANIFEST {
         let about = "Validates CloudProfiles, NamespacedCloudProfiles, Shoots and lists of them. Other \
          objects are not checked.";
@@ -55,12 +55,12 @@ pub fn find(name: &str) -> Option<Json> {
     } else if let Some(kind) = kinds().find(|kind| kind.to_lowercase() == name) {
         (
             kind.to_owned(),
-            words::kind(kind).to_owned(),
+            descriptions::kind(kind).to_owned(),
             schema.kind(kind),
         )
     } else {
-        let (provider, kind, api_type) =
-            parts().find(|(provider, kind, _)| part_name(provider, kind) == name)?;
+        let (provider, kind, api_type) = provider_kinds()
+            .find(|(provider, kind, _)| provider_schema_name(provider, kind) == name)?;
         let about = match kind {
             CONFIG_KIND => "The `spec.providerConfig` of a profile.",
             _ => "A provider-specific configuration in a Shoot.",
@@ -69,7 +69,10 @@ pub fn find(name: &str) -> Option<Json> {
         (
             format!("{kind} of {}", provider.title),
             about.to_owned(),
-            json!([schema.object(Owner::Provider(provider), api_type), header]),
+            json!([
+                schema.object(TypeNamespace::Provider(provider), api_type),
+                header
+            ]),
         )
     };
     Some(json!({
@@ -90,7 +93,7 @@ fn kinds() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the provider kinds whose fields are known.
-fn parts() -> impl Iterator<Item = (&'static Provider, &'static str, &'static Type)> {
+fn provider_kinds() -> impl Iterator<Item = (&'static Provider, &'static str, &'static Type)> {
     let known = provider::ALL
         .iter()
         .filter(|provider| provider.checks.decoding != Decoding::Nobody);
@@ -117,13 +120,13 @@ fn parts() -> impl Iterator<Item = (&'static Provider, &'static str, &'static Ty
 
 /// Looks up the type of a provider configuration by its `apiVersion` and `kind`.
 #[must_use]
-pub fn part(tree: &Tree<'_>, node: NodeId) -> Option<&'static Type> {
+pub fn provider_config_type(tree: &Tree<'_>, node: NodeId) -> Option<&'static Type> {
     let text = |name: &str| match tree.value(tree.get(node, name)?.value) {
-        Value::String(text) => Some(text),
+        NodeValue::String(text) => Some(text),
         _ => None,
     };
     let (api_version, kind) = (text("apiVersion")?, text("kind")?);
-    parts()
+    provider_kinds()
         .find(|(provider, known, _)| provider.api_version == api_version && *known == kind)
         .map(|(.., api_type)| api_type)
 }
@@ -131,27 +134,27 @@ pub fn part(tree: &Tree<'_>, node: NodeId) -> Option<&'static Type> {
 /// Returns the description of a field.
 #[must_use]
 pub fn description(api_type: &Type, field: &str) -> Option<&'static str> {
-    words::field(api_type.name, field)
+    descriptions::field(api_type.name, field)
 }
 
 /// Returns the allowed values of an enumerated field.
 #[must_use]
 pub fn values(api_type: &Type, field: &str) -> &'static [&'static str] {
-    words::values(api_type.name, field).unwrap_or_default()
+    descriptions::values(api_type.name, field).unwrap_or_default()
 }
 
-fn part_name(provider: &Provider, kind: &str) -> String {
+fn provider_schema_name(provider: &Provider, kind: &str) -> String {
     format!("{}-{}", provider.name, kind.to_lowercase())
 }
 
 /// The namespace of a type name. Different providers reuse the same names.
 #[derive(Clone, Copy)]
-enum Owner {
+enum TypeNamespace {
     Core,
     Provider(&'static Provider),
 }
 
-impl Owner {
+impl TypeNamespace {
     fn name(self, api_type: &Type) -> String {
         match self {
             Self::Core => api_type.name.to_owned(),
@@ -165,18 +168,18 @@ impl Owner {
 }
 
 #[derive(Default)]
-struct Schema {
+struct SchemaBuilder {
     definitions: BTreeMap<String, Json>,
 }
 
-impl Schema {
+impl SchemaBuilder {
     /// Returns the `allOf` subschemas for a kind.
     fn kind(&mut self, kind: &str) -> Json {
         let Some(api_type) = root(kind) else {
             return json!([]);
         };
         let mut all = vec![
-            self.object(Owner::Core, api_type),
+            self.object(TypeNamespace::Core, api_type),
             header(API_VERSION, kind),
         ];
         // Only profiles have their `providerConfig` checked. A NamespacedCloudProfile gets its
@@ -204,7 +207,7 @@ impl Schema {
             };
             let mut sections = json!({});
             for config in configs {
-                let object = self.object(Owner::Provider(provider), config.schema);
+                let object = self.object(TypeNamespace::Provider(provider), config.schema);
                 sections[config.field] = json!({"anyOf": [object, {"type": "null"}]});
             }
             let condition = in_provider(field("type", json!({"const": provider.name})));
@@ -218,14 +221,14 @@ impl Schema {
     /// Returns one conditional subschema per provider. They are separate from the `spec` type,
     /// which also appears in `status`, where `providerConfig` is not decoded.
     fn provider_parts(&mut self, typed: bool) -> Vec<Json> {
-        let parts = parts().filter(|(_, kind, _)| *kind == CONFIG_KIND);
+        let parts = provider_kinds().filter(|(_, kind, _)| *kind == CONFIG_KIND);
         let one = |(provider, kind, api_type): (&'static Provider, &str, &'static Type)| {
             let mut spec = json!({"properties": {"providerConfig": header(provider.api_version, kind)}, "required": ["providerConfig"]});
             if typed {
                 spec = json!({"properties": {"type": {"const": provider.name}, "providerConfig": header(provider.api_version, kind)},
                     "required": ["type", "providerConfig"]});
             }
-            let then = self.object(Owner::Provider(provider), api_type);
+            let then = self.object(TypeNamespace::Provider(provider), api_type);
             json!({
                 "if": {"properties": {"spec": spec}, "required": ["spec"]},
                 "then": {"properties": {"spec": {"properties": {"providerConfig": then}}}},
@@ -238,12 +241,12 @@ impl Schema {
         let mut all = Vec::new();
         for (kind, api_type) in ROOTS {
             let then = if kind.ends_with("List") {
-                self.object(Owner::Core, api_type)
+                self.object(TypeNamespace::Core, api_type)
             } else {
                 let body = self.kind(kind);
                 self.definitions.insert(
                     (*kind).to_owned(),
-                    json!({"description": words::kind(kind), "allOf": body}),
+                    json!({"description": descriptions::kind(kind), "allOf": body}),
                 );
                 reference(kind)
             };
@@ -255,14 +258,14 @@ impl Schema {
     }
 
     /// Returns a reference to a type, adding its definition on first use.
-    fn object(&mut self, owner: Owner, api_type: &'static Type) -> Json {
+    fn object(&mut self, owner: TypeNamespace, api_type: &'static Type) -> Json {
         let name = owner.name(api_type);
         if !self.definitions.contains_key(&name) {
             // The placeholder stops the recursion for self-referential types.
             self.definitions.insert(name.clone(), Json::Null);
             let fields = api_type.fields.iter().map(|field| {
                 let mut schema = self.shape(owner, &field.shape);
-                if let Some(values) = words::values(api_type.name, field.name) {
+                if let Some(values) = descriptions::values(api_type.name, field.name) {
                     // The enum only drives completion. Decoding accepts other values, and `cpcap
                     // lint` reports them.
                     schema = json!({"anyOf": [{"enum": values}, schema]});
@@ -273,14 +276,14 @@ impl Schema {
                         schema = json!({"type": list["type"], "items": items});
                     }
                 }
-                if let Some(text) = words::field(api_type.name, field.name) {
+                if let Some(text) = descriptions::field(api_type.name, field.name) {
                     schema["description"] = json!(text);
                 }
                 (field.name.to_owned(), schema)
             });
             let properties: Map<String, Json> = fields.collect();
             let mut object = json!({"type": ["object", "null"], "properties": properties});
-            if !matches!(owner, Owner::Provider(provider) if provider.checks.decoding == Decoding::Lenient)
+            if !matches!(owner, TypeNamespace::Provider(provider) if provider.checks.decoding == Decoding::Lenient)
             {
                 object["additionalProperties"] = json!(false);
             }
@@ -290,7 +293,7 @@ impl Schema {
     }
 
     /// Converts a field type. Every field accepts null, which means unset.
-    fn shape(&mut self, owner: Owner, shape: &Shape) -> Json {
+    fn shape(&mut self, owner: TypeNamespace, shape: &Shape) -> Json {
         match shape {
             Shape::String => json!({"type": ["string", "null"]}),
             Shape::Bool => json!({"type": ["boolean", "null"]}),
@@ -353,9 +356,13 @@ fn header(api_version: &str, kind: &str) -> Json {
     })
 }
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::provider_config_type as part;
+
 #[cfg(test)]
 mod tests {
-    use super::{Owner, Schema, find, kinds, names, parts, words};
+    use super::{SchemaBuilder, TypeNamespace, descriptions, find, kinds, names, provider_kinds};
     use crate::base::model::schema::{Shape, Type, root};
 
     /// Collects all reachable types, skipping `status` and `metadata`.
@@ -385,7 +392,7 @@ mod tests {
         for kind in ["CloudProfile", "NamespacedCloudProfile"] {
             below(root(kind).expect("a kind"), &mut types);
         }
-        for (provider, ..) in parts().filter(|(provider, ..)| {
+        for (provider, ..) in provider_kinds().filter(|(provider, ..)| {
             matches!(
                 provider.name,
                 "aws" | "azure" | "gcp" | "openstack" | "alicloud"
@@ -400,7 +407,7 @@ mod tests {
                 .map(|field| (api_type.name, field.name))
         });
         let silent: Vec<_> = fields
-            .filter(|(type_name, field)| words::field(type_name, field).is_none())
+            .filter(|(type_name, field)| descriptions::field(type_name, field).is_none())
             .collect();
         assert!(silent.is_empty(), "{silent:?}");
     }
@@ -414,8 +421,8 @@ mod tests {
                 .iter()
                 .filter_map(|name| root("CloudProfile").and_then(|api_type| api_type.at(&[name]))),
         );
-        parts().for_each(|(_, _, api_type)| below(api_type, &mut types));
-        for (type_name, field) in words::all() {
+        provider_kinds().for_each(|(_, _, api_type)| below(api_type, &mut types));
+        for (type_name, field) in descriptions::all() {
             let found = types.iter().any(|known| {
                 (known.name == type_name || type_name == "*") && known.field(field).is_some()
             });
@@ -426,14 +433,14 @@ mod tests {
     /// Types with the same name would collapse into one definition.
     #[test]
     fn names_of_types_are_unique() {
-        for (provider, _, api_type) in parts() {
+        for (provider, _, api_type) in provider_kinds() {
             let mut types = Vec::new();
-            parts()
+            provider_kinds()
                 .filter(|(other, ..)| std::ptr::eq(*other, provider))
                 .for_each(|(_, _, api_type)| below(api_type, &mut types));
             let mut names: Vec<String> = types
                 .iter()
-                .map(|api_type| Owner::Provider(provider).name(api_type))
+                .map(|api_type| TypeNamespace::Provider(provider).name(api_type))
                 .collect();
             names.sort();
             names.dedup();
@@ -452,6 +459,6 @@ mod tests {
         assert!(names().len() > 15);
         assert!(names().iter().all(|(name, _)| find(name).is_some()));
         assert!(find("pod").is_none());
-        assert!(Schema::default().definitions.is_empty());
+        assert!(SchemaBuilder::default().definitions.is_empty());
     }
 }

@@ -3,15 +3,15 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::{self, count};
-use crate::analysis::uses::{self, What};
+use crate::analysis::messages::{self, pluralize};
+use crate::analysis::uses::{self, EntryKind};
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
-use crate::ops::add::{Addition, RelatedChanges, Winner};
-use crate::ops::diff::Verdict;
-use crate::output::views::diff::{self, Changes, DiffReport, Extent};
-use crate::output::views::retire::{Object, capital};
-use crate::output::{Block, Document, Table, Widths};
+use crate::ops::add::{Addition, FlavorGroup, RelatedChanges};
+use crate::ops::diff::ChangeVerdict;
+use crate::output::views::diff::{self, DiffReport, EditEffects, ReportExtent};
+use crate::output::views::retire::{EditedObjectJson, capitalize};
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// The version of the JSON format.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -38,19 +38,19 @@ pub struct AddReport<'a> {
     /// The copied version.
     pub like: &'a str,
     /// The profile.
-    pub profile: Object<'a>,
+    pub profile: EditedObjectJson<'a>,
     /// The one-based line of the new version in the edited file.
     pub line: u32,
     /// The new version's current classification.
     pub classification: &'a str,
     /// The lifecycle fields that differ from the copied version.
-    pub left_out: Vec<LeftOut<'a>>,
+    pub left_out: Vec<LifecycleChangeJson<'a>>,
     /// The blank image references, in file order.
-    pub artifacts: Vec<Artifact<'a>>,
+    pub artifacts: Vec<BlankReferenceJson<'a>>,
     /// Whether the provider is unsupported, so that `providerConfig` was not updated.
     pub provider_unknown: bool,
     /// The machine types, grouped by selected flavor. Empty for Kubernetes versions.
-    pub flavors: Vec<Flavor<'a>>,
+    pub flavors: Vec<FlavorGroupJson<'a>>,
     /// Whether the edit introduces errors, or the API server would reject the profile. The exit
     /// code is then 1.
     pub refused: bool,
@@ -76,7 +76,7 @@ pub struct AddReport<'a> {
 /// A lifecycle field that is not copied verbatim.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonLeftOut")]
-pub struct LeftOut<'a> {
+pub struct LifecycleChangeJson<'a> {
     /// The field.
     #[schemars(extend("enum" = ["classification", "expirationDate", "lifecycle"]))]
     pub field: &'a str,
@@ -90,7 +90,7 @@ pub struct LeftOut<'a> {
 /// A blank image reference.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonToFill")]
-pub struct Artifact<'a> {
+pub struct BlankReferenceJson<'a> {
     /// The path of the field in the object.
     pub path: &'a str,
     /// The one-based line in the edited file.
@@ -113,7 +113,7 @@ pub struct Artifact<'a> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonWinner")]
-pub struct Flavor<'a> {
+pub struct FlavorGroupJson<'a> {
     /// The zero-based index in `capabilityFlavors`. Has several entries if ambiguous, and none in
     /// the legacy format.
     pub flavors: &'a [usize],
@@ -128,13 +128,13 @@ pub struct Flavor<'a> {
 impl<'a> AddReport<'a> {
     /// Builds the report.
     #[must_use]
-    pub fn new(addition: &'a Addition<'a>, changes: &'a Changes<'a>) -> Self {
+    pub fn new(addition: &'a Addition<'a>, changes: &'a EditEffects<'a>) -> Self {
         let sources = addition.sources;
-        let artifact = |artifact: &'a crate::ops::add::ToFill| {
+        let artifact = |artifact: &'a crate::ops::add::BlankReference| {
             let at = sources
                 .get(artifact.place.file)
                 .position(artifact.place.span.start);
-            Artifact {
+            BlankReferenceJson {
                 path: &artifact.path,
                 line: at.line,
                 column: at.column,
@@ -144,13 +144,13 @@ impl<'a> AddReport<'a> {
                 like: &artifact.before,
             }
         };
-        let flavor = |winner: &'a Winner| Flavor {
+        let flavor = |winner: &'a FlavorGroup| FlavorGroupJson {
             flavors: &winner.flavors,
             of: &winner.of,
             fits: winner.fits,
             machine_types: &winner.machine_types,
         };
-        let left_out = addition.left_out.iter().map(|change| LeftOut {
+        let left_out = addition.left_out.iter().map(|change| LifecycleChangeJson {
             field: change.field,
             before: &change.before,
             after: change.after.as_deref(),
@@ -158,13 +158,13 @@ impl<'a> AddReport<'a> {
         Self {
             schema_version: SCHEMA_VERSION,
             what: match addition.entry.what {
-                What::KubernetesVersion => "kubernetes",
+                EntryKind::KubernetesVersion => "kubernetes",
                 _ => "image",
             },
             image: addition.entry.image,
             name: addition.entry.name,
             like: addition.like,
-            profile: Object::new(addition.profile, sources),
+            profile: EditedObjectJson::new(addition.profile, sources),
             line: sources
                 .get(addition.place.file)
                 .position(addition.place.span.start)
@@ -174,7 +174,8 @@ impl<'a> AddReport<'a> {
             artifacts: addition.artifacts.iter().map(artifact).collect(),
             provider_unknown: addition.is_part_unknown,
             flavors: addition.winners.iter().map(flavor).collect(),
-            refused: !addition.errors.is_empty() || addition.diff.verdict() == Verdict::Refused,
+            refused: !addition.errors.is_empty()
+                || addition.diff.verdict() == ChangeVerdict::Refused,
             errors: addition.errors,
             preview_helps: addition.preview_helps,
             deprecation_helps: false,
@@ -199,15 +200,15 @@ impl<'a> AddReport<'a> {
     pub(crate) fn describe_edit(&self, addition: &Addition<'_>) -> Vec<String> {
         let mut lines = vec![format!(
             "added {} to {} ({}, copied from {})",
-            uses::title(addition.entry),
-            messages::object(addition.profile),
+            uses::entry_title(addition.entry),
+            messages::describe_object(addition.profile),
             self.classification,
             self.like
         )];
         if self.filled_artifacts > 0 {
             lines.push(format!(
                 "set {}",
-                count(self.filled_artifacts, "image reference")
+                pluralize(self.filled_artifacts, "image reference")
             ));
         }
         lines.extend(
@@ -220,7 +221,7 @@ impl<'a> AddReport<'a> {
     fn deprecations(&self) -> impl Iterator<Item = String> {
         let expires = self
             .deprecated_until
-            .map(|date| format!(" (expires {})", messages::day(date)))
+            .map(|date| format!(" (expires {})", messages::format_date(date)))
             .unwrap_or_default();
         self.deprecated
             .iter()
@@ -242,8 +243,8 @@ impl<'a> AddReport<'a> {
     #[must_use]
     pub fn to_fill(&self) -> Vec<String> {
         let file = self.profile.place.file;
-        let line = |artifact: &Artifact<'_>| {
-            let what = match what(artifact) {
+        let line = |artifact: &BlankReferenceJson<'_>| {
+            let what = match describe_reference(artifact) {
                 what if what.is_empty() => what,
                 what => format!(" for {what}"),
             };
@@ -259,14 +260,14 @@ impl<'a> AddReport<'a> {
     pub(crate) fn document(
         &self,
         addition: &'a Addition<'a>,
-        changes: &'a Changes<'a>,
+        changes: &'a EditEffects<'a>,
     ) -> Document {
         let mut out = Document::default();
-        let title = plain(&uses::title(addition.entry));
-        let profile = plain(&messages::object(addition.profile));
+        let title = plain(&uses::entry_title(addition.entry));
+        let profile = plain(&messages::describe_object(addition.profile));
         out.heading(format!(
             "{} in {profile}, copied from {} ({}:{})",
-            capital(&title),
+            capitalize(&title),
             self.like,
             self.profile.place.file,
             self.line
@@ -290,7 +291,7 @@ impl<'a> AddReport<'a> {
         }
         if !self.artifacts.is_empty() {
             out.blank();
-            let all = count(self.artifacts.len(), "image reference");
+            let all = pluralize(self.artifacts.len(), "image reference");
             let reported = if addition.are_reported {
                 " (`cpcap lint` reports blanks as errors)"
             } else {
@@ -300,14 +301,14 @@ impl<'a> AddReport<'a> {
                 0,
                 format!("Fill in {all} in `providerConfig`, or use --artifacts{reported}:"),
             );
-            out.push(Block::Table(self.artifact_table()));
+            out.push(DocumentBlock::Table(self.artifact_table()));
         }
         if !self.flavors.is_empty() {
             out.blank();
-            out.push(Block::Table(self.flavor_table()));
+            out.push(DocumentBlock::Table(self.flavor_table()));
         }
         out.blank();
-        out.append(changes.view().text(Extent {
+        out.append(changes.view().text(ReportExtent {
             expand: false,
             max_impacts: MOST_IMPACTS,
             only_impacts: false,
@@ -334,7 +335,7 @@ impl<'a> AddReport<'a> {
             text.push_str(&format!(
                 " Unlike {}, it {}.",
                 self.like,
-                messages::and(&parts)
+                messages::join_with_and(&parts)
             ));
         }
         for version in self.deprecations() {
@@ -343,7 +344,7 @@ impl<'a> AddReport<'a> {
         if self.filled_artifacts > 0 {
             text.push_str(&format!(
                 " It has {} from --artifacts.",
-                count(self.filled_artifacts, "image reference")
+                pluralize(self.filled_artifacts, "image reference")
             ));
         } else if self.what == "image" && self.artifacts.is_empty() && !self.provider_unknown {
             text.push_str(&format!(
@@ -355,18 +356,19 @@ impl<'a> AddReport<'a> {
         text
     }
 
-    fn artifact_table(&self) -> Table {
+    fn artifact_table(&self) -> DocumentTable {
         let like = format!("Value in {}", self.like);
-        let mut table = Table::new(["Field", "Applies to", &like], Widths::Within);
+        let mut table = DocumentTable::new(["Field", "Applies to", &like], ColumnWidths::Within);
         for blank in &self.artifacts {
             let artifact = format!("{}:{} {}", blank.line, blank.column, blank.field);
-            table.row([artifact, what(blank), blank.like.to_owned()]);
+            table.row([artifact, describe_reference(blank), blank.like.to_owned()]);
         }
         table
     }
 
-    fn flavor_table(&self) -> Table {
-        let mut table = Table::new(["Selected flavor", "Machine types"], Widths::Within);
+    fn flavor_table(&self) -> DocumentTable {
+        let mut table =
+            DocumentTable::new(["Selected flavor", "Machine types"], ColumnWidths::Within);
         for group in &self.flavors {
             let flavor = match (group.fits, group.of) {
                 (false, _) => "— (incompatible)".to_owned(),
@@ -389,7 +391,7 @@ impl<'a> AddReport<'a> {
 }
 
 /// Describes the region and flavor of an image reference.
-fn what(artifact: &Artifact<'_>) -> String {
+fn describe_reference(artifact: &BlankReferenceJson<'_>) -> String {
     let parts: Vec<&str> = artifact.region.into_iter().chain(artifact.of).collect();
     parts.join(", ")
 }
@@ -398,3 +400,9 @@ fn what(artifact: &Artifact<'_>) -> String {
 fn plain(quoted: &str) -> String {
     quoted.replace('`', "")
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    BlankReferenceJson as Artifact, FlavorGroupJson as Flavor, LifecycleChangeJson as LeftOut,
+};

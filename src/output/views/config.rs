@@ -5,7 +5,7 @@ use serde::Serialize;
 use serde_json::{Map, Value};
 
 use crate::base::config::file::Schema;
-use crate::base::yaml::Step;
+use crate::base::yaml::AnnotationStep;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -69,11 +69,11 @@ enum JsonStep<'a> {
 pub fn json<'a>(
     file: Option<&'a str>,
     settings: &'a Map<String, Value>,
-    origins: &'a [(Vec<Step>, Origin)],
+    origins: &'a [(Vec<AnnotationStep>, Origin)],
 ) -> SettingsReport<'a> {
     let step = |step| match step {
-        &Step::Item(position) => JsonStep::Item(position),
-        Step::Key(key) => JsonStep::Key(key),
+        &AnnotationStep::Item(position) => JsonStep::Item(position),
+        AnnotationStep::Key(key) => JsonStep::Key(key),
     };
     let origins = origins.iter().map(|(path, origin)| JsonOrigin {
         path: path.iter().map(step).collect(),

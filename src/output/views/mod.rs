@@ -2,13 +2,13 @@
 
 pub mod add;
 mod artifact_name;
-pub mod changes;
 pub(crate) mod check;
 pub mod config;
 pub mod diff;
 pub mod maintain;
 pub mod match_;
 pub mod migrate;
+pub mod render;
 pub mod resolve;
 pub mod retire;
 pub mod rules;
@@ -17,3 +17,7 @@ pub mod uses;
 pub mod verbs;
 
 pub(crate) use artifact_name::short_artifact_name;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::render as changes;

@@ -5,7 +5,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::check::rules::Rule;
-use crate::output::{Block, Cell, Document, Style, Table, Widths};
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -39,12 +39,15 @@ struct JsonRule<'a> {
 
 /// The rules as a table.
 pub(crate) fn document(rules: &[&Rule]) -> Document {
-    let mut table = Table::new(
+    let mut table = DocumentTable::new(
         ["Rule", "Origin", "Severity", "Description"],
-        Widths::Within,
+        ColumnWidths::Within,
     );
     for rule in rules {
-        let severity = Cell::new(rule.severity.as_str(), Style::of(rule.severity));
+        let severity = TableCell::new(
+            rule.severity.as_str(),
+            TextStyle::for_severity(rule.severity),
+        );
         table.row([
             rule.name.into(),
             rule.origin.as_str().into(),
@@ -53,7 +56,7 @@ pub(crate) fn document(rules: &[&Rule]) -> Document {
         ]);
     }
     let mut document = Document::default();
-    document.push(Block::Table(table));
+    document.push(DocumentBlock::Table(table));
     document
 }
 

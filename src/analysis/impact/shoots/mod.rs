@@ -1,38 +1,44 @@
 //! Computes the impacts of a changed Shoot, including their interaction with a profile change.
 
-mod gets;
-mod known;
+mod image_selection;
+mod readable;
 mod windows;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use gets::gets;
-use known::KnownParts;
+use image_selection::select_pool_image;
+use readable::ReadableShootParts;
 
-use crate::analysis::impact::users::PoolUse;
-use crate::analysis::impact::{Cause, Entry, Impact, List, Moved, Refusal, Side, What};
-use crate::analysis::landscape::Item;
+use crate::analysis::impact::users::AffectedPool;
+use crate::analysis::impact::{
+    ArtifactReplacement, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
+    ProfileRevision, RejectionScope,
+};
+use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Gates;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{Place, Span};
-use crate::gardener::maintenance::{Cluster, Pool};
-use crate::gardener::shoot::{Known, Request, judge, least_nodes, stored};
+use crate::gardener::maintenance::{Cluster, MaintainedPool};
+use crate::gardener::shoot::{
+    ProfileAvailability, ShootRequest, admit_shoot, default_shoot, minimum_node_count,
+};
 
 /// One revision of a Shoot.
 #[derive(Clone, Copy, Debug)]
-pub struct OfShoot<'s, 'a> {
-    pub item: &'a Item<'a>,
+pub struct ShootRevision<'s, 'a> {
+    pub item: &'a DecodedObject<'a>,
     /// Its profile in that revision, if known.
-    pub profile: Option<&'s Side<'a>>,
+    pub profile: Option<&'s ProfileRevision<'a>>,
 }
 
-impl<'s, 'a> OfShoot<'s, 'a> {
-    fn known(self) -> Known<'s, 'a> {
-        self.profile.map_or(Known::Absent { family: None }, |side| {
-            Known::Offer(&side.offer)
-        })
+impl<'s, 'a> ShootRevision<'s, 'a> {
+    fn known(self) -> ProfileAvailability<'s, 'a> {
+        self.profile
+            .map_or(ProfileAvailability::Absent { family: None }, |side| {
+                ProfileAvailability::Offer(&side.offer)
+            })
     }
 
     fn place(self, span: Span) -> Option<Place> {
@@ -46,19 +52,23 @@ impl<'s, 'a> OfShoot<'s, 'a> {
 /// Compares two revisions of a Shoot after defaulting. Effects of a profile change on pools that
 /// keep their machine type and image are reported with the profile instead.
 #[must_use]
-pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec<Impact<'a>> {
+pub fn compare<'a>(
+    old: ShootRevision<'_, 'a>,
+    new: ShootRevision<'_, 'a>,
+    now: Time,
+) -> Vec<Impact<'a>> {
     let (Some(written_before), Some(written)) = (old.item.shoot(), new.item.shoot()) else {
         return Vec::new();
     };
     let (written_before, written) = (&written_before, &written);
-    let before = stored(written_before, old.known()).shoot;
-    let request = Request {
+    let before = default_shoot(written_before, old.known()).shoot;
+    let request = ShootRequest {
         profile: new.known(),
         old: Some((written_before, old.known())),
         create: false,
         gates: Gates::default(),
     };
-    let judged = judge(written, request);
+    let judged = admit_shoot(written, request);
     let refused: BTreeSet<usize> = judged
         .faults()
         .filter(|fault| fault.error.is_some())
@@ -73,12 +83,12 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
         .filter(|(at, _)| refused.contains(at))
         .map(|(_, worker)| *worker.name)
         .collect_ordered();
-    let moved = profile(&before) != profile(&after);
-    let user = PoolUse {
+    let moved = format_reference(&before) != format_reference(&after);
+    let user = AffectedPool {
         region: *after.region,
-        ..PoolUse::whole(new.item)
+        ..AffectedPool::whole(new.item)
     };
-    let mut comparison = Pen {
+    let mut comparison = ShootComparison {
         old,
         new,
         user,
@@ -88,31 +98,39 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
     };
 
     comparison.compare_cluster_fields((&before, &after), (written_before, written));
-    let known = KnownParts::new([(old, written_before), (new, written)]);
+    let known = ReadableShootParts::new([(old, written_before), (new, written)]);
     if known.pools {
         comparison.auto_update((&before, &after), (written_before, written));
-        comparison.nodes(
+        comparison.compare_node_count(
             (&before, &after),
             (written_before.workers.span, written.workers.span),
         );
     }
 
-    let (pools_before, pools) = (by_name(&before), by_name(&after));
-    let (workers_before, workers) = (by_name(written_before), by_name(written));
+    let (pools_before, pools) = (workers_by_name(&before), workers_by_name(&after));
+    let (workers_before, workers) = (workers_by_name(written_before), workers_by_name(written));
     let clusters = (Cluster::new(&before), Cluster::new(&after));
-    let windows = (pools_of(&clusters.0), pools_of(&clusters.1));
+    let windows = (pools_by_name(&clusters.0), pools_by_name(&clusters.1));
     if known.kubernetes {
         comparison.control_plane(&clusters);
     }
     for (name, worker) in &pools_before {
         if known.pools && !pools.contains_key(name) {
-            comparison.came_or_went(What::Removed, worker, workers_before.get(name).copied());
+            comparison.report_added_or_removed(
+                ImpactDetail::Removed,
+                worker,
+                workers_before.get(name).copied(),
+            );
         }
     }
     for (name, worker) in &pools {
         let Some(worker_before) = pools_before.get(name) else {
             if known.pools {
-                comparison.came_or_went(What::Added, worker, workers.get(name).copied());
+                comparison.report_added_or_removed(
+                    ImpactDetail::Added,
+                    worker,
+                    workers.get(name).copied(),
+                );
             }
             continue;
         };
@@ -121,7 +139,7 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
             workers_before.get(name).copied(),
             workers.get(name).copied(),
         );
-        comparison.fields((&before, worker_before), (&after, worker), spans);
+        comparison.compare_pool_fields((&before, worker_before), (&after, worker), spans);
         if !known.pool(name) {
             continue;
         }
@@ -130,7 +148,7 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
             comparison.place(new, spans.1),
         );
         let is_refused = refused.contains(name);
-        comparison.gets(
+        comparison.compare_selection(
             (&before, worker_before),
             (&after, worker),
             places,
@@ -148,12 +166,12 @@ pub fn compare<'a>(old: OfShoot<'_, 'a>, new: OfShoot<'_, 'a>, now: Time) -> Vec
     comparison.found
 }
 
-fn text(value: &str) -> Option<String> {
+fn non_empty(value: &str) -> Option<String> {
     (!value.is_empty()).then(|| value.to_owned())
 }
 
 /// Formats the profile reference, for example `CloudProfile aws`.
-fn profile(shoot: &Shoot<'_>) -> Option<String> {
+fn format_reference(shoot: &Shoot<'_>) -> Option<String> {
     let reference = shoot.profile()?;
     let kind = if reference.kind.is_empty() {
         "CloudProfile"
@@ -164,7 +182,7 @@ fn profile(shoot: &Shoot<'_>) -> Option<String> {
 }
 
 /// Indexes worker pools by name. Like the API server, keeps the first of any duplicates.
-fn by_name<'s, 'a>(shoot: &'s Shoot<'a>) -> BTreeMap<&'a str, &'s Worker<'a>> {
+fn workers_by_name<'s, 'a>(shoot: &'s Shoot<'a>) -> BTreeMap<&'a str, &'s Worker<'a>> {
     let mut pools = BTreeMap::new();
     for worker in shoot.workers.iter() {
         pools.entry(*worker.name).or_insert(worker);
@@ -173,7 +191,7 @@ fn by_name<'s, 'a>(shoot: &'s Shoot<'a>) -> BTreeMap<&'a str, &'s Worker<'a>> {
 }
 
 /// Indexes the maintenance view of the worker pools by name.
-fn pools_of<'s, 'a>(cluster: &'s Cluster<'a>) -> BTreeMap<&'a str, &'s Pool<'a>> {
+fn pools_by_name<'s, 'a>(cluster: &'s Cluster<'a>) -> BTreeMap<&'a str, &'s MaintainedPool<'a>> {
     let mut pools = BTreeMap::new();
     for pool in &cluster.pools {
         pools.entry(pool.name).or_insert(pool);
@@ -182,7 +200,7 @@ fn pools_of<'s, 'a>(cluster: &'s Cluster<'a>) -> BTreeMap<&'a str, &'s Pool<'a>>
 }
 
 /// The location of a pool's field, or of its name if the field is omitted.
-fn span_of(worker: Option<&Worker<'_>>, list: List) -> Span {
+fn span_of(worker: Option<&Worker<'_>>, list: ImpactEntryKind) -> Span {
     let Some(worker) = worker else {
         return Span::default();
     };
@@ -194,14 +212,14 @@ fn span_of(worker: Option<&Worker<'_>>, list: List) -> Span {
         }
     });
     match list {
-        List::MachineType => worker.machine_type.span,
-        List::ImageVersion => image.unwrap_or(worker.name.span),
-        List::Architecture if worker.architecture.is_some() => worker.architecture.span,
-        List::KubernetesVersion => worker
+        ImpactEntryKind::MachineType => worker.machine_type.span,
+        ImpactEntryKind::ImageVersion => image.unwrap_or(worker.name.span),
+        ImpactEntryKind::Architecture if worker.architecture.is_some() => worker.architecture.span,
+        ImpactEntryKind::KubernetesVersion => worker
             .kubernetes_version()
             .map_or(worker.name.span, |version| version.span),
-        List::Zone if !worker.zones.is_empty() => worker.zones.span,
-        List::VolumeType | List::Volume => worker
+        ImpactEntryKind::Zone if !worker.zones.is_empty() => worker.zones.span,
+        ImpactEntryKind::VolumeType | ImpactEntryKind::Volume => worker
             .volume
             .as_ref()
             .map_or(worker.name.span, |volume| volume.at),
@@ -210,7 +228,7 @@ fn span_of(worker: Option<&Worker<'_>>, list: List) -> Span {
 }
 
 /// Formats a pool's image, for example `gardenlinux 1877.2.0`.
-fn image(worker: &Worker<'_>) -> Option<String> {
+fn format_image(worker: &Worker<'_>) -> Option<String> {
     let image = worker.image.as_ref()?;
     Some(
         format!("{} {}", *image.name, image.version.unwrap_or_default())
@@ -219,20 +237,20 @@ fn image(worker: &Worker<'_>) -> Option<String> {
     )
 }
 
-struct Pen<'s, 'a> {
-    old: OfShoot<'s, 'a>,
-    new: OfShoot<'s, 'a>,
-    user: PoolUse<'a>,
+struct ShootComparison<'s, 'a> {
+    old: ShootRevision<'s, 'a>,
+    new: ShootRevision<'s, 'a>,
+    user: AffectedPool<'a>,
     moved: bool,
     now: Time,
     found: Vec<Impact<'a>>,
 }
 
-impl<'a> Pen<'_, 'a> {
+impl<'a> ShootComparison<'_, 'a> {
     fn add(
         &mut self,
-        what: What<'a>,
-        causes: Vec<Cause>,
+        what: ImpactDetail<'a>,
+        causes: Vec<ImpactCause>,
         (was, is): (Option<String>, Option<String>),
     ) -> &mut Impact<'a> {
         let mut impact = Impact::new(what, causes);
@@ -244,14 +262,19 @@ impl<'a> Pen<'_, 'a> {
     }
 
     /// Reports a changed field of the Shoot.
-    fn says(&mut self, list: List, (was, is): (Option<String>, Option<String>), at: (Span, Span)) {
+    fn report_field(
+        &mut self,
+        list: ImpactEntryKind,
+        (was, is): (Option<String>, Option<String>),
+        at: (Span, Span),
+    ) {
         let name = is.clone().or_else(|| was.clone()).unwrap_or_default();
-        self.says_of(Entry::new(list, name), (was, is), at);
+        self.report_entry(ImpactEntry::new(list, name), (was, is), at);
     }
 
-    fn says_of(
+    fn report_entry(
         &mut self,
-        entry: Entry<'a>,
+        entry: ImpactEntry<'a>,
         (was, is): (Option<String>, Option<String>),
         at: (Span, Span),
     ) {
@@ -259,12 +282,16 @@ impl<'a> Pen<'_, 'a> {
             return;
         }
         let places = (self.old.place(at.0), self.new.place(at.1));
-        let impact = self.add(What::Changed, vec![Cause::ChangedShoot], (was, is));
+        let impact = self.add(
+            ImpactDetail::Changed,
+            vec![ImpactCause::ChangedShoot],
+            (was, is),
+        );
         impact.entry = Some(entry);
         (impact.old, impact.new) = places;
     }
 
-    fn place(&self, side: OfShoot<'_, 'a>, worker: Option<&Worker<'a>>) -> Option<Place> {
+    fn place(&self, side: ShootRevision<'_, 'a>, worker: Option<&Worker<'a>>) -> Option<Place> {
         side.place(worker?.name.span)
     }
 
@@ -280,22 +307,26 @@ impl<'a> Pen<'_, 'a> {
                 .map_or(shoot.at, |reference| reference.name.span)
         };
         let at = (reference(written_before), reference(written));
-        self.says(List::Profile, (profile(before), profile(after)), at);
+        self.report_field(
+            ImpactEntryKind::Profile,
+            (format_reference(before), format_reference(after)),
+            at,
+        );
         let at = (
             written_before.kubernetes_version.span,
             written.kubernetes_version.span,
         );
-        self.says(
-            List::KubernetesVersion,
+        self.report_field(
+            ImpactEntryKind::KubernetesVersion,
             (
-                text(*before.kubernetes_version),
-                text(*after.kubernetes_version),
+                non_empty(*before.kubernetes_version),
+                non_empty(*after.kubernetes_version),
             ),
             at,
         );
-        self.says(
-            List::Region,
-            (text(*before.region), text(*after.region)),
+        self.report_field(
+            ImpactEntryKind::Region,
+            (non_empty(*before.region), non_empty(*after.region)),
             (written_before.region.span, written.region.span),
         );
     }
@@ -318,25 +349,25 @@ impl<'a> Pen<'_, 'a> {
                 .filter(|(on, _)| *on)
                 .map(|(_, what)| what)
                 .collect();
-            text(&moves.join(" and "))
+            non_empty(&moves.join(" and "))
         };
         let at = |shoot: &Shoot<'a>| shoot.auto_update.map_or(shoot.at, |auto| auto.at);
-        self.says_of(
-            Entry::new(List::AutoUpdate, "autoUpdate"),
+        self.report_entry(
+            ImpactEntry::new(ImpactEntryKind::AutoUpdate, "autoUpdate"),
             (describe(before), describe(after)),
             (at(written.0), at(written.1)),
         );
     }
 
     /// Compares the minimum node count, if the profile has a node limit.
-    fn nodes(&mut self, (before, after): (&Shoot<'a>, &Shoot<'a>), at: (Span, Span)) {
-        let limit = |side: OfShoot<'_, 'a>| {
+    fn compare_node_count(&mut self, (before, after): (&Shoot<'a>, &Shoot<'a>), at: (Span, Span)) {
+        let limit = |side: ShootRevision<'_, 'a>| {
             side.profile
                 .and_then(|side| *side.usable.profile.max_nodes_total)
         };
         let (limits, sums) = (
             (limit(self.old), limit(self.new)),
-            (least_nodes(before), least_nodes(after)),
+            (minimum_node_count(before), minimum_node_count(after)),
         );
         if sums.0 == sums.1 || limits.0.is_none() && limits.1.is_none() {
             return;
@@ -347,14 +378,14 @@ impl<'a> Pen<'_, 'a> {
                 |most| format!("at least {sum} nodes of {most}"),
             ))
         };
-        self.says_of(
-            Entry::new(List::Limit, "maxNodesTotal"),
+        self.report_entry(
+            ImpactEntry::new(ImpactEntryKind::Limit, "maxNodesTotal"),
             (describe(sums.0, limits.0), describe(sums.1, limits.1)),
             at,
         );
     }
 
-    fn fields(
+    fn compare_pool_fields(
         &mut self,
         (shoot_before, before): (&Shoot<'a>, &Worker<'a>),
         (shoot, after): (&Shoot<'a>, &Worker<'a>),
@@ -365,9 +396,9 @@ impl<'a> Pen<'_, 'a> {
         // control plane's change is reported.
         let kubernetes = |shoot: &Shoot<'a>, worker: &Worker<'a>| match (own(before), own(after)) {
             (None, None) => None,
-            _ => text(own(worker).unwrap_or(*shoot.kubernetes_version)),
+            _ => non_empty(own(worker).unwrap_or(*shoot.kubernetes_version)),
         };
-        let volume = |worker: &Worker<'a>| worker.volume_type().and_then(|name| text(*name));
+        let volume = |worker: &Worker<'a>| worker.volume_type().and_then(|name| non_empty(*name));
         // The volume size matters only if the profile sets a minimum.
         let sized = [self.old, self.new].iter().any(|side| {
             let offer = side.profile.map(|side| &side.offer);
@@ -398,10 +429,10 @@ impl<'a> Pen<'_, 'a> {
                 .volume
                 .as_ref()
                 .filter(|_| sized)
-                .and_then(|volume| text(*volume.size))
+                .and_then(|volume| non_empty(*volume.size))
         };
         let zones = |worker: &Worker<'a>| {
-            text(
+            non_empty(
                 &worker
                     .zones
                     .iter()
@@ -411,38 +442,47 @@ impl<'a> Pen<'_, 'a> {
             )
         };
         let fields = [
-            (List::Zone, zones(before), zones(after)),
-            (List::Volume, size(before), size(after)),
+            (ImpactEntryKind::Zone, zones(before), zones(after)),
+            (ImpactEntryKind::Volume, size(before), size(after)),
             (
-                List::MachineType,
-                text(*before.machine_type),
-                text(*after.machine_type),
-            ),
-            (List::ImageVersion, image(before), image(after)),
-            (
-                List::Architecture,
-                before.architecture.and_then(text),
-                after.architecture.and_then(text),
+                ImpactEntryKind::MachineType,
+                non_empty(*before.machine_type),
+                non_empty(*after.machine_type),
             ),
             (
-                List::KubernetesVersion,
+                ImpactEntryKind::ImageVersion,
+                format_image(before),
+                format_image(after),
+            ),
+            (
+                ImpactEntryKind::Architecture,
+                before.architecture.and_then(non_empty),
+                after.architecture.and_then(non_empty),
+            ),
+            (
+                ImpactEntryKind::KubernetesVersion,
                 kubernetes(shoot_before, before),
                 kubernetes(shoot, after),
             ),
-            (List::VolumeType, volume(before), volume(after)),
+            (ImpactEntryKind::VolumeType, volume(before), volume(after)),
         ];
         for (list, was, is) in fields {
-            self.says(list, (was, is), (span_of(at.0, list), span_of(at.1, list)));
+            self.report_field(list, (was, is), (span_of(at.0, list), span_of(at.1, list)));
         }
     }
 
-    fn came_or_went(&mut self, what: What<'a>, worker: &Worker<'a>, written: Option<&Worker<'a>>) {
-        let gets = image(worker).map_or_else(
+    fn report_added_or_removed(
+        &mut self,
+        what: ImpactDetail<'a>,
+        worker: &Worker<'a>,
+        written: Option<&Worker<'a>>,
+    ) {
+        let gets = format_image(worker).map_or_else(
             || (*worker.machine_type).to_owned(),
             |image| format!("{} with {image}", *worker.machine_type),
         );
-        let span = span_of(written, List::WorkerPool);
-        let went = matches!(what, What::Removed);
+        let span = span_of(written, ImpactEntryKind::WorkerPool);
+        let went = matches!(what, ImpactDetail::Removed);
         let (old, new) = if went {
             (self.old.place(span), None)
         } else {
@@ -451,34 +491,34 @@ impl<'a> Pen<'_, 'a> {
         self.user.pool = *worker.name;
         let impact = self.add(
             what,
-            vec![Cause::ChangedShoot],
+            vec![ImpactCause::ChangedShoot],
             if went {
                 (Some(gets), None)
             } else {
                 (None, Some(gets))
             },
         );
-        impact.entry = Some(Entry::new(List::WorkerPool, *worker.name));
+        impact.entry = Some(ImpactEntry::new(ImpactEntryKind::WorkerPool, *worker.name));
         (impact.old, impact.new) = (old, new);
         self.user.pool = "";
     }
 
     /// Attributes an impact to the Shoot change, the profile change or both, depending on which
     /// would cause it alone.
-    fn attribution(&self, shoot: bool, profile: bool) -> Vec<Cause> {
+    fn attribution(&self, shoot: bool, profile: bool) -> Vec<ImpactCause> {
         let mut causes = Vec::new();
         if shoot || self.moved || !profile {
-            causes.push(Cause::ChangedShoot);
+            causes.push(ImpactCause::ChangedShoot);
         }
         if profile && !self.moved {
-            causes.push(Cause::ChangedProfile);
+            causes.push(ImpactCause::ChangedProfile);
         }
         causes
     }
 
     /// Compares a pool's compatibility, flavor and provider image. `refused` says that the API
     /// server rejects the new pool.
-    fn gets(
+    fn compare_selection(
         &mut self,
         (shoot_before, before): (&Shoot<'a>, &Worker<'a>),
         (shoot, after): (&Shoot<'a>, &Worker<'a>),
@@ -489,23 +529,23 @@ impl<'a> Pen<'_, 'a> {
             return;
         }
         let (was, is) = (
-            gets(self.old.profile, shoot_before, before),
-            gets(self.new.profile, shoot, after),
+            select_pool_image(self.old.profile, shoot_before, before),
+            select_pool_image(self.new.profile, shoot, after),
         );
         let (own, others) = (
-            gets(self.old.profile, shoot, after),
-            gets(self.new.profile, shoot_before, before),
+            select_pool_image(self.old.profile, shoot, after),
+            select_pool_image(self.new.profile, shoot_before, before),
         );
         let mut changes = Vec::new();
-        let impossible = What::Impossible {
-            refusal: refused.then_some(Refusal::Change),
+        let impossible = ImpactDetail::Impossible {
+            refusal: refused.then_some(RejectionScope::Change),
             gone: false,
         };
         match (was.fits, is.fits) {
             (false, false) => {}
             (false, true) if refused => {}
             (true, true) if refused => {
-                changes.push((impossible, vec![Cause::ChangedShoot], (None, None)));
+                changes.push((impossible, vec![ImpactCause::ChangedShoot], (None, None)));
             }
             (true, false) => {
                 changes.push((
@@ -515,7 +555,7 @@ impl<'a> Pen<'_, 'a> {
                 ));
             }
             (false, true) => changes.push((
-                What::Compatible,
+                ImpactDetail::Compatible,
                 self.attribution(own.fits, others.fits),
                 (None, None),
             )),
@@ -523,34 +563,34 @@ impl<'a> Pen<'_, 'a> {
                 if was.flavor != is.flavor {
                     let attribution =
                         self.attribution(own.flavor != was.flavor, others.flavor != was.flavor);
-                    changes.push((What::Flavor, attribution, (was.flavor, is.flavor)));
+                    changes.push((ImpactDetail::Flavor, attribution, (was.flavor, is.flavor)));
                 }
                 if was.artifact != is.artifact {
                     let attribution = self.attribution(
                         own.artifact != was.artifact,
                         others.artifact != was.artifact,
                     );
-                    let moves = vec![Moved {
+                    let moves = vec![ArtifactReplacement {
                         image: 0,
                         region: *shoot.region,
                         before: was.artifact,
                         after: is.artifact,
                     }];
                     let what = match is.missing {
-                        Some(missing) => What::NoArtifact(missing, moves),
-                        None => What::Artifact(moves),
+                        Some(missing) => ImpactDetail::NoArtifact(missing, moves),
+                        None => ImpactDetail::Artifact(moves),
                     };
                     changes.push((what, attribution, (None, None)));
                 }
             }
         }
-        let runs = |worker: &Worker<'a>| (*worker.machine_type, image(worker));
+        let runs = |worker: &Worker<'a>| (*worker.machine_type, format_image(worker));
         let alike = runs(before) == runs(after);
         for (what, attribution, texts) in changes {
-            let is_impossible = matches!(what, What::Impossible { .. });
+            let is_impossible = matches!(what, ImpactDetail::Impossible { .. });
             // This pool keeps its machine type and image, so the impact is reported with the
             // profile.
-            if alike && !is_impossible && attribution == [Cause::ChangedProfile] {
+            if alike && !is_impossible && attribution == [ImpactCause::ChangedProfile] {
                 continue;
             }
             let impact = self.add(what, attribution, texts);

@@ -1,14 +1,14 @@
 //! Compares the next maintenance window of a changed Shoot.
 
-use super::Pen;
+use super::ShootComparison;
 use crate::analysis::impact::pools::{image_window, kubernetes_window, missing_artifact};
-use crate::analysis::impact::{Entry, List, Side, What};
+use crate::analysis::impact::{ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision};
 use crate::base::source::Place;
-use crate::gardener::maintenance::{Cluster, Plan, Pool};
+use crate::gardener::maintenance::{Cluster, MaintainedPool, MaintenancePlan};
 
 /// Reduces a cluster to at most one pool. Other pools do not affect the result, and there may be
 /// many.
-fn with_only<'a>(cluster: &Cluster<'a>, pool: Option<&Pool<'a>>) -> Cluster<'a> {
+fn with_only<'a>(cluster: &Cluster<'a>, pool: Option<&MaintainedPool<'a>>) -> Cluster<'a> {
     Cluster {
         kubernetes: cluster.kubernetes,
         auto_update: cluster.auto_update,
@@ -16,7 +16,7 @@ fn with_only<'a>(cluster: &Cluster<'a>, pool: Option<&Pool<'a>>) -> Cluster<'a> 
     }
 }
 
-impl<'a> Pen<'_, 'a> {
+impl<'a> ShootComparison<'_, 'a> {
     /// Compares the next window for the control plane.
     pub(super) fn control_plane(&mut self, clusters: &(Cluster<'a>, Cluster<'a>)) {
         let clusters = (with_only(&clusters.0, None), with_only(&clusters.1, None));
@@ -24,7 +24,7 @@ impl<'a> Pen<'_, 'a> {
         self.plans(
             &clusters,
             |plan| kubernetes_window(plan),
-            Entry::new(List::KubernetesVersion, name),
+            ImpactEntry::new(ImpactEntryKind::KubernetesVersion, name),
             (None, None),
         );
     }
@@ -33,7 +33,7 @@ impl<'a> Pen<'_, 'a> {
     pub(super) fn window(
         &mut self,
         clusters: &(Cluster<'a>, Cluster<'a>),
-        pools: (Option<&Pool<'a>>, Option<&Pool<'a>>),
+        pools: (Option<&MaintainedPool<'a>>, Option<&MaintainedPool<'a>>),
         places: (Option<Place>, Option<Place>),
     ) {
         let Some(image) = pools.1.and_then(|pool| pool.image) else {
@@ -46,7 +46,7 @@ impl<'a> Pen<'_, 'a> {
         self.plans(
             &clusters,
             |plan| image_window(&plan.images),
-            Entry::under(List::ImageVersion, image.name, image.version),
+            ImpactEntry::nested(ImpactEntryKind::ImageVersion, image.name, image.version),
             places,
         );
     }
@@ -55,19 +55,20 @@ impl<'a> Pen<'_, 'a> {
     fn plans(
         &mut self,
         (before, after): &(Cluster<'a>, Cluster<'a>),
-        outcome: impl Fn(&Plan<'a>) -> Option<String>,
-        entry: Entry<'a>,
+        outcome: impl Fn(&MaintenancePlan<'a>) -> Option<String>,
+        entry: ImpactEntry<'a>,
         (old, new): (Option<Place>, Option<Place>),
     ) {
         let (Some(profile_before), Some(profile)) = (self.old.profile, self.new.profile) else {
             return;
         };
         let now = self.now;
-        let result =
-            |side: &Side<'a>, cluster: &Cluster<'a>| outcome(&side.maintenance.plan(cluster, now));
+        let result = |side: &ProfileRevision<'a>, cluster: &Cluster<'a>| {
+            outcome(&side.maintenance.plan(cluster, now))
+        };
         let (was, is) = (result(profile_before, before), result(profile, after));
         let region = self.user.region;
-        let missing = |side: &Side<'a>, cluster: &Cluster<'a>, target: Option<&str>| {
+        let missing = |side: &ProfileRevision<'a>, cluster: &Cluster<'a>, target: Option<&str>| {
             missing_artifact(
                 side,
                 cluster.pools.first()?,
@@ -84,7 +85,7 @@ impl<'a> Pen<'_, 'a> {
             result(profile_before, after) != was,
             result(profile, before) != was,
         );
-        let impact = self.add(What::Maintenance(missing), attribution, (was, is));
+        let impact = self.add(ImpactDetail::Maintenance(missing), attribution, (was, is));
         if impact.missing().is_some() {
             impact.regions.push(region);
         }

@@ -3,10 +3,10 @@
 use std::collections::HashSet;
 
 use crate::base::config::Gates;
-use crate::base::config::file::read::{Entry, Reader};
+use crate::base::config::file::read::{ConfigEntry, ConfigParser};
 use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
-use crate::base::yaml::{NodeId, Value};
+use crate::base::yaml::{NodeId, NodeValue};
 
 const LANDSCAPE_KEYS: [&str; 5] = [
     "name",
@@ -60,7 +60,7 @@ pub struct HelmRelease {
     pub namespace: Option<String>,
 }
 
-impl Reader<'_, '_> {
+impl ConfigParser<'_, '_> {
     pub(super) fn landscapes(&mut self, node: NodeId, field: &str) -> Vec<LandscapeConfig> {
         let mut names = HashSet::new();
         let mut landscapes = Vec::new();
@@ -77,7 +77,7 @@ impl Reader<'_, '_> {
 
     fn landscape(&mut self, item: NodeId, field: &str) -> LandscapeConfig {
         let mut landscape = LandscapeConfig::default();
-        for Entry { key, node, span } in self.entries(item, field, &LANDSCAPE_KEYS) {
+        for ConfigEntry { key, node, span } in self.entries(item, field, &LANDSCAPE_KEYS) {
             let path = format!("{field}.{key}");
             match key {
                 "name" => landscape.name = self.identifier(node, &path).unwrap_or_default(),
@@ -112,7 +112,7 @@ impl Reader<'_, '_> {
             self.problem(self.tree.span(item), field, message);
             return None;
         }
-        let Entry { key, node, .. } = self.entries(item, field, &SOURCE_KEYS).pop()?;
+        let ConfigEntry { key, node, .. } = self.entries(item, field, &SOURCE_KEYS).pop()?;
         let path = format!("{field}.{key}");
         match key {
             "path" => self.string(node, &path, "a path").map(ManifestSource::Path),
@@ -125,7 +125,7 @@ impl Reader<'_, '_> {
 
     fn helm_release(&mut self, item: NodeId, field: &str) -> HelmRelease {
         let mut release = HelmRelease::default();
-        for Entry { key, node, .. } in self.entries(item, field, &HELM_KEYS) {
+        for ConfigEntry { key, node, .. } in self.entries(item, field, &HELM_KEYS) {
             let path = format!("{field}.{key}");
             match key {
                 "chart" => release.chart = self.string(node, &path, "a path").unwrap_or_default(),
@@ -143,9 +143,9 @@ impl Reader<'_, '_> {
 
     fn variables(&mut self, map: NodeId, field: &str) -> Vec<(String, String)> {
         let mut variables = Vec::new();
-        for Entry { key, node, .. } in self.entries(map, field, &[]) {
+        for ConfigEntry { key, node, .. } in self.entries(map, field, &[]) {
             let value = match self.tree.value(node) {
-                Value::String(text) => Some(text.to_owned()),
+                NodeValue::String(text) => Some(text.to_owned()),
                 _ => self.string(node, &format!("{field}.{key}"), "a string or a number"),
             };
             variables.extend(value.map(|value| (key.to_owned(), value)));

@@ -18,7 +18,7 @@ use crate::base::source::Span;
 
 pub use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
 pub use policy::{AcceptedRisk, CheckPolicy, RISK_NAMES};
-pub use read::{KEYS, Words, read, read_configuration};
+pub use read::{KEYS, ValueParsers, read, read_configuration};
 pub use schema::Schema;
 
 /// The name of the file.
@@ -71,7 +71,7 @@ pub struct ConfigFile {
     /// `baseline`: a path relative to the file.
     pub baseline: Option<Spanned<String>>,
     /// `overrides`: choices for some files.
-    pub overrides: Vec<Override>,
+    pub overrides: Vec<PathOverride>,
 }
 
 /// The rules that count, with their severities.
@@ -87,7 +87,7 @@ pub struct RuleChoice {
 
 /// A choice for some files.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Override {
+pub struct PathOverride {
     /// Patterns of paths relative to the file.
     pub paths: Vec<Spanned<String>>,
     /// The choice of rules for these files.
@@ -96,7 +96,7 @@ pub struct Override {
 
 /// Something wrong with a configuration file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
+pub struct ConfigProblem {
     /// The bytes of the key or value that is wrong.
     pub span: Span,
     /// The path to the value.
@@ -116,3 +116,7 @@ impl fmt::Display for ProviderRules {
         })
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{ConfigProblem as Problem, PathOverride as Override, ValueParsers as Words};

@@ -1,6 +1,6 @@
 //! The `check` section: which risks fail `cpcap check`.
 
-use crate::base::config::file::read::{Entry, Reader};
+use crate::base::config::file::read::{ConfigEntry, ConfigParser};
 use crate::base::model::time::Time;
 use crate::base::yaml::NodeId;
 
@@ -57,10 +57,10 @@ pub struct AcceptedRisk {
     pub until: Option<Time>,
 }
 
-impl Reader<'_, '_> {
+impl ConfigParser<'_, '_> {
     pub(super) fn policy(&mut self, map: NodeId, field: &str) -> CheckPolicy {
         let mut policy = CheckPolicy::default();
-        for Entry { key, node, .. } in self.entries(map, field, &POLICY_KEYS) {
+        for ConfigEntry { key, node, .. } in self.entries(map, field, &POLICY_KEYS) {
             let path = format!("{field}.{key}");
             match key {
                 "fail-on" => {
@@ -87,12 +87,12 @@ impl Reader<'_, '_> {
 
     fn accepted_risk(&mut self, item: NodeId, field: &str) -> AcceptedRisk {
         let mut accepted = AcceptedRisk::default();
-        for Entry { key, node, .. } in self.entries(item, field, &ACCEPTANCE_KEYS) {
+        for ConfigEntry { key, node, .. } in self.entries(item, field, &ACCEPTANCE_KEYS) {
             let path = format!("{field}.{key}");
             match key {
                 "risk" => accepted.risk = self.risk(node, &path).unwrap_or_default(),
                 "reason" => {
-                    accepted.reason = self.string(node, &path, "a reason").unwrap_or_default()
+                    accepted.reason = self.string(node, &path, "a reason").unwrap_or_default();
                 }
                 "landscape" => accepted.landscape = self.string(node, &path, "a landscape name"),
                 "shoots" => {

@@ -1,15 +1,17 @@
 //! From the tree of a configuration file to its values. Every problem points at its bytes; a value
 //! with a problem is left out.
 
-use crate::base::config::file::{ConfigFile, Configuration, Override, Problem, RuleChoice};
+use crate::base::config::file::{
+    ConfigFile, ConfigProblem, Configuration, PathOverride, RuleChoice,
+};
 use crate::base::config::{Gates, ProviderRules};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
-use crate::base::model::near::near;
+use crate::base::model::spelling::near;
 use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
-use crate::base::yaml::{Document, Kind, NodeId, Tree, Value};
+use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree, YamlDocument};
 
 /// The keys of the file, in the order of its documentation.
 pub const KEYS: [&str; 12] = [
@@ -34,7 +36,7 @@ const NO_KEYS: [&str; 0] = [];
 
 /// Words that this room does not know.
 #[derive(Clone, Copy, Debug)]
-pub struct Words {
+pub struct ValueParsers {
     /// Whether a text names rules; else what is wrong with it.
     pub selector: fn(&str) -> Result<String, String>,
     /// Whose rules a word names; else what is wrong with it.
@@ -45,7 +47,11 @@ pub struct Words {
 
 /// Parses the general settings of a configuration file.
 #[must_use]
-pub fn read(documents: &[Document<'_>], text: &str, words: Words) -> (ConfigFile, Vec<Problem>) {
+pub fn read(
+    documents: &[YamlDocument<'_>],
+    text: &str,
+    words: ValueParsers,
+) -> (ConfigFile, Vec<ConfigProblem>) {
     let (configuration, problems) = read_configuration(documents, text, words);
     (configuration.general, problems)
 }
@@ -53,10 +59,10 @@ pub fn read(documents: &[Document<'_>], text: &str, words: Words) -> (ConfigFile
 /// Parses a configuration file and collects its problems. An empty file sets nothing.
 #[must_use]
 pub fn read_configuration(
-    documents: &[Document<'_>],
+    documents: &[YamlDocument<'_>],
     text: &str,
-    words: Words,
-) -> (Configuration, Vec<Problem>) {
+    words: ValueParsers,
+) -> (Configuration, Vec<ConfigProblem>) {
     let mut file = Configuration::default();
     let Some((document, root)) = documents
         .first()
@@ -64,7 +70,7 @@ pub fn read_configuration(
     else {
         return (file, Vec::new());
     };
-    let mut reader = Reader {
+    let mut reader = ConfigParser {
         tree: &document.tree,
         text,
         words,
@@ -86,22 +92,22 @@ pub fn read_configuration(
 }
 
 /// An entry of a map.
-pub(super) struct Entry<'t> {
+pub(super) struct ConfigEntry<'t> {
     pub key: &'t str,
     pub span: Span,
     pub node: NodeId,
 }
 
-pub(super) struct Reader<'t, 's> {
+pub(super) struct ConfigParser<'t, 's> {
     pub tree: &'t Tree<'s>,
     text: &'t str,
-    words: Words,
-    problems: Vec<Problem>,
+    words: ValueParsers,
+    problems: Vec<ConfigProblem>,
 }
 
-impl<'t> Reader<'t, '_> {
+impl<'t> ConfigParser<'t, '_> {
     pub(super) fn problem(&mut self, span: Span, field: &str, message: impl Into<String>) {
-        self.problems.push(Problem {
+        self.problems.push(ConfigProblem {
             span,
             field: field.to_owned(),
             message: message.into(),
@@ -116,7 +122,7 @@ impl<'t> Reader<'t, '_> {
         message: impl Into<String>,
         help: impl Into<String>,
     ) {
-        self.problems.push(Problem {
+        self.problems.push(ConfigProblem {
             span,
             field: field.to_owned(),
             message: message.into(),
@@ -126,7 +132,9 @@ impl<'t> Reader<'t, '_> {
 
     fn top(&mut self, root: NodeId, configuration: &mut Configuration) {
         let file = &mut configuration.general;
-        for Entry { key, node, .. } in self.entries(root, "", &[&KEYS[..], EXTRA_KEYS].concat()) {
+        for ConfigEntry { key, node, .. } in
+            self.entries(root, "", &[&KEYS[..], EXTRA_KEYS].concat())
+        {
             match key {
                 "select" => file.rules.select = self.selectors(node, key),
                 "ignore" => file.rules.ignore = self.selectors(node, key),
@@ -184,11 +192,11 @@ impl<'t> Reader<'t, '_> {
         node: NodeId,
         field: &str,
         known: &[&'static str],
-    ) -> Vec<Entry<'t>> {
+    ) -> Vec<ConfigEntry<'t>> {
         let mut found = Vec::new();
         match self.tree.value(node) {
-            Value::Mapping => {}
-            Value::Null => return found,
+            NodeValue::Mapping => {}
+            NodeValue::Null => return found,
             _ => {
                 let what = if field.is_empty() {
                     "a configuration file is a map".to_owned()
@@ -206,7 +214,7 @@ impl<'t> Reader<'t, '_> {
         for entry in self.tree.entries(node) {
             let key = self.tree.key(entry.key);
             if known.is_empty() || known.contains(&key) {
-                found.push(Entry {
+                found.push(ConfigEntry {
                     key,
                     span: self.tree.span(entry.key),
                     node: entry.value,
@@ -242,12 +250,12 @@ impl<'t> Reader<'t, '_> {
         let target = self.tree.target(node);
         let span = self.tree.span(node);
         let text = match (self.tree.node(target).kind, self.tree.value(node)) {
-            (_, Value::String(text)) => text,
-            (Kind::Scalar { .. }, value) if value != Value::Null => {
+            (_, NodeValue::String(text)) => text,
+            (NodeKind::Scalar { .. }, value) if value != NodeValue::Null => {
                 self.tree.raw(target, self.text)
             }
             (_, value) => {
-                let found = if value == Value::Null {
+                let found = if value == NodeValue::Null {
                     "nothing".to_owned()
                 } else {
                     self.raw(node)
@@ -290,7 +298,7 @@ impl<'t> Reader<'t, '_> {
 
     /// Returns the items of a list with their field paths.
     pub(super) fn list_items(&mut self, node: NodeId, field: &str) -> Vec<(NodeId, String)> {
-        if self.tree.value(node) != Value::Sequence {
+        if self.tree.value(node) != NodeValue::Sequence {
             let message = format!("expected a list, found {}", self.raw(node));
             self.problem(self.tree.span(node), field, message);
         }
@@ -312,8 +320,8 @@ impl<'t> Reader<'t, '_> {
     /// A list of scalars, or one.
     fn scalars(&mut self, node: NodeId, field: &str, expected: &str) -> Vec<Spanned<&'t str>> {
         match self.tree.value(node) {
-            Value::Null => Vec::new(),
-            Value::Sequence => {
+            NodeValue::Null => Vec::new(),
+            NodeValue::Sequence => {
                 let items: Vec<NodeId> = self.tree.items(node).to_vec();
                 let one = |(index, item)| self.scalar(item, &format!("{field}[{index}]"), expected);
                 items.into_iter().enumerate().filter_map(one).collect()
@@ -372,7 +380,7 @@ impl<'t> Reader<'t, '_> {
 
     fn severities(&mut self, node: NodeId, field: &str) -> Vec<Spanned<(String, Severity)>> {
         let mut good = Vec::new();
-        for Entry {
+        for ConfigEntry {
             key,
             span,
             node: value,
@@ -458,14 +466,14 @@ impl<'t> Reader<'t, '_> {
 
     pub(super) fn gates(&mut self, node: NodeId, field: &str) -> Vec<Spanned<(String, bool)>> {
         let mut good = Vec::new();
-        for Entry {
+        for ConfigEntry {
             key,
             span,
             node: value,
         } in self.entries(node, field, &NO_KEYS)
         {
             let path = format!("{field}.{key}");
-            if let Value::Bool(on) = self.tree.value(value) {
+            if let NodeValue::Bool(on) = self.tree.value(value) {
                 good.push(Spanned::new((key.to_owned(), on), span));
             } else {
                 self.problem(
@@ -478,8 +486,8 @@ impl<'t> Reader<'t, '_> {
         good
     }
 
-    fn overrides(&mut self, node: NodeId, field: &str) -> Vec<Override> {
-        if !matches!(self.tree.value(node), Value::Sequence | Value::Null) {
+    fn overrides(&mut self, node: NodeId, field: &str) -> Vec<PathOverride> {
+        if !matches!(self.tree.value(node), NodeValue::Sequence | NodeValue::Null) {
             let help = "such as\n- paths: [legacy/]\n  ignore: [design]";
             self.helped(
                 self.tree.span(node),
@@ -496,11 +504,11 @@ impl<'t> Reader<'t, '_> {
             .collect()
     }
 
-    fn one_override(&mut self, item: NodeId, field: &str) -> Override {
+    fn one_override(&mut self, item: NodeId, field: &str) -> PathOverride {
         let mut paths = Vec::new();
         let mut rules = RuleChoice::default();
         let mut pathless = true;
-        for Entry {
+        for ConfigEntry {
             key, node: value, ..
         } in self.entries(item, field, &OVERRIDE_KEYS)
         {
@@ -511,7 +519,7 @@ impl<'t> Reader<'t, '_> {
                 "severity" => rules.severity = self.severities(value, &path),
                 _ => {
                     pathless = self.tree.items(value).is_empty()
-                        && !matches!(self.tree.value(value), Value::String(_));
+                        && !matches!(self.tree.value(value), NodeValue::String(_));
                     paths = self.patterns(value, &path);
                 }
             }
@@ -529,15 +537,15 @@ impl<'t> Reader<'t, '_> {
                 "add patterns such as `paths: [legacy/]`",
             );
         }
-        Override { paths, rules }
+        PathOverride { paths, rules }
     }
 
     /// The text of a node, on one line and not too long.
     fn raw(&self, node: NodeId) -> String {
         match self.tree.value(node) {
-            Value::Mapping => "a map".to_owned(),
-            Value::Sequence => "a list".to_owned(),
-            Value::Null => "nothing".to_owned(),
+            NodeValue::Mapping => "a map".to_owned(),
+            NodeValue::Sequence => "a list".to_owned(),
+            NodeValue::Null => "nothing".to_owned(),
             _ => {
                 let text = self
                     .tree

@@ -18,7 +18,7 @@ pub const MAX_ALTERNATIVES: usize = 32;
 /// (`docs/gardener/versions.md#constraints`).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Constraint {
-    alternatives: Vec<Vec<Comparison>>,
+    alternatives: Vec<Vec<ConstraintTerm>>,
 }
 
 /// The operator of a comparison. Spellings that mean the same (`>=` and `=>`, `~` and `~>`, `=` and
@@ -136,7 +136,7 @@ impl Constraint {
         if text.len() > MAX_CONSTRAINT_BYTES {
             return Err(ConstraintError::TooLong { bytes: text.len() });
         }
-        let source = Source::with_ranges_replaced(text);
+        let source = ConstraintText::with_ranges_replaced(text);
         let count = source.text.split("||").count();
         if count > MAX_ALTERNATIVES {
             return Err(ConstraintError::TooManyAlternatives { count });
@@ -171,7 +171,7 @@ impl Constraint {
 
 /// How much of a comparison's version counts: up to the first wildcard or missing number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Given {
+enum VersionPrecision {
     Nothing,
     Major,
     Minor,
@@ -179,16 +179,16 @@ enum Given {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-struct Comparison {
+struct ConstraintTerm {
     operator: Operator,
-    given: Given,
+    given: VersionPrecision,
     major: u64,
     minor: u64,
     patch: u64,
     pre: Box<str>,
 }
 
-impl Comparison {
+impl ConstraintTerm {
     fn holds(&self, version: &Version<'_>) -> bool {
         let bound = Version {
             major: self.major,
@@ -199,23 +199,29 @@ impl Comparison {
         };
         let at_least = version.cmp_precedence(&bound).is_ge();
         match self.operator {
-            Operator::Exact if self.given == Given::Patch => version.cmp_precedence(&bound).is_eq(),
+            Operator::Exact if self.given == VersionPrecision::Patch => {
+                version.cmp_precedence(&bound).is_eq()
+            }
             Operator::Exact | Operator::Tilde => at_least && self.within_tilde(version),
             Operator::NotEqual => self.differs(version, &bound),
             Operator::Greater => match self.given {
-                Given::Major => version.major > self.major,
-                Given::Minor => (version.major, version.minor) > (self.major, self.minor),
-                Given::Nothing | Given::Patch => version.cmp_precedence(&bound).is_gt(),
+                VersionPrecision::Major => version.major > self.major,
+                VersionPrecision::Minor => {
+                    (version.major, version.minor) > (self.major, self.minor)
+                }
+                VersionPrecision::Nothing | VersionPrecision::Patch => {
+                    version.cmp_precedence(&bound).is_gt()
+                }
             },
             Operator::Less => !at_least,
             Operator::GreaterEqual => at_least,
             Operator::LessEqual => match self.given {
-                Given::Major => version.major <= self.major,
+                VersionPrecision::Major => version.major <= self.major,
                 // Without a major the bound reads 0.0, and any patch is admitted.
-                Given::Nothing | Given::Minor => {
+                VersionPrecision::Nothing | VersionPrecision::Minor => {
                     (version.major, version.minor) <= (self.major, self.minor)
                 }
-                Given::Patch => version.cmp_precedence(&bound).is_le(),
+                VersionPrecision::Patch => version.cmp_precedence(&bound).is_le(),
             },
             Operator::Caret => at_least && self.within_caret(version),
         }
@@ -223,11 +229,11 @@ impl Comparison {
 
     fn within_tilde(&self, version: &Version<'_>) -> bool {
         match self.given {
-            Given::Nothing => true,
-            Given::Major => version.major == self.major,
-            Given::Minor => (version.major, version.minor) == (self.major, self.minor),
+            VersionPrecision::Nothing => true,
+            VersionPrecision::Major => version.major == self.major,
+            VersionPrecision::Minor => (version.major, version.minor) == (self.major, self.minor),
             // `~0.0.0` admits everything at or above it.
-            Given::Patch => {
+            VersionPrecision::Patch => {
                 (self.major, self.minor, self.patch) == (0, 0, 0)
                     || (version.major, version.minor) == (self.major, self.minor)
             }
@@ -238,22 +244,24 @@ impl Comparison {
         if version.major != self.major {
             return false;
         }
-        if self.major > 0 || self.given == Given::Major {
+        if self.major > 0 || self.given == VersionPrecision::Major {
             return true;
         }
         if version.minor != self.minor {
             return false;
         }
-        self.minor > 0 || self.given == Given::Minor || version.patch == self.patch
+        self.minor > 0 || self.given == VersionPrecision::Minor || version.patch == self.patch
     }
 
     fn differs(&self, version: &Version<'_>, bound: &Version<'_>) -> bool {
         match self.given {
-            Given::Nothing | Given::Patch => version.cmp_precedence(bound).is_ne(),
-            Given::Major => version.major != self.major,
+            VersionPrecision::Nothing | VersionPrecision::Patch => {
+                version.cmp_precedence(bound).is_ne()
+            }
+            VersionPrecision::Major => version.major != self.major,
             // Inside the range a differing pre-release still counts as different; without any on
             // both sides this is equal.
-            Given::Minor => {
+            VersionPrecision::Minor => {
                 (version.major, version.minor) != (self.major, self.minor)
                     || cmp_pre_release(version.pre, &self.pre).is_ne()
             }
@@ -263,7 +271,7 @@ impl Comparison {
 
 /// The text to search for comparisons, with ranges already replaced, and the way back to the
 /// original text.
-struct Source<'a> {
+struct ConstraintText<'a> {
     given: &'a str,
     text: Cow<'a, str>,
     /// For each byte of `text` the offset in `given` that it stands for. Empty where nothing was
@@ -271,10 +279,10 @@ struct Source<'a> {
     origins: Vec<usize>,
 }
 
-impl<'a> Source<'a> {
-    fn with_ranges_replaced(given: &'a str) -> Source<'a> {
+impl<'a> ConstraintText<'a> {
+    fn with_ranges_replaced(given: &'a str) -> ConstraintText<'a> {
         let bytes = given.as_bytes();
-        let mut source = Source {
+        let mut source = ConstraintText {
             given,
             text: Cow::Borrowed(given),
             origins: Vec::new(),
@@ -344,9 +352,9 @@ fn find_range(bytes: &[u8], at: usize) -> Option<VersionRange> {
 }
 
 fn parse_alternative(
-    source: &Source<'_>,
+    source: &ConstraintText<'_>,
     range: Range<usize>,
-) -> Result<Vec<Comparison>, ConstraintError> {
+) -> Result<Vec<ConstraintTerm>, ConstraintError> {
     // Everything after the alternative is cut off, so that nothing in it can reach into the next
     // one.
     let bytes = &source.text.as_bytes()[..range.end];
@@ -402,7 +410,7 @@ fn parse_alternative(
     }
 }
 
-fn unexpected(source: &Source<'_>, at: usize, end: usize) -> ConstraintError {
+fn unexpected(source: &ConstraintText<'_>, at: usize, end: usize) -> ConstraintError {
     let rest = &source.text[at..end];
     let stop = match rest.find(|c| is_blank_char(c) || c == ',') {
         // A lone comma is itself what was not expected; a blank can only follow an operator without
@@ -489,19 +497,18 @@ fn scan_version(bytes: &[u8], start: usize) -> Option<ScannedVersion> {
 }
 
 /// The comparison that a scanned version makes; `None` if a part of it that counts is not valid.
-fn comparison(text: &str, operator: Operator, version: &ScannedVersion) -> Option<Comparison> {
+fn comparison(text: &str, operator: Operator, version: &ScannedVersion) -> Option<ConstraintTerm> {
     let pre = version.pre.clone().map_or("", |range| &text[range]);
     if !pre.is_empty() && !is_pre_release(pre) {
         return None;
     }
     let mut values = [0; 3];
-    let mut given = Given::Nothing;
-    for ((value, range), reached) in
-        values
-            .iter_mut()
-            .zip(&version.numbers)
-            .zip([Given::Major, Given::Minor, Given::Patch])
-    {
+    let mut given = VersionPrecision::Nothing;
+    for ((value, range), reached) in values.iter_mut().zip(&version.numbers).zip([
+        VersionPrecision::Major,
+        VersionPrecision::Minor,
+        VersionPrecision::Patch,
+    ]) {
         let Some(range) = range else { break };
         let digits = &text[range.clone()];
         if matches!(digits, "x" | "X" | "*") {
@@ -521,16 +528,16 @@ fn comparison(text: &str, operator: Operator, version: &ScannedVersion) -> Optio
     };
     let pre_bytes = if pre.is_empty() { 0 } else { 1 + pre.len() };
     let bytes = match given {
-        Given::Nothing => "0.0.0".len() + pre_bytes,
-        Given::Major => counted(1) + ".0.0".len() + pre_bytes,
-        Given::Minor => counted(2) + "..0".len() + pre_bytes,
-        Given::Patch => version.end - version.start,
+        VersionPrecision::Nothing => "0.0.0".len() + pre_bytes,
+        VersionPrecision::Major => counted(1) + ".0.0".len() + pre_bytes,
+        VersionPrecision::Minor => counted(2) + "..0".len() + pre_bytes,
+        VersionPrecision::Patch => version.end - version.start,
     };
     if bytes > MAX_VERSION_BYTES {
         return None;
     }
     let [major, minor, patch] = values;
-    Some(Comparison {
+    Some(ConstraintTerm {
         operator,
         given,
         major,

@@ -1,17 +1,17 @@
 //! Which objects a value holds: itself, or those of a list.
 
 use crate::base::model::cursor::{Cursor, Spanned};
-use crate::base::model::near;
 use crate::base::model::object::{
-    API_VERSION, Foreign, ListFault, OTHER_KINDS, Object, ObjectKind, ObjectMeta, Unit, Unknown,
-    is_map, is_of_group,
+    API_VERSION, DocumentContent, ForeignObject, ListFault, OTHER_KINDS, ObjectKind, ObjectMeta,
+    RecognizedObject, UnrecognizedObject, is_map, is_of_group,
 };
 use crate::base::model::path::FieldPath;
-use crate::base::yaml::{self, Entry, NodeId, Tree, Value};
+use crate::base::model::spelling;
+use crate::base::yaml::{self, MappingEntry, NodeId, NodeValue, Tree};
 
 /// What a value is a part of.
 #[derive(Clone, Copy)]
-pub(super) enum Within {
+pub(super) enum EnclosingList {
     /// It is a document.
     Document,
     /// A list without a kind around it.
@@ -22,7 +22,7 @@ pub(super) enum Within {
     OtherList,
 }
 
-impl Within {
+impl EnclosingList {
     fn is_ours(self) -> bool {
         matches!(self, Self::List(_))
     }
@@ -33,19 +33,21 @@ pub(super) fn dispatch<'t>(
     text: &'t str,
     node: NodeId,
     prefix: FieldPath,
-    within: Within,
-    units: &mut Vec<Unit<'t>>,
+    within: EnclosingList,
+    units: &mut Vec<DocumentContent<'t>>,
 ) {
     let cursor = Cursor::new(tree, text, node);
     let api_version = cursor.field("apiVersion").optional_string();
     let kind = cursor.field("kind").optional_string();
     // The kinds' own lists are printed with and without the type in each item.
-    if let (Within::List(Some(listed)), None, None) = (within, *api_version, *kind) {
-        units.push(Unit::Object(object(cursor, node, listed, prefix)));
+    if let (EnclosingList::List(Some(listed)), None, None) = (within, *api_version, *kind) {
+        units.push(DocumentContent::Object(object(
+            cursor, node, listed, prefix,
+        )));
         return;
     }
-    if within.is_ours() && !is_map(tree, node) && tree.value(node) != Value::Null {
-        units.push(Unit::Foreign(Foreign {
+    if within.is_ours() && !is_map(tree, node) && tree.value(node) != NodeValue::Null {
+        units.push(DocumentContent::Foreign(ForeignObject {
             list: Some((ListFault::NoObject, tree.span(node))),
             ..foreign(cursor, api_version, *kind, prefix)
         }));
@@ -72,15 +74,15 @@ pub(super) fn dispatch<'t>(
                     |item: &NodeId| is_ours(tree, text, *item) || !is_map(tree, *item);
                 items.any(may_be_ours).then_some(ListFault::Nested)
             }
-            None | Some(Value::Null) => other.map(|_| ListFault::OtherItems),
-            Some(Value::Sequence | Value::Invalid) => None,
+            None | Some(NodeValue::Null) => other.map(|_| ListFault::OtherItems),
+            Some(NodeValue::Sequence | NodeValue::Invalid) => None,
             Some(_) => Some(ListFault::NoItems),
         };
         if let Some(fault) = fault {
             let span = other
                 .or(entry)
                 .map_or(cursor.at(), |entry| tree.span(entry.key));
-            units.push(Unit::Foreign(Foreign {
+            units.push(DocumentContent::Foreign(ForeignObject {
                 list: Some((fault, span)),
                 looks_like_ours: true,
                 ..foreign(cursor, api_version, *kind, prefix)
@@ -89,15 +91,15 @@ pub(super) fn dispatch<'t>(
         }
         if !prefix.is_root() {
             let other = foreign(cursor, api_version, *kind, prefix);
-            units.push(Unit::Foreign(other));
+            units.push(DocumentContent::Foreign(other));
             return;
         }
         let items = entry.map_or(&[][..], |entry| tree.items(entry.value));
         let has_ours = listed.is_some() || items.iter().any(|item| is_ours(tree, text, *item));
         let within = if has_ours || !items.iter().any(|item| is_map(tree, *item)) {
-            Within::List(listed)
+            EnclosingList::List(listed)
         } else {
-            Within::OtherList
+            EnclosingList::OtherList
         };
         for (index, item) in items.iter().enumerate() {
             let path = FieldPath::ROOT.field("items").index(index);
@@ -105,16 +107,16 @@ pub(super) fn dispatch<'t>(
         }
         return;
     }
-    let is_listed = |entry: Entry| {
+    let is_listed = |entry: MappingEntry| {
         let key = tree.key(entry.key);
         ["apiVersion", "kind", "metadata", "items"]
             .iter()
-            .any(|known| near::slip(key, known))
+            .any(|known| spelling::differs_by_one_typo(key, known))
     };
     // A landscape has tens of thousands of Shoots: known kinds are not compared.
     let may_be_list = |kind: &str| {
         let is_one = ObjectKind::from_name(kind).is_some();
-        !is_one && (near::slip(kind, "List") || yaml::template(kind).is_some())
+        !is_one && (spelling::differs_by_one_typo(kind, "List") || yaml::template(kind).is_some())
     };
     // What is no text has a fault of its own.
     let is_text = |name| {
@@ -131,7 +133,7 @@ pub(super) fn dispatch<'t>(
             .iter()
             .any(|item| is_ours(tree, text, *item))
     {
-        units.push(Unit::Foreign(Foreign {
+        units.push(DocumentContent::Foreign(ForeignObject {
             list: Some((ListFault::NoList, cursor.at())),
             looks_like_ours: true,
             ..foreign(cursor, api_version, *kind, prefix)
@@ -140,35 +142,35 @@ pub(super) fn dispatch<'t>(
     }
     units.push(match (*api_version, *kind) {
         (Some(API_VERSION), Some(name)) => match ObjectKind::from_name(name) {
-            Some(kind) => Unit::Object(object(cursor, node, kind, prefix)),
+            Some(kind) => DocumentContent::Object(object(cursor, node, kind, prefix)),
             None if OTHER_KINDS
                 .iter()
                 .any(|other| name.strip_suffix("List").unwrap_or(name) == *other) =>
             {
-                Unit::Foreign(foreign(cursor, api_version, Some(name), prefix))
+                DocumentContent::Foreign(foreign(cursor, api_version, Some(name), prefix))
             }
-            None => Unit::Unknown(unknown(cursor, true, prefix)),
+            None => DocumentContent::Unknown(unknown(cursor, true, prefix)),
         },
         // The one kind that the group serves in another version.
         (
             Some("core.gardener.cloud/v1"),
             Some(name @ ("ControllerDeployment" | "ControllerDeploymentList")),
-        ) => Unit::Foreign(foreign(cursor, api_version, Some(name), prefix)),
+        ) => DocumentContent::Foreign(foreign(cursor, api_version, Some(name), prefix)),
         (Some(version), _) if is_of_group(version) => {
-            Unit::Unknown(unknown(cursor, version == API_VERSION, prefix))
+            DocumentContent::Unknown(unknown(cursor, version == API_VERSION, prefix))
         }
-        (_, kind) => Unit::Foreign(foreign(cursor, api_version, kind, prefix)),
+        (_, kind) => DocumentContent::Foreign(foreign(cursor, api_version, kind, prefix)),
     });
 }
 
 /// The items of a list, where their key has another case, or a slip of the fingers.
-fn other_items(tree: &Tree<'_>, node: NodeId) -> Option<Entry> {
-    let is_it = |entry: &Entry| {
+fn other_items(tree: &Tree<'_>, node: NodeId) -> Option<MappingEntry> {
+    let is_it = |entry: &MappingEntry| {
         let key = tree.key(entry.key);
-        key != "items" && near::slip(key, "items")
+        key != "items" && spelling::differs_by_one_typo(key, "items")
     };
     let mut entries = tree.entries(node).filter(is_it);
-    entries.find(|entry| tree.value(entry.value) == Value::Sequence)
+    entries.find(|entry| tree.value(entry.value) == NodeValue::Sequence)
 }
 
 /// Whether an item of what may be a list is an object of the group, or says so.
@@ -178,8 +180,13 @@ fn is_ours(tree: &Tree<'_>, text: &str, node: NodeId) -> bool {
     version.is_some_and(is_of_group)
 }
 
-fn object<'t>(cursor: Cursor<'t>, node: NodeId, kind: ObjectKind, prefix: FieldPath) -> Object<'t> {
-    Object {
+fn object<'t>(
+    cursor: Cursor<'t>,
+    node: NodeId,
+    kind: ObjectKind,
+    prefix: FieldPath,
+) -> RecognizedObject<'t> {
+    RecognizedObject {
         kind,
         node,
         prefix,
@@ -187,8 +194,8 @@ fn object<'t>(cursor: Cursor<'t>, node: NodeId, kind: ObjectKind, prefix: FieldP
     }
 }
 
-fn unknown(cursor: Cursor<'_>, known_version: bool, prefix: FieldPath) -> Unknown<'_> {
-    Unknown {
+fn unknown(cursor: Cursor<'_>, known_version: bool, prefix: FieldPath) -> UnrecognizedObject<'_> {
+    UnrecognizedObject {
         api_version: cursor.field("apiVersion").string(),
         kind: cursor.field("kind").string(),
         known_version,
@@ -202,7 +209,7 @@ fn foreign<'t>(
     api_version: Spanned<Option<&'t str>>,
     kind: Option<&'t str>,
     prefix: FieldPath,
-) -> Foreign<'t> {
+) -> ForeignObject<'t> {
     let spec = cursor.field("spec");
     let ours = [
         "machineImages",
@@ -221,10 +228,10 @@ fn foreign<'t>(
         let node = field
             .node()
             .filter(|_| field.is_set() && field.optional_string().is_none())?;
-        let read = cursor.tree().value(node) != Value::Invalid;
+        let read = cursor.tree().value(node) != NodeValue::Invalid;
         Some((name, read.then(|| field.span())))
     });
-    Foreign {
+    ForeignObject {
         api_version,
         kind,
         at: cursor.at(),

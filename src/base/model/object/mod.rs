@@ -5,12 +5,12 @@
 
 mod dispatch;
 
-use crate::base::model::cursor::{Cursor, Moment, Spanned};
-use crate::base::model::near::near;
-use crate::base::model::object::dispatch::{Within, dispatch};
+use crate::base::model::cursor::{Cursor, Spanned, TimestampField};
+use crate::base::model::object::dispatch::{EnclosingList, dispatch};
 use crate::base::model::path::{FieldPath, PathStep, element};
+use crate::base::model::spelling::near;
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, Tree, Value};
+use crate::base::yaml::{NodeId, NodeValue, Tree};
 
 /// The API group of the three kinds.
 pub const GROUP: &str = "core.gardener.cloud";
@@ -82,20 +82,20 @@ impl ObjectKind {
 
 /// The content of a document, or of an item of a list.
 #[derive(Clone, Debug)]
-pub enum Unit<'t> {
+pub enum DocumentContent<'t> {
     /// One of the three kinds.
-    Object(Object<'t>),
+    Object(RecognizedObject<'t>),
     /// An object of the group that cannot be read: another version, or a kind that does not exist.
-    Unknown(Unknown<'t>),
+    Unknown(UnrecognizedObject<'t>),
     /// Anything else: skipped and counted.
-    Foreign(Foreign<'t>),
+    Foreign(ForeignObject<'t>),
     /// A list of objects without a kind around it; its items follow.
     List(Span),
 }
 
 /// An object of one of the three kinds.
 #[derive(Clone, Debug)]
-pub struct Object<'t> {
+pub struct RecognizedObject<'t> {
     pub kind: ObjectKind,
     pub node: NodeId,
     /// The path to it when it is an item of a list (`items[2]`), else empty.
@@ -105,7 +105,7 @@ pub struct Object<'t> {
 
 /// `garden-x/name`, or `name` without a namespace.
 #[must_use]
-pub fn qualified(namespace: &str, name: &str) -> String {
+pub fn qualified_name(namespace: &str, name: &str) -> String {
     if namespace.is_empty() {
         name.to_owned()
     } else {
@@ -113,7 +113,7 @@ pub fn qualified(namespace: &str, name: &str) -> String {
     }
 }
 
-impl<'t> Object<'t> {
+impl<'t> RecognizedObject<'t> {
     /// Its namespace. A CloudProfile has none, whatever its file says.
     #[must_use]
     pub fn namespace(&self) -> &'t str {
@@ -127,13 +127,13 @@ impl<'t> Object<'t> {
     /// `garden-x/name`, or `name` without a namespace.
     #[must_use]
     pub fn qualified(&self) -> String {
-        qualified(self.namespace(), *self.meta.name)
+        qualified_name(self.namespace(), *self.meta.name)
     }
 }
 
 /// An object of the group that cpcap cannot read.
 #[derive(Clone, Debug)]
-pub struct Unknown<'t> {
+pub struct UnrecognizedObject<'t> {
     pub api_version: Spanned<&'t str>,
     pub kind: Spanned<&'t str>,
     /// Whether the version is one that is known; then the kind is not.
@@ -146,7 +146,7 @@ pub struct Unknown<'t> {
 
 /// A document that is none of cpcap's business.
 #[derive(Clone, Debug)]
-pub struct Foreign<'t> {
+pub struct ForeignObject<'t> {
     /// `apiVersion`, if there is one.
     pub api_version: Spanned<Option<&'t str>>,
     /// `kind`, if there is one.
@@ -197,7 +197,7 @@ pub fn is_of_group(version: &str) -> bool {
     group_of(version) == Some(GROUP)
 }
 
-impl Unknown<'_> {
+impl UnrecognizedObject<'_> {
     /// Whether it may be one of the three kinds: another kind of the group that is known is none.
     #[must_use]
     pub fn may_be_ours(&self) -> bool {
@@ -205,7 +205,7 @@ impl Unknown<'_> {
     }
 }
 
-impl Foreign<'_> {
+impl ForeignObject<'_> {
     /// Whether a mistake in `apiVersion` or `kind` may be all that keeps it from being one of the
     /// three kinds.
     #[must_use]
@@ -271,7 +271,7 @@ pub struct ObjectMeta<'t> {
 pub struct MoreMeta<'t> {
     pub generate_name: Spanned<&'t str>,
     uid: Spanned<Option<&'t str>>,
-    pub deletion_timestamp: Spanned<Moment>,
+    pub deletion_timestamp: Spanned<TimestampField>,
     pub labels: Spanned<Vec<(Spanned<&'t str>, Spanned<&'t str>)>>,
     pub annotations: Spanned<Vec<(Spanned<&'t str>, Spanned<&'t str>)>>,
     pub owner_references: Spanned<Vec<OwnerReference<'t>>>,
@@ -282,7 +282,7 @@ const NOWHERE: Span = Span { start: 0, end: 0 };
 static NO_MORE: MoreMeta<'static> = MoreMeta {
     generate_name: Spanned::new("", NOWHERE),
     uid: Spanned::new(None, NOWHERE),
-    deletion_timestamp: Spanned::new(Moment::Unset, NOWHERE),
+    deletion_timestamp: Spanned::new(TimestampField::Unset, NOWHERE),
     labels: Spanned::new(Vec::new(), NOWHERE),
     annotations: Spanned::new(Vec::new(), NOWHERE),
     owner_references: Spanned::new(Vec::new(), NOWHERE),
@@ -356,30 +356,30 @@ impl<'t> MoreMeta<'t> {
 
 /// The units of a document, in order: one, or those of a list.
 #[must_use]
-pub fn units<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<Unit<'t>> {
+pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentContent<'t>> {
     let mut units = Vec::new();
     let Some(root) = tree.root() else {
         return units;
     };
-    if tree.value(root) == Value::Sequence {
+    if tree.value(root) == NodeValue::Sequence {
         for (index, item) in tree.items(root).iter().enumerate() {
             dispatch(
                 tree,
                 text,
                 *item,
                 FieldPath::ROOT.index(index),
-                Within::Sequence,
+                EnclosingList::Sequence,
                 &mut units,
             );
         }
-        if units.iter().any(Unit::is_ours) {
-            units.insert(0, Unit::List(tree.span(root)));
+        if units.iter().any(DocumentContent::is_ours) {
+            units.insert(0, DocumentContent::List(tree.span(root)));
             return units;
         }
         // Any other list is one document that is none of our business.
         units.clear();
     }
-    let whole = Within::Document;
+    let whole = EnclosingList::Document;
     dispatch(tree, text, root, FieldPath::ROOT, whole, &mut units);
     units
 }
@@ -397,7 +397,7 @@ pub fn listed(path: &FieldPath) -> FieldPath {
     FieldPath::of(&steps[..length])
 }
 
-impl Unit<'_> {
+impl DocumentContent<'_> {
     /// Whether it is an object of the group, or looks like one.
     #[must_use]
     pub fn is_ours(&self) -> bool {
@@ -421,5 +421,12 @@ impl Unit<'_> {
 /// Whether a node is a map: anything else at the top of a document is not an object.
 #[must_use]
 pub fn is_map(tree: &Tree<'_>, node: NodeId) -> bool {
-    tree.value(node) == Value::Mapping
+    tree.value(node) == NodeValue::Mapping
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    DocumentContent as Unit, ForeignObject as Foreign, RecognizedObject as Object,
+    UnrecognizedObject as Unknown, classify_document as units, qualified_name as qualified,
+};

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use super::{Format, unit_text};
+use super::{QuantityFormat, unit_text};
 
 /// An exact decimal number, `digits * 10^exponent`. Exponents may be huge, so no digits are ever
 /// filled in for them.
@@ -76,24 +76,27 @@ impl Decimal {
     }
 
     /// The magnitude as a number and a unit: as few digits as possible, but no fraction.
-    pub fn canonical(&self, format: Format) -> (String, String) {
+    pub fn canonical(&self, format: QuantityFormat) -> (String, String) {
         if self.is_zero() {
             return (String::new(), String::new());
         }
         match format {
-            Format::Binary => match self.as_whole().filter(|value| *value >= 1024) {
+            QuantityFormat::Binary => match self.as_whole().filter(|value| *value >= 1024) {
                 Some(mut value) => {
                     let mut exponent = 0;
                     while value % 1024 == 0 {
                         value /= 1024;
                         exponent += 10;
                     }
-                    (value.to_string(), unit_text(Format::Binary, exponent))
+                    (
+                        value.to_string(),
+                        unit_text(QuantityFormat::Binary, exponent),
+                    )
                 }
                 // Binary units would round, so decimal ones are used.
-                None => self.canonical(Format::Decimal),
+                None => self.canonical(QuantityFormat::Decimal),
             },
-            Format::Decimal | Format::Exponent => {
+            QuantityFormat::Decimal | QuantityFormat::Exponent => {
                 let zeros = self.exponent.rem_euclid(3);
                 let digits = format!(
                     "{}{}",
@@ -113,7 +116,7 @@ impl Decimal {
 }
 
 /// The product of a decimal number and a factor, in decimal digits, maybe with zeros before them.
-pub(super) fn times(digits: &str, factor: u64) -> String {
+pub(super) fn multiply_digits(digits: &str, factor: u64) -> String {
     // Nearly all quantities fit into a machine's number.
     let small = digits.parse::<u64>().ok();
     if let Some(product) = small.and_then(|number| number.checked_mul(factor)) {

@@ -7,7 +7,7 @@ mod decimal;
 use std::cmp::Ordering;
 use std::fmt;
 
-use decimal::{Decimal, times};
+use decimal::{Decimal, multiply_digits};
 
 /// A quantity: an exact decimal value with the text in which the API server prints it
 /// (`docs/gardener/reading.md#string-formats`).
@@ -33,7 +33,7 @@ pub fn trimmed(text: &str) -> &str {
 
 /// The sort of suffix that a quantity was written with; the canonical text keeps to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Format {
+enum QuantityFormat {
     /// The suffix is one of `Ki` to `Ei`.
     Binary,
     /// `n` to `E`, or none.
@@ -122,11 +122,12 @@ impl Quantity {
         if text.is_empty() {
             return Err(QuantityError::Empty);
         }
-        let parts = Parts::of(text);
-        let suffix = Suffix::parse(parts.suffix).ok_or_else(|| QuantityError::UnknownSuffix {
-            at: text.len() - parts.suffix.len(),
-            suffix: parts.suffix.to_owned(),
-        })?;
+        let parts = QuantityParts::of(text);
+        let suffix =
+            QuantitySuffix::parse(parts.suffix).ok_or_else(|| QuantityError::UnknownSuffix {
+                at: text.len() - parts.suffix.len(),
+                suffix: parts.suffix.to_owned(),
+            })?;
         if !parts.has_digits && !(suffix.is_small(&parts)) {
             return Err(QuantityError::NoDigits);
         }
@@ -223,7 +224,7 @@ impl Ord for Quantity {
 }
 
 /// A quantity's text, taken apart.
-struct Parts<'a> {
+struct QuantityParts<'a> {
     negative: bool,
     /// The digits before the point without leading zeros, but at least `0`.
     integer: &'a str,
@@ -232,8 +233,8 @@ struct Parts<'a> {
     has_digits: bool,
 }
 
-impl<'a> Parts<'a> {
-    fn of(text: &'a str) -> Parts<'a> {
+impl<'a> QuantityParts<'a> {
+    fn of(text: &'a str) -> QuantityParts<'a> {
         let digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
         let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
         let (integer, rest) = unsigned.split_at(digits(unsigned));
@@ -242,7 +243,7 @@ impl<'a> Parts<'a> {
             None => ("", rest),
         };
         let significant = integer.trim_start_matches('0');
-        Parts {
+        QuantityParts {
             negative: text.starts_with('-'),
             integer: if significant.is_empty() {
                 "0"
@@ -257,8 +258,8 @@ impl<'a> Parts<'a> {
 }
 
 /// A suffix: a factor of `2^exponent` or `10^exponent`.
-struct Suffix {
-    format: Format,
+struct QuantitySuffix {
+    format: QuantityFormat,
     exponent: i32,
 }
 
@@ -285,8 +286,8 @@ const BINARY_UNITS: [(&str, i32); 6] = [
     ("Ei", 60),
 ];
 
-impl Suffix {
-    fn parse(text: &str) -> Option<Suffix> {
+impl QuantitySuffix {
+    fn parse(text: &str) -> Option<QuantitySuffix> {
         let unit = |units: &[(&str, i32)]| {
             units
                 .iter()
@@ -294,21 +295,21 @@ impl Suffix {
                 .map(|(_, exponent)| *exponent)
         };
         if let Some(exponent) = unit(&DECIMAL_UNITS) {
-            return Some(Suffix {
-                format: Format::Decimal,
+            return Some(QuantitySuffix {
+                format: QuantityFormat::Decimal,
                 exponent,
             });
         }
         if let Some(exponent) = unit(&BINARY_UNITS) {
-            return Some(Suffix {
-                format: Format::Binary,
+            return Some(QuantitySuffix {
+                format: QuantityFormat::Binary,
                 exponent,
             });
         }
         let exponent: i64 = text.strip_prefix(['e', 'E'])?.parse().ok()?;
         // The server keeps 32 bits of the 64 it reads.
-        Some(Suffix {
-            format: Format::Exponent,
+        Some(QuantitySuffix {
+            format: QuantityFormat::Exponent,
             exponent: exponent as i32,
         })
     }
@@ -316,25 +317,25 @@ impl Suffix {
     /// Whether a small quantity keeps its text, leading zeros and plus sign included. The server's
     /// test for a canonical form is a rough one
     /// (`docs/gardener/cloudprofile.md#canonical-quantities`).
-    fn keeps(&self, parts: &Parts<'_>) -> bool {
+    fn keeps(&self, parts: &QuantityParts<'_>) -> bool {
         let digits = [parts.integer, parts.fraction].concat();
         match self.format {
             // A number that ends in three binary zeros may have a larger unit.
-            Format::Binary => digits.parse::<u64>().is_ok_and(|number| number % 8 != 0),
-            Format::Decimal | Format::Exponent => {
+            QuantityFormat::Binary => digits.parse::<u64>().is_ok_and(|number| number % 8 != 0),
+            QuantityFormat::Decimal | QuantityFormat::Exponent => {
                 self.scale(parts) % 3 == 0 && !digits.ends_with("000") && !digits.starts_with('0')
             }
         }
     }
 
     /// The power of ten of a decimal number without its point.
-    fn scale(&self, parts: &Parts<'_>) -> i64 {
+    fn scale(&self, parts: &QuantityParts<'_>) -> i64 {
         i64::from(self.exponent) - parts.fraction.len() as i64
     }
 
     /// The fields of the server's type: of a small quantity a 64-bit number, its power of ten and
     /// the text if that is kept, else the value.
-    fn in_memory(&self, parts: &Parts<'_>, small: bool, text: Option<&str>) -> String {
+    fn in_memory(&self, parts: &QuantityParts<'_>, small: bool, text: Option<&str>) -> String {
         if !small {
             let value = self.limited(self.value_of(parts));
             return format!(
@@ -347,8 +348,8 @@ impl Suffix {
         }
         let digits = [parts.integer, parts.fraction].concat();
         let (digits, scale) = match self.format {
-            Format::Binary => (times(&digits, 1 << self.exponent), 0),
-            Format::Decimal | Format::Exponent => (digits, self.scale(parts)),
+            QuantityFormat::Binary => (multiply_digits(&digits, 1 << self.exponent), 0),
+            QuantityFormat::Decimal | QuantityFormat::Exponent => (digits, self.scale(parts)),
         };
         let digits = digits.trim_start_matches('0');
         let sign = if parts.negative && !digits.is_empty() {
@@ -366,26 +367,28 @@ impl Suffix {
     /// Whether the server's arithmetic on 64-bit numbers holds the quantity. The estimate is the
     /// server's, and shows in what it prints: such quantities keep their text, others are rounded
     /// to nano-units and, if binary, capped.
-    fn is_small(&self, parts: &Parts<'_>) -> bool {
+    fn is_small(&self, parts: &QuantityParts<'_>) -> bool {
         let places = parts.fraction.len();
         match self.format {
-            Format::Binary => {
+            QuantityFormat::Binary => {
                 places == 0 && parts.integer.len() as i64 + i64::from(self.exponent) * 3 / 10 < 15
             }
-            Format::Decimal | Format::Exponent => {
+            QuantityFormat::Decimal | QuantityFormat::Exponent => {
                 parts.integer.len() + places <= 18 && self.scale(parts) >= -NANO_PLACES
             }
         }
     }
 
-    fn value_of(&self, parts: &Parts<'_>) -> Decimal {
+    fn value_of(&self, parts: &QuantityParts<'_>) -> Decimal {
         let digits = [parts.integer, parts.fraction].concat();
         let exponent = -(parts.fraction.len() as i64);
         match self.format {
-            Format::Binary => {
-                Decimal::new(parts.negative, times(&digits, 1 << self.exponent), exponent)
-            }
-            Format::Decimal | Format::Exponent => {
+            QuantityFormat::Binary => Decimal::new(
+                parts.negative,
+                multiply_digits(&digits, 1 << self.exponent),
+                exponent,
+            ),
+            QuantityFormat::Decimal | QuantityFormat::Exponent => {
                 Decimal::new(parts.negative, digits, exponent + i64::from(self.exponent))
             }
         }
@@ -394,7 +397,7 @@ impl Suffix {
     fn limited(&self, value: Decimal) -> Decimal {
         let value = value.rounded_to(-NANO_PLACES);
         let largest = Decimal::new(value.negative, i64::MAX.to_string(), 0);
-        if self.format == Format::Binary && value.cmp_magnitude(&largest).is_gt() {
+        if self.format == QuantityFormat::Binary && value.cmp_magnitude(&largest).is_gt() {
             largest
         } else {
             value
@@ -405,7 +408,7 @@ impl Suffix {
 /// Decimal places of the smallest unit, nano.
 const NANO_PLACES: i64 = 9;
 
-fn unit_text(format: Format, exponent: i64) -> String {
+fn unit_text(format: QuantityFormat, exponent: i64) -> String {
     let unit = |units: &[(&'static str, i32)]| {
         // The server has no word for 1000E and prints the number alone.
         units
@@ -415,10 +418,10 @@ fn unit_text(format: Format, exponent: i64) -> String {
             .to_owned()
     };
     match format {
-        Format::Binary => unit(&BINARY_UNITS),
-        Format::Decimal => unit(&DECIMAL_UNITS),
-        Format::Exponent if exponent == 0 => String::new(),
-        Format::Exponent => format!("e{exponent}"),
+        QuantityFormat::Binary => unit(&BINARY_UNITS),
+        QuantityFormat::Decimal => unit(&DECIMAL_UNITS),
+        QuantityFormat::Exponent if exponent == 0 => String::new(),
+        QuantityFormat::Exponent => format!("e{exponent}"),
     }
 }
 

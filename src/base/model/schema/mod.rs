@@ -7,7 +7,7 @@ mod table;
 
 pub use table::ROOTS;
 
-use crate::base::yaml::is_same;
+use crate::base::yaml::strings_equal;
 
 /// An object type: its name in the Go API and its fields.
 #[derive(Debug)]
@@ -66,7 +66,9 @@ impl Type {
     /// The field of that name.
     #[must_use]
     pub fn field(&self, name: &str) -> Option<&'static Field> {
-        self.fields.iter().find(|field| is_same(field.name, name))
+        self.fields
+            .iter()
+            .find(|field| strings_equal(field.name, name))
     }
 
     /// The field of that name that the type has in a preview only.

@@ -12,8 +12,8 @@ use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
 
 pub use worker::{
-    ClusterAutoscaler, ContainerRuntime, MachineControllerManager, Pairs, Taint, UpdateStrategy,
-    Volume, Worker, WorkerCri, WorkerImage, WorkerKubernetes,
+    ClusterAutoscaler, ContainerRuntime, MachineControllerManager, StringMapEntries, Taint,
+    UpdateStrategy, Volume, Worker, WorkerCri, WorkerImage, WorkerKubernetes,
 };
 
 #[derive(Clone, Debug)]
@@ -25,7 +25,7 @@ pub struct Shoot<'t> {
     /// `kubernetes.version`
     pub kubernetes_version: Spanned<&'t str>,
     /// `kubernetes.kubelet`
-    pub kubelet: Option<Box<Kubelet>>,
+    pub kubelet: Option<Box<KubeletReservations>>,
     /// `accessRestrictions[].name`
     pub access_restrictions: Spanned<Vec<Spanned<&'t str>>>,
     /// `controlPlane.zones`
@@ -34,7 +34,7 @@ pub struct Shoot<'t> {
     pub networking_config: Option<Box<ProviderConfig<'t>>>,
     /// `maintenance.autoUpdate`
     pub auto_update: Option<AutoUpdate>,
-    pub provider: Provider<'t>,
+    pub provider: ShootProvider<'t>,
     /// `provider.workers`
     pub workers: Spanned<Vec<Worker<'t>>>,
 }
@@ -46,7 +46,7 @@ fn boxed<T>(part: Option<T>) -> Option<Box<T>> {
 
 /// `provider` of a Shoot, but for its workers.
 #[derive(Clone, Debug)]
-pub struct Provider<'t> {
+pub struct ShootProvider<'t> {
     pub provider_type: Spanned<&'t str>,
     pub infrastructure_config: Option<Box<ProviderConfig<'t>>>,
     pub control_plane_config: Option<Box<ProviderConfig<'t>>>,
@@ -76,7 +76,7 @@ pub struct AutoUpdate {
 
 /// The part of a machine that kubelet settings reserve.
 #[derive(Clone, Debug)]
-pub struct Kubelet {
+pub struct KubeletReservations {
     pub at: Span,
     /// `kubeReserved.cpu`, in cores.
     pub reserved_cpu: Spanned<Option<Quantity>>,
@@ -150,7 +150,11 @@ impl<'t> Shoot<'t> {
             cloud_profile_name: spec.field("cloudProfileName").optional_string(),
             region: spec.field("region").string(),
             kubernetes_version: kubernetes.field("version").string(),
-            kubelet: boxed(kubernetes.field("kubelet").object(Kubelet::read)),
+            kubelet: boxed(
+                kubernetes
+                    .field("kubelet")
+                    .object(KubeletReservations::read),
+            ),
             access_restrictions: spec
                 .field("accessRestrictions")
                 .list(|node| node.field("name").string()),
@@ -163,7 +167,7 @@ impl<'t> Shoot<'t> {
                 .field("maintenance")
                 .field("autoUpdate")
                 .object(auto_update),
-            provider: Provider::read(provider),
+            provider: ShootProvider::read(provider),
             workers: provider.field("workers").list(Worker::read),
         }
     }
@@ -199,7 +203,7 @@ impl<'t> Shoot<'t> {
     }
 }
 
-impl<'t> Provider<'t> {
+impl<'t> ShootProvider<'t> {
     fn read(provider: Cursor<'t>) -> Self {
         let settings = provider.field("workersSettings");
         let config = |name: &str| boxed(ProviderConfig::new(provider.field(name)));
@@ -213,7 +217,7 @@ impl<'t> Provider<'t> {
     }
 }
 
-impl Kubelet {
+impl KubeletReservations {
     fn read(kubelet: Cursor<'_>) -> Self {
         let reserved = kubelet.field("kubeReserved");
         Self {
@@ -238,3 +242,9 @@ impl<'t> ProviderConfig<'t> {
         })
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    KubeletReservations as Kubelet, ShootProvider as Provider, StringMapEntries as Pairs,
+};

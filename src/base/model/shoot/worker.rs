@@ -4,11 +4,11 @@
 
 use crate::base::model::cursor::{Cursor, IntOrString, Spanned};
 use crate::base::model::duration::Duration;
-use crate::base::model::shoot::{Kubelet, ProviderConfig, boxed};
+use crate::base::model::shoot::{KubeletReservations, ProviderConfig, boxed};
 use crate::base::source::Span;
 
 /// The entries of a map from text to text.
-pub type Pairs<'t> = Vec<(Spanned<&'t str>, Spanned<&'t str>)>;
+pub type StringMapEntries<'t> = Vec<(Spanned<&'t str>, Spanned<&'t str>)>;
 
 /// A landscape has tens of thousands of them, so what few pools set takes room of its own.
 #[derive(Clone, Debug)]
@@ -39,10 +39,10 @@ pub struct Worker<'t> {
     pub zones: Spanned<Vec<Spanned<&'t str>>>,
     pub kubernetes: Option<Box<WorkerKubernetes<'t>>>,
     pub cri: Option<WorkerCri<'t>>,
-    pub labels: Spanned<Pairs<'t>>,
-    pub annotations: Spanned<Pairs<'t>>,
+    pub labels: Spanned<StringMapEntries<'t>>,
+    pub annotations: Spanned<StringMapEntries<'t>>,
     pub taints: Spanned<Vec<Taint<'t>>>,
-    pub sysctls: Spanned<Pairs<'t>>,
+    pub sysctls: Spanned<StringMapEntries<'t>>,
     pub ca_bundle: Spanned<Option<&'t str>>,
     pub priority: Spanned<Option<i64>>,
     pub cluster_autoscaler: Option<Box<ClusterAutoscaler>>,
@@ -68,7 +68,7 @@ pub struct WorkerImage<'t> {
 pub struct WorkerKubernetes<'t> {
     pub at: Span,
     pub version: Spanned<Option<&'t str>>,
-    pub kubelet: Option<Kubelet>,
+    pub kubelet: Option<KubeletReservations>,
 }
 
 /// A root or data volume.
@@ -258,7 +258,9 @@ impl<'t> WorkerKubernetes<'t> {
         Self {
             at: kubernetes.at(),
             version: kubernetes.field("version").optional_string(),
-            kubelet: kubernetes.field("kubelet").object(Kubelet::read),
+            kubelet: kubernetes
+                .field("kubelet")
+                .object(KubeletReservations::read),
         }
     }
 }
@@ -332,6 +334,6 @@ impl MachineControllerManager {
     }
 }
 
-fn pairs(node: Cursor<'_>) -> Spanned<Pairs<'_>> {
+fn pairs(node: Cursor<'_>) -> Spanned<StringMapEntries<'_>> {
     node.map(|key, value| (key, value.string()))
 }

@@ -4,9 +4,9 @@ use std::ops::Range;
 
 use super::{SECONDS_PER_DAY, Time, TimeFault, TimeUnit, days, days_in_month};
 
-type Fault = (TimeFault, Range<usize>);
+type TimeSyntaxError = (TimeFault, Range<usize>);
 
-pub(super) fn read(text: &str) -> Result<Time, Fault> {
+pub(super) fn read(text: &str) -> Result<Time, TimeSyntaxError> {
     if text.is_empty() {
         return Err((TimeFault::Empty, 0..0));
     }
@@ -14,7 +14,7 @@ pub(super) fn read(text: &str) -> Result<Time, Fault> {
     if leading > 0 {
         return Err((TimeFault::SurroundingSpace, 0..leading));
     }
-    let mut reader = Reader { text, at: 0 };
+    let mut reader = TimeParser { text, at: 0 };
     let year = reader.year()?;
     reader.separator('-')?;
     let (month, _) = reader.two_digits(TimeUnit::Month)?;
@@ -54,12 +54,12 @@ pub(super) fn read(text: &str) -> Result<Time, Fault> {
     })
 }
 
-struct Reader<'a> {
+struct TimeParser<'a> {
     text: &'a str,
     at: usize,
 }
 
-impl Reader<'_> {
+impl TimeParser<'_> {
     fn peek(&self) -> Option<u8> {
         self.text.as_bytes().get(self.at).copied()
     }
@@ -75,7 +75,7 @@ impl Reader<'_> {
             .count()
     }
 
-    fn year(&mut self) -> Result<i64, Fault> {
+    fn year(&mut self) -> Result<i64, TimeSyntaxError> {
         let digits = self.digits();
         // With more than four digits the fault is the year, not the separator that is missing after
         // the fourth.
@@ -93,7 +93,7 @@ impl Reader<'_> {
         Ok(year)
     }
 
-    fn two_digits(&mut self, unit: TimeUnit) -> Result<(u32, Range<usize>), Fault> {
+    fn two_digits(&mut self, unit: TimeUnit) -> Result<(u32, Range<usize>), TimeSyntaxError> {
         let digits = self.digits();
         if digits != 2 {
             let found = self.word(digits);
@@ -109,7 +109,7 @@ impl Reader<'_> {
     }
 
     /// The hour may have one digit, since Go accepts that.
-    fn hour(&mut self) -> Result<u32, Fault> {
+    fn hour(&mut self) -> Result<u32, TimeSyntaxError> {
         if self.digits() == 1 {
             Ok(self.number(TimeUnit::Hour, 1)?.0)
         } else {
@@ -117,7 +117,11 @@ impl Reader<'_> {
         }
     }
 
-    fn number(&mut self, unit: TimeUnit, digits: usize) -> Result<(u32, Range<usize>), Fault> {
+    fn number(
+        &mut self,
+        unit: TimeUnit,
+        digits: usize,
+    ) -> Result<(u32, Range<usize>), TimeSyntaxError> {
         let range = self.at..self.at + digits;
         let value: u32 = self.text[range.clone()].parse().unwrap_or_default();
         // Days are judged once month and year are known.
@@ -138,7 +142,7 @@ impl Reader<'_> {
         &rest[..rest.find(['-', ':', ' ', 'T']).unwrap_or(rest.len())]
     }
 
-    fn separator(&mut self, expected: char) -> Result<(), Fault> {
+    fn separator(&mut self, expected: char) -> Result<(), TimeSyntaxError> {
         let found = self.peek_char();
         if found == Some(expected) {
             self.at += expected.len_utf8();
@@ -150,7 +154,7 @@ impl Reader<'_> {
         ))
     }
 
-    fn time_mark(&mut self) -> Result<(), Fault> {
+    fn time_mark(&mut self) -> Result<(), TimeSyntaxError> {
         let fault = match self.peek_char() {
             Some('T') => {
                 self.at += 1;
@@ -192,7 +196,7 @@ impl Reader<'_> {
     }
 
     /// The offset from UTC in seconds.
-    fn zone(&mut self) -> Result<i64, Fault> {
+    fn zone(&mut self) -> Result<i64, TimeSyntaxError> {
         let rest = &self.text[self.at..];
         let all = self.at..self.text.len();
         let sign = match self.peek() {

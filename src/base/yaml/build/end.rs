@@ -4,18 +4,18 @@ use std::borrow::Cow;
 
 use granit_parser::{Event, Parser};
 
-use super::{Builder, Failure, Repairs};
+use super::{ParseFailure, RepairSet, TreeBuilder};
 use crate::base::source::Span;
-use crate::base::yaml::tree::{Kind, Node, Style};
-use crate::base::yaml::{Document, ProblemKind, alias, merge, place, portable};
+use crate::base::yaml::tree::{Node, NodeKind, Style};
+use crate::base::yaml::{ProblemKind, YamlDocument, alias, merge, portable, tokens};
 
-impl<'s> Builder<'s> {
+impl<'s> TreeBuilder<'s> {
     /// Finishes parsing the chunk, successfully or not.
     pub(super) fn conclude(
         mut self,
-        result: Result<usize, Failure>,
-        repairs: &Repairs,
-    ) -> Document<'s> {
+        result: Result<usize, ParseFailure>,
+        repairs: &RepairSet,
+    ) -> YamlDocument<'s> {
         let mut incomplete = false;
         match result {
             Ok(end) => drop(self.ignored(end, false)),
@@ -24,7 +24,7 @@ impl<'s> Builder<'s> {
                 // A flow collection may turn out to be a key, so the parser holds it back; read it
                 // without what follows.
                 if self.tree.is_empty() && failure.readable {
-                    let mut shorter = Builder::new(self.text, self.chunk);
+                    let mut shorter = TreeBuilder::new(self.text, self.chunk);
                     let clean = shorter
                         .run(Span::new(self.chunk.start as usize, offset), repairs)
                         .is_ok();
@@ -52,7 +52,7 @@ impl<'s> Builder<'s> {
             return;
         };
         let Node { kind, span } = self.tree.node(last);
-        let Kind::Scalar {
+        let NodeKind::Scalar {
             style: Style::Plain,
             ..
         } = kind
@@ -72,11 +72,11 @@ impl<'s> Builder<'s> {
     /// Closes all open collections. A trailing key gets an empty value.
     fn close_all(&mut self) {
         while let Some(frame) = self.frames.last() {
-            self.tree.beside_mut().open.push(frame.id);
+            self.tree.side_tables_mut().open.push(frame.id);
             if self.at_key_before_last() {
                 let at = self.missing(self.last_end).max(self.last_end);
                 let missing = self.push_scalar(Cow::Borrowed(""), Style::Plain, Span::at(at));
-                self.tree.beside_mut().open.push(missing);
+                self.tree.side_tables_mut().open.push(missing);
                 self.last_end = at;
             }
             self.close(None);
@@ -91,7 +91,7 @@ impl<'s> Builder<'s> {
         };
         !matches!(
             self.tree.node(root).kind,
-            Kind::Scalar { .. } | Kind::Alias(_)
+            NodeKind::Scalar { .. } | NodeKind::Alias(_)
         ) && !matches!(
             self.bytes().get(self.tree.span(root).start as usize),
             Some(b'[' | b'{')
@@ -102,11 +102,11 @@ impl<'s> Builder<'s> {
     /// kubectl still looks at the next token; returns whether kubectl can read that one.
     fn ignored(&mut self, from: usize, unmarked: bool) -> bool {
         let (bytes, end) = (self.bytes(), self.chunk.end as usize);
-        let at = place::next_token(bytes, from, end);
-        if unmarked && !token_reads(&self.text[..end], at) {
+        let at = tokens::next_token(bytes, from, end);
+        if unmarked && !can_scan_token(&self.text[..end], at) {
             return false;
         }
-        if let Some(dropped) = place::behind_document(self.text, at, end) {
+        if let Some(dropped) = tokens::trailing_content(self.text, at, end) {
             self.problem(ProblemKind::IgnoredContent, dropped);
         }
         true
@@ -115,7 +115,7 @@ impl<'s> Builder<'s> {
     /// go-yaml ends a document only where one began.
     fn check_lone_end(&mut self) {
         let end = self.chunk.end as usize;
-        let at = place::next_token(self.bytes(), self.last_end, end);
+        let at = tokens::next_token(self.bytes(), self.last_end, end);
         if self.text[at..end].starts_with("...") {
             self.problem(
                 ProblemKind::Unportable("`...` before any content"),
@@ -124,15 +124,15 @@ impl<'s> Builder<'s> {
         }
     }
 
-    fn finish(mut self, incomplete: bool) -> Document<'s> {
+    fn finish(mut self, incomplete: bool) -> YamlDocument<'s> {
         if self.tree.is_empty() {
             self.check_lone_end();
         }
         if self.aliases {
-            alias::limit(&mut self.tree, &mut self.problems);
+            alias::enforce_budget(&mut self.tree, &mut self.problems);
         }
         for mapping in std::mem::take(&mut self.merging) {
-            merge::apply(&mut self.tree, mapping, &mut self.problems);
+            merge::apply_merge_keys(&mut self.tree, mapping, &mut self.problems);
         }
         if let Some(dropped) = portable::empty_collection_as_key(&self.tree) {
             // go-yaml forgets that an empty collection may be a key: the document ends after it.
@@ -143,10 +143,10 @@ impl<'s> Builder<'s> {
             let kept = self.text[rest..self.chunk.end as usize].trim_end().len();
             self.problem(ProblemKind::IgnoredContent, Span::new(rest, rest + kept));
         }
-        portable::characters(self.text, self.chunk, &self.tree, &mut self.problems);
-        portable::tabs(self.text, self.chunk, &self.tree, &mut self.problems);
+        portable::check_characters(self.text, self.chunk, &self.tree, &mut self.problems);
+        portable::check_tabs(self.text, self.chunk, &self.tree, &mut self.problems);
         self.tree.trim();
-        Document {
+        YamlDocument {
             index: 0,
             span: self.chunk,
             tree: self.tree,
@@ -159,10 +159,10 @@ impl<'s> Builder<'s> {
 }
 
 /// Whether kubectl can scan the token at `at` without an error.
-fn token_reads(text: &str, at: usize) -> bool {
+fn can_scan_token(text: &str, at: usize) -> bool {
     let rest = &text[at..];
     let bytes = text.as_bytes();
-    let before = &bytes[at - place::column(bytes, at)..at];
+    let before = &bytes[at - tokens::column(bytes, at)..at];
     match rest.as_bytes().first() {
         Some(b'@' | b'`' | b'%') => false,
         // Block indicators need a line of their own here.

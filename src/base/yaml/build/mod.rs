@@ -10,16 +10,16 @@ use granit_parser::{
     Tag as EventTag,
 };
 
-use super::repair::{self, Edit, Repaired, Repairs};
-use super::tree::{Anchor, Kind, NodeId, Style, Tag, Tree};
-use super::{Document, Problem, ProblemKind, merge, place, portable, resolve};
+use super::repair::{self, RepairSet, RepairedInput, SyntaxRepair};
+use super::tree::{Anchor, NodeId, NodeKind, Style, Tag, Tree};
+use super::{ProblemKind, SyntaxProblem, YamlDocument, merge, portable, resolve, tokens};
 use crate::base::source::Span;
 
 /// The maximum nesting depth.
 pub(super) const MAX_DEPTH: usize = 100;
 
 /// An open collection.
-struct Frame {
+struct OpenCollection {
     id: NodeId,
     /// The position of its first child among the pending ones.
     first: usize,
@@ -27,13 +27,13 @@ struct Frame {
     flow: bool,
 }
 
-struct Builder<'s> {
+struct TreeBuilder<'s> {
     /// The whole file, which spans refer to.
     text: &'s str,
     chunk: Span,
     tree: Tree<'s>,
-    problems: Vec<Problem>,
-    frames: Vec<Frame>,
+    problems: Vec<SyntaxProblem>,
+    frames: Vec<OpenCollection>,
     /// Children of all open collections, in order.
     pending: Vec<NodeId>,
     /// Nodes by the parser's anchor numbers.
@@ -45,13 +45,13 @@ struct Builder<'s> {
     aliases: bool,
     done: bool,
     /// Edits that make the parser read as kubectl does.
-    wanted: Vec<Edit>,
+    wanted: Vec<SyntaxRepair>,
 }
 
-pub(super) fn build(text: &str, chunk: Span) -> Document<'_> {
-    let mut repairs = Repairs::default();
+pub(super) fn build(text: &str, chunk: Span) -> YamlDocument<'_> {
+    let mut repairs = RepairSet::default();
     loop {
-        let mut builder = Builder::new(text, chunk);
+        let mut builder = TreeBuilder::new(text, chunk);
         let mut result = builder.run(chunk, &repairs);
         let mut wanted = std::mem::take(&mut builder.wanted);
         let mut repairable = false;
@@ -59,7 +59,7 @@ pub(super) fn build(text: &str, chunk: Span) -> Document<'_> {
             repairable = !failure.wanted.is_empty();
             wanted.append(&mut failure.wanted);
         }
-        wanted.extend(repair::line_ends(
+        wanted.extend(repair::repair_line_breaks(
             portable::line_ends(text, chunk, &builder.tree).into_iter(),
         ));
         if !(repairs.take(wanted, chunk.len())) {
@@ -74,21 +74,21 @@ pub(super) fn build(text: &str, chunk: Span) -> Document<'_> {
     }
 }
 
-struct Failure {
-    problem: Problem,
+struct ParseFailure {
+    problem: SyntaxProblem,
     offset: usize,
     /// A shorter prefix of the input may parse.
     readable: bool,
     /// Edits that make the parser get further.
-    wanted: Vec<Edit>,
+    wanted: Vec<SyntaxRepair>,
 }
 
-impl<'s> Builder<'s> {
+impl<'s> TreeBuilder<'s> {
     fn new(text: &'s str, chunk: Span) -> Self {
         Self {
             text,
             chunk,
-            tree: Tree::of(text, chunk.len(), false),
+            tree: Tree::with_capacity(text, chunk.len(), false),
             problems: Vec::new(),
             frames: Vec::new(),
             pending: Vec::new(),
@@ -107,7 +107,7 @@ impl<'s> Builder<'s> {
     }
 
     /// Reads the first document of a range, and returns its end.
-    fn run(&mut self, range: Span, repairs: &Repairs) -> Result<usize, Failure> {
+    fn run(&mut self, range: Span, repairs: &RepairSet) -> Result<usize, ParseFailure> {
         let repaired = repairs.apply(self.text, range);
         self.events(&repaired.text, &repaired, range)
     }
@@ -115,9 +115,9 @@ impl<'s> Builder<'s> {
     fn events(
         &mut self,
         parsed: &str,
-        repaired: &Repaired<'_>,
+        repaired: &RepairedInput<'_>,
         range: Span,
-    ) -> Result<usize, Failure> {
+    ) -> Result<usize, ParseFailure> {
         let options = granit_parser::options! {
             emit_comments: false,
             emit_anchor_events: true,
@@ -128,8 +128,8 @@ impl<'s> Builder<'s> {
         };
         for event in Parser::new_from_str_with_options(parsed, options) {
             let (event, span) = event.map_err(|error| self.failure(&error, repaired))?;
-            let tag_span = || span.tag_span().map(|tag| absolute(&tag, repaired));
-            let place = absolute(&span, repaired);
+            let tag_span = || span.tag_span().map(|tag| original_span(&tag, repaired));
+            let place = original_span(&span, repaired);
             match event {
                 Event::Scalar(value, style, anchor, tag) => {
                     self.scalar(value, style, anchor, tag.as_deref().zip(tag_span()), place);
@@ -147,7 +147,7 @@ impl<'s> Builder<'s> {
                 }
                 Event::UnresolvedAlias(name) => {
                     self.wanted
-                        .extend(repair::alias_key(self.bytes(), place.start as usize));
+                        .extend(repair::repair_alias_key(self.bytes(), place.start as usize));
                     self.problem(ProblemKind::UnknownAnchor(name.into_owned()), place);
                     self.alias(None, place);
                 }
@@ -159,13 +159,13 @@ impl<'s> Builder<'s> {
         Ok(range.end as usize)
     }
 
-    fn failure(&self, error: &ScanError, repaired: &Repaired<'_>) -> Failure {
+    fn failure(&self, error: &ScanError, repaired: &RepairedInput<'_>) -> ParseFailure {
         let end = self.chunk.end as usize;
         let offset = repaired
             .original(error.marker().byte_offset().unwrap_or(0))
             .min(end);
         let flow = self.frames.last().is_some_and(|frame| frame.flow);
-        let wanted = repair::of_failure(self.text, error.kind(), offset, end, flow);
+        let wanted = repair::repair_parse_error(self.text, error.kind(), offset, end, flow);
         let (kind, readable) = match error.kind() {
             ErrorKind::DirectiveDisallowed => (ProblemKind::Directive, false),
             ErrorKind::RecursionLimitExceeded => (ProblemKind::Depth, false),
@@ -180,8 +180,8 @@ impl<'s> Builder<'s> {
         } else {
             Span::at(offset)
         };
-        Failure {
-            problem: Problem {
+        ParseFailure {
+            problem: SyntaxProblem {
                 kind,
                 span,
                 related: None,
@@ -193,7 +193,7 @@ impl<'s> Builder<'s> {
     }
 
     fn problem(&mut self, kind: ProblemKind, span: Span) {
-        self.problems.push(Problem {
+        self.problems.push(SyntaxProblem {
             kind,
             span,
             related: None,
@@ -233,10 +233,10 @@ impl<'s> Builder<'s> {
             self.anchors[anchor] = Some(id);
         }
         if let Some((tag, span)) = tag {
-            if let Some(problem) = portable::tag(self.bytes(), span) {
+            if let Some(problem) = portable::check_tag(self.bytes(), span) {
                 self.problems.push(problem);
             }
-            self.tree.beside_mut().tags.insert(
+            self.tree.side_tables_mut().tags.insert(
                 id,
                 Tag {
                     name: format!("{}{}", tag.handle(), tag.suffix()),
@@ -253,7 +253,7 @@ impl<'s> Builder<'s> {
         {
             if self.frames.last().is_none_or(|frame| !frame.flow) {
                 self.wanted
-                    .extend(repair::anchor(self.bytes(), span.start as usize));
+                    .extend(repair::repair_anchor(self.bytes(), span.start as usize));
             }
             self.problem(
                 ProblemKind::Unportable(
@@ -266,7 +266,7 @@ impl<'s> Builder<'s> {
         // The event follows its node's.
         if let Some(last) = self.tree.ids().next_back() {
             self.tree
-                .beside_mut()
+                .side_tables_mut()
                 .anchors
                 .insert(last, Anchor { name, span });
         }
@@ -327,7 +327,7 @@ impl<'s> Builder<'s> {
         }
         let plain = style == Style::Plain;
         if plain && flow && !missing {
-            self.wanted.extend(repair::in_flow(
+            self.wanted.extend(repair::repair_flow_scalar(
                 &self.bytes()[..self.chunk.end as usize],
                 span,
             ));
@@ -351,9 +351,9 @@ impl<'s> Builder<'s> {
     /// The offset of an empty value: after its colon or dash.
     fn missing(&self, at: usize) -> usize {
         match self.frames.last() {
-            Some(frame) if frame.sequence => place::behind_dash(self.bytes(), self.last_end, at),
+            Some(frame) if frame.sequence => tokens::after_dash(self.bytes(), self.last_end, at),
             Some(_) if !self.at_key() => {
-                place::behind_colon(self.bytes(), self.last_end, self.chunk.end as usize)
+                tokens::after_colon(self.bytes(), self.last_end, self.chunk.end as usize)
             }
             _ => at,
         }
@@ -364,7 +364,7 @@ impl<'s> Builder<'s> {
         let (bytes, end) = (self.bytes(), place.end as usize);
         // A repaired line break or `...` may precede the header.
         let before = &bytes[self.last_end.min(place.start as usize)..place.start as usize];
-        let Some(start) = place::block_header(bytes, self.last_end, end).or_else(|| {
+        let Some(start) = tokens::block_header(bytes, self.last_end, end).or_else(|| {
             let back = memchr::memrchr2(b'|', b'>', before)?;
             Some(place.start as usize - before.len() + back)
         }) else {
@@ -372,25 +372,25 @@ impl<'s> Builder<'s> {
         };
         Span::new(
             start,
-            place::block_end(bytes, start, end.max(start + 1)).min(self.chunk.end as usize),
+            tokens::block_end(bytes, start, end.max(start + 1)).min(self.chunk.end as usize),
         )
     }
 
     /// Reports mismatched tags and numbers that JSON cannot represent.
     fn check_scalar(&mut self, id: NodeId, key: bool) {
-        let Kind::Scalar { text, style } = self.tree.node(id).kind else {
+        let NodeKind::Scalar { text, style } = self.tree.node(id).kind else {
             return;
         };
         let span = self.tree.span(id);
-        if let Some(tag) = self.tree.beside().tags.get(&id) {
+        if let Some(tag) = self.tree.side_tables().tags.get(&id) {
             if resolve::core_type(&tag.name) == Some("binary") {
-                match resolve::binary(text) {
-                    Some(decoded) => drop(self.tree.beside_mut().decoded.insert(id, decoded)),
+                match resolve::decode_binary(text) {
+                    Some(decoded) => drop(self.tree.side_tables_mut().decoded.insert(id, decoded)),
                     None => self.problem(ProblemKind::Tag("binary".to_owned()), span),
                 }
                 return;
             }
-            if let Err(name) = resolve::tagged(&tag.name, text) {
+            if let Err(name) = resolve::resolve_tagged(&tag.name, text) {
                 let name = name.to_owned();
                 self.problem(ProblemKind::Tag(name), span);
                 return;
@@ -398,7 +398,8 @@ impl<'s> Builder<'s> {
         }
         if matches!(text.as_bytes().first(), Some(b'.' | b'+' | b'-')) && !key {
             let meaning = self.tree.scalar(id, text, style);
-            if matches!(meaning, Some(resolve::Scalar::Float(value)) if !value.is_finite()) {
+            if matches!(meaning, Some(resolve::ResolvedScalar::Float(value)) if !value.is_finite())
+            {
                 self.problem(ProblemKind::NotFinite, span);
             }
         }
@@ -407,7 +408,7 @@ impl<'s> Builder<'s> {
     /// An implicit key must be on the same line as its colon.
     fn check_flow_key(&mut self, key: Span) {
         let bytes = self.bytes();
-        let colon = place::behind_colon(bytes, key.end as usize, self.chunk.end as usize);
+        let colon = tokens::after_colon(bytes, key.end as usize, self.chunk.end as usize);
         let broken = memchr::memchr2(b'\n', b'\r', &bytes[key.start as usize..colon]).is_some();
         if broken && colon > key.end as usize {
             let before = bytes[..key.start as usize]
@@ -426,12 +427,12 @@ impl<'s> Builder<'s> {
         self.aliases = true;
         let inside = target.filter(|target| self.frames.iter().any(|frame| frame.id == *target));
         if let Some(outer) = inside {
-            let anchor = self.tree.beside().anchors.get(&outer);
+            let anchor = self.tree.side_tables().anchors.get(&outer);
             let (name, related) = (
                 anchor.map(|anchor| anchor.name.clone()),
                 anchor.map(|anchor| anchor.span),
             );
-            self.problems.push(Problem {
+            self.problems.push(SyntaxProblem {
                 kind: ProblemKind::SelfReference(name.unwrap_or_default()),
                 span,
                 related,
@@ -451,14 +452,14 @@ impl<'s> Builder<'s> {
         anchor: usize,
         tag: Option<(&EventTag, Span)>,
         place: Span,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), ParseFailure> {
         if self.frames.len() >= MAX_DEPTH {
-            let problem = Problem {
+            let problem = SyntaxProblem {
                 kind: ProblemKind::Depth,
                 span: Span::at(place.start as usize),
                 related: None,
             };
-            return Err(Failure {
+            return Err(ParseFailure {
                 problem,
                 offset: place.start as usize,
                 readable: false,
@@ -473,7 +474,7 @@ impl<'s> Builder<'s> {
             .is_some_and(|frame| !frame.sequence && !frame.flow);
         if sequence && !flow && under_key {
             // The parser puts an unindented list where its first item is.
-            start = place::first_dash(self.bytes(), self.last_end, start).unwrap_or(start);
+            start = tokens::first_dash(self.bytes(), self.last_end, start).unwrap_or(start);
         }
         let span = Span::new(start, place.end as usize).to(Span::at(start));
         let id = self.tree.push_collection(sequence, span);
@@ -481,7 +482,7 @@ impl<'s> Builder<'s> {
         if flow {
             self.last_end = self.last_end.max(place.end as usize);
         }
-        self.frames.push(Frame {
+        self.frames.push(OpenCollection {
             id,
             first: self.pending.len(),
             sequence,
@@ -509,7 +510,7 @@ impl<'s> Builder<'s> {
         }
         self.last_end = self.last_end.max(span.end as usize);
         self.tree.set_children(frame.id, &children, span);
-        if !frame.sequence && !merge::settle(&mut self.tree, frame.id, &mut self.problems) {
+        if !frame.sequence && !merge::check_keys(&mut self.tree, frame.id, &mut self.problems) {
             self.merging.push(frame.id);
         }
         self.done |= self.frames.is_empty() && place.is_some();
@@ -530,7 +531,7 @@ impl<'s> Builder<'s> {
 }
 
 /// Converts an event's span to offsets in the original file.
-fn absolute(span: &EventSpan, repaired: &Repaired<'_>) -> Span {
+fn original_span(span: &EventSpan, repaired: &RepairedInput<'_>) -> Span {
     span.byte_range()
         .map_or(Span::at(repaired.original(0)), |range| {
             Span::new(repaired.original(range.start), repaired.original(range.end))

@@ -3,15 +3,15 @@
 use std::borrow::Cow;
 
 use super::scalar::is_blank;
-use super::{LONGEST_KEY, Owed, Reader, Unsure};
+use super::{ExpectedNode, FallbackReason, FastParser, LONGEST_KEY};
 use crate::base::source::Span;
 use crate::base::yaml::tree::{Anchor, Style};
-use crate::base::yaml::{Problem, ProblemKind, place};
+use crate::base::yaml::{ProblemKind, SyntaxProblem, tokens};
 
 const SPACES: &[u8; 8] = b"        ";
 
-impl<'s> Reader<'s> {
-    pub(super) fn blocks(&mut self) -> Result<(), Unsure> {
+impl<'s> FastParser<'s> {
+    pub(super) fn blocks(&mut self) -> Result<(), FallbackReason> {
         let marked = self.first_line()?;
         while let Some(column) = self.next_line() {
             if column == 0 && self.rest(self.at).starts_with(b"...") {
@@ -25,7 +25,7 @@ impl<'s> Reader<'s> {
         self.end_blocks()
     }
 
-    fn end_blocks(&mut self) -> Result<(), Unsure> {
+    fn end_blocks(&mut self) -> Result<(), FallbackReason> {
         while !self.frames.is_empty() {
             self.settle()?;
             self.close(None);
@@ -34,15 +34,15 @@ impl<'s> Reader<'s> {
     }
 
     /// `...`, after which kubectl drops everything.
-    fn end_document(&mut self) -> Result<(), Unsure> {
+    fn end_document(&mut self) -> Result<(), FallbackReason> {
         let from = self.at;
         self.end_blocks()?;
         self.end_line(from + 3)?;
         if self.tree.is_empty() {
             return Err("the end of a document that did not begin");
         }
-        let dropped = place::behind_document(self.text, from, self.bytes.len());
-        self.problems.extend(dropped.map(|span| Problem {
+        let dropped = tokens::trailing_content(self.text, from, self.bytes.len());
+        self.problems.extend(dropped.map(|span| SyntaxProblem {
             kind: ProblemKind::IgnoredContent,
             span,
             related: None,
@@ -51,7 +51,7 @@ impl<'s> Reader<'s> {
     }
 
     /// Reads a `---` that opens a chunk; returns whether there is one.
-    fn first_line(&mut self) -> Result<bool, Unsure> {
+    fn first_line(&mut self) -> Result<bool, FallbackReason> {
         let marked = self.rest(self.at).starts_with(b"---");
         if marked {
             self.end_line(self.at + 3)?;
@@ -107,7 +107,7 @@ impl<'s> Reader<'s> {
     }
 
     /// Moves to the next line. Only a comment may remain on this one.
-    pub(super) fn end_line(&mut self, from: usize) -> Result<(), Unsure> {
+    pub(super) fn end_line(&mut self, from: usize) -> Result<(), FallbackReason> {
         let at = self.behind_spaces(from);
         if !self.is_end(at) {
             return Err("something behind a value");
@@ -126,12 +126,12 @@ impl<'s> Reader<'s> {
     }
 
     /// Completes a pending value that turned out to be empty.
-    fn settle(&mut self) -> Result<(), Unsure> {
-        match std::mem::replace(&mut self.owed, Owed::Nothing) {
-            Owed::Nothing => Ok(()),
-            Owed::Item => Err("a dash without anything"),
-            Owed::Value(_) if self.anchor.is_some() => Err("an anchor without a value"),
-            Owed::Value(at) => {
+    fn settle(&mut self) -> Result<(), FallbackReason> {
+        match std::mem::replace(&mut self.owed, ExpectedNode::Nothing) {
+            ExpectedNode::Nothing => Ok(()),
+            ExpectedNode::Item => Err("a dash without anything"),
+            ExpectedNode::Value(_) if self.anchor.is_some() => Err("an anchor without a value"),
+            ExpectedNode::Value(at) => {
                 self.push_scalar(Cow::Borrowed(""), Style::Plain, at, at);
                 Ok(())
             }
@@ -139,7 +139,7 @@ impl<'s> Reader<'s> {
     }
 
     /// Parses a line: a new entry, or the pending value of the previous line.
-    fn line(&mut self, column: usize) -> Result<(), Unsure> {
+    fn line(&mut self, column: usize) -> Result<(), FallbackReason> {
         let at = self.at;
         let dash = self.is_dash(at);
         loop {
@@ -152,10 +152,10 @@ impl<'s> Reader<'s> {
             };
             let sequence = frame.sequence;
             if column > frame.column {
-                if matches!(self.owed, Owed::Nothing) {
+                if matches!(self.owed, ExpectedNode::Nothing) {
                     return Err("a line that continues a value");
                 }
-                self.owed = Owed::Nothing;
+                self.owed = ExpectedNode::Nothing;
                 if !dash {
                     return self.item(at, column);
                 }
@@ -168,10 +168,10 @@ impl<'s> Reader<'s> {
             }
             if column == frame.column && dash {
                 // A sequence may have the same indentation as its key.
-                if !matches!(self.owed, Owed::Value(_)) || self.anchor.is_some() {
+                if !matches!(self.owed, ExpectedNode::Value(_)) || self.anchor.is_some() {
                     return Err("a list among keys");
                 }
-                self.owed = Owed::Nothing;
+                self.owed = ExpectedNode::Nothing;
                 self.open(true, at, column)?;
                 break;
             }
@@ -187,12 +187,12 @@ impl<'s> Reader<'s> {
     }
 
     /// Parses one or more dashes and the item that follows.
-    fn dashes(&mut self, dash: usize, column: usize) -> Result<(), Unsure> {
+    fn dashes(&mut self, dash: usize, column: usize) -> Result<(), FallbackReason> {
         let (line, mut at) = (dash - column, dash);
         loop {
             at = self.behind_spaces(at + 1);
             if self.is_end(at) {
-                self.owed = Owed::Item;
+                self.owed = ExpectedNode::Item;
                 return self.end_line(at);
             }
             if !self.is_dash(at) {
@@ -203,12 +203,12 @@ impl<'s> Reader<'s> {
     }
 
     /// Reads the node after a dash, or on a line of its own after a key or a dash.
-    fn item(&mut self, at: usize, column: usize) -> Result<(), Unsure> {
+    fn item(&mut self, at: usize, column: usize) -> Result<(), FallbackReason> {
         match self.bytes.get(at) {
             Some(b'&') => {
                 let at = self.named(at)?;
                 if self.is_end(at) {
-                    self.owed = Owed::Item;
+                    self.owed = ExpectedNode::Item;
                     return self.end_line(at);
                 }
                 self.node(at)
@@ -234,7 +234,7 @@ impl<'s> Reader<'s> {
         start: usize,
         end: usize,
         colon: usize,
-    ) -> Result<(), Unsure> {
+    ) -> Result<(), FallbackReason> {
         if end - start > LONGEST_KEY {
             return Err("a long key");
         }
@@ -244,14 +244,14 @@ impl<'s> Reader<'s> {
             at = self.named(at)?;
         }
         if self.is_end(at) {
-            self.owed = Owed::Value(colon + 1);
+            self.owed = ExpectedNode::Value(colon + 1);
             return self.end_line(at);
         }
         self.node(at)
     }
 
     /// Reads an anchor; returns the beginning of its node.
-    fn named(&mut self, at: usize) -> Result<usize, Unsure> {
+    fn named(&mut self, at: usize) -> Result<usize, FallbackReason> {
         let (name, end) = self.name(at)?;
         if self.anchor.is_some() {
             return Err("two anchors");
@@ -264,7 +264,7 @@ impl<'s> Reader<'s> {
     }
 
     /// The name of an anchor or an alias.
-    fn name(&self, at: usize) -> Result<(&'s str, usize), Unsure> {
+    fn name(&self, at: usize) -> Result<(&'s str, usize), FallbackReason> {
         let rest = self.rest(at + 1);
         let known = |byte: &&u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
         let length = rest.iter().take_while(known).count();
@@ -276,7 +276,7 @@ impl<'s> Reader<'s> {
     }
 
     /// A value that begins on the line of its key or dash, and is not a block collection.
-    fn node(&mut self, at: usize) -> Result<(), Unsure> {
+    fn node(&mut self, at: usize) -> Result<(), FallbackReason> {
         let column = self.frames.last().map_or(0, |frame| frame.column);
         match self.bytes.get(at) {
             Some(b'[' | b'{') => {

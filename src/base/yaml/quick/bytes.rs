@@ -1,9 +1,9 @@
 //! Fast parser: checks that a document contains only supported characters.
 
-use super::Unsure;
+use super::FallbackReason;
 
 /// Rejects tabs, line breaks other than LF and CRLF, and characters that kubectl forbids.
-pub(super) fn check(bytes: &[u8]) -> Result<(), Unsure> {
+pub(super) fn check_characters(bytes: &[u8]) -> Result<(), FallbackReason> {
     // A branch-free loop over a block can be vectorised.
     let blocks = bytes.chunks(64);
     for (index, block) in blocks.enumerate() {
@@ -11,7 +11,7 @@ pub(super) fn check(bytes: &[u8]) -> Result<(), Unsure> {
             .iter()
             .fold(true, |usual, byte| usual & is_usual(*byte));
         if !usual {
-            others(bytes.get(index * 64..).unwrap_or_default(), block.len())?;
+            check_individually(bytes.get(index * 64..).unwrap_or_default(), block.len())?;
         }
     }
     Ok(())
@@ -22,7 +22,7 @@ const fn is_usual(byte: u8) -> bool {
 }
 
 /// Checks the first `first` bytes individually. A character may extend beyond them.
-fn others(bytes: &[u8], first: usize) -> Result<(), Unsure> {
+fn check_individually(bytes: &[u8], first: usize) -> Result<(), FallbackReason> {
     for (at, byte) in bytes.iter().enumerate().take(first) {
         let next = bytes.get(at + 1..).unwrap_or_default();
         match (byte, next) {

@@ -2,14 +2,14 @@
 
 use std::borrow::Cow;
 
-use super::scalar::{Read, is_blank};
-use super::{LONGEST_KEY, Reader, Unsure};
+use super::scalar::{ScannedScalar, is_blank};
+use super::{FallbackReason, FastParser, LONGEST_KEY};
 use crate::base::yaml::tree::Style;
 
-impl<'s> Reader<'s> {
+impl<'s> FastParser<'s> {
     /// Parses a flow collection and returns its end. Continuation lines must be indented beyond
     /// `column`.
-    pub(super) fn flow(&mut self, start: usize, column: usize) -> Result<usize, Unsure> {
+    pub(super) fn flow(&mut self, start: usize, column: usize) -> Result<usize, FallbackReason> {
         let outside = self.frames.len();
         let mut at = self.open_bracket(start, column)?;
         loop {
@@ -51,12 +51,12 @@ impl<'s> Reader<'s> {
         self.frames.last().is_some_and(|frame| frame.sequence)
     }
 
-    fn open_bracket(&mut self, at: usize, column: usize) -> Result<usize, Unsure> {
+    fn open_bracket(&mut self, at: usize, column: usize) -> Result<usize, FallbackReason> {
         self.open(self.bytes.get(at) == Some(&b'['), at, column)?;
         Ok(at + 1)
     }
 
-    fn close_bracket(&mut self, at: usize) -> Result<usize, Unsure> {
+    fn close_bracket(&mut self, at: usize) -> Result<usize, FallbackReason> {
         if self.in_sequence() != (self.bytes.get(at) == Some(&b']')) {
             return Err("brackets that do not fit");
         }
@@ -65,7 +65,7 @@ impl<'s> Reader<'s> {
     }
 
     /// The next token, maybe on another line.
-    fn to_token(&self, from: usize, column: usize) -> Result<usize, Unsure> {
+    fn to_token(&self, from: usize, column: usize) -> Result<usize, FallbackReason> {
         let mut at = self.behind_spaces(from);
         loop {
             match self.bytes.get(at) {
@@ -91,7 +91,7 @@ impl<'s> Reader<'s> {
     }
 
     /// Reads a key; returns the beginning of its value.
-    fn flow_key(&mut self, at: usize) -> Result<usize, Unsure> {
+    fn flow_key(&mut self, at: usize) -> Result<usize, FallbackReason> {
         let (text, style, end, colon) = self.flow_scalar(at)?;
         let colon = colon.ok_or("a key without a value in brackets")?;
         if end - at > LONGEST_KEY {
@@ -101,7 +101,7 @@ impl<'s> Reader<'s> {
         Ok(self.behind_spaces(colon + 1))
     }
 
-    fn flow_value(&mut self, at: usize) -> Result<usize, Unsure> {
+    fn flow_value(&mut self, at: usize) -> Result<usize, FallbackReason> {
         let (text, style, end, colon) = self.flow_scalar(at)?;
         if colon.is_some() {
             return Err("a pair in a list");
@@ -110,7 +110,7 @@ impl<'s> Reader<'s> {
         Ok(end)
     }
 
-    fn flow_scalar(&self, at: usize) -> Result<Read<'s>, Unsure> {
+    fn flow_scalar(&self, at: usize) -> Result<ScannedScalar<'s>, FallbackReason> {
         if let Some((text, style, end)) = self.quoted(at)? {
             let colon = self.bytes.get(end) == Some(&b':') && is_blank(self.bytes.get(end + 1));
             return Ok((text, style, end, colon.then_some(end)));

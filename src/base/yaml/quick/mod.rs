@@ -10,11 +10,11 @@ use std::borrow::Cow;
 use std::collections::HashMap;
 
 use super::tree::{Anchor, NodeId, Style, Tree};
-use super::{Document, Problem, alias, merge};
+use super::{SyntaxProblem, YamlDocument, alias, merge};
 use crate::base::source::Span;
 
 /// The reason for falling back to the general parser.
-pub(super) type Unsure = &'static str;
+pub(super) type FallbackReason = &'static str;
 
 /// The maximum nesting depth, well below the general parser's limit.
 const MAX_DEPTH: usize = 60;
@@ -23,7 +23,7 @@ const MAX_DEPTH: usize = 60;
 const LONGEST_KEY: usize = 500;
 
 /// An open collection.
-struct Frame {
+struct PendingCollection {
     id: NodeId,
     /// The position of its first child among the pending ones.
     first: usize,
@@ -34,7 +34,7 @@ struct Frame {
 
 /// The node that the innermost collection still expects at the end of a line.
 #[derive(Clone, Copy)]
-enum Owed {
+enum ExpectedNode {
     Nothing,
     /// A key's value, with the offset to use if it is empty.
     Value(usize),
@@ -42,17 +42,17 @@ enum Owed {
     Item,
 }
 
-struct Reader<'s> {
+struct FastParser<'s> {
     text: &'s str,
     /// The text up to the end of the chunk.
     bytes: &'s [u8],
     at: usize,
     tree: Tree<'s>,
-    problems: Vec<Problem>,
-    frames: Vec<Frame>,
+    problems: Vec<SyntaxProblem>,
+    frames: Vec<PendingCollection>,
     /// Children of all open collections, in order.
     pending: Vec<NodeId>,
-    owed: Owed,
+    owed: ExpectedNode,
     /// An anchor whose node comes next.
     anchor: Option<Anchor>,
     /// The last node with each anchor.
@@ -63,17 +63,17 @@ struct Reader<'s> {
 }
 
 /// Parses one chunk, or returns the reason for falling back.
-pub(super) fn read(text: &str, chunk: Span) -> Result<Document<'_>, Unsure> {
-    bytes::check(&text.as_bytes()[chunk.range()])?;
-    let mut reader = Reader {
+pub(super) fn read(text: &str, chunk: Span) -> Result<YamlDocument<'_>, FallbackReason> {
+    bytes::check_characters(&text.as_bytes()[chunk.range()])?;
+    let mut reader = FastParser {
         text,
         bytes: &text.as_bytes()[..chunk.end as usize],
         at: chunk.start as usize,
-        tree: Tree::of(text, chunk.len(), false),
+        tree: Tree::with_capacity(text, chunk.len(), false),
         problems: Vec::new(),
         frames: Vec::with_capacity(16),
         pending: Vec::with_capacity(64),
-        owed: Owed::Nothing,
+        owed: ExpectedNode::Nothing,
         anchor: None,
         anchors: HashMap::new(),
         merging: Vec::new(),
@@ -83,12 +83,12 @@ pub(super) fn read(text: &str, chunk: Span) -> Result<Document<'_>, Unsure> {
     Ok(reader.finish(chunk))
 }
 
-impl<'s> Reader<'s> {
+impl<'s> FastParser<'s> {
     fn push(&mut self, id: NodeId) {
         self.pending.push(id);
         if let Some(anchor) = self.anchor.take() {
             self.anchors.insert(anchor.name.clone(), id);
-            self.tree.beside_mut().anchors.insert(id, anchor);
+            self.tree.side_tables_mut().anchors.insert(id, anchor);
         }
     }
 
@@ -103,13 +103,13 @@ impl<'s> Reader<'s> {
     }
 
     /// A collection that begins at an offset.
-    fn open(&mut self, sequence: bool, start: usize, column: usize) -> Result<(), Unsure> {
+    fn open(&mut self, sequence: bool, start: usize, column: usize) -> Result<(), FallbackReason> {
         if self.frames.len() >= MAX_DEPTH {
             return Err("deep collections");
         }
         let id = self.tree.push_collection(sequence, Span::at(start));
         self.push(id);
-        self.frames.push(Frame {
+        self.frames.push(PendingCollection {
             id,
             first: self.pending.len(),
             column,
@@ -133,24 +133,24 @@ impl<'s> Reader<'s> {
         span.end = end.max(span.end);
         self.tree.set_children(frame.id, children, span);
         self.pending.truncate(frame.first);
-        if !frame.sequence && !merge::settle(&mut self.tree, frame.id, &mut self.problems) {
+        if !frame.sequence && !merge::check_keys(&mut self.tree, frame.id, &mut self.problems) {
             self.merging.push(frame.id);
         }
     }
 
     /// Runs the steps that need the whole tree.
-    fn finish(mut self, chunk: Span) -> Document<'s> {
+    fn finish(mut self, chunk: Span) -> YamlDocument<'s> {
         if !self.tree.is_empty() {
             self.tree.root = Some(NodeId(0));
         }
         if self.aliases {
-            alias::limit(&mut self.tree, &mut self.problems);
+            alias::enforce_budget(&mut self.tree, &mut self.problems);
         }
         for mapping in std::mem::take(&mut self.merging) {
-            merge::apply(&mut self.tree, mapping, &mut self.problems);
+            merge::apply_merge_keys(&mut self.tree, mapping, &mut self.problems);
         }
         self.tree.trim();
-        Document {
+        YamlDocument {
             index: 0,
             span: chunk,
             tree: self.tree,

@@ -2,25 +2,25 @@
 
 use std::borrow::Cow;
 
-use super::{Reader, Unsure};
-use crate::base::yaml::resolve::{self, Scalar};
+use super::{FallbackReason, FastParser};
+use crate::base::yaml::resolve::{self, ResolvedScalar};
 use crate::base::yaml::tree::Style;
 
 /// A scalar: its text, its style, where it ends, and the colon after it if it is a key.
-pub(super) type Read<'s> = (Cow<'s, str>, Style, usize, Option<usize>);
+pub(super) type ScannedScalar<'s> = (Cow<'s, str>, Style, usize, Option<usize>);
 
 /// Whether this is whitespace or the end of the input.
 pub(super) fn is_blank(byte: Option<&u8>) -> bool {
     byte.is_none_or(|byte| matches!(byte, b' ' | b'\r' | b'\n'))
 }
 
-impl<'s> Reader<'s> {
+impl<'s> FastParser<'s> {
     fn slice(&self, start: usize, end: usize) -> &'s str {
         self.text.get(start..end).unwrap_or_default()
     }
 
     /// Parses a scalar in block context.
-    pub(super) fn scalar(&self, at: usize) -> Result<Read<'s>, Unsure> {
+    pub(super) fn scalar(&self, at: usize) -> Result<ScannedScalar<'s>, FallbackReason> {
         if let Some((text, style, end)) = self.quoted(at)? {
             let colon = self.bytes.get(end) == Some(&b':') && is_blank(self.bytes.get(end + 1));
             return Ok((text, style, end, colon.then_some(end)));
@@ -62,7 +62,7 @@ impl<'s> Reader<'s> {
         style: Style,
         start: usize,
         mut end: usize,
-    ) -> Result<(), Unsure> {
+    ) -> Result<(), FallbackReason> {
         let column = self.frames.last().map_or(0, |frame| frame.column);
         while let Some((next, blank_lines)) = self.more(style, end, column) {
             let (more, stop, colon) = self.plain(next);
@@ -107,7 +107,7 @@ impl<'s> Reader<'s> {
     }
 
     /// Checks that a plain scalar can start here.
-    fn check_start(&self, at: usize) -> Result<(), Unsure> {
+    fn check_start(&self, at: usize) -> Result<(), FallbackReason> {
         match self.bytes.get(at) {
             Some(b'-') if !is_blank(self.bytes.get(at + 1)) => Ok(()),
             None
@@ -126,10 +126,10 @@ impl<'s> Reader<'s> {
         style: Style,
         start: usize,
         end: usize,
-    ) -> Result<(), Unsure> {
+    ) -> Result<(), FallbackReason> {
         if style == Style::Plain
             && matches!(text.as_bytes().first(), Some(b'.' | b'+' | b'-'))
-            && matches!(resolve::plain(&text), Scalar::Float(value) if !value.is_finite())
+            && matches!(resolve::resolve_plain(&text), ResolvedScalar::Float(value) if !value.is_finite())
         {
             return Err("a number that JSON lacks");
         }
@@ -138,7 +138,10 @@ impl<'s> Reader<'s> {
     }
 
     /// Parses a single-line quoted scalar, if one starts here.
-    pub(super) fn quoted(&self, at: usize) -> Result<Option<(Cow<'s, str>, Style, usize)>, Unsure> {
+    pub(super) fn quoted(
+        &self,
+        at: usize,
+    ) -> Result<Option<(Cow<'s, str>, Style, usize)>, FallbackReason> {
         Ok(match self.bytes.get(at) {
             Some(b'"') => {
                 let (text, end) = self.double(at + 1)?;
@@ -152,7 +155,7 @@ impl<'s> Reader<'s> {
         })
     }
 
-    fn double(&self, start: usize) -> Result<(Cow<'s, str>, usize), Unsure> {
+    fn double(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
         let (mut text, mut from) = (Cow::Borrowed(""), start);
         loop {
             let found =
@@ -178,7 +181,7 @@ impl<'s> Reader<'s> {
         }
     }
 
-    fn single(&self, start: usize) -> Result<(Cow<'s, str>, usize), Unsure> {
+    fn single(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
         let (mut text, mut from) = (Cow::Borrowed(""), start);
         loop {
             let found = memchr::memchr2(b'\'', b'\n', self.rest(from)).ok_or("open quotes")?;
@@ -196,7 +199,11 @@ impl<'s> Reader<'s> {
     }
 
     /// `|` or `>`, and the lines below it that are indented deeper than a column.
-    pub(super) fn block_scalar(&mut self, start: usize, column: usize) -> Result<(), Unsure> {
+    pub(super) fn block_scalar(
+        &mut self,
+        start: usize,
+        column: usize,
+    ) -> Result<(), FallbackReason> {
         let folded = self.bytes.get(start) == Some(&b'>');
         let chomping = self.bytes.get(start + 1).copied();
         let chomping = chomping.filter(|byte| matches!(byte, b'-' | b'+'));

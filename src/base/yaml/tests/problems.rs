@@ -60,7 +60,7 @@ fn duplicate_keys_are_found_on_their_text() {
         .tree
         .get(document.tree.root().expect("a root"), "k0")
         .expect("an entry");
-    assert_eq!(document.tree.value(entry.value), Value::Int(39));
+    assert_eq!(document.tree.value(entry.value), NodeValue::Int(39));
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn aliases_are_checked() {
         .tree
         .get(document.tree.root().expect("a root"), "a")
         .expect("an entry");
-    assert_eq!(document.tree.value(entry.value), Value::Invalid);
+    assert_eq!(document.tree.value(entry.value), NodeValue::Invalid);
 }
 
 #[test]
@@ -240,7 +240,7 @@ fn json_comes_first_and_explains_itself() {
         tree.is_open(root)
             && tree
                 .get(root, "b")
-                .is_some_and(|entry| tree.value(entry.value) == Value::Null)
+                .is_some_and(|entry| tree.value(entry.value) == NodeValue::Null)
     );
     let mixed = read("{\"a\": 1}\n---\nb: 2\n");
     assert_eq!(

@@ -181,7 +181,7 @@ fn node(text: &str, tree: &Tree<'_>, id: NodeId) {
         .get(span.range())
         .unwrap_or_else(|| panic!("{text:?}: {span:?} is no slice"));
     let children: Vec<NodeId> = match tree.node(id).kind {
-        Kind::Scalar { text: value, style } => {
+        NodeKind::Scalar { text: value, style } => {
             let quoted =
                 |quote: char| raw.len() >= 2 && raw.starts_with(quote) && raw.ends_with(quote);
             let fits = match style {
@@ -194,12 +194,12 @@ fn node(text: &str, tree: &Tree<'_>, id: NodeId) {
             assert!(fits, "{text:?}: {style:?} {raw:?} is not {value:?}");
             return;
         }
-        Kind::Alias(_) => {
+        NodeKind::Alias(_) => {
             assert!(raw.starts_with('*'), "{text:?}: {raw:?}");
             return;
         }
-        Kind::Sequence(items) => items.to_vec(),
-        Kind::Mapping(pairs) => pairs
+        NodeKind::Sequence(items) => items.to_vec(),
+        NodeKind::Mapping(pairs) => pairs
             .iter()
             .flat_map(|(key, value)| [*key, *value])
             .collect(),

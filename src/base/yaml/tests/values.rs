@@ -204,9 +204,13 @@ fn json_keeps_its_numbers() {
     let value = |key: &str| tree.value(tree.get(root, key).expect(key).value);
     assert_eq!(
         (value("a"), value("d"), value("e")),
-        (Value::Float(1.0), Value::Int(0), Value::Float(1000.0))
+        (
+            NodeValue::Float(1.0),
+            NodeValue::Int(0),
+            NodeValue::Float(1000.0)
+        )
     );
-    assert_eq!(value("b"), Value::Float(18_446_744_073_709_551_616.0));
+    assert_eq!(value("b"), NodeValue::Float(18_446_744_073_709_551_616.0));
 }
 
 #[test]

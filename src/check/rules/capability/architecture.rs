@@ -27,7 +27,7 @@ pub(in crate::check::rules) fn near(text: &str) -> Option<&'static str> {
         .iter()
         .find(|(alias, _)| *alias == lower)
         .map(|(_, name)| *name);
-    alias.or_else(|| messages::near(text, ARCHITECTURES))
+    alias.or_else(|| messages::closest_match(text, ARCHITECTURES))
 }
 
 /// The values allowed in an image version's legacy `architectures` field.

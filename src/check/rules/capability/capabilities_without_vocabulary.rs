@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule!(
     "capability/capabilities-without-vocabulary",
@@ -19,14 +19,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 capabilities.span,
                 path.field("capabilities"),
                 format!(
                     "must not provide capabilities without global definition: machine type {} \
                      sets {}, but `spec.machineCapabilities` is not defined",
                     messages::quoted(*machine_type.name),
-                    messages::all(capabilities.iter().map(|capability| *capability.name))
+                    messages::quoted_list(capabilities.iter().map(|capability| *capability.name))
                 ),
             )
             .error(ErrorType::Forbidden)

@@ -1,8 +1,8 @@
 use std::collections::BTreeSet;
 
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
-use crate::gardener::capability::{ARCHITECTURE, written};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 
 rule!(
     "capability/conflicting-architectures",
@@ -23,7 +23,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let mut named: BTreeSet<&str> = BTreeSet::new();
         for flavor in version.capability_flavors.iter() {
             named.extend(
-                written(&flavor.capabilities, ARCHITECTURE)
+                declared_values(&flavor.capabilities, ARCHITECTURE)
                     .iter()
                     .map(|value| value.value),
             );
@@ -59,7 +59,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             version.capability_flavors.span
         };
         reporter.report(
-            Report::new(stray.span, path.field("architectures"), message)
+            FindingBuilder::new(stray.span, path.field("architectures"), message)
                 .error(ErrorType::Invalid)
                 .value(listed.join(", "))
                 .also(flavors, "the effective architectures")

@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::edit::replace_name;
-use crate::gardener::capability::{ARCHITECTURE, written};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 
 rule!(
     "capability/conflicting-machine-architecture",
@@ -19,7 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::first_machine_types(view, |path, machine_type| {
         let field = machine_type.architecture;
         let ([single], Some(legacy)) = (
-            written(&machine_type.capabilities, ARCHITECTURE),
+            declared_values(&machine_type.capabilities, ARCHITECTURE),
             field.value,
         ) else {
             return;
@@ -27,7 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if legacy.is_empty() || legacy == single.value {
             return;
         }
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             field.span,
             path.field("architecture"),
             format!(

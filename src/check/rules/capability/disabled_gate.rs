@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "capability/disabled-gate",
@@ -18,7 +18,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let spec = Path::new("spec");
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             definitions.span,
             spec.field("machineCapabilities"),
             "machineCapabilities are not allowed with disabled CloudProfileCapabilities feature \

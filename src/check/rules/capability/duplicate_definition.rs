@@ -1,8 +1,8 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
-use crate::check::rules::cloudprofile::repetition::{self, Repeated};
+use crate::check::rules::cloudprofile::duplicates::{self, DuplicateName};
 use crate::check::rules::messages;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "capability/duplicate-definition",
@@ -16,14 +16,14 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let list = spec.field("machineCapabilities");
-    for Repeated { index, name, first } in repetition::find(
+    for DuplicateName { index, name, first } in duplicates::find(
         view.profile
             .machine_capabilities
             .iter()
             .map(|definition| definition.name),
     ) {
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 name.span,
                 list.index(index).field("name"),
                 format!(

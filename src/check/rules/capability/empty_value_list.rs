@@ -1,6 +1,6 @@
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::edit::remove_entry_at;
 use crate::gardener::capability::ARCHITECTURE;
 
@@ -57,8 +57,8 @@ fn check_capabilities<'a, 't: 'a>(
         if view.refused.touches(&path) {
             continue;
         }
-        let all = messages::all(definition.values.iter().map(|value| value.value));
-        let mut report = Report::new(
+        let all = messages::quoted_list(definition.values.iter().map(|value| value.value));
+        let mut report = FindingBuilder::new(
             capability.values.span,
             path,
             format!(

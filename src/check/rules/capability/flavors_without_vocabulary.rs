@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule!(
     "capability/flavors-without-vocabulary",
@@ -19,7 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 flavors.span,
                 path.field("capabilityFlavors"),
                 format!(
@@ -27,7 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                      image {} has {}, but `spec.machineCapabilities` is not defined",
                     messages::quoted(*version.version()),
                     messages::quoted(image),
-                    messages::count(flavors.len(), "flavor")
+                    messages::pluralize(flavors.len(), "flavor")
                 ),
             )
             .error(ErrorType::Forbidden)

@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::ordering::CollectOrdered as _;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::gardener::capability::architecture;
 
 rule!(
@@ -39,11 +39,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
              API server accepts this, but clients that read the legacy field miss {}",
             messages::quoted(*version.version()),
             messages::quoted(image),
-            messages::all(missing.iter().copied()),
+            messages::quoted_list(missing.iter().copied()),
             messages::quoted(first)
         );
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 version.architectures.span,
                 path.field("architectures"),
                 message,

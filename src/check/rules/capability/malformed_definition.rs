@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::unprefixed_fault;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::capability::Definition;
 
 rule!(
@@ -31,7 +31,7 @@ fn name(definition: &Definition<'_>, at: usize, path: &Path<'_>, reporter: &mut 
         let message = "the capability has no name, so no flavor and no machine type can refer to \
             it";
         reporter.report(
-            Report::new(name.span, path, message)
+            FindingBuilder::new(name.span, path, message)
                 .error(ErrorType::Required)
                 .needs(path.index(at).field("name"))
                 .help("set `name`"),
@@ -42,7 +42,7 @@ fn name(definition: &Definition<'_>, at: usize, path: &Path<'_>, reporter: &mut 
             messages::quoted(*name)
         );
         reporter.report(
-            Report::new(name.span, path, message)
+            FindingBuilder::new(name.span, path, message)
                 .error(ErrorType::Invalid)
                 .value(*name)
                 .help(FORM),
@@ -56,7 +56,7 @@ fn values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Reporter<
         let message =
             format!("capability {name} has no values, so nothing could ever be compatible");
         reporter.report(
-            Report::new(definition.values_at, path, message)
+            FindingBuilder::new(definition.values_at, path, message)
                 .error(ErrorType::Required)
                 .help(
                     "list every value under `values`, most preferred first, or remove the \
@@ -68,7 +68,7 @@ fn values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Reporter<
         if value.is_empty() {
             let message = format!("a value of capability {name} is empty");
             reporter.report(
-                Report::new(value.span, path.index(k), message)
+                FindingBuilder::new(value.span, path.index(k), message)
                     .error(ErrorType::Required)
                     .help("give the value a name, or remove the entry"),
             );
@@ -78,7 +78,7 @@ fn values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Reporter<
                 messages::quoted(value.value)
             );
             reporter.report(
-                Report::new(value.span, path.index(k), message)
+                FindingBuilder::new(value.span, path.index(k), message)
                     .error(ErrorType::Invalid)
                     .value(value.value)
                     .help(FORM),

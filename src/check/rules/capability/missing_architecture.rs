@@ -2,7 +2,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
 use crate::check::rules::capability::missing_definition;
 use crate::check::rules::messages;
-use crate::check::rules::{ProfileView, Report, Reporter, edit};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit};
 use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
@@ -19,9 +19,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let spec = Path::new("spec");
-    let near = messages::near(ARCHITECTURE, vocabulary.names())
+    let near = messages::closest_match(ARCHITECTURE, vocabulary.names())
         .or_else(|| vocabulary.names().find(|name| *name == "arch"));
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         view.profile.machine_capabilities.span,
         spec.field("machineCapabilities").field(ARCHITECTURE),
         "architecture capability is required: without it, images of any architecture would be \

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
-use crate::gardener::capability::{ARCHITECTURE, written};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 
 rule!(
     "capability/missing-flavor-architecture",
@@ -19,7 +19,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     walk::flavors(view, |path, flavor| {
-        if view.refused.touches(path) || !written(&flavor.capabilities, ARCHITECTURE).is_empty() {
+        if view.refused.touches(path)
+            || !declared_values(&flavor.capabilities, ARCHITECTURE).is_empty()
+        {
             return;
         }
         // The key may be there with an empty list.
@@ -28,7 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .iter()
             .find(|capability| *capability.name == ARCHITECTURE);
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 key.map_or(flavor.at, |key| key.values.span),
                 path.field(ARCHITECTURE),
                 "must specify one architecture explicitly as multiple architectures are defined \
@@ -41,7 +43,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
             .help(format!(
                 "add `architecture` with one of {} to this flavor",
-                messages::all(definition.values.iter().map(|value| value.value))
+                messages::quoted_list(definition.values.iter().map(|value| value.value))
             )),
         );
     });

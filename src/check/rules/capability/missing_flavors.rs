@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{Part, ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, walk};
 use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
@@ -19,7 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         let mut help = if version.architectures.is_empty() {
-            let all = messages::all(definition.values.iter().map(|value| value.value));
+            let all = messages::quoted_list(definition.values.iter().map(|value| value.value));
             format!(
                 "add `capabilityFlavors` with one entry per provider image, such as `- \
                  architecture: [amd64]`; defined architectures: {all}"
@@ -35,14 +35,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 flavors.join(" and ")
             )
         };
-        if view.old.is_none() && matches!(view.part, Part::CloudProfile) {
+        if view.old.is_none() && matches!(view.part, ValidatedPart::CloudProfile) {
             help.push_str(
                 "; the API server does this automatically when a stored legacy CloudProfile is \
                  updated (pass it with `--old`)",
             );
         }
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 version.capability_flavors.span,
                 path.field("capabilityFlavors"),
                 format!(

@@ -25,7 +25,7 @@ pub(super) mod unsupported_architecture;
 pub(super) mod unsupported_legacy_architecture;
 
 use crate::base::model::path::FieldPath;
-use crate::check::rules::{FieldDependencies, ProfileView, Report, Rule};
+use crate::check::rules::{FieldDependencies, FindingBuilder, ProfileView, Rule};
 use crate::gardener::capability::worker::{self, WorkerCapability};
 
 /// The fields that the group's rules read, unless they declare their own.
@@ -80,7 +80,7 @@ fn worker_names(view: &ProfileView<'_>) -> impl Iterator<Item = &'static str> {
 
 /// Makes an "undefined capability" finding depend on any unnamed definition, whose `name` key may
 /// just be misspelled.
-fn missing_definition(report: Report, view: &ProfileView<'_>) -> Report {
+fn missing_definition(report: FindingBuilder, view: &ProfileView<'_>) -> FindingBuilder {
     let mut definitions = view.vocabulary.definitions().iter();
     let unnamed = definitions.position(|definition| definition.name.is_empty());
     unnamed.into_iter().fold(report, |report, at| {

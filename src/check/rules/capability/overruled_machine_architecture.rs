@@ -1,5 +1,5 @@
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
-use crate::gardener::capability::{ARCHITECTURE, written};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 
 rule!(
     "capability/overruled-machine-architecture",
@@ -25,11 +25,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         };
         // If the capability is set, the API server reports the conflict.
-        if !written(&machine_type.capabilities, ARCHITECTURE).is_empty() {
+        if !declared_values(&machine_type.capabilities, ARCHITECTURE).is_empty() {
             return;
         }
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 field.span,
                 path.field("architecture"),
                 format!(

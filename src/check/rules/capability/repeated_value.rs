@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::edit::remove_list_item;
 
 rule!(
@@ -25,7 +25,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             if earlier == value.span {
                 continue;
             }
-            let mut report = Report::new(
+            let mut report = FindingBuilder::new(
                 value.span,
                 path.index(k),
                 format!(

@@ -6,7 +6,7 @@ use crate::base::model::path::Path;
 use crate::base::release::Behavior;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, walk};
 use crate::edit::replace_name;
 use crate::gardener::capability::RESERVED_PREFIX as PREFIX;
 
@@ -31,7 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let Some(rest) = name.strip_prefix(PREFIX) else {
             continue;
         };
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             name.span,
             list.index(i).field("name"),
             format!(

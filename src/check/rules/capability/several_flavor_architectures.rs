@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
-use crate::gardener::capability::{ARCHITECTURE, written};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 
 rule!(
     "capability/several-flavor-architectures",
@@ -16,19 +16,19 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     walk::flavors(view, |path, flavor| {
-        let values = written(&flavor.capabilities, ARCHITECTURE);
+        let values = declared_values(&flavor.capabilities, ARCHITECTURE);
         let ([first, .., last], Some(_)) = (values, values.get(1)) else {
             return;
         };
         let names = || values.iter().map(|value| value.value);
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 first.span.to(last.span),
                 path.field(ARCHITECTURE),
                 format!(
                     "must not define more than one architecture within an image flavor: it \
                      represents one provider image, which cannot run on {}",
-                    messages::all(names())
+                    messages::quoted_list(names())
                 ),
             )
             .error(ErrorType::Invalid)

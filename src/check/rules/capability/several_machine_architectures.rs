@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
-use crate::gardener::capability::{ARCHITECTURE, written};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 
 rule!(
     "capability/several-machine-architectures",
@@ -16,20 +16,20 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     walk::first_machine_types(view, |path, machine_type| {
-        let values = written(&machine_type.capabilities, ARCHITECTURE);
+        let values = declared_values(&machine_type.capabilities, ARCHITECTURE);
         let ([first, .., last], Some(_)) = (values, values.get(1)) else {
             return;
         };
         let names = || values.iter().map(|value| value.value);
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 first.span.to(last.span),
                 path.field("capabilities").field(ARCHITECTURE),
                 format!(
                     "machine type {} has several architectures, {}, but a machine boots exactly \
                      one",
                     messages::quoted(*machine_type.name),
-                    messages::all(names())
+                    messages::quoted_list(names())
                 ),
             )
             .error(ErrorType::Invalid)

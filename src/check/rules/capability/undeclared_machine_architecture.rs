@@ -1,6 +1,6 @@
 use crate::base::finding::Edit;
 use crate::base::model::cloudprofile::MachineType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::edit::{insert_entry_after, is_simple_name};
 use crate::gardener::capability::ARCHITECTURE;
 
@@ -53,12 +53,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         } else {
             capabilities.span
         };
-        let report = Report::new(at, path.field("capabilities"), message).also(
+        let report = FindingBuilder::new(at, path.field("capabilities"), message).also(
             definition.values_at,
             "several architectures are defined here",
         );
         let Some(legacy) = legacy else {
-            let values = messages::all(definition.values.iter().map(|value| value.value));
+            let values = messages::quoted_list(definition.values.iter().map(|value| value.value));
             return reporter.report(report.help(format!(
                 "add `architecture` with exactly one of {values} to `capabilities`"
             )));

@@ -3,7 +3,7 @@ use crate::base::model::cloudprofile::Capability;
 use crate::base::model::path::Path;
 use crate::check::rules::capability::missing_definition;
 use crate::check::rules::capability::{worker_capability, worker_names};
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::edit::replace_name;
 
 rule!(
@@ -54,24 +54,25 @@ fn check_capabilities(
                 .iter()
                 .any(|capability| *capability.name == near)
         };
-        let near = messages::near_beside(*name, view.vocabulary.names(), has);
+        let near = messages::closest_unused_match(*name, view.vocabulary.names(), has);
         let worker_capabilities: Vec<&str> = worker_names(view)
             .filter(|_| name.starts_with(RESERVED))
             .collect();
         let mut help = format!(
             "{}the defined capabilities are {}",
             messages::did_you_mean(near),
-            messages::all(view.vocabulary.names())
+            messages::quoted_list(view.vocabulary.names())
         );
         if !worker_capabilities.is_empty() {
-            let near = messages::near_beside(*name, worker_capabilities.iter().copied(), has);
+            let near =
+                messages::closest_unused_match(*name, worker_capabilities.iter().copied(), has);
             help = format!(
                 "{}the worker capabilities are {}",
                 messages::did_you_mean(near),
-                messages::all(worker_capabilities.into_iter())
+                messages::quoted_list(worker_capabilities.into_iter())
             );
         }
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             name.span,
             path,
             format!(

@@ -6,7 +6,7 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::capability::worker_capability;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 use crate::gardener::capability::Definition;
 
 rule!(
@@ -84,9 +84,10 @@ fn worker_values(
         .enumerate()
         .filter(|(_, value)| !known.values.contains(&value.value))
     {
-        let near = messages::near_beside(value.value, known.values.iter().copied(), |near| {
-            capability.values.iter().any(|value| value.value == near)
-        });
+        let near =
+            messages::closest_unused_match(value.value, known.values.iter().copied(), |near| {
+                capability.values.iter().any(|value| value.value == near)
+            });
         let name = messages::quoted(known.name);
         let message = format!(
             "Unsupported value: {}: worker capability {name} does not have this value, so no \
@@ -96,10 +97,10 @@ fn worker_values(
         let help = format!(
             "{}the values of {name} are {}",
             messages::did_you_mean(near),
-            messages::each(known.values.iter().copied())
+            messages::quoted_unique_list(known.values.iter().copied())
         );
         reporter.report(
-            Report::new(value.span, path.index(n), message)
+            FindingBuilder::new(value.span, path.index(n), message)
                 .error(ErrorType::NotSupported)
                 .value(value.value)
                 .help(help),
@@ -113,10 +114,10 @@ fn report(
     named: &BTreeSet<&str>,
     value: &Spanned<&str>,
     path: &Path<'_>,
-) -> Report {
+) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
     let known = || definition.values.iter().map(|value| value.value);
-    let near = messages::near_beside(value.value, known(), |near| named.contains(near));
+    let near = messages::closest_unused_match(value.value, known(), |near| named.contains(near));
     let message = format!(
         "Unsupported value: {}: the definition of capability {name} does not list it, so it would \
          match no valid flavor or machine type",
@@ -128,10 +129,10 @@ fn report(
         format!(
             "{}the values of {name} are {}; add a new value to the definition first",
             messages::did_you_mean(near),
-            messages::each(known())
+            messages::quoted_unique_list(known())
         )
     };
-    let report = Report::new(value.span, path, message)
+    let report = FindingBuilder::new(value.span, path, message)
         .error(ErrorType::NotSupported)
         .value(value.value)
         .also(definition.name.span, format!("{name} is defined here"))

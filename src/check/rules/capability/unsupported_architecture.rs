@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 use crate::gardener::capability::ARCHITECTURE;
 
 use super::architecture;
@@ -30,7 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         let near = architecture::near(value.value).filter(|near| !has(near));
         reporter.report(edit::write_instead(
-            Report::new(
+            FindingBuilder::new(
                 value.span,
                 spec.field("machineCapabilities").field(ARCHITECTURE),
                 format!(

@@ -2,7 +2,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::{MachineImageVersion, MachineType};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 use crate::gardener::capability::ARCHITECTURES;
 
 use super::architecture;
@@ -66,7 +66,7 @@ fn image_version(
                 message,
                 format!(
                     "the architectures of this CloudProfile are {}",
-                    messages::all(allowed())
+                    messages::quoted_list(allowed())
                 ),
             )
         };
@@ -78,7 +78,7 @@ fn image_version(
         };
         let near = architecture::near(value.value)
             .filter(|near| architecture::is_allowed(view.vocabulary, near) && !has(near));
-        let mut report = Report::new(value.span, path.index(n), message)
+        let mut report = FindingBuilder::new(value.span, path.index(n), message)
             .error(ErrorType::NotSupported)
             .value(value.value)
             .help(format!("{}{help}", messages::did_you_mean(near)));
@@ -111,7 +111,7 @@ fn machine(
         messages::quoted(value),
         messages::quoted(*machine_type.name)
     );
-    let report = Report::new(field.span, path.field("architecture"), message)
+    let report = FindingBuilder::new(field.span, path.field("architecture"), message)
         .error(ErrorType::NotSupported)
         .value(value)
         .help(format!(

@@ -7,26 +7,26 @@ mod table;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::analysis::landscape::{Item, ReadFile};
-use crate::base::finding::{ErrorType, Finding, Follows, Severity, Subject};
-use crate::base::model::near::near;
+use crate::analysis::landscape::{DecodedObject, ParsedFile};
+use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, Subject};
 use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::model::spelling::near;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Place};
-use table::{FOLLOWS, Where};
+use table::{CAUSES, CauseRelation};
 
 /// Maximum number of edit distance comparisons per object.
 const COMPARISONS: usize = 100_000;
 
 /// The files of a run.
-type Files<'f, 's> = BTreeMap<FileId, &'f ReadFile<'s>>;
+type Files<'f, 's> = BTreeMap<FileId, &'f ParsedFile<'s>>;
 
 /// Sets each finding's cause to the closest error of the most certain matching rule. `files` must
 /// include every file that the findings point into.
-pub fn trace<'f, 's: 'f>(
+pub fn link_causes<'f, 's: 'f>(
     findings: &mut [Finding],
-    files: impl Iterator<Item = &'f ReadFile<'s>>,
-    items: impl Iterator<Item = &'f Item<'s>>,
+    files: impl Iterator<Item = &'f ParsedFile<'s>>,
+    items: impl Iterator<Item = &'f DecodedObject<'s>>,
 ) {
     let object_files: BTreeMap<*const Subject, FileId> = items
         .filter_map(|item| Some((Arc::as_ptr(item.known_subject()?), item.file)))
@@ -42,12 +42,15 @@ pub fn trace<'f, 's: 'f>(
     for (object, positions) in objects.iter().filter(|(_, errors)| errors.len() > 1) {
         let home = object_files.get(object).copied();
         let errors = positions.iter().filter_map(|at| findings.get(*at));
-        let mut object_errors =
-            Among::new(errors.map(|error| Seen::new(error, home, &files)).collect());
-        let causes: Vec<Option<Follows>> = (0..positions.len())
+        let mut object_errors = ObjectErrors::new(
+            errors
+                .map(|error| LocatedError::new(error, home, &files))
+                .collect(),
+        );
+        let causes: Vec<Option<FindingCause>> = (0..positions.len())
             .map(|at| {
                 let cause = object_errors.cause_of(at)?;
-                Some(Follows {
+                Some(FindingCause {
                     subject: None,
                     rule: cause.rule,
                     field: cause.field.clone(),
@@ -61,12 +64,12 @@ pub fn trace<'f, 's: 'f>(
             }
         }
     }
-    inherit(findings);
+    link_inherited(findings);
 }
 
 /// Links inherited errors of a merged profile to the same error in the parent, if that was linted
 /// too.
-fn inherit(findings: &mut [Finding]) {
+fn link_inherited(findings: &mut [Finding]) {
     let is_error = |finding: &&Finding| finding.severity == Severity::Error;
     if !findings.iter().any(|finding| finding.inherited) {
         return;
@@ -81,16 +84,17 @@ fn inherit(findings: &mut [Finding]) {
     let follows = |finding: &Finding| {
         let same = parent_errors.get(&(finding.rule, finding.place))?;
         let all = || same.iter().filter_map(|at| findings.get(*at));
-        let mut alike = all().filter(|other| own(&other.field) == own(&finding.field));
+        let mut alike =
+            all().filter(|other| spec_relative(&other.field) == spec_relative(&finding.field));
         let cause = alike.next().or_else(|| all().next())?;
-        Some(Follows {
+        Some(FindingCause {
             subject: Some(Arc::clone(&cause.subject)),
             rule: cause.rule,
             field: cause.field.clone(),
             place: cause.place,
         })
     };
-    let found: Vec<(usize, Follows)> = findings
+    let found: Vec<(usize, FindingCause)> = findings
         .iter()
         .enumerate()
         .filter(|(_, finding)| finding.inherited && is_error(finding))
@@ -104,21 +108,21 @@ fn inherit(findings: &mut [Finding]) {
 }
 
 /// An error with the paths of its source locations.
-struct Seen<'f> {
+struct LocatedError<'f> {
     finding: &'f Finding,
     /// The document and path of the primary location, then those of the labels.
-    shown: Vec<(Text, FieldPath)>,
+    shown: Vec<(SourceDocument, FieldPath)>,
 }
 
 /// A document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Text {
+enum SourceDocument {
     /// The document that contains the object.
     Own,
     Other(FileId, usize),
 }
 
-impl<'f> Seen<'f> {
+impl<'f> LocatedError<'f> {
     fn new(finding: &'f Finding, home: Option<FileId>, files: &Files<'_, '_>) -> Self {
         let related = finding.related.iter().map(|label| label.place);
         let path = |place: Place| {
@@ -127,8 +131,8 @@ impl<'f> Seen<'f> {
             let document = file.document_at(start)?;
             let own = Some(place.file) == home && document.index == finding.subject.document;
             let text = match own {
-                true => Text::Own,
-                false => Text::Other(place.file, document.index),
+                true => SourceDocument::Own,
+                false => SourceDocument::Other(place.file, document.index),
             };
             Some((text, file.path_at(start)))
         };
@@ -143,7 +147,7 @@ impl<'f> Seen<'f> {
     }
 
     fn field(&self) -> &'f [PathStep] {
-        own(&self.finding.field)
+        spec_relative(&self.finding.field)
     }
 
     fn value(&self) -> Option<&'f str> {
@@ -154,21 +158,21 @@ impl<'f> Seen<'f> {
     }
 
     /// Returns the entries of `list` that the error is in. With `related`, its labels count too.
-    fn elements(&self, list: &str, related: bool) -> Vec<Spot> {
+    fn elements(&self, list: &str, related: bool) -> Vec<SharedLocation> {
         let by_bytes = self.shown.iter().take(if related { usize::MAX } else { 1 });
         let by_bytes = by_bytes.filter_map(|(text, path)| {
             let path = match text {
-                Text::Own => own(path),
-                Text::Other(..) => path.steps(),
+                SourceDocument::Own => spec_relative(path),
+                SourceDocument::Other(..) => path.steps(),
             };
-            Some(Spot::Bytes(*text, element(path, list)?))
+            Some(SharedLocation::Bytes(*text, element(path, list)?))
         });
         // Indices in a merged profile differ from those in the manifest.
         let is_status = |step: &PathStep| step.name() == Some("status");
         let is_merged = self.finding.field.steps().iter().any(is_status);
         let by_field = element(self.field(), list).filter(|_| !is_merged);
         by_field
-            .map(|path| Spot::Bytes(Text::Own, path))
+            .map(|path| SharedLocation::Bytes(SourceDocument::Own, path))
             .into_iter()
             .chain(by_bytes)
             .collect()
@@ -177,7 +181,7 @@ impl<'f> Seen<'f> {
 
 /// What a cause and its consequence have in common.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Spot {
+enum SharedLocation {
     Any,
     /// The same name.
     Name(String),
@@ -185,30 +189,30 @@ enum Spot {
     /// Something below a path.
     Below(FieldPath),
     /// A path in a document.
-    Bytes(Text, FieldPath),
+    Bytes(SourceDocument, FieldPath),
 }
 
-type Key<'f> = (Spot, Option<&'f str>);
+type RelationKey<'f> = (SharedLocation, Option<&'f str>);
 
 /// The errors of one rule, sorted by location.
 type Errors = Vec<(Place, usize)>;
 
 /// The errors of one object.
-struct Among<'f> {
-    all: Vec<Seen<'f>>,
+struct ObjectErrors<'f> {
+    all: Vec<LocatedError<'f>>,
     by_rule: BTreeMap<&'static str, Errors>,
     /// The first `Required` error for each field and location.
     missing: BTreeMap<(&'f [PathStep], Place), usize>,
     /// The first `Invalid` error for each field, location and rule.
     unreadable: BTreeMap<(&'f [PathStep], Place, &'static str), usize>,
     /// Each rule's errors, indexed by what they can share with a consequence.
-    indexes: BTreeMap<(&'static str, Where), BTreeMap<Key<'f>, Errors>>,
+    indexes: BTreeMap<(&'static str, CauseRelation), BTreeMap<RelationKey<'f>, Errors>>,
     /// The remaining budget of edit distance comparisons.
     left: usize,
 }
 
-impl<'f> Among<'f> {
-    fn new(all: Vec<Seen<'f>>) -> Self {
+impl<'f> ObjectErrors<'f> {
+    fn new(all: Vec<LocatedError<'f>>) -> Self {
         let mut object_errors = Self {
             all: Vec::new(),
             by_rule: BTreeMap::new(),
@@ -243,17 +247,17 @@ impl<'f> Among<'f> {
 
     fn cause_of(&mut self, at: usize) -> Option<&'f Finding> {
         let finding = self.all.get(at)?.finding;
-        if let Some(cause) = self.said_of_nothing(at) {
+        if let Some(cause) = self.same_field_cause(at) {
             return Some(cause);
         }
-        let (_, rows) = FOLLOWS.iter().find(|(rule, _)| rule.name == finding.rule)?;
+        let (_, rows) = CAUSES.iter().find(|(rule, _)| rule.name == finding.rule)?;
         rows.iter()
             .find_map(|(rule, place)| self.nearest(at, rule.name, *place))
     }
 
     /// Finds a more basic error on the same field: `Required` explains any other error, and
     /// `Invalid` explains `NotSupported`.
-    fn said_of_nothing(&self, at: usize) -> Option<&'f Finding> {
+    fn same_field_cause(&self, at: usize) -> Option<&'f Finding> {
         let located = self.all.get(at)?;
         let (finding, field) = (located.finding, located.field());
         let missing = self.missing.get(&(field, finding.place));
@@ -264,14 +268,19 @@ impl<'f> Among<'f> {
     }
 
     /// Returns the closest error of `rule` with the given relation.
-    fn nearest(&mut self, at: usize, rule: &'static str, place: Where) -> Option<&'f Finding> {
+    fn nearest(
+        &mut self,
+        at: usize,
+        rule: &'static str,
+        place: CauseRelation,
+    ) -> Option<&'f Finding> {
         let rule_errors = self.by_rule.get(rule)?;
         let all = &self.all;
         let located = all.get(at)?;
         let index = self.indexes.entry((rule, place)).or_insert_with(|| {
-            let mut index: BTreeMap<Key<'f>, Errors> = BTreeMap::new();
+            let mut index: BTreeMap<RelationKey<'f>, Errors> = BTreeMap::new();
             for error in rule_errors {
-                let keys = all.get(error.1).map(|cause| place.of_cause(cause));
+                let keys = all.get(error.1).map(|cause| place.cause_keys(cause));
                 for key in keys.into_iter().flatten() {
                     index.entry(key).or_default().push(*error);
                 }
@@ -280,13 +289,16 @@ impl<'f> Among<'f> {
         });
         let here = located.finding.place;
         let mut found: Option<(Place, usize)> = None;
-        for key in place.of_consequence(located) {
+        for key in place.consequence_keys(located) {
             let Some(errors) = index.get(&key) else {
                 continue;
             };
             let one = if place.is_alike() {
                 let like = |(_, cause): &&(Place, usize)| {
-                    let values = all.get(*cause).and_then(Seen::value).zip(located.value());
+                    let values = all
+                        .get(*cause)
+                        .and_then(LocatedError::value)
+                        .zip(located.value());
                     self.left = self.left.saturating_sub(1);
                     self.left > 0 && values.is_some_and(|(a, b)| near(a, [b]).is_some())
                 };
@@ -313,7 +325,7 @@ fn distance(a: Place, b: Place) -> (bool, u32) {
 }
 
 /// The path relative to the spec, whether written or merged.
-fn own(field: &FieldPath) -> &[PathStep] {
+fn spec_relative(field: &FieldPath) -> &[PathStep] {
     let is = |step: &PathStep, name: &str| step.name() == Some(name);
     let mut steps = field.steps();
     while let [list, PathStep::Index(_), rest @ ..] = steps
@@ -340,25 +352,25 @@ fn prefixes(steps: &[PathStep]) -> impl Iterator<Item = FieldPath> {
     (0..=steps.len()).map(|end| FieldPath::of(&steps[..end]))
 }
 
-impl Where {
+impl CauseRelation {
     fn is_alike(self) -> bool {
         matches!(self, Self::Like(_) | Self::Alike)
     }
 
     /// The index keys of a potential cause. Empty if it cannot have this relation.
-    fn of_cause<'f>(self, cause: &Seen<'f>) -> Vec<Key<'f>> {
+    fn cause_keys<'f>(self, cause: &LocatedError<'f>) -> Vec<RelationKey<'f>> {
         let at = cause.field();
         let last = || at.last().and_then(PathStep::name);
         let is_missing = cause.finding.error_type == Some(ErrorType::Required);
-        let any = |is: bool| is.then_some(Spot::Any).into_iter().collect();
-        let spots: Vec<Spot> = match self {
+        let any = |is: bool| is.then_some(SharedLocation::Any).into_iter().collect();
+        let spots: Vec<SharedLocation> = match self {
             Self::Near => prefixes(at)
-                .map(Spot::Below)
-                .chain([Spot::At(FieldPath::of(at))])
+                .map(SharedLocation::Below)
+                .chain([SharedLocation::At(FieldPath::of(at))])
                 .collect(),
             Self::Beside => at
                 .split_last()
-                .map(|(_, entry)| Spot::At(FieldPath::of(entry)))
+                .map(|(_, entry)| SharedLocation::At(FieldPath::of(entry)))
                 .into_iter()
                 .collect(),
             Self::At(path) => {
@@ -366,15 +378,18 @@ impl Where {
                 any(steps.ends_with(FieldPath::from(path).steps()))
             }
             Self::Definition => {
-                let name = last().map(|name| Spot::Name(name.to_owned()));
+                let name = last().map(|name| SharedLocation::Name(name.to_owned()));
                 name.into_iter().collect()
             }
             Self::Shown => {
                 let bytes = cause.shown.first().cloned();
-                let spot = bytes.map(|(text, path)| Spot::Bytes(text, path));
+                let spot = bytes.map(|(text, path)| SharedLocation::Bytes(text, path));
                 spot.into_iter().collect()
             }
-            Self::Place(list) => element(at, list).map(Spot::At).into_iter().collect(),
+            Self::Place(list) => element(at, list)
+                .map(SharedLocation::At)
+                .into_iter()
+                .collect(),
             Self::Entry(list) | Self::Same(list) | Self::Like(list) => cause.elements(list, false),
             Self::Nameless(list) => {
                 let names = ["name", "version", "versions"];
@@ -386,7 +401,13 @@ impl Where {
                 }
             }
             Self::Value | Self::Alike | Self::Unnamed | Self::Ending(_) => any(true),
-            Self::Needs => cause.finding.needs.iter().cloned().map(Spot::At).collect(),
+            Self::Needs => cause
+                .finding
+                .needs
+                .iter()
+                .cloned()
+                .map(SharedLocation::At)
+                .collect(),
             Self::In(list) => any(at.first().and_then(PathStep::name) == Some(list)),
             Self::Lacks(name) => any(is_missing && last() == Some(name)),
         };
@@ -394,32 +415,34 @@ impl Where {
     }
 
     /// The keys under which a consequence looks up its cause.
-    fn of_consequence<'f>(self, located: &Seen<'f>) -> Vec<Key<'f>> {
+    fn consequence_keys<'f>(self, located: &LocatedError<'f>) -> Vec<RelationKey<'f>> {
         let field = located.field();
-        let any = |is: bool| is.then_some(Spot::Any).into_iter().collect();
-        let spots: Vec<Spot> = match self {
+        let any = |is: bool| is.then_some(SharedLocation::Any).into_iter().collect();
+        let spots: Vec<SharedLocation> = match self {
             Self::Near => prefixes(field)
-                .map(Spot::At)
-                .chain([Spot::Below(FieldPath::of(field))])
+                .map(SharedLocation::At)
+                .chain([SharedLocation::Below(FieldPath::of(field))])
                 .collect(),
-            Self::Beside => prefixes(field).map(Spot::At).collect(),
+            Self::Beside => prefixes(field).map(SharedLocation::At).collect(),
             Self::Definition => {
                 let names = field
                     .iter()
                     .filter_map(PathStep::name)
                     .chain(located.value());
-                names.map(|name| Spot::Name(name.to_owned())).collect()
+                names
+                    .map(|name| SharedLocation::Name(name.to_owned()))
+                    .collect()
             }
             Self::Shown => located
                 .shown
                 .iter()
                 .cloned()
-                .map(|(text, path)| Spot::Bytes(text, path))
+                .map(|(text, path)| SharedLocation::Bytes(text, path))
                 .collect(),
             Self::Place(list) => located
                 .shown
                 .iter()
-                .filter_map(|(_, path)| element(own(path), list).map(Spot::At))
+                .filter_map(|(_, path)| element(spec_relative(path), list).map(SharedLocation::At))
                 .collect(),
             Self::Entry(list) | Self::Same(list) | Self::Like(list) | Self::Nameless(list) => {
                 located.elements(list, true)
@@ -429,7 +452,7 @@ impl Where {
                 .needs
                 .iter()
                 .cloned()
-                .map(Spot::At)
+                .map(SharedLocation::At)
                 .collect(),
             Self::Unnamed => any(located.finding.value.as_deref() == Some("")),
             Self::Ending(end) => any(field.ends_with(FieldPath::from(end).steps())),
@@ -439,7 +462,11 @@ impl Where {
     }
 
     /// Adds the value to the keys, for relations that require equal values.
-    fn with_value<'f>(self, spots: Vec<Spot>, located: &Seen<'f>) -> Vec<Key<'f>> {
+    fn with_value<'f>(
+        self,
+        spots: Vec<SharedLocation>,
+        located: &LocatedError<'f>,
+    ) -> Vec<RelationKey<'f>> {
         let value = match self {
             Self::Same(_) | Self::Value => {
                 let Some(value) = located.value() else {
@@ -453,13 +480,17 @@ impl Where {
     }
 }
 
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::link_causes as trace;
+
 #[cfg(test)]
 mod tests {
-    use super::table::FOLLOWS;
+    use super::table::CAUSES;
 
     #[test]
     fn no_rules_cause_each_other() {
-        let pairs: Vec<(&str, &str)> = FOLLOWS
+        let pairs: Vec<(&str, &str)> = CAUSES
             .iter()
             .flat_map(|(rule, causes)| causes.iter().map(move |(cause, _)| (rule.name, cause.name)))
             .collect();

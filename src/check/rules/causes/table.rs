@@ -6,7 +6,7 @@ use crate::check::rules::{
 
 /// How a cause is related to its consequence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Where {
+pub(super) enum CauseRelation {
     /// At the same field, an ancestor or a descendant.
     Near,
     /// The consequence is inside the entry that contains the cause's field.
@@ -43,13 +43,13 @@ pub(super) enum Where {
     Ending(&'static str),
 }
 
-use Where::{
+use CauseRelation::{
     Alike, At, Beside, Definition, Ending, Entry, In, Lacks, Like, Nameless, Near, Needs, Place,
     Same, Shown, Unnamed, Value,
 };
 
 /// For each rule, the rules that can cause its errors, most certain first.
-pub(super) static FOLLOWS: &[(&Rule, &[(&Rule, Where)])] = &[
+pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     (
         &capability::capabilities_without_vocabulary::RULE,
         &[

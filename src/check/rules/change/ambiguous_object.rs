@@ -1,6 +1,6 @@
-use crate::analysis::landscape::pairing::{Ambiguous, Rivals};
-use crate::analysis::messages::count;
-use crate::check::rules::{Report, Reporter, messages};
+use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing};
+use crate::analysis::messages::pluralize;
+use crate::check::rules::{FindingBuilder, Reporter, messages};
 
 rule!(
     "change/ambiguous-object",
@@ -13,7 +13,7 @@ rule!(
 /// Maximum number of locations shown.
 const SHOWN: usize = 5;
 
-fn check(ambiguous: &Ambiguous<'_>, reporter: &mut Reporter<'_>) {
+fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
     let Some((first, rest)) = ambiguous.new.split_first() else {
         return;
     };
@@ -22,9 +22,9 @@ fn check(ambiguous: &Ambiguous<'_>, reporter: &mut Reporter<'_>) {
         let message = format!(
             "{} is defined in two files in this directory; the other one matches the stored \
              object, so cpcap validates this one without stored state",
-            messages::object(first),
+            messages::describe_object(first),
         );
-        let report = Report::new(meta.name.span, "metadata.name", message)
+        let report = FindingBuilder::new(meta.name.span, "metadata.name", message)
             .also_in(beside.name_at(), "the other one")
             .help("keep one of them");
         reporter.report(report);
@@ -33,12 +33,12 @@ fn check(ambiguous: &Ambiguous<'_>, reporter: &mut Reporter<'_>) {
     let message = format!(
         "{} in the input and {} in the stored state are all {}: cpcap cannot pair them, so it \
          validates them without stored state",
-        count(ambiguous.new.len(), "object"),
+        pluralize(ambiguous.new.len(), "object"),
         ambiguous.old.len(),
-        messages::object(first),
+        messages::describe_object(first),
     );
-    let mut report = Report::new(meta.name.span, "metadata.name", message).help(
-        if Rivals::new(ambiguous).share_a_file() {
+    let mut report = FindingBuilder::new(meta.name.span, "metadata.name", message).help(
+        if AmbiguousPairing::new(ambiguous).share_a_file() {
             "keep one in each file"
         } else {
             "use the same relative paths in both directories, or compare the files one by one"

@@ -1,7 +1,7 @@
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
-use crate::check::rules::Report;
+use crate::check::rules::FindingBuilder;
 
 rule!(
     "change/apply-order",
@@ -13,15 +13,18 @@ rule!(
 
 /// Reports the `steps` of a change on `dependent`, the first object that cannot be applied first.
 pub(crate) fn report(
-    dependent: &Item<'_>,
-    steps: &[Vec<&Item<'_>>],
+    dependent: &DecodedObject<'_>,
+    steps: &[Vec<&DecodedObject<'_>>],
     needs_second_pass: bool,
     waits_for_status: bool,
     out: &mut Vec<Finding>,
 ) {
-    let describe = |(step, number): (&Vec<&Item<'_>>, usize)| {
-        let objects: Vec<String> = step.iter().map(|item| messages::object(item)).collect();
-        format!("({number}) {}", messages::first(&objects, 3, 4))
+    let describe = |(step, number): (&Vec<&DecodedObject<'_>>, usize)| {
+        let objects: Vec<String> = step
+            .iter()
+            .map(|item| messages::describe_object(item))
+            .collect();
+        format!("({number}) {}", messages::join_truncated(&objects, 3, 4))
     };
     let steps: Vec<String> = steps.iter().zip(1..).map(describe).collect();
     let help = if waits_for_status {
@@ -29,7 +32,7 @@ pub(crate) fn report(
     } else {
         "in another order, the first `kubectl apply` fails and has to be repeated"
     };
-    let report = Report::new(
+    let report = FindingBuilder::new(
         dependent.name_at().span,
         "",
         format!("apply in this order: {}", steps.join("; ")),
@@ -44,12 +47,12 @@ pub(crate) fn report(
 }
 
 /// Reports an object that the old profile admits and the new profile rejects.
-pub(crate) fn report_before_profile(item: &Item<'_>, out: &mut Vec<Finding>) {
+pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     let message = format!(
         "{} is accepted with the old profile, but not with the new one",
-        messages::object(item)
+        messages::describe_object(item)
     );
-    let report = Report::new(item.name_at().span, "", message)
+    let report = FindingBuilder::new(item.name_at().span, "", message)
         .help("if both changes are intended, apply this object first and change the profile in a second pull request");
     RULE.reporter_of(item, out).report(report);
 }

@@ -1,7 +1,7 @@
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::finding::Finding;
-use crate::check::rules::Report;
+use crate::check::rules::FindingBuilder;
 
 rule!(
     "change/circular-dependency",
@@ -11,12 +11,12 @@ rule!(
     "A profile and the objects that use it each need the other to be applied first."
 );
 
-pub(crate) fn report(profile: &Item<'_>, out: &mut Vec<Finding>) {
+pub(crate) fn report(profile: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     let message = format!(
         "no apply order works: {} and the objects that use it each need the other to be updated first",
-        messages::object(profile)
+        messages::describe_object(profile)
     );
-    let report = Report::new(profile.name_at().span, "", message).help(
+    let report = FindingBuilder::new(profile.name_at().span, "", message).help(
         "split the change into two pull requests: (1) add the new entries to the profile and update the objects that use it; (2) remove the old entries",
     );
     RULE.reporter_of(profile, out).report(report);

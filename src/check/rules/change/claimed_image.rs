@@ -1,7 +1,7 @@
-use crate::analysis::uses::in_use::What;
+use crate::analysis::uses::in_use::ConflictingChange;
 use crate::base::model::path::Path;
 use crate::check::rules::change::users;
-use crate::check::rules::{ReferencesView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages};
 
 rule!(
     "change/claimed-image",
@@ -12,8 +12,9 @@ rule!(
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
-    for users in users::grouped(view.in_use) {
-        let Some(What::ImageAdded(image)) = users.first().map(|user| &user.what) else {
+    for users in users::group_by_entry(view.in_use) {
+        let Some(ConflictingChange::ImageAdded(image)) = users.first().map(|user| &user.what)
+        else {
             continue;
         };
         let Some(index) = view
@@ -33,20 +34,22 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         } else {
             "define"
         };
-        let report = Report::new(
+        let report = FindingBuilder::new(
             at,
             field.field("name"),
             format!(
                 "the update adds image {}, but {} already {verb} an image with this name: the \
                  API server rejects the update",
                 messages::quoted(image),
-                users::named(&users)
+                users::format_users(&users)
             ),
         )
         .value(image);
-        reporter.report(users::shown(report, &users, "already defined here").help(
-            "first remove the image from the NamespacedCloudProfile, or use a different name \
+        reporter.report(
+            users::label_references(report, &users, "already defined here").help(
+                "first remove the image from the NamespacedCloudProfile, or use a different name \
              here; adding versions to an already shared image is allowed",
-        ));
+            ),
+        );
     }
 }

@@ -1,6 +1,6 @@
 use crate::base::model::path::FieldPath;
 use crate::base::release::Behavior;
-use crate::check::rules::{Report, Reporter, ShootView};
+use crate::check::rules::{FindingBuilder, Reporter, ShootView};
 
 rule!(
     "change/discarded-image-config",
@@ -34,7 +34,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
                 Behavior::ImageConfigUpdate.requirement()
             );
             reporter.report(
-                Report::new(config.at, path, message)
+                FindingBuilder::new(config.at, path, message)
                     .help("change the image version in the same update"),
             );
         }

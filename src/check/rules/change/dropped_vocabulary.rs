@@ -1,7 +1,7 @@
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::Path;
 use crate::base::source::Place;
-use crate::check::rules::{ProfileView, Report, Reporter, StoredProfile, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, messages, walk};
 
 rule!(
     "change/dropped-vocabulary",
@@ -22,14 +22,14 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         String::new()
     } else {
         let (flavors, types) = (
-            messages::count(flavors, "image version"),
-            messages::count(types, "machine type"),
+            messages::pluralize(flavors, "image version"),
+            messages::pluralize(types, "machine type"),
         );
         format!(", including from {flavors} and {types} in this file")
     };
     let spec = Path::new("spec");
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             view.written.machine_capabilities.span,
             spec.field("machineCapabilities"),
             format!(
@@ -48,7 +48,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         .help(format!(
             "keep the definitions of {}; to return to the legacy format, remove flavors and \
              capabilities here too",
-            messages::all(vocabulary.iter().map(|definition| *definition.name))
+            messages::quoted_list(vocabulary.iter().map(|definition| *definition.name))
         )),
     );
 }

@@ -1,8 +1,8 @@
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::path::FieldPath;
-use crate::check::rules::Report;
+use crate::check::rules::FindingBuilder;
 
 rule!(
     "change/exported-metadata",
@@ -14,15 +14,15 @@ rule!(
 
 /// `export` is the stored object, if it was supplied. `is_new` says that none exists.
 pub(crate) fn report(
-    manifest: &Item<'_>,
-    export: Option<&Item<'_>>,
+    manifest: &DecodedObject<'_>,
+    export: Option<&DecodedObject<'_>>,
     is_new: bool,
     mode: ApplyMode,
     out: &mut Vec<Finding>,
 ) {
     let metadata = manifest.cursor().field("metadata");
     let mut add = |name: &str, is_rejected: bool, message: &str| {
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             metadata.field(name).at(),
             FieldPath::from("metadata").field(name),
             message,

@@ -1,7 +1,7 @@
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::finding::Finding;
-use crate::check::rules::Report;
+use crate::check::rules::FindingBuilder;
 use crate::gardener::apply::VersionField;
 
 rule!(
@@ -13,7 +13,7 @@ rule!(
 );
 
 pub(crate) fn report(
-    shoot: &Item<'_>,
+    shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     stored: &str,
     out: &mut Vec<Finding>,
@@ -23,7 +23,7 @@ pub(crate) fn report(
         "server-side apply fails with a conflict: the manifest sets {}, but another field manager, usually maintenance, has set {stored}",
         quoted(*field.version)
     );
-    let report = Report::new(field.version.span, field.path(), message)
+    let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(field.managed_path())
         .help(format!("set the version to {stored} or omit it; to overwrite it, apply with `--force-conflicts`"));
     RULE.reporter_of(shoot, out).report(report);

@@ -1,6 +1,6 @@
 use crate::base::model::path::Path;
 use crate::base::source::Place;
-use crate::check::rules::{ProfileView, Report, Reporter, StoredProfile, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, messages, walk};
 
 rule!(
     "change/first-migration",
@@ -37,7 +37,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     };
     let spec = Path::new("spec");
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             view.written.machine_capabilities.span,
             spec.field("machineCapabilities"),
             format!(
@@ -62,7 +62,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
 fn gets(number: usize, what: &str) -> String {
     format!(
         "{} {}",
-        messages::count(number, what),
+        messages::pluralize(number, what),
         if number == 1 { "gets" } else { "get" }
     )
 }

@@ -1,10 +1,10 @@
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::object::ObjectMeta;
 use crate::base::model::path::Path;
 use crate::base::source::{Place, Span};
-use crate::check::rules::{ObjectView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages};
 
 rule!(
     "change/immutable-metadata",
@@ -16,7 +16,7 @@ rule!(
 );
 
 /// A field of the metadata in the new and in the stored object.
-struct Field {
+struct MetadataField {
     name: &'static str,
     new: String,
     old: String,
@@ -27,7 +27,7 @@ struct Field {
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some(stored) = view.old else { return };
     let (new, old) = (&view.item.object.meta, &stored.object.meta);
-    let text = |name, new: Spanned<&str>, old: Spanned<&str>| Field {
+    let text = |name, new: Spanned<&str>, old: Spanned<&str>| MetadataField {
         name,
         new: (*new).to_owned(),
         old: (*old).to_owned(),
@@ -42,7 +42,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     // An omitted UID is taken from the stored object.
     let uid = |meta: &ObjectMeta<'_>| meta.uid().value.unwrap_or_default().to_owned();
     if !uid(new).is_empty() {
-        changed.push(Field {
+        changed.push(MetadataField {
             name: "uid",
             new: uid(new),
             old: uid(old),
@@ -68,7 +68,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             _ => format!("remove `{name}`: the API server sets it"),
         };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 field.at,
                 metadata.field(name),
                 format!("`{name}` changes from {from} to {to}, but an update cannot change it"),
@@ -91,7 +91,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 /// Reports deletion fields that the update adds. Values that are already stored are kept.
 fn check_deletion(
     view: &ObjectView<'_>,
-    stored: &Item<'_>,
+    stored: &DecodedObject<'_>,
     label: &str,
     reporter: &mut Reporter<'_>,
 ) {
@@ -122,7 +122,7 @@ fn check_deletion(
             messages::quoted(&value)
         );
         reporter.report(
-            Report::new(at, metadata.field(name), message)
+            FindingBuilder::new(at, metadata.field(name), message)
                 .error(ErrorType::Invalid)
                 .value(value)
                 .also_in(
@@ -140,7 +140,7 @@ fn check_deletion(
 }
 
 /// Reads `deletionGracePeriodSeconds`, which is not part of the model.
-fn grace_period(item: &Item<'_>) -> Spanned<Option<i64>> {
+fn grace_period(item: &DecodedObject<'_>) -> Spanned<Option<i64>> {
     let object = Cursor::new(&item.document.tree, item.text, item.object.node);
     object
         .field("metadata")

@@ -1,7 +1,7 @@
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{self, quoted};
 use crate::base::finding::Finding;
-use crate::check::rules::Report;
+use crate::check::rules::FindingBuilder;
 use crate::gardener::apply::VersionField;
 
 rule!(
@@ -13,19 +13,19 @@ rule!(
 );
 
 pub(crate) fn report(
-    shoot: &Item<'_>,
+    shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     [stored, resolved]: [&str; 2],
     out: &mut Vec<Finding>,
 ) {
     let message = format!(
-        "the next apply of {} changes {field} from {} to {}, outside the maintenance window, because {} is resolved again",
-        messages::object(shoot),
+        "the next apply of {} changes {field} from {} to {}, outside the maintenance window, because the partial version {} is resolved on every apply",
+        messages::describe_object(shoot),
         quoted(stored),
         quoted(resolved),
         quoted(*field.version)
     );
-    let report = Report::new(field.version.span, field.path(), message)
+    let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(resolved)
         .help(format!(
             "to stay on the current version, set it to {}",

@@ -1,8 +1,8 @@
-use crate::analysis::uses::in_use::What;
+use crate::analysis::uses::in_use::ConflictingChange;
 use crate::base::model::path::Path;
 use crate::base::release::Behavior;
 use crate::check::rules::change::users;
-use crate::check::rules::{ReferencesView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ReferencesView, Reporter};
 
 rule!(
     "change/limit-below-nodes",
@@ -13,14 +13,15 @@ rule!(
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
-    for users in users::grouped(view.in_use) {
-        let Some(What::Limit { limit, .. }) = users.first().map(|user| &user.what) else {
+    for users in users::group_by_entry(view.in_use) {
+        let Some(ConflictingChange::Limit { limit, .. }) = users.first().map(|user| &user.what)
+        else {
             continue;
         };
         let most = users
             .iter()
             .map(|user| {
-                if let What::Limit { nodes, .. } = user.what {
+                if let ConflictingChange::Limit { nodes, .. } = user.what {
                     nodes
                 } else {
                     0
@@ -31,10 +32,10 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         if !view.stored.release().has(Behavior::LimitBelowPoolMaximum) {
             let message = format!(
                 "the node limit becomes {limit}, but {} can reach {most}; ignoring pool maximums {}",
-                users::named(&users),
+                users::format_users(&users),
                 Behavior::LimitBelowPoolMaximum.requirement()
             );
-            let report = Report::new(
+            let report = FindingBuilder::new(
                 view.profile.max_nodes_total.span,
                 "spec.limits.maxNodesTotal",
                 message,
@@ -43,7 +44,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             .help(format!(
                 "set the limit to at least {most}, or shrink the pools first"
             ));
-            reporter.report(users::shown(report, &users, "these pools"));
+            reporter.report(users::label_references(report, &users, "these pools"));
             continue;
         }
         let (verb, have) = if users.len() == 1 {
@@ -53,20 +54,22 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         };
         let nodes = if *limit == 1 { "node" } else { "nodes" };
         let spec = Path::new("spec");
-        let report = Report::new(
+        let report = FindingBuilder::new(
             view.profile.max_nodes_total.span,
             spec.field("limits").field("maxNodesTotal"),
             format!(
                 "the limit becomes {limit} {nodes}, but {} {verb} more: the {have} to {}{most}. \
                  The API server rejects the update",
-                users::named(&users),
+                users::format_users(&users),
                 if users.len() == 1 { "" } else { "as much as " },
             ),
         )
         .value(limit);
-        reporter.report(users::shown(report, &users, "these pools").help(format!(
-            "set the limit to at least {most}, or first lower the minimums \
+        reporter.report(
+            users::label_references(report, &users, "these pools").help(format!(
+                "set the limit to at least {most}, or first lower the minimums \
                     there; maximums may exceed the limit"
-        )));
+            )),
+        );
     }
 }

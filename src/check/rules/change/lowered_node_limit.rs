@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
 use crate::base::source::Place;
-use crate::check::rules::{ProfileView, Report, Reporter, StoredProfile};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile};
 
 rule!(
     "change/lowered-node-limit",
@@ -22,7 +22,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     }
     let spec = Path::new("spec");
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             new.span,
             spec.field("limits").field("maxNodesTotal"),
             format!(

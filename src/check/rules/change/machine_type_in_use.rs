@@ -1,8 +1,8 @@
-use crate::analysis::uses::in_use::What;
+use crate::analysis::uses::in_use::ConflictingChange;
 use crate::base::model::path::Path;
 use crate::base::source::Place;
 use crate::check::rules::change::users;
-use crate::check::rules::{ReferencesView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages};
 
 rule!(
     "change/machine-type-in-use",
@@ -14,9 +14,9 @@ rule!(
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
-    for users in users::grouped(view.in_use) {
+    for users in users::group_by_entry(view.in_use) {
         let Some(first) = users.first() else { continue };
-        let What::MachineType(name) = first.what else {
+        let ConflictingChange::MachineType(name) = first.what else {
             continue;
         };
         let several = users
@@ -27,14 +27,14 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         } else {
             ("uses", "this Shoot")
         };
-        let report = Report::new(
+        let report = FindingBuilder::new(
             view.profile.machine_types.span,
             Path::new("spec").field("machineTypes"),
             format!(
                 "the machine type {} is removed, but {} still {verb} it: the API server accepts \
                  this, but then fails with an internal error on every update of {whose}",
                 messages::quoted(name),
-                users::named(&users)
+                users::format_users(&users)
             ),
         )
         .also_in(
@@ -44,9 +44,11 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             },
             "defined in the stored profile",
         );
-        reporter.report(users::shown(report, &users, "still used here").help(
-            "first switch these worker pools to a different machine type; until then, set \
+        reporter.report(
+            users::label_references(report, &users, "still used here").help(
+                "first switch these worker pools to a different machine type; until then, set \
              `usable: false` to prevent new ones",
-        ));
+            ),
+        );
     }
 }

@@ -4,8 +4,8 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::source::Place;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{ProfileView, Report, Reporter, StoredProfile, walk};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, walk};
 
 rule!(
     "change/made-unavailable",
@@ -18,7 +18,7 @@ rule!(
 
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {
     let now = view.settings.now;
-    let mut stored: BTreeMap<(Owner<'_>, &str), &ExpirableVersion<'_>> = BTreeMap::new();
+    let mut stored: BTreeMap<(VersionOwner<'_>, &str), &ExpirableVersion<'_>> = BTreeMap::new();
     // The last duplicate wins.
     walk::expirable_versions(old.profile, |_, owner, version| {
         stored.insert((owner, *version.version), version);
@@ -34,7 +34,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             return;
         }
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 version.version.span,
                 path,
                 format!(

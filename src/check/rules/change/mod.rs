@@ -23,7 +23,7 @@ pub(crate) mod unknown_stored_state;
 mod users;
 pub(crate) mod version_drift;
 
-use crate::check::rules::{FieldDependencies, Role, Rule};
+use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&["spec"]);
@@ -53,16 +53,16 @@ pub static RULES: &[&Rule] = &[
     &unknown_stored_state::RULE,
 ];
 
-/// The group's rules by [`Role`].
-pub(super) static ROLES: &[(Role, &[&Rule])] = &[
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     // `diff` reports these in its own way: removed machine types per worker pool, and unpaired
     // objects in the verdict.
     (
-        Role::Update,
+        RuleRole::Update,
         &[&ambiguous_object::RULE, &machine_type_in_use::RULE],
     ),
     (
-        Role::Change,
+        RuleRole::Change,
         &[
             &immutable_metadata::RULE,
             &lowered_node_limit::RULE,
@@ -84,5 +84,5 @@ pub(super) static ROLES: &[(Role, &[&Rule])] = &[
             &repeated_merge_key::RULE,
         ],
     ),
-    (Role::Unchecked, &[&unknown_stored_state::RULE]),
+    (RuleRole::Unchecked, &[&unknown_stored_state::RULE]),
 ];

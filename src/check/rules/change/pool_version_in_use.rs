@@ -1,7 +1,7 @@
-use crate::analysis::uses::in_use::What;
+use crate::analysis::uses::in_use::ConflictingChange;
 use crate::base::model::path::FieldPath;
 use crate::check::rules::change::users;
-use crate::check::rules::{ReferencesView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages};
 
 rule!(
     "change/pool-version-in-use",
@@ -12,8 +12,10 @@ rule!(
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
-    for pools in users::grouped(view.pinned_pools) {
-        let Some(What::KubernetesVersion(version)) = pools.first().map(|pool| &pool.what) else {
+    for pools in users::group_by_entry(view.pinned_pools) {
+        let Some(ConflictingChange::KubernetesVersion(version)) =
+            pools.first().map(|pool| &pool.what)
+        else {
             continue;
         };
         let is_certain = pools.iter().all(|pool| pool.written.is_none());
@@ -26,10 +28,10 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             } else {
                 "may still be used"
             },
-            users::named(&pools)
+            users::format_users(&pools)
         );
         let field = FieldPath::from("spec.kubernetes.versions");
-        reporter.report(Report::new(view.profile.kubernetes_versions.span, field, message).help(
+        reporter.report(FindingBuilder::new(view.profile.kubernetes_versions.span, field, message).help(
             "set an `expirationDate` now, and remove the version once the pools have been upgraded",
         ));
     }

@@ -1,7 +1,7 @@
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
-use crate::check::rules::Report;
+use crate::check::rules::FindingBuilder;
 
 rule!(
     "change/rejected-on-reapply",
@@ -11,7 +11,7 @@ rule!(
     "A manifest is accepted once, but rejected when it is applied again."
 );
 
-pub(crate) fn report(item: &Item<'_>, rejection: &Finding, out: &mut Vec<Finding>) {
+pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Vec<Finding>) {
     let field = FieldPath::of(
         rejection
             .field
@@ -22,7 +22,7 @@ pub(crate) fn report(item: &Item<'_>, rejection: &Finding, out: &mut Vec<Finding
         "this apply succeeds, but every later apply of the same manifest is rejected: {}",
         rejection.message
     );
-    let report = Report::new(rejection.place.span, field, message);
+    let report = FindingBuilder::new(rejection.place.span, field, message);
     let help = match rejection.field.last_name() {
         "cloudProfileName" => "replace `cloudProfileName` with `cloudProfile`",
         _ => "set the full version in the manifest",

@@ -1,9 +1,9 @@
-use crate::analysis::uses::in_use::{InUse, What};
+use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::release::Behavior;
 use crate::base::source::{Place, Span};
 use crate::check::rules::change::users;
-use crate::check::rules::{ReferencesView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ReferencesView, Reporter, messages};
 use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
@@ -17,17 +17,17 @@ rule!(
 );
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
-    for users in users::grouped(view.in_use) {
+    for users in users::group_by_entry(view.in_use) {
         let Some(first) = users.first() else { continue };
         let Some((what, field, at)) = removed(view, &users) else {
             continue;
         };
-        let all = users::named(&users);
+        let all = users::format_users(&users);
         let several = users
             .iter()
             .any(|user| !std::ptr::eq(user.user, first.user));
         let verb = if several { "use" } else { "uses" };
-        let report = Report::new(
+        let report = FindingBuilder::new(
             at,
             field,
             format!(
@@ -48,7 +48,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         );
         if matches!(
             first.what,
-            What::Capability {
+            ConflictingChange::Capability {
                 name: ARCHITECTURE,
                 ..
             }
@@ -59,12 +59,15 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
                 behavior.requirement()
             );
         }
-        reporter.report(users::shown(report, &users, "still used here").help(help));
+        reporter.report(users::label_references(report, &users, "still used here").help(help));
     }
 }
 
 /// Describes the removed entry, and locates the list it was removed from.
-fn removed(view: &ReferencesView<'_>, users: &[&InUse<'_>]) -> Option<(String, FieldPath, Span)> {
+fn removed(
+    view: &ReferencesView<'_>,
+    users: &[&UsageConflict<'_>],
+) -> Option<(String, FieldPath, Span)> {
     let (profile, spec) = (view.profile, Path::new("spec"));
     let image_list = || {
         (
@@ -73,18 +76,18 @@ fn removed(view: &ReferencesView<'_>, users: &[&InUse<'_>]) -> Option<(String, F
         )
     };
     let (what, (field, at)) = match &users.first()?.what {
-        What::KubernetesVersion(version) => {
+        ConflictingChange::KubernetesVersion(version) => {
             let field = spec.field("kubernetes").field("versions").into();
             (
                 format!("Kubernetes version {}", messages::quoted(version)),
                 (field, profile.kubernetes_versions.span),
             )
         }
-        What::Image(image) => (
+        ConflictingChange::Image(image) => (
             format!("the image {}", messages::quoted(image)),
             image_list(),
         ),
-        What::ImageVersion { image, version } => {
+        ConflictingChange::ImageVersion { image, version } => {
             let place = profile
                 .machine_images
                 .iter()
@@ -106,11 +109,11 @@ fn removed(view: &ReferencesView<'_>, users: &[&InUse<'_>]) -> Option<(String, F
                 place.unwrap_or_else(image_list),
             )
         }
-        What::Capability { name, .. } => {
+        ConflictingChange::Capability { name, .. } => {
             let values: std::collections::BTreeSet<&str> = users
                 .iter()
                 .filter_map(|user| {
-                    if let What::Capability { values, .. } = &user.what {
+                    if let ConflictingChange::Capability { values, .. } = &user.what {
                         Some(values)
                     } else {
                         None
@@ -133,28 +136,30 @@ fn removed(view: &ReferencesView<'_>, users: &[&InUse<'_>]) -> Option<(String, F
             (
                 format!(
                     "{value} {} of the capability {}",
-                    messages::all(values),
+                    messages::quoted_list(values),
                     messages::quoted(name)
                 ),
                 (field, at),
             )
         }
-        What::ImageAdded(_) | What::MachineType(_) | What::Limit { .. } => return None,
+        ConflictingChange::ImageAdded(_)
+        | ConflictingChange::MachineType(_)
+        | ConflictingChange::Limit { .. } => return None,
     };
     Some((what, field, at))
 }
 
-fn help(what: &What<'_>) -> &'static str {
+fn help(what: &ConflictingChange<'_>) -> &'static str {
     match what {
-        What::Capability { .. } => {
+        ConflictingChange::Capability { .. } => {
             "first remove the values from the flavors and machine types that use them"
         }
-        What::Image(_) => "first remove the image from the objects that use it",
-        What::ImageAdded(_)
-        | What::MachineType(_)
-        | What::Limit { .. }
-        | What::KubernetesVersion(_)
-        | What::ImageVersion { .. } => {
+        ConflictingChange::Image(_) => "first remove the image from the objects that use it",
+        ConflictingChange::ImageAdded(_)
+        | ConflictingChange::MachineType(_)
+        | ConflictingChange::Limit { .. }
+        | ConflictingChange::KubernetesVersion(_)
+        | ConflictingChange::ImageVersion { .. } => {
             "set an `expirationDate` now, and remove the version once nothing uses it; `cpcap \
              uses` lists what does"
         }

@@ -1,11 +1,11 @@
 use std::collections::HashSet;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
-use crate::check::rules::Report;
+use crate::check::rules::FindingBuilder;
 use crate::gardener::apply::{RepeatedKey, repeated_keys};
 
 rule!(
@@ -18,7 +18,7 @@ rule!(
 
 /// Reports repeated keys, given the object's other `findings`. Without server-side apply, keys that
 /// validation already reports are skipped.
-pub(crate) fn report(item: &Item<'_>, mode: ApplyMode, findings: &mut Vec<Finding>) {
+pub(crate) fn report(item: &DecodedObject<'_>, mode: ApplyMode, findings: &mut Vec<Finding>) {
     let is_rejected = mode.is_server_side();
     if !item.is_decoded()
         || mode == ApplyMode::Replace
@@ -46,7 +46,7 @@ const MERGED: &str =
     "a client-side update merges the two entries, and server-side apply rejects the manifest";
 
 /// Replaces the duplicate errors of a client-side update, which validation never sees.
-pub(crate) fn merge_duplicates(item: &Item<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn merge_duplicates(item: &DecodedObject<'_>, findings: &mut Vec<Finding>) {
     let is_duplicate = |finding: &Finding| finding.error_type == Some(ErrorType::Duplicate);
     if !findings.iter().any(is_duplicate) {
         return;
@@ -66,8 +66,8 @@ pub(crate) fn merge_duplicates(item: &Item<'_>, findings: &mut Vec<Finding>) {
     }
 }
 
-fn describe(repeated: &RepeatedKey<'_>, effect: &str) -> Report {
-    Report::new(
+fn describe(repeated: &RepeatedKey<'_>, effect: &str) -> FindingBuilder {
+    FindingBuilder::new(
         repeated.key.span,
         &repeated.entry,
         format!("{} is listed twice: {effect}", quoted(*repeated.key)),

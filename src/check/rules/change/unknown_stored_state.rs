@@ -1,12 +1,12 @@
 use std::collections::HashSet;
 
-use crate::analysis::landscape::{Body, Item};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages;
 use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
-use crate::check::rules::Report;
-use crate::gardener::merge::{Before, Dropped, DroppedVersion};
+use crate::check::rules::FindingBuilder;
+use crate::gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
 
 rule!(
     "change/unknown-stored-state",
@@ -17,12 +17,12 @@ rule!(
 );
 
 /// Reports an exported object that cannot be matched to exactly one manifest.
-pub(crate) fn report_ambiguous_export(export: &Item<'_>, out: &mut Vec<Finding>) {
+pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Finding>) {
     let message = format!(
         "this export was not used, because several manifests or exports define {}",
-        messages::object(export)
+        messages::describe_object(export)
     );
-    let report = Report::new(export.name_at().span, "metadata.name", message)
+    let report = FindingBuilder::new(export.name_at().span, "metadata.name", message)
         .help("check one landscape at a time, with its own `--stored` file");
     RULE.reporter_of(export, out).report(report);
 }
@@ -30,12 +30,12 @@ pub(crate) fn report_ambiguous_export(export: &Item<'_>, out: &mut Vec<Finding>)
 /// Replaces the rejections of changed dates in overrides that were already expired in `old`. The API
 /// server dropped such an override if it had expired before it was first applied.
 pub(crate) fn doubt_expired_overrides<'a>(
-    old: &'a Item<'a>,
-    new: &'a Item<'a>,
+    old: &'a DecodedObject<'a>,
+    new: &'a DecodedObject<'a>,
     now: Time,
     findings: &mut Vec<Finding>,
 ) {
-    let (Body::NamespacedCloudProfile(before), Body::NamespacedCloudProfile(after)) =
+    let (ObjectSpec::NamespacedCloudProfile(before), ObjectSpec::NamespacedCloudProfile(after)) =
         (&old.body, &new.body)
     else {
         return;
@@ -49,8 +49,8 @@ pub(crate) fn doubt_expired_overrides<'a>(
             *dropped.version.version,
         )
     };
-    let [dropped_before, dropped_after] =
-        [before, after].map(|child| Dropped::of_namespaced(&child.spec, Before::Nothing, now));
+    let [dropped_before, dropped_after] = [before, after]
+        .map(|child| DroppedVersions::of_namespaced(&child.spec, PreviousState::Nothing, now));
     let doubtful: HashSet<_> = dropped_before
         .versions_of(&before.spec)
         .map(|dropped| key(&dropped))
@@ -72,10 +72,10 @@ pub(crate) fn doubt_expired_overrides<'a>(
                 .below(&new.object.prefix)
                 .unwrap_or_default(),
         );
-        let report = Report::new(
+        let report = FindingBuilder::new(
             rejection.place.span,
             field,
-            "cannot determine whether this expired override is stored: the new date is rejected if the override was first applied before it expired, and ignored otherwise",
+            "cannot determine whether the API server kept this expired override: the new date is rejected if the override was first applied before it expired, and ignored otherwise",
         );
         RULE.reporter_of(new, findings).report(
             report.help("remove the override, or supply the live objects with `--stored FILE`"),

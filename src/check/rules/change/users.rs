@@ -3,27 +3,29 @@
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::Item;
-use crate::analysis::uses::in_use::{InUse, What};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
 use crate::base::model::natural::natural_all;
 use crate::base::ordering::Order as _;
 use crate::base::source::Place;
-use crate::check::rules::{Report, messages};
+use crate::check::rules::{FindingBuilder, messages};
 
 /// Maximum number of objects listed.
 const SHOWN: usize = 5;
 
 /// Groups references by entry, each group sorted by kind and name. All values of a capability form
 /// one group.
-pub(super) fn grouped<'g, 'a>(all: &'g [InUse<'a>]) -> Vec<Vec<&'g InUse<'a>>> {
-    let mut groups: BTreeMap<What<'a>, Vec<&InUse<'a>>> = BTreeMap::new();
+pub(super) fn group_by_entry<'g, 'a>(
+    all: &'g [UsageConflict<'a>],
+) -> Vec<Vec<&'g UsageConflict<'a>>> {
+    let mut groups: BTreeMap<ConflictingChange<'a>, Vec<&UsageConflict<'a>>> = BTreeMap::new();
     for one in all {
         let key = match &one.what {
-            What::Capability { name, .. } => What::Capability {
+            ConflictingChange::Capability { name, .. } => ConflictingChange::Capability {
                 name,
                 values: Vec::new(),
             },
-            What::Limit { limit, .. } => What::Limit {
+            ConflictingChange::Limit { limit, .. } => ConflictingChange::Limit {
                 limit: *limit,
                 nodes: 0,
             },
@@ -32,24 +34,24 @@ pub(super) fn grouped<'g, 'a>(all: &'g [InUse<'a>]) -> Vec<Vec<&'g InUse<'a>>> {
         groups.entry(key).or_default().push(one);
     }
     for users in groups.values_mut() {
-        users.order_by(|a, b| by_name(a.user, b.user));
+        users.order_by(|a, b| compare_names(a.user, b.user));
     }
     groups.into_values().collect()
 }
 
 /// `Shoot garden-x/a (pool1, pool2) and NamespacedCloudProfile garden-x/b`
-pub(super) fn named(users: &[&InUse<'_>]) -> String {
-    let objects: Vec<&[&InUse<'_>]> = users
+pub(super) fn format_users(users: &[&UsageConflict<'_>]) -> String {
+    let objects: Vec<&[&UsageConflict<'_>]> = users
         .chunk_by(|a, b| std::ptr::eq(a.user, b.user))
         .collect();
-    let several = messages::of_several_texts(
+    let several = messages::names_in_several_files(
         users
             .iter()
-            .map(|user| (messages::object(user.user), user.user.file)),
+            .map(|user| (messages::describe_object(user.user), user.user.file)),
     );
-    let one = |object: &&[&InUse<'_>]| {
+    let one = |object: &&[&UsageConflict<'_>]| {
         let pools: Vec<&str> = object.iter().filter_map(|user| user.pool).collect();
-        let mut name = messages::object(object[0].user);
+        let mut name = messages::describe_object(object[0].user);
         if several.contains(&name) {
             name += &format!(" in {}", object[0].user.source.name());
         }
@@ -76,7 +78,7 @@ pub(super) fn named(users: &[&InUse<'_>]) -> String {
     }
 }
 
-fn by_name(a: &Item<'_>, b: &Item<'_>) -> Ordering {
+fn compare_names(a: &DecodedObject<'_>, b: &DecodedObject<'_>) -> Ordering {
     let (meta_a, meta_b) = (&a.object.meta, &b.object.meta);
     let kinds = a.object.kind.as_str().cmp(b.object.kind.as_str());
     let names = kinds.then_with(|| {
@@ -89,7 +91,11 @@ fn by_name(a: &Item<'_>, b: &Item<'_>) -> Ordering {
 }
 
 /// Labels the first few references, and counts the rest.
-pub(super) fn shown(mut report: Report, users: &[&InUse<'_>], text: &str) -> Report {
+pub(super) fn label_references(
+    mut report: FindingBuilder,
+    users: &[&UsageConflict<'_>],
+    text: &str,
+) -> FindingBuilder {
     for (number, user) in users.iter().take(SHOWN).enumerate() {
         let more = users.len().saturating_sub(SHOWN);
         let rest = match more {
@@ -103,7 +109,8 @@ pub(super) fn shown(mut report: Report, users: &[&InUse<'_>], text: &str) -> Rep
         };
         let stored = match (&user.what, user.written) {
             (
-                What::KubernetesVersion(version) | What::ImageVersion { version, .. },
+                ConflictingChange::KubernetesVersion(version)
+                | ConflictingChange::ImageVersion { version, .. },
                 Some(written),
             ) => {
                 format!(

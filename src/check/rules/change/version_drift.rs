@@ -1,9 +1,9 @@
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::source::Place;
-use crate::check::rules::Report;
+use crate::check::rules::FindingBuilder;
 use crate::gardener::apply::VersionField;
 
 rule!(
@@ -16,9 +16,9 @@ rule!(
 
 /// Reports a difference from the exported Shoot.
 pub(crate) fn report_actual(
-    shoot: &Item<'_>,
+    shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
-    (export, stored): (&Item<'_>, &VersionField<'_>),
+    (export, stored): (&DecodedObject<'_>, &VersionField<'_>),
     out: &mut Vec<Finding>,
 ) {
     let version = quoted(*stored.version);
@@ -26,7 +26,7 @@ pub(crate) fn report_actual(
         "the stored Shoot runs {field} at version {version}, and applying the manifest tries to set it to {}",
         quoted(*field.version)
     );
-    let report = Report::new(field.version.span, field.path(), message)
+    let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(*stored.version)
         .also_in(Place { file: export.file, span: stored.version.span }, "stored version")
         .help(format!("if maintenance made this update, set {version} in the manifest so that it is not undone"));
@@ -35,7 +35,7 @@ pub(crate) fn report_actual(
 
 /// Reports a version that maintenance updates to `target` under the old profile.
 pub(crate) fn report_likely(
-    shoot: &Item<'_>,
+    shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     target: &str,
     mode: ApplyMode,
@@ -51,7 +51,7 @@ pub(crate) fn report_likely(
         quoted(*field.version),
         quoted(target)
     );
-    let report = Report::new(field.version.span, field.path(), message)
+    let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(target)
         .help("update the manifest, or check against the live objects with `--stored FILE`");
     RULE.reporter_of(shoot, out).report(report);

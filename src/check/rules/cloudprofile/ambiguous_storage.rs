@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule!(
     "cloudprofile/ambiguous-storage",
@@ -27,7 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         } else {
             format!("the storage of machine type `{name}` has neither `size` nor `minSize`")
         };
-        let report = Report::new(storage.at, path.field("storage"), message)
+        let report = FindingBuilder::new(storage.at, path.field("storage"), message)
             .error(ErrorType::Invalid)
             .help(
                 "keep `size` for a disk that comes with the machine type, or `minSize` for one \

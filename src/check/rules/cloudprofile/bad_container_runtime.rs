@@ -1,10 +1,10 @@
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Cri;
 use crate::base::model::name::unprefixed_fault;
 use crate::base::model::path::Path;
-use crate::check::rules::cloudprofile::repetition;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, walk};
+use crate::check::rules::cloudprofile::duplicates;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, walk};
 
 rule!(
     "cloudprofile/bad-container-runtime",
@@ -25,7 +25,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &Item<'_>, reporter: &mut Reporter<'_>) {
+fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &DecodedObject<'_>, reporter: &mut Reporter<'_>) {
     for (index, runtime) in cri.container_runtimes.iter().enumerate() {
         let Some(fault) =
             unprefixed_fault(runtime).filter(|_| !(item.document.incomplete && runtime.is_empty()))
@@ -41,7 +41,7 @@ fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &Item<'_>, reporter: &mut Repo
             )
         };
         reporter.report(
-            Report::new(runtime.span, path.index(index).field("type"), message)
+            FindingBuilder::new(runtime.span, path.index(index).field("type"), message)
                 .error(ErrorType::Invalid)
                 .value(runtime.value)
                 .help(
@@ -50,14 +50,14 @@ fn runtimes(cri: &Cri<'_>, path: &Path<'_>, item: &Item<'_>, reporter: &mut Repo
                 ),
         );
     }
-    for repeated in repetition::find(cri.container_runtimes.iter().copied()) {
+    for repeated in duplicates::find(cri.container_runtimes.iter().copied()) {
         let message = format!(
             "container runtime `{}` is listed twice for `{}`",
             *repeated.name, *cri.name
         );
         let entry = path.index(repeated.index);
         let path = entry.field("type");
-        let report = Report::new(repeated.name.span, path, message)
+        let report = FindingBuilder::new(repeated.name.span, path, message)
             .error(ErrorType::Duplicate)
             .value(*repeated.name)
             .also(repeated.first.span, "first listed here")

@@ -3,12 +3,12 @@
 use crate::base::model::cloudprofile::{
     CloudProfile, MachineImage, MachineImageVersion, MachineType,
 };
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::check::rules::ProfileView;
 use crate::gardener::capability::ARCHITECTURE;
 
 /// Looks up a machine image by name.
-pub(in crate::check::rules) fn image<'a, 't>(
+pub(in crate::check::rules) fn find_image<'a, 't>(
     profile: &'a CloudProfile<'t>,
     name: &str,
 ) -> Option<&'a MachineImage<'t>> {
@@ -19,7 +19,7 @@ pub(in crate::check::rules) fn image<'a, 't>(
 }
 
 /// Looks up an image version by exact string.
-pub(in crate::check::rules) fn version<'a, 't>(
+pub(in crate::check::rules) fn find_version<'a, 't>(
     image: &'a MachineImage<'t>,
     text: &str,
 ) -> Option<&'a MachineImageVersion<'t>> {
@@ -30,24 +30,24 @@ pub(in crate::check::rules) fn version<'a, 't>(
 }
 
 /// The requirements of a profile's bastion on an image version.
-pub(in crate::check::rules) struct Need<'a, 't> {
+pub(in crate::check::rules) struct BastionRequirements<'a, 't> {
     view: &'a ProfileView<'t>,
     machine_type: Option<&'a MachineType<'t>>,
     architecture: Option<&'t str>,
 }
 
 /// Why an image version cannot be used for the bastion.
-pub(in crate::check::rules) enum Fault<'t> {
+pub(in crate::check::rules) enum BastionImageProblem<'t> {
     /// The required architecture is unsupported. Empty if the machine type's architecture is
     /// unknown.
     Architecture(&'t str),
     /// It has no classification. Elsewhere that counts as supported; here it does not.
     Unclassified,
     /// Its current classification is not `supported`.
-    Classified(Current<'t>),
+    Classified(CurrentClassification<'t>),
 }
 
-impl<'a, 't> Need<'a, 't> {
+impl<'a, 't> BastionRequirements<'a, 't> {
     /// Collects the requirements. An unknown machine type imposes none.
     pub(in crate::check::rules) fn new(view: &'a ProfileView<'t>) -> Self {
         let name = view
@@ -86,18 +86,18 @@ impl<'a, 't> Need<'a, 't> {
     pub(in crate::check::rules) fn fault(
         &self,
         version: &MachineImageVersion<'t>,
-    ) -> Option<Fault<'t>> {
+    ) -> Option<BastionImageProblem<'t>> {
         if let Some(architecture) = self
             .architecture
             .filter(|architecture| !self.is_built_for(version, architecture))
         {
-            return Some(Fault::Architecture(architecture));
+            return Some(BastionImageProblem::Architecture(architecture));
         }
         if version.expirable.classification.is_none() {
-            return Some(Fault::Unclassified);
+            return Some(BastionImageProblem::Unclassified);
         }
         let current = version.expirable.classification_at(self.view.settings.now);
-        (current != Classification::Supported).then_some(Fault::Classified(current))
+        (current != Classification::Supported).then_some(BastionImageProblem::Classified(current))
     }
 
     fn is_built_for(&self, version: &MachineImageVersion<'t>, architecture: &str) -> bool {

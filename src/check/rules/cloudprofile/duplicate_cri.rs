@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::cloudprofile::repetition;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, walk};
+use crate::check::rules::cloudprofile::duplicates;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, walk};
 
 rule!(
     "cloudprofile/duplicate-cri",
@@ -14,7 +14,7 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::additional_image_versions(view, |path, image, version| {
         let cri = path.field("cri");
-        for repeated in repetition::find(version.cri.iter().map(|cri| cri.name)) {
+        for repeated in duplicates::find(version.cri.iter().map(|cri| cri.name)) {
             let message = format!(
                 "`{}` is listed twice for version `{}` of `{}`, and the API server uses only one \
                  of the two lists of container runtimes",
@@ -23,7 +23,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 image
             );
             let path = cri.index(repeated.index);
-            let report = Report::new(repeated.name.span, path, message)
+            let report = FindingBuilder::new(repeated.name.span, path, message)
                 .error(ErrorType::Duplicate)
                 .value(*repeated.name)
                 .also(repeated.first.span, "first listed here")

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::cloudprofile::repetition;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::cloudprofile::duplicates;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/duplicate-image",
@@ -17,7 +17,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let spec = view.spec();
     let list = spec.field("machineImages");
-    for repeated in repetition::find(view.profile.machine_images.iter().map(|image| image.name)) {
+    for repeated in duplicates::find(view.profile.machine_images.iter().map(|image| image.name)) {
         let message = if repeated.name.is_empty() {
             "two machine images without a name count as the same image".to_owned()
         } else {
@@ -27,7 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
         };
         reporter.report(
-            Report::new(repeated.name.span, list.index(repeated.index), message)
+            FindingBuilder::new(repeated.name.span, list.index(repeated.index), message)
                 .error(ErrorType::Duplicate)
                 .value(*repeated.name)
                 .also(repeated.first.span, "first listed here")

@@ -3,8 +3,8 @@ use std::collections::BTreeSet;
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Zone;
 use crate::base::model::path::Path;
-use crate::check::rules::cloudprofile::repetition::{self, Repeated};
-use crate::check::rules::{Part, ProfileView, Report, Reporter, edit};
+use crate::check::rules::cloudprofile::duplicates::{self, DuplicateName};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit};
 
 rule!(
     "cloudprofile/duplicate-name",
@@ -22,7 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let spec = view.spec();
     let machine_types = spec.field("machineTypes");
-    for repeated in repetition::find(
+    for repeated in duplicates::find(
         profile
             .machine_types
             .iter()
@@ -36,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let volume_types = spec.field("volumeTypes");
     // The API server stops at the first duplicate.
-    for repeated in repetition::find(
+    for repeated in duplicates::find(
         profile
             .volume_types
             .iter()
@@ -57,7 +57,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .help(format!("remove one of the two, or rename it{unseen}")),
         );
     }
-    if !matches!(view.part, Part::CloudProfile) {
+    if !matches!(view.part, ValidatedPart::CloudProfile) {
         return;
     }
     let regions = spec.field("regions");
@@ -68,7 +68,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .map(|region| *region.name)
         .collect();
     // Unnamed regions and zones are reported as missing names, not as duplicates.
-    for repeated in repetition::find(profile.regions.iter().map(|region| region.name))
+    for repeated in duplicates::find(profile.regions.iter().map(|region| region.name))
         .iter()
         .filter(is_named)
     {
@@ -92,7 +92,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .filter(lacks)
             .map(|zone| *zone.name)
             .collect();
-        for repeated in repetition::find(region.zones.iter().map(|zone| zone.name))
+        for repeated in duplicates::find(region.zones.iter().map(|zone| zone.name))
             .iter()
             .filter(is_named)
         {
@@ -108,11 +108,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn is_named(repeated: &&Repeated<'_>) -> bool {
+fn is_named(repeated: &&DuplicateName<'_>) -> bool {
     !repeated.name.is_empty()
 }
 
-fn report(view: &ProfileView<'_>, what: &str, repeated: &Repeated<'_>, path: &Path<'_>) -> Report {
+fn report(
+    view: &ProfileView<'_>,
+    what: &str,
+    repeated: &DuplicateName<'_>,
+    path: &Path<'_>,
+) -> FindingBuilder {
     let name = repeated.name;
     let message = if name.is_empty() {
         format!("a second {what} without a name counts as listed twice")
@@ -122,7 +127,7 @@ fn report(view: &ProfileView<'_>, what: &str, repeated: &Repeated<'_>, path: &Pa
             *name
         )
     };
-    let report = Report::new(name.span, path.field("name"), message)
+    let report = FindingBuilder::new(name.span, path.field("name"), message)
         .error(ErrorType::Duplicate)
         .value(*name)
         .also(repeated.first.span, "first listed here");

@@ -6,8 +6,8 @@ use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::version::is_kubernetes_version;
-use crate::check::rules::cloudprofile::repetition;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::cloudprofile::duplicates;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/duplicate-version",
@@ -35,7 +35,7 @@ fn kubernetes(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'
         .iter()
         .map(|version| version.version);
     // Malformed versions are not also reported as duplicates.
-    for repeated in repetition::find(versions)
+    for repeated in duplicates::find(versions)
         .into_iter()
         .filter(|repeated| is_kubernetes_version(*repeated.name))
     {
@@ -44,7 +44,7 @@ fn kubernetes(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'
             *repeated.name
         );
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 repeated.name.span,
                 list.index(repeated.index).field("version"),
                 message,
@@ -89,7 +89,7 @@ fn images(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) 
                     let (first_image, first) = *entry.get();
                     let (message, help) = explain(entry.key(), first_image, *image.name, *version);
                     reporter.report(
-                        Report::new(version.span, versions.index(j), message)
+                        FindingBuilder::new(version.span, versions.index(j), message)
                             .error(ErrorType::Duplicate)
                             .value(entry.key())
                             .also(first.span, "first listed here")

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/empty-bastion",
@@ -27,7 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             bastion.at,
             path,
             "`bastion` must specify a machine type or a machine image",

@@ -4,7 +4,7 @@ use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/equivalent-versions",
@@ -64,7 +64,7 @@ fn check_versions<'t>(
                 version.value, first.value
             );
             reporter.report(
-                Report::new(version.span, path.index(index).field("version"), message)
+                FindingBuilder::new(version.span, path.index(index).field("version"), message)
                     .value(version.value)
                     .also(first.span, "the same version")
                     .help(

@@ -1,5 +1,5 @@
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/in-place-without-minimum",
@@ -30,7 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 *image.name
             );
             reporter.report(
-                Report::new(
+                FindingBuilder::new(
                     updates.supported.span,
                     versions.index(j).field("inPlaceUpdates"),
                     message,

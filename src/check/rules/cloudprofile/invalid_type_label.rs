@@ -1,7 +1,7 @@
 use crate::analysis::messages::quoted;
 use crate::base::finding::ErrorType;
 use crate::base::model::name::qualified_name_faults;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/invalid-type-label",
@@ -23,7 +23,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "the API server derives a label from `spec.type`, and its key {} {fault}",
             quoted(&key)
         );
-        reporter.report(Report::new(provider_type.span, "metadata.labels", message).error(ErrorType::Invalid).value(&key).needs("spec.type")
+        reporter.report(FindingBuilder::new(provider_type.span, "metadata.labels", message).error(ErrorType::Invalid).value(&key).needs("spec.type")
 .help("use at most 63 letters, digits, `-`, `_` and `.`, starting and ending with a letter or digit"));
     }
 }

@@ -4,10 +4,10 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::name::{label_value_faults, qualified_name_faults};
 use crate::base::model::path::Path;
-use crate::check::rules::{Report, Reporter};
+use crate::check::rules::{FindingBuilder, Reporter};
 
 /// Validates a label key.
-pub(super) fn judge_key(key: Spanned<&str>, path: &Path<'_>, reporter: &mut Reporter<'_>) {
+pub(super) fn validate_key(key: Spanned<&str>, path: &Path<'_>, reporter: &mut Reporter<'_>) {
     for fault in qualified_name_faults(*key) {
         let message = if key.is_empty() {
             format!("a label key {fault}")
@@ -15,7 +15,7 @@ pub(super) fn judge_key(key: Spanned<&str>, path: &Path<'_>, reporter: &mut Repo
             format!("the label key `{}` {fault}", key.escape_debug())
         };
         reporter.report(
-            Report::new(key.span, path, message)
+            FindingBuilder::new(key.span, path, message)
                 .error(ErrorType::Invalid)
                 .value(*key)
                 .help(
@@ -27,7 +27,7 @@ pub(super) fn judge_key(key: Spanned<&str>, path: &Path<'_>, reporter: &mut Repo
 }
 
 /// Validates a label value.
-pub(super) fn judge_value(
+pub(super) fn validate_value(
     key: Spanned<&str>,
     value: Spanned<&str>,
     path: &Path<'_>,
@@ -40,7 +40,7 @@ pub(super) fn judge_value(
             *key
         );
         reporter.report(
-            Report::new(value.span, path, message)
+            FindingBuilder::new(value.span, path, message)
                 .error(ErrorType::Invalid)
                 .value(*value)
                 .help(

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::pem::{CertificateFault, first_certificate};
-use crate::check::rules::{Part, ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart};
 
 rule!(
     "cloudprofile/malformed-ca-bundle",
@@ -12,7 +12,10 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    if matches!(view.part, Part::Additions(_) | Part::Merged) {
+    if matches!(
+        view.part,
+        ValidatedPart::Additions(_) | ValidatedPart::Merged
+    ) {
         return;
     }
     let Some(bundle) = view.profile.ca_bundle.value else {
@@ -23,7 +26,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     };
     let spec = view.spec();
     let message = format!("`caBundle` does not start with a valid certificate: {fault}");
-    let report = Report::new(view.profile.ca_bundle.span, spec.field("caBundle"), message)
+    let report = FindingBuilder::new(view.profile.ca_bundle.span, spec.field("caBundle"), message)
         .error(ErrorType::Invalid);
     reporter.report(report.help(match fault {
         CertificateFault::NoPemBlock if bundle.is_empty() => {

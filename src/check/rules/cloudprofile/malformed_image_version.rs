@@ -2,7 +2,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::version::{MAX_VERSION_BYTES, Version};
-use crate::check::rules::{ProfileView, Report, Reporter, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule!(
     "cloudprofile/malformed-image-version",
@@ -28,7 +28,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 version.escape_debug()
             );
             reporter.report(
-                Report::new(version.span, path, message)
+                FindingBuilder::new(version.span, path, message)
                     .error(ErrorType::Invalid)
                     .value(*version)
                     .help(advice(*version)),
@@ -42,7 +42,7 @@ fn missing(image: &str, version: Spanned<&str>, path: &Path<'_>, reporter: &mut 
     let help = "set `version` to a version number such as `1.2.3`, or remove the entry";
     let message = format!("an entry of machine image `{image}` has no version");
     reporter.report(
-        Report::new(version.span, path, message)
+        FindingBuilder::new(version.span, path, message)
             .error(ErrorType::Required)
             .help(help),
     );
@@ -51,7 +51,7 @@ fn missing(image: &str, version: Spanned<&str>, path: &Path<'_>, reporter: &mut 
          version of machine image `{image}`"
     );
     reporter.report(
-        Report::new(version.span, path, message)
+        FindingBuilder::new(version.span, path, message)
             .error(ErrorType::Invalid)
             .help(help),
     );

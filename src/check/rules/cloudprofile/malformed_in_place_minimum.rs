@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::version::Version;
-use crate::check::rules::{ProfileView, Report, Reporter, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule!(
     "cloudprofile/malformed-in-place-minimum",
@@ -31,7 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             image
         );
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 minimum.span,
                 path.field("minVersionForInPlaceUpdate"),
                 message,

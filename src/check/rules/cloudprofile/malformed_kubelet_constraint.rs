@@ -2,7 +2,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::constraint::{Constraint, ConstraintError};
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
-use crate::check::rules::{ProfileView, Report, Reporter, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, walk};
 use crate::edit::content_span;
 
 rule!(
@@ -33,7 +33,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         );
         let span = fault(view.item.text, Spanned::new(text, constraint.span), &error);
         reporter.report(
-            Report::new(span, path.field("kubeletVersionConstraint"), message)
+            FindingBuilder::new(span, path.field("kubeletVersionConstraint"), message)
                 .error(ErrorType::Invalid)
                 .value(text)
                 .help(advice(text, &error)),

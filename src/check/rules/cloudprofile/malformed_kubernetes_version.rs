@@ -2,7 +2,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::version::is_kubernetes_version;
-use crate::check::rules::{ProfileView, Report, Reporter, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, walk};
 use crate::edit::replace_scalar;
 
 rule!(
@@ -25,9 +25,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-fn report(view: &ProfileView<'_>, version: Spanned<&str>, path: &Path<'_>) -> Report {
+fn report(view: &ProfileView<'_>, version: Spanned<&str>, path: &Path<'_>) -> FindingBuilder {
     if version.is_empty() {
-        return Report::new(
+        return FindingBuilder::new(
             version.span,
             path,
             "a Kubernetes version entry has no version",
@@ -42,7 +42,7 @@ fn report(view: &ProfileView<'_>, version: Spanned<&str>, path: &Path<'_>) -> Re
         "`{}` is not a valid Kubernetes version: it must be three numbers separated by dots",
         version.escape_debug()
     );
-    let report = Report::new(version.span, path, message)
+    let report = FindingBuilder::new(version.span, path, message)
         .error(ErrorType::Invalid)
         .value(*version);
     if let Some(bare) = version

@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::unprefixed_fault;
 use crate::check::rules::cloudprofile::names;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/malformed-name",
@@ -18,9 +18,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         if let Some(fault) = unprefixed_fault(*name) {
-            let message = format!("the {} `{}` {fault}", kind.what(), name.escape_debug());
+            let message = format!(
+                "the {} `{}` {fault}",
+                kind.description(),
+                name.escape_debug()
+            );
             reporter.report(
-                Report::new(name.span, path, message)
+                FindingBuilder::new(name.span, path, message)
                     .error(ErrorType::Invalid)
                     .value(*name)
                     .help(

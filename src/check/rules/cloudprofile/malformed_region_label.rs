@@ -18,8 +18,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let path = list.index(index);
         let path = path.field("labels");
         for (key, value) in region.labels.iter() {
-            labels::judge_key(*key, &path, reporter);
-            labels::judge_value(*key, *value, &path, reporter);
+            labels::validate_key(*key, &path, reporter);
+            labels::validate_value(*key, *value, &path, reporter);
         }
     }
 }

@@ -1,10 +1,10 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::LabelRequirement;
 use crate::base::model::cursor::Spanned;
-use crate::base::model::near::near;
 use crate::base::model::path::Path;
+use crate::base::model::spelling::near;
 use crate::check::rules::cloudprofile::labels;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 use crate::edit::replace_scalar;
 
 rule!(
@@ -24,8 +24,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let path = spec.field("seedSelector");
     let labels_path = path.field("matchLabels");
     for (key, value) in selector.match_labels.iter() {
-        labels::judge_key(*key, &labels_path, reporter);
-        labels::judge_value(*key, *value, &labels_path, reporter);
+        labels::validate_key(*key, &labels_path, reporter);
+        labels::validate_value(*key, *value, &labels_path, reporter);
     }
     let expressions = path.field("matchExpressions");
     for (index, requirement) in selector.match_expressions.iter().enumerate() {
@@ -58,7 +58,7 @@ fn expression(
                 **operator, **key
             );
             reporter.report(
-                Report::new(values.span, path.field("values"), message)
+                FindingBuilder::new(values.span, path.field("values"), message)
                     .error(ErrorType::Required)
                     .also(operator.span, "needs values")
                     .help(
@@ -73,7 +73,7 @@ fn expression(
                 **operator, **key
             );
             reporter.report(
-                Report::new(values.span, path.field("values"), message)
+                FindingBuilder::new(values.span, path.field("values"), message)
                     .error(ErrorType::Forbidden)
                     .also(operator.span, "takes no values")
                     .help("remove `values`, or use `In` or `NotIn`"),
@@ -85,17 +85,21 @@ fn expression(
         _ => {}
     }
     if !cut_off(key.is_empty()) {
-        labels::judge_key(*key, &path.field("key"), reporter);
+        labels::validate_key(*key, &path.field("key"), reporter);
     }
     let list = path.field("values");
     for (index, value) in values.iter().enumerate() {
-        labels::judge_value(*key, *value, &list.index(index), reporter);
+        labels::validate_value(*key, *value, &list.index(index), reporter);
     }
 }
 
 const OPERATORS: [&str; 4] = ["In", "NotIn", "Exists", "DoesNotExist"];
 
-fn unknown_operator(view: &ProfileView<'_>, operator: Spanned<&str>, path: &Path<'_>) -> Report {
+fn unknown_operator(
+    view: &ProfileView<'_>,
+    operator: Spanned<&str>,
+    path: &Path<'_>,
+) -> FindingBuilder {
     let choice = "use `In`, `NotIn`, `Exists` or `DoesNotExist`";
     let message = if operator.is_empty() {
         "the expression has no operator".to_owned()
@@ -105,7 +109,7 @@ fn unknown_operator(view: &ProfileView<'_>, operator: Spanned<&str>, path: &Path
             operator.escape_debug()
         )
     };
-    let report = Report::new(operator.span, path.field("operator"), message)
+    let report = FindingBuilder::new(operator.span, path.field("operator"), message)
         .error(ErrorType::Invalid)
         .value(*operator);
     let Some(meant) = near(*operator, OPERATORS) else {

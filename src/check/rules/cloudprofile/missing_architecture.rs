@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 use crate::edit::replace_scalar;
 
 rule!(
@@ -31,7 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
              compatible",
             *machine_type.name
         );
-        let report = Report::new(
+        let report = FindingBuilder::new(
             architecture.span,
             list.index(index).field("architecture"),
             message,

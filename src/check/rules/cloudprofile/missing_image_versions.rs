@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/missing-image-versions",
@@ -42,7 +42,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
         };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 image.versions.span,
                 list.index(index).field("versions"),
                 message,

@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/missing-kubernetes-versions",
@@ -34,7 +34,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = view.spec();
     let kubernetes = spec.field("kubernetes");
     reporter.report(
-        Report::new(versions.span, kubernetes.field("versions"), message)
+        FindingBuilder::new(versions.span, kubernetes.field("versions"), message)
             .error(ErrorType::Required)
             .help(help),
     );

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/missing-machine-types",
@@ -15,7 +15,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if machine_types.is_empty() {
         let spec = Path::new("spec");
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 machine_types.span,
                 spec.field("machineTypes"),
                 "the CloudProfile must list at least one machine type",

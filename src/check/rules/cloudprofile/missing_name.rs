@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::check::rules::cloudprofile::names;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/missing-name",
@@ -13,8 +13,12 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     names::visit(view, |kind, name, path| {
         if name.is_empty() {
-            let message = format!("the {} is missing, so {}", kind.what(), kind.purpose());
-            let report = Report::new(name.span, path, message).error(ErrorType::Required);
+            let message = format!(
+                "the {} is missing, so {}",
+                kind.description(),
+                kind.consequence()
+            );
+            let report = FindingBuilder::new(name.span, path, message).error(ErrorType::Required);
             reporter.report(report.help(format!("set `{}`, or remove the entry", kind.field())));
         }
     });

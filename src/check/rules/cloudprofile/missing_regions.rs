@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/missing-regions",
@@ -15,7 +15,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if regions.is_empty() {
         let spec = Path::new("spec");
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 regions.span,
                 spec.field("regions"),
                 "the CloudProfile must list at least one region",

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/missing-type",
@@ -15,7 +15,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if provider_type.is_empty() {
         let spec = Path::new("spec");
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 provider_type.span,
                 spec.field("type"),
                 "the provider type is missing, so no provider extension handles this CloudProfile",

@@ -1,9 +1,9 @@
 //! Rules for the API server's static validation of CloudProfiles.
 
 pub(in crate::check::rules) mod bastion;
+pub(in crate::check::rules) mod duplicates;
 mod labels;
 mod names;
-pub(in crate::check::rules) mod repetition;
 
 mod ambiguous_storage;
 mod bad_container_runtime;

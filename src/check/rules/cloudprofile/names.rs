@@ -2,10 +2,10 @@
 
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::check::rules::{Part, ProfileView, walk};
+use crate::check::rules::{ProfileView, ValidatedPart, walk};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum NameOf {
+pub(super) enum RequiredName {
     MachineImage,
     MachineType,
     VolumeType,
@@ -14,9 +14,9 @@ pub(super) enum NameOf {
     Zone,
 }
 
-impl NameOf {
+impl RequiredName {
     /// The description used in messages.
-    pub(super) fn what(self) -> &'static str {
+    pub(super) fn description(self) -> &'static str {
         match self {
             Self::MachineImage => "machine image name",
             Self::MachineType => "machine type name",
@@ -28,7 +28,7 @@ impl NameOf {
     }
 
     /// The consequence of a missing name.
-    pub(super) fn purpose(self) -> &'static str {
+    pub(super) fn consequence(self) -> &'static str {
         match self {
             Self::MachineImage => "no worker pool could choose the image",
             Self::MachineType => "no worker pool could choose the machine type",
@@ -57,18 +57,30 @@ impl NameOf {
 /// Visits every name that the API server validates.
 pub(super) fn visit<'a>(
     view: &ProfileView<'a>,
-    mut see: impl FnMut(NameOf, Spanned<&'a str>, &Path<'_>),
+    mut see: impl FnMut(RequiredName, Spanned<&'a str>, &Path<'_>),
 ) {
     walk::images(view, |path, image| {
-        see(NameOf::MachineImage, image.name, &path.field("name"));
+        see(RequiredName::MachineImage, image.name, &path.field("name"));
     });
     walk::machine_types(view, |path, machine_type| {
-        see(NameOf::MachineType, machine_type.name, &path.field("name"));
+        see(
+            RequiredName::MachineType,
+            machine_type.name,
+            &path.field("name"),
+        );
     });
     let mut validated = 0;
-    walk::judged_volume_types(view, |path, volume_type| {
-        see(NameOf::VolumeType, volume_type.name, &path.field("name"));
-        see(NameOf::VolumeClass, volume_type.class, &path.field("class"));
+    walk::validated_volume_types(view, |path, volume_type| {
+        see(
+            RequiredName::VolumeType,
+            volume_type.name,
+            &path.field("name"),
+        );
+        see(
+            RequiredName::VolumeClass,
+            volume_type.class,
+            &path.field("class"),
+        );
         validated += 1;
     });
     let spec = view.spec();
@@ -80,21 +92,25 @@ pub(super) fn visit<'a>(
         .filter(|_| view.part.has_all_lists())
     {
         see(
-            NameOf::VolumeType,
+            RequiredName::VolumeType,
             repeated.name,
             &spec.field("volumeTypes").index(validated).field("name"),
         );
     }
-    if !matches!(view.part, Part::CloudProfile) {
+    if !matches!(view.part, ValidatedPart::CloudProfile) {
         return;
     }
     let list = spec.field("regions");
     for (index, region) in view.profile.regions.iter().enumerate() {
         let path = list.index(index);
-        see(NameOf::Region, region.name, &path.field("name"));
+        see(RequiredName::Region, region.name, &path.field("name"));
         let zones = path.field("zones");
         for (index, zone) in region.zones.iter().enumerate() {
-            see(NameOf::Zone, zone.name, &zones.index(index).field("name"));
+            see(
+                RequiredName::Zone,
+                zone.name,
+                &zones.index(index).field("name"),
+            );
         }
     }
 }

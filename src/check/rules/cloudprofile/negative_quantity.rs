@@ -4,7 +4,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::quantity::Quantity;
-use crate::check::rules::{ProfileView, Report, Reporter, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule!(
     "cloudprofile/negative-quantity",
@@ -38,7 +38,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             check_quantity(owner, field, quantity, &path.field(field), reporter);
         }
     });
-    walk::judged_volume_types(view, |path, volume_type| {
+    walk::validated_volume_types(view, |path, volume_type| {
         check_quantity(
             format_args!("volume type `{}`", *volume_type.name),
             "minSize",
@@ -59,7 +59,7 @@ fn check_quantity(
     if let Some(value) = quantity.as_ref().filter(|quantity| quantity.sign() < 0) {
         let message = format!("`{field}` of {owner} is {value}, but it must not be negative");
         reporter.report(
-            Report::new(quantity.span, path, message)
+            FindingBuilder::new(quantity.span, path, message)
                 .error(ErrorType::Invalid)
                 .value(value)
                 .help("write the size without the minus sign, or 0 if there is none"),

@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{Part, ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart};
 
 rule!(
     "cloudprofile/non-positive-node-limit",
@@ -11,14 +11,17 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    if matches!(view.part, Part::Additions(_) | Part::Merged) {
+    if matches!(
+        view.part,
+        ValidatedPart::Additions(_) | ValidatedPart::Merged
+    ) {
         return;
     }
     let limit = view.profile.max_nodes_total;
     if let Some(value) = limit.value.filter(|value| *value <= 0) {
         let spec = view.spec();
         let limits = spec.field("limits");
-        let report = Report::new(
+        let report = FindingBuilder::new(
             limit.span,
             limits.field("maxNodesTotal"),
             format!("the node limit must be positive, but is {value}"),
@@ -31,7 +34,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         );
         // The API server checks it once more when a NamespacedCloudProfile is updated, and reports
         // it twice.
-        if matches!(view.part, Part::Namespaced { update: true }) {
+        if matches!(view.part, ValidatedPart::Namespaced { update: true }) {
             reporter.report(report.clone());
         }
         reporter.report(report);

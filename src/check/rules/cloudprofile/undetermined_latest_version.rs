@@ -3,7 +3,7 @@ use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/undetermined-latest-version",
@@ -21,7 +21,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         // Additions to a parent need no latest version.
     } else if versions.is_empty() {
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 versions.span,
                 kubernetes.field("versions"),
                 "the API server cannot determine the latest Kubernetes version, because there is \
@@ -76,8 +76,8 @@ fn named(version: &str) -> String {
     }
 }
 
-fn report(version: Spanned<&str>, path: &Path<'_>, message: String) -> Report {
-    Report::new(version.span, path, message)
+fn report(version: Spanned<&str>, path: &Path<'_>, message: String) -> FindingBuilder {
+    FindingBuilder::new(version.span, path, message)
         .error(ErrorType::Invalid)
         .value(*version)
         .help(

@@ -1,11 +1,11 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::MachineImage;
 use crate::base::model::cursor::Spanned;
-use crate::base::model::near::near;
 use crate::base::model::path::Path;
+use crate::base::model::spelling::near;
 use crate::base::model::version::Version;
 use crate::check::rules::cloudprofile::bastion;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
 rule!(
     "cloudprofile/unknown-bastion-image",
@@ -29,7 +29,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let bastion = spec.field("bastion");
     let path = bastion.field("machineImage");
     let images = &view.profile.machine_images;
-    let Some(image) = bastion::image(view.profile, *name) else {
+    let Some(image) = bastion::find_image(view.profile, *name) else {
         let message = if name.is_empty() {
             "the bastion's machine image has no name, so no bastion can start".to_owned()
         } else {
@@ -43,20 +43,20 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             Some(meant) => format!("did you mean `{meant}`?"),
             None => "use a machine image listed in this CloudProfile, or add this one".to_owned(),
         };
-        let report = Report::new(name.span, path.field("name"), message)
+        let report = FindingBuilder::new(name.span, path.field("name"), message)
             .error(ErrorType::Invalid)
             .value(*name);
         let report = report
             .also(images.span, "the machine images")
             .help(help)
             .needs(spec.field("machineImages"));
-        let meant = messages::only_near(*name, images.iter().map(|image| *image.name));
+        let meant = messages::unique_closest_match(*name, images.iter().map(|image| *image.name));
         reporter.report(edit::write_instead(report, view.item.text, name, meant));
         return;
     };
     let Some(wanted) = version
         .value
-        .filter(|wanted| bastion::version(image, wanted).is_none())
+        .filter(|wanted| bastion::find_version(image, wanted).is_none())
     else {
         return;
     };
@@ -65,7 +65,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
          start",
         wanted, *name
     );
-    let report = Report::new(version.span, path.field("version"), message)
+    let report = FindingBuilder::new(version.span, path.field("version"), message)
         .error(ErrorType::Invalid)
         .value(wanted);
     let report = report
@@ -73,7 +73,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .help(advice(image, wanted))
         .needs(spec.field("machineImages"));
     let versions = image.versions.iter().map(|version| *version.version());
-    let meant = equal(image, wanted).or_else(|| messages::only_near(wanted, versions));
+    let meant = equal(image, wanted).or_else(|| messages::unique_closest_match(wanted, versions));
     let wanted = Spanned::new(wanted, version.span);
     reporter.report(edit::write_instead(report, view.item.text, wanted, meant));
 }

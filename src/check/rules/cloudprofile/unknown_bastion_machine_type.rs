@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::near::near;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages};
+use crate::base::model::spelling::near;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
 rule!(
     "cloudprofile/unknown-bastion-machine-type",
@@ -46,13 +46,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         Some(meant) => format!("did you mean `{meant}`?"),
         None => "use a machine type listed in this CloudProfile, or add this one".to_owned(),
     };
-    let report = Report::new(name.span, path.field("name"), message)
+    let report = FindingBuilder::new(name.span, path.field("name"), message)
         .error(ErrorType::Invalid)
         .value(*name)
         .also(machine_types.span, "the machine types")
         .help(help)
         .needs(spec.field("machineTypes"));
     let names = machine_types.iter().map(|machine_type| *machine_type.name);
-    let meant = messages::only_near(*name, names);
+    let meant = messages::unique_closest_match(*name, names);
     reporter.report(edit::write_instead(report, view.item.text, name, meant));
 }

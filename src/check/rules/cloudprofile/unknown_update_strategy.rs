@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
-use crate::base::model::near::near;
-use crate::check::rules::{Part, ProfileView, Report, Reporter, walk};
+use crate::base::model::spelling::near;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, walk};
 use crate::edit::replace_scalar;
 
 rule!(
@@ -29,7 +29,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             strategy.escape_debug(),
             *image.name
         );
-        let report = Report::new(
+        let report = FindingBuilder::new(
             image.update_strategy.span,
             path.field("updateStrategy"),
             message,
@@ -38,7 +38,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .value(strategy);
         // The default applies only to CloudProfiles.
         let choice = match view.part {
-            Part::CloudProfile => "use `patch`, `minor` or `major`; the default is `major`",
+            ValidatedPart::CloudProfile => {
+                "use `patch`, `minor` or `major`; the default is `major`"
+            }
             _ => "use `patch`, `minor` or `major`",
         };
         let Some(meant) = near(strategy, STRATEGIES) else {

@@ -1,9 +1,9 @@
 use crate::base::finding::{Edit, ErrorType};
 use crate::base::model::cursor::Spanned;
-use crate::base::model::near::near;
 use crate::base::model::path::Path;
+use crate::base::model::spelling::near;
 use crate::base::source::Span;
-use crate::check::rules::{Part, ProfileView, Report, Reporter, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, walk};
 use crate::edit::{remove_list_item, replace_scalar};
 
 rule!(
@@ -51,7 +51,7 @@ fn report(
     has_containerd: bool,
     removal: Option<Edit>,
     path: &Path<'_>,
-) -> Report {
+) -> FindingBuilder {
     let message = match *name {
         "docker" => {
             "`docker` is no longer supported; Gardener supports only `containerd`".to_owned()
@@ -65,7 +65,7 @@ fn report(
             )
         }
     };
-    let report = Report::new(name.span, path, message)
+    let report = FindingBuilder::new(name.span, path, message)
         .error(ErrorType::NotSupported)
         .value(*name);
     if near(*name, [CONTAINERD]).is_some() {
@@ -81,7 +81,7 @@ fn report(
     if !has_containerd {
         // The default applies only to CloudProfiles.
         return report.help(match view.part {
-            Part::CloudProfile => {
+            ValidatedPart::CloudProfile => {
                 "replace it with `containerd`, if that is what runs in this image; the default of \
                  `cri` is `containerd`"
             }

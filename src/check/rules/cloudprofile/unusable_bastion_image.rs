@@ -1,8 +1,8 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::{FieldPath, Path};
-use crate::check::rules::cloudprofile::bastion::{self, Fault, Need};
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::cloudprofile::bastion::{self, BastionImageProblem, BastionRequirements};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
 rule!(
     "cloudprofile/unusable-bastion-image",
@@ -24,15 +24,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     else {
         return;
     };
-    let Some(image) = bastion::image(view.profile, *name) else {
+    let Some(image) = bastion::find_image(view.profile, *name) else {
         return;
     };
-    let need = Need::new(view);
+    let need = BastionRequirements::new(view);
     let spec = Path::new("spec");
     let bastion = spec.field("bastion");
     let path = bastion.field("machineImage");
     if let Some(text) = wanted.value {
-        let Some(version) = bastion::version(image, text) else {
+        let Some(version) = bastion::find_version(image, text) else {
             return;
         };
         let Some(fault) = need.fault(version) else {
@@ -43,13 +43,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             *name,
             explain(&fault, &need, view)
         );
-        let report = Report::new(wanted.span, path.field("version"), message)
+        let report = FindingBuilder::new(wanted.span, path.field("version"), message)
             .error(ErrorType::Invalid)
             .value(text);
         reporter.report(
-            places(report, version, &fault, &need)
+            add_labels(report, version, &fault, &need)
                 .help(advice(&fault))
-                .needs(decisive(view)),
+                .needs(architecture_source(view)),
         );
         return;
     }
@@ -70,7 +70,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         "no version of machine image `{}` can be used for the bastion",
         *name
     );
-    let report = Report::new(name.span, path.field("name"), message)
+    let report = FindingBuilder::new(name.span, path.field("name"), message)
         .error(ErrorType::Invalid)
         .value(*name);
     let more = match image.versions.len() - reasons.len() {
@@ -88,12 +88,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         report
             .also(image.versions.span, "its versions")
             .help(help)
-            .needs(decisive(view)),
+            .needs(architecture_source(view)),
     );
 }
 
 /// The path that decides the architecture that the bastion needs.
-fn decisive(view: &ProfileView<'_>) -> FieldPath {
+fn architecture_source(view: &ProfileView<'_>) -> FieldPath {
     let name = view
         .profile
         .bastion
@@ -113,62 +113,68 @@ fn decisive(view: &ProfileView<'_>) -> FieldPath {
     )
 }
 
-fn explain(fault: &Fault<'_>, need: &Need<'_, '_>, view: &ProfileView<'_>) -> String {
+fn explain(
+    fault: &BastionImageProblem<'_>,
+    need: &BastionRequirements<'_, '_>,
+    view: &ProfileView<'_>,
+) -> String {
     match (fault, need.machine_type()) {
-        (Fault::Architecture(""), Some(machine_type)) => {
+        (BastionImageProblem::Architecture(""), Some(machine_type)) => {
             format!(
                 "the architecture of machine type `{}` is unknown",
                 *machine_type.name
             )
         }
-        (Fault::Architecture(architecture), Some(machine_type)) => {
+        (BastionImageProblem::Architecture(architecture), Some(machine_type)) => {
             format!(
                 "it does not support `{architecture}`, the architecture of machine type `{}`",
                 *machine_type.name
             )
         }
-        (Fault::Architecture(architecture), None) => {
+        (BastionImageProblem::Architecture(architecture), None) => {
             format!("it does not support `{architecture}`")
         }
-        (Fault::Unclassified, _) => {
+        (BastionImageProblem::Unclassified, _) => {
             "it has no `classification`, which does not count as supported for a bastion".to_owned()
         }
-        (Fault::Classified(current), _) => format!(
+        (BastionImageProblem::Classified(current), _) => format!(
             "it is {current} rather than supported as of {}",
             view.settings.now.date()
         ),
     }
 }
 
-fn places(
-    report: Report,
+fn add_labels(
+    report: FindingBuilder,
     version: &MachineImageVersion<'_>,
-    fault: &Fault<'_>,
-    need: &Need<'_, '_>,
-) -> Report {
+    fault: &BastionImageProblem<'_>,
+    need: &BastionRequirements<'_, '_>,
+) -> FindingBuilder {
     match fault {
-        Fault::Architecture(_) => {
+        BastionImageProblem::Architecture(_) => {
             let report = report.also(version.version().span, "this version");
             match need.machine_type() {
                 Some(machine_type) => report.also(machine_type.name.span, "the machine type"),
                 None => report,
             }
         }
-        Fault::Unclassified => report.also(version.version().span, "has no classification"),
-        Fault::Classified(_) => report.also(version.version().span, "this version"),
+        BastionImageProblem::Unclassified => {
+            report.also(version.version().span, "has no classification")
+        }
+        BastionImageProblem::Classified(_) => report.also(version.version().span, "this version"),
     }
 }
 
-fn advice(fault: &Fault<'_>) -> &'static str {
+fn advice(fault: &BastionImageProblem<'_>) -> &'static str {
     match fault {
-        Fault::Architecture(_) => {
+        BastionImageProblem::Architecture(_) => {
             "use a version that supports the machine type's architecture, or a different machine \
              type"
         }
-        Fault::Unclassified => {
+        BastionImageProblem::Unclassified => {
             "set `classification: supported` on this version, or use a different one"
         }
-        Fault::Classified(_) => {
+        BastionImageProblem::Classified(_) => {
             "use a currently supported version, or omit it to let the provider extension choose"
         }
     }

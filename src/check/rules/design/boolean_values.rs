@@ -1,5 +1,5 @@
 use crate::base::model::path::{FieldPath, Path};
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::capability::Definition;
 
 rule!(
@@ -36,14 +36,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<Report> {
+fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder> {
     let name = messages::quoted(*definition.name);
     let answers = !definition.values.is_empty()
         && definition.values.iter().all(|value| is_answer(value.value));
     let why = "an image or machine type that works either way must list both values, and a third \
          option cannot be added";
     let (span, path, message) = if answers {
-        let values = messages::all(definition.values.iter().map(|value| value.value));
+        let values = messages::quoted_list(definition.values.iter().map(|value| value.value));
         (
             definition.values.first()?.span,
             FieldPath::from(path.field("values")),
@@ -75,7 +75,7 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<Report> {
             ),
         )
     };
-    Some(Report::new(span, path, message).value(*definition.name).help(
+    Some(FindingBuilder::new(span, path, message).value(*definition.name).help(
         "name the feature and list the supported values in order of preference: `storageAccess: \
          [NVMe, SCSI]` rather than `supportsNVMe: [true, false]`",
     ))

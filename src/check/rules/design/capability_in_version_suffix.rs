@@ -4,7 +4,7 @@ use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
 use crate::base::model::version::Version;
 use crate::base::ordering::CollectOrdered as _;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::gardener::capability;
 
 rule!(
@@ -20,7 +20,7 @@ rule!(
 const NAMED: usize = 3;
 
 /// The versions of an image with such suffixes.
-struct Found<'a> {
+struct SuffixedVersions<'a> {
     path: FieldPath,
     versions: Vec<&'a MachineImageVersion<'a>>,
     traits: BTreeSet<String>,
@@ -39,12 +39,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         })
         .filter(|value| value.len() > 1 && value.bytes().any(|b| b.is_ascii_alphabetic()))
         .collect_ordered();
-    let mut found: BTreeMap<&str, Found<'_>> = BTreeMap::new();
+    let mut found: BTreeMap<&str, SuffixedVersions<'_>> = BTreeMap::new();
     walk::image_versions(view.profile, |path, image, version| {
         let traits: Vec<String> = Version::parse(*version.version())
             .map_or_else(Vec::new, |parsed| traits(parsed.pre, &values));
         if !traits.is_empty() {
-            let new = || Found {
+            let new = || SuffixedVersions {
                 path: path.field("version").into(),
                 versions: Vec::new(),
                 traits: BTreeSet::new(),
@@ -69,16 +69,20 @@ fn traits(pre: &str, values: &BTreeSet<String>) -> Vec<String> {
         .collect()
 }
 
-fn report(view: &ProfileView<'_>, image: &str, found: &Found<'_>) -> Option<Report> {
+fn report(
+    view: &ProfileView<'_>,
+    image: &str,
+    found: &SuffixedVersions<'_>,
+) -> Option<FindingBuilder> {
     let first = found.versions.first()?;
-    let traits = messages::all(found.traits.iter().map(String::as_str));
+    let traits = messages::quoted_list(found.traits.iter().map(String::as_str));
     let message = format!(
         "image {} has {traits} in the suffix of version{} {}: Gardener treats this as a \
          pre-release, so defaulting and automatic updates can switch worker pools between the \
          variants",
         messages::quoted(image),
         if found.versions.len() == 1 { "" } else { "s" },
-        messages::some(
+        messages::quoted_short_list(
             found.versions.iter().map(|version| *version.version()),
             NAMED
         ),
@@ -93,7 +97,7 @@ fn report(view: &ProfileView<'_>, image: &str, found: &Found<'_>) -> Option<Repo
          selects the right flavor for each machine type"
             .to_owned()
     };
-    let mut report = Report::new(first.version().span, &found.path, message)
+    let mut report = FindingBuilder::new(first.version().span, &found.path, message)
         .value(*first.version())
         .help(help);
     if let Some(second) = found.versions.get(1) {

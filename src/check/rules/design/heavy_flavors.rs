@@ -1,8 +1,8 @@
 use std::collections::BTreeMap;
 
 use crate::base::model::path::FieldPath;
-use crate::check::rules::size::measure::{self, Bytes};
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::size::measure::{self, ByteSize};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule!(
     "design/heavy-flavors",
@@ -45,7 +45,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             entry.1 += (capability.name.len() + 5 + values) as u64;
         }
     });
-    let bytes = measure::flavors(view.item);
+    let bytes = measure::flavors_size(view.item);
     if flavors == 0 || bytes < FEW || bytes / flavors < HEAVY {
         return;
     }
@@ -63,13 +63,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let message = format!(
         "{} take {} as compact JSON, {} % of the object and {} each; the lists of {name} in \
          {count} of them take {}",
-        messages::count(usize::try_from(flavors).unwrap_or(usize::MAX), "flavor"),
-        Bytes(bytes),
+        messages::pluralize(usize::try_from(flavors).unwrap_or(usize::MAX), "flavor"),
+        ByteSize(bytes),
         bytes * 100 / size.max(1),
-        Bytes(bytes / flavors),
-        Bytes(most),
+        ByteSize(bytes / flavors),
+        ByteSize(most),
     );
-    reporter.report(Report::new(span, path, message).value(bytes).help(
+    reporter.report(FindingBuilder::new(span, path, message).value(bytes).help(
         "list only values that affect compatibility, omit capabilities that list all values, and \
          replace long feature lists with one value per hardware class; YAML anchors do not \
          reduce the stored size",

@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 rule!(
     "design/image-names-in-other-case",
@@ -27,7 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(*image.name)
         );
         reporter.report(
-            Report::new(image.name.span, list.index(index).field("name"), message)
+            FindingBuilder::new(image.name.span, list.index(index).field("name"), message)
                 .value(*image.name)
                 .also(other.span, "the other image")
                 .help(

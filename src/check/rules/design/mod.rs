@@ -10,7 +10,7 @@ mod type_available_nowhere;
 mod unknown_unavailable_type;
 mod version_of_many_parts;
 
-use crate::check::rules::{FieldDependencies, Role, Rule};
+use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[
@@ -32,5 +32,6 @@ pub static RULES: &[&Rule] = &[
     &heavy_flavors::RULE,
 ];
 
-/// The group's rules by [`Role`].
-pub(super) static ROLES: &[(Role, &[&Rule])] = &[(Role::Unused, &[&redundant_all_values::RULE])];
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] =
+    &[(RuleRole::Unused, &[&redundant_all_values::RULE])];

@@ -4,8 +4,8 @@ use crate::base::finding::Edit;
 use crate::base::model::cloudprofile::{Capability, Flavor};
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
-use crate::check::rules::size::measure::Bytes;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages, walk};
+use crate::check::rules::size::measure::ByteSize;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 use crate::edit::remove_entry_at;
 use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
 
@@ -19,7 +19,7 @@ rule!(
 );
 
 /// The redundant value lists of one image.
-struct Found<'t> {
+struct RedundantLists<'t> {
     path: FieldPath,
     at: Span,
     capabilities: BTreeSet<&'t str>,
@@ -32,7 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {
         return;
     }
-    let mut found: BTreeMap<&str, Found<'_>> = BTreeMap::new();
+    let mut found: BTreeMap<&str, RedundantLists<'_>> = BTreeMap::new();
     walk::image_versions(view.profile, |path, image, version| {
         for (k, flavor) in version.capability_flavors.iter().enumerate() {
             let redundant = redundant(view.vocabulary, flavor);
@@ -40,7 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let Some(first) = redundant.iter().min_by_key(|capability| *capability.name) else {
                 continue;
             };
-            let new = || Found {
+            let new = || RedundantLists {
                 path: path
                     .field("capabilityFlavors")
                     .index(k)
@@ -106,8 +106,8 @@ fn bytes(capability: &Capability<'_>) -> u64 {
     (capability.name.len() + 5 + values) as u64
 }
 
-fn report(view: &ProfileView<'_>, image: &str, found: Found<'_>) -> Report {
-    let names = messages::all(found.capabilities.iter().copied());
+fn report(view: &ProfileView<'_>, image: &str, found: RedundantLists<'_>) -> FindingBuilder {
+    let names = messages::quoted_list(found.capabilities.iter().copied());
     let (lists, they) = if found.lists == 1 {
         (
             format!("a flavor of image {} lists", messages::quoted(image)),
@@ -127,9 +127,9 @@ fn report(view: &ProfileView<'_>, image: &str, found: Found<'_>) -> Report {
         "{lists} all values of {names}, which is the same as omitting {}: {they} waste{} {}",
         if found.lists == 1 { "it" } else { "them" },
         if found.lists == 1 { "s" } else { "" },
-        Bytes(found.bytes)
+        ByteSize(found.bytes)
     );
-    let mut report = Report::new(found.at, found.path, message)
+    let mut report = FindingBuilder::new(found.at, found.path, message)
         .value(found.lists)
         .help(
             "omit the capability here and in `providerConfig`; values added to the definition \

@@ -1,5 +1,5 @@
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
@@ -36,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(first.value)
         );
         reporter.report(
-            Report::new(first.span, definitions.index(i).field("values"), message)
+            FindingBuilder::new(first.span, definitions.index(i).field("values"), message)
                 .value(first.value)
                 .help(
                     "add values for machine types and flavors that do not have it, or remove the \

@@ -1,7 +1,7 @@
 use crate::base::model::cloudprofile::Zone;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::check::rules::{Part, ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages};
 
 rule!(
     "design/type-available-nowhere",
@@ -27,7 +27,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let (machines, volumes) = (spec.field("machineTypes"), spec.field("volumeTypes"));
     let zone = match view.part {
-        Part::Merged => "ask the parent's owner to make it available in a zone",
+        ValidatedPart::Merged => "ask the parent's owner to make it available in a zone",
         _ => "make it available in a zone",
     };
     let machine_types = profile
@@ -37,7 +37,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .filter(|(_, entry)| *entry.usable != Some(false));
     for (index, entry) in machine_types {
         let unavailable = zones.iter().map(|zone| &zone.unavailable_machine_types[..]);
-        nowhere(
+        report_if_unavailable(
             ("machine type", zone),
             entry.name,
             &machines.index(index),
@@ -52,7 +52,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .filter(|(_, entry)| *entry.usable != Some(false));
     for (index, entry) in volume_types {
         let unavailable = zones.iter().map(|zone| &zone.unavailable_volume_types[..]);
-        nowhere(
+        report_if_unavailable(
             ("volume type", zone),
             entry.name,
             &volumes.index(index),
@@ -62,7 +62,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn nowhere<'z, 't: 'z>(
+fn report_if_unavailable<'z, 't: 'z>(
     (what, zone): (&str, &str),
     name: Spanned<&str>,
     path: &Path<'_>,
@@ -80,7 +80,7 @@ fn nowhere<'z, 't: 'z>(
         messages::quoted(name.value)
     );
     reporter.report(
-        Report::new(name.span, path.field("name"), message)
+        FindingBuilder::new(name.span, path.field("name"), message)
             .value(name.value)
             .also(first.span, "one of the zones")
             .help(format!("remove the {what}, set `usable: false`, or {zone}")),

@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::ordering::CollectOrdered as _;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
 rule!(
     "design/unknown-unavailable-type",
@@ -65,7 +65,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                         };
                         let path = path.index(index);
                         let report = report(what, *name, &path, *zone.name, fresh());
-                        let meant = messages::only_near(name.value, fresh());
+                        let meant = messages::unique_closest_match(name.value, fresh());
                         let text = view.item.text;
                         reporter.report(edit::write_instead(report, text, *name, meant));
                     }
@@ -81,15 +81,15 @@ fn report<'a>(
     path: &Path<'_>,
     zone: &str,
     known: impl Iterator<Item = &'a str>,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "zone {} marks {what} {} as unavailable, but the profile does not list it: if this is a \
          typo, Shoots that use the intended type there get no machines",
         messages::quoted(zone),
         messages::quoted(name.value)
     );
-    let near = messages::near(name.value, known);
-    Report::new(
+    let near = messages::closest_match(name.value, known);
+    FindingBuilder::new(
         name.span,
         path,
         message.replace(

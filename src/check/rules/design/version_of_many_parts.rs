@@ -1,8 +1,8 @@
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
-use crate::check::rules::{ObjectView, Report, Reporter, messages};
-use crate::gardener::matching::Prefix;
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages};
+use crate::gardener::matching::VersionPrefix;
 
 rule!(
     "design/version-of-many-parts",
@@ -24,7 +24,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let list = spec.field("machineImages");
     for (index, image) in profile.machine_images.iter().enumerate() {
         // Other rules report versions that are not version numbers.
-        let is_long = |text: &str| Prefix::drops_parts(text) && Version::parse(text).is_some();
+        let is_long =
+            |text: &str| VersionPrefix::drops_parts(text) && Version::parse(text).is_some();
         let long: Vec<(usize, &MachineImageVersion<'_>)> = image
             .versions
             .iter()
@@ -43,16 +44,17 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
              version, or uses it before the profile lists it, silently gets a different \
              {major}.x version if there is one",
             if long.len() == 1 { "" } else { "s" },
-            messages::some(long.iter().map(|(_, version)| *version.version()), NAMED),
+            messages::quoted_short_list(long.iter().map(|(_, version)| *version.version()), NAMED),
             messages::quoted(*image.name),
         );
-        let mut report = Report::new(written.span, path.index(at).field("version"), message)
-            .value(*written)
-            .help(format!(
-                "avoid dots after the third part, as in {}, so that the API server rejects \
+        let mut report =
+            FindingBuilder::new(written.span, path.index(at).field("version"), message)
+                .value(*written)
+                .help(format!(
+                    "avoid dots after the third part, as in {}, so that the API server rejects \
                  unlisted versions",
-                messages::quoted(&short(*written))
-            ));
+                    messages::quoted(&short(*written))
+                ));
         if let Some((_, second)) = long.get(1) {
             report = report.also(second.version().span, "and here");
         }

@@ -1,8 +1,8 @@
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::Path;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
-use crate::gardener::maintenance::{Maintenance, Only, Withdrawn};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+use crate::gardener::maintenance::{AffectedPoolFilter, DeprecatedTarget, Maintenance};
 use crate::gardener::matching::Matcher;
 
 rule!(
@@ -48,30 +48,30 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 fn report(
     matcher: &Matcher<'_, '_>,
-    withdrawn: &Withdrawn<'_>,
-    owner: Owner<'_>,
+    withdrawn: &DeprecatedTarget<'_>,
+    owner: VersionOwner<'_>,
     (to, from): (&ExpirableVersion<'_>, &[&ExpirableVersion<'_>]),
     path: &Path<'_>,
-) -> Report {
+) -> FindingBuilder {
     let who = if withdrawn.image.is_some() {
         "worker pools"
     } else {
         "clusters"
     };
-    let names = messages::some(from.iter().map(|version| *version.version), NAMED);
-    let why = if withdrawn.only == Only::default() {
+    let names = messages::quoted_short_list(from.iter().map(|version| *version.version), NAMED);
+    let why = if withdrawn.only == AffectedPoolFilter::default() {
         "because there is no newer supported version".to_owned()
     } else {
         format!(
             "because no newer supported version is compatible with pools {}",
-            which(matcher, &withdrawn.only)
+            describe_affected_pools(matcher, &withdrawn.only)
         )
     };
     let message = format!(
         "{} is deprecated, but maintenance updates {who} to it from the supported {names}, {why}",
         owner.version(*to.version)
     );
-    let mut report = Report::new(to.version.span, path, message)
+    let mut report = FindingBuilder::new(to.version.span, path, message)
         .value(*to.version)
         .help(
             "add a newer supported version, or expire this one: automatic updates skip expired \
@@ -87,7 +87,7 @@ fn report(
 }
 
 /// Describes the affected pools, as a phrase that follows "pools".
-fn which(matcher: &Matcher<'_, '_>, only: &Only<'_>) -> String {
+fn describe_affected_pools(matcher: &Matcher<'_, '_>, only: &AffectedPoolFilter<'_>) -> String {
     let mut all = Vec::new();
     if !only.machines.is_empty() {
         let names = only
@@ -96,13 +96,13 @@ fn which(matcher: &Matcher<'_, '_>, only: &Only<'_>) -> String {
             .map(|at| *matcher.machines()[*at].machine_type.name);
         all.push(format!(
             "with machine type {}",
-            messages::some(names, NAMED)
+            messages::quoted_short_list(names, NAMED)
         ));
     }
     if !only.kubernetes.is_empty() {
         all.push(format!(
             "with Kubernetes {}",
-            messages::some(only.kubernetes.iter().copied(), NAMED)
+            messages::quoted_short_list(only.kubernetes.iter().copied(), NAMED)
         ));
     }
     if only.in_place {

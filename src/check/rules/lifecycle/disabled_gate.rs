@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule!(
     "lifecycle/disabled-gate",
@@ -19,7 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 version.lifecycle.span,
                 path.field("lifecycle"),
                 format!(

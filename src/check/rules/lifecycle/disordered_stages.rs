@@ -1,8 +1,8 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::lifecycle::rank;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::base::model::lifecycle::classification_rank;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
-use super::stages::{WRITABLE, judged};
+use super::stages::{WRITABLE, visit_validated};
 
 rule!(
     "lifecycle/disordered-stages",
@@ -14,16 +14,16 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    judged(view, |path, owner, version| {
+    visit_validated(view, |path, owner, version| {
         let lifecycle = path.field("lifecycle");
         for (k, pair) in version.stages().windows(2).enumerate() {
             let [before, stage] = pair else { continue };
             let word = stage.classification;
-            if rank(*word) >= rank(*before.classification) {
+            if classification_rank(*word) >= classification_rank(*before.classification) {
                 continue;
             }
             reporter.report(
-                Report::new(
+                FindingBuilder::new(
                     word.span,
                     lifecycle.index(k + 1).field("classification"),
                     format!(
@@ -39,7 +39,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .also(before.classification.span, "previous stage")
                 .help(format!(
                     "list the stages in the order {}; you can leave out any of them",
-                    messages::all(WRITABLE)
+                    messages::quoted_list(WRITABLE)
                 )),
             );
         }

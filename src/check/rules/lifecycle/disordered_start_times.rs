@@ -1,10 +1,10 @@
 use crate::base::finding::ErrorType;
-use crate::base::model::cursor::{Moment, Spanned};
+use crate::base::model::cursor::{Spanned, TimestampField};
 use crate::base::model::time::Time;
 use crate::base::source::Span;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
-use super::stages::judged;
+use super::stages::visit_validated;
 
 rule!(
     "lifecycle/disordered-start-times",
@@ -19,11 +19,11 @@ rule!(
 const ZERO: Time = Time::from_unix(-62_135_596_800);
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    judged(view, |path, owner, version| {
+    visit_validated(view, |path, owner, version| {
         let lifecycle = path.field("lifecycle");
         let mut last = Spanned::new(ZERO, Span::default());
         for (k, stage) in version.stages().iter().enumerate() {
-            let Moment::At(start) = *stage.start_time else {
+            let TimestampField::At(start) = *stage.start_time else {
                 continue;
             };
             let before = std::mem::replace(&mut last, Spanned::new(start, stage.start_time.span));
@@ -36,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             } else {
                 ""
             };
-            let mut report = Report::new(
+            let mut report = FindingBuilder::new(
                 stage.start_time.span,
                 lifecycle.index(k),
                 format!(

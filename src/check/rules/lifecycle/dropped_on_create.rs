@@ -3,8 +3,8 @@ use std::collections::BTreeMap;
 use crate::base::config::Operation;
 use crate::base::finding::Severity;
 use crate::check::rules::shoot::versions;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
-use crate::gardener::merge::{Dropped, DroppedVersion, version_list};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::gardener::merge::{DroppedVersion, DroppedVersions, version_list};
 
 rule!(
     "lifecycle/dropped-on-create",
@@ -19,7 +19,7 @@ rule!(
 const NAMED: usize = 3;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let dropped = Dropped::on_create(view.written, view.settings.now);
+    let dropped = DroppedVersions::on_create(view.written, view.settings.now);
     let dropped: Vec<DroppedVersion<'_, '_>> = dropped.versions_of(view.written).collect();
     let mut lists: BTreeMap<Option<usize>, Vec<&DroppedVersion<'_, '_>>> = BTreeMap::new();
     for version in &dropped {
@@ -39,12 +39,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn report(view: &ProfileView<'_>, dropped: &DroppedVersion<'_, '_>) -> Report {
+fn report(view: &ProfileView<'_>, dropped: &DroppedVersion<'_, '_>) -> FindingBuilder {
     let how = match view.settings.operation {
         Operation::Create => "the API server silently drops it on create",
         Operation::Update => "the API server silently drops it on create, but keeps it on update",
     };
-    versions::dropped(dropped, how, view.settings.now).help(
+    versions::report_dropped(dropped, how, view.settings.now).help(
         "remove or extend the version before creating a new landscape from this file; an \
          existing CloudProfile needs no change",
     )
@@ -74,7 +74,7 @@ fn emptied(
     if dropped.len() < count {
         return;
     }
-    let names = messages::some(
+    let names = messages::quoted_short_list(
         dropped.iter().map(|dropped| *dropped.version.version),
         NAMED,
     );
@@ -84,7 +84,7 @@ fn emptied(
          fails because none is left"
     );
     reporter.report(
-        Report::new(span, version_list(image), message)
+        FindingBuilder::new(span, version_list(image), message)
             .severity(Severity::Error)
             .help(
                 "add an active version; if the CloudProfile exists already, pass it with `--old`: \

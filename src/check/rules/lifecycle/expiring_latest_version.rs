@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::version::Version;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 rule!(
     "lifecycle/expiring-latest-version",
@@ -40,7 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
              would have no upgrade path"
         );
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 latest.expiration_date.span,
                 path.field("expirationDate"),
                 message,
@@ -60,7 +60,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
              Shoots would have no upgrade path"
         );
         reporter.report(
-            Report::new(last.classification.span, path.field("lifecycle"), message)
+            FindingBuilder::new(last.classification.span, path.field("lifecycle"), message)
                 .error(ErrorType::Invalid)
                 .also(latest.version.span, "the highest version")
                 .help(help),

@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
-use super::stages::judged;
+use super::stages::visit_validated;
 
 rule!(
     "lifecycle/missing-start-time",
@@ -12,7 +12,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    judged(view, |path, owner, version| {
+    visit_validated(view, |path, owner, version| {
         let lifecycle = path.field("lifecycle");
         for (k, stage) in version
             .stages()
@@ -22,7 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .filter(|(_, stage)| !stage.start_time.is_set())
         {
             reporter.report(
-                Report::new(
+                FindingBuilder::new(
                     stage.at,
                     lifecycle.index(k),
                     format!(

@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
-use super::stages::judged;
+use super::stages::visit_validated;
 
 rule!(
     "lifecycle/mixed-lifecycle",
@@ -13,7 +13,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    judged(view, |path, owner, version| {
+    visit_validated(view, |path, owner, version| {
         if version.stages().is_empty() {
             return;
         }
@@ -32,13 +32,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 *span,
                 path,
                 format!(
                     "{} has a `lifecycle` and also {}, which could contradict it",
                     owner.version(*version.version),
-                    messages::all(older.iter().map(|(name, _)| *name))
+                    messages::quoted_list(older.iter().map(|(name, _)| *name))
                 ),
             )
             .error(ErrorType::Forbidden)

@@ -18,7 +18,7 @@ pub(super) mod unknown_classification;
 mod unsupported_kubernetes;
 mod written_expired;
 
-use crate::check::rules::{FieldDependencies, Role, Rule};
+use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
@@ -43,8 +43,8 @@ pub static RULES: &[&Rule] = &[
     &dropped_on_create::RULE,
 ];
 
-/// The group's rules by [`Role`].
-pub(super) static ROLES: &[(Role, &[&Rule])] = &[
-    (Role::Dropped, &[&dropped_on_create::RULE]),
-    (Role::Withdrawal, &[&deprecated_above_supported::RULE]),
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
+    (RuleRole::Dropped, &[&dropped_on_create::RULE]),
+    (RuleRole::Withdrawal, &[&deprecated_above_supported::RULE]),
 ];

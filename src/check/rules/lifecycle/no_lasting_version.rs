@@ -3,7 +3,7 @@ use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::Path;
 use crate::base::model::time::Time;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 rule!(
     "lifecycle/no-lasting-version",
@@ -47,7 +47,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         let then = if end < now { "" } else { " after that" };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 last.because(),
                 images.index(i).field("versions"),
                 format!(

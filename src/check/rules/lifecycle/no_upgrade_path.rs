@@ -1,14 +1,14 @@
 use std::collections::HashSet;
 
-use crate::analysis::messages::Names;
-use crate::analysis::messages::maintenance::no_way;
+use crate::analysis::messages::QuoteStyle;
+use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::{SECONDS_PER_DAY, Time};
 use crate::base::model::version::Version;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
-use crate::gardener::maintenance::{Fault, Maintenance, StuckOn};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::gardener::maintenance::{Maintenance, StuckOn, UpdateFailure};
 
 rule!(
     "lifecycle/no-upgrade-path",
@@ -59,7 +59,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let mut reported = HashSet::new();
     for stuck in Maintenance::new(matcher).stuck(now, until) {
-        let Some(date) = stuck.date.filter(|_| stuck.fault != Fault::NotAVersion) else {
+        let Some(date) = stuck
+            .date
+            .filter(|_| stuck.fault != UpdateFailure::NotAVersion)
+        else {
             continue;
         };
         let (component, version, path, scope) = match stuck.on {
@@ -90,9 +93,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 let names = machines
                     .iter()
                     .map(|index| *matcher.machines()[*index].machine_type.name);
-                let mut scope = format!(" on {}", messages::some(names, 3));
+                let mut scope = format!(" on {}", messages::quoted_short_list(names, 3));
                 if !kubernetes.is_empty() {
-                    scope += &format!(" with Kubernetes {}", messages::first(&kubernetes, 3, 3));
+                    scope += &format!(
+                        " with Kubernetes {}",
+                        messages::join_truncated(&kubernetes, 3, 3)
+                    );
                 }
                 let entry = &matcher.versions()[version];
                 (
@@ -110,10 +116,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "{component} {} expires on {}, and maintenance will then fail{scope}: {}",
             *version.version,
             date.date(),
-            no_way(stuck.fault, Names::Plain)
+            describe_missing_upgrade_path(stuck.fault, QuoteStyle::Plain)
         );
         reporter.report(
-            Report::new(version.because(), path, message)
+            FindingBuilder::new(version.because(), path, message)
                 .value(*version.version)
                 .help("add a version to upgrade to (`cpcap add`), or postpone the expiration"),
         );

@@ -1,9 +1,9 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
-use super::stages::judged;
+use super::stages::visit_validated;
 
 rule!(
     "lifecycle/repeated-stage",
@@ -15,7 +15,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    judged(view, |path, owner, version| {
+    visit_validated(view, |path, owner, version| {
         let lifecycle = path.field("lifecycle");
         let mut first = BTreeMap::new();
         for (k, stage) in version.stages().iter().enumerate() {
@@ -25,7 +25,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             }
             reporter.report(
-                Report::new(
+                FindingBuilder::new(
                     word.span,
                     lifecycle.index(k).field("classification"),
                     format!(

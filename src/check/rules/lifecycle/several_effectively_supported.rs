@@ -7,8 +7,8 @@ use crate::base::model::overlap::supported_overlaps_in;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
 use crate::base::ordering::CollectOrdered as _;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule!(
     "lifecycle/several-effectively-supported",
@@ -64,15 +64,17 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 fn report(
     list: &Path<'_>,
-    owner: Owner<'_>,
+    owner: VersionOwner<'_>,
     (major, minor): (u64, u64),
     versions: &Minor<'_, '_>,
-) -> Report {
+) -> FindingBuilder {
     let whose = match owner {
-        Owner::Kubernetes => format!("Kubernetes {major}.{minor}"),
-        Owner::Image(image) => format!("{major}.{minor} of image {}", messages::quoted(image)),
+        VersionOwner::Kubernetes => format!("Kubernetes {major}.{minor}"),
+        VersionOwner::Image(image) => {
+            format!("{major}.{minor} of image {}", messages::quoted(image))
+        }
     };
-    let names = messages::some(
+    let names = messages::quoted_short_list(
         versions.values().rev().map(|(_, version)| *version.version),
         NAMED,
     );
@@ -89,7 +91,7 @@ fn report(
     let (index, newest) = newest_first
         .next()
         .map_or((0, None), |(index, version)| (*index, Some(version)));
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         newest.map_or_else(Default::default, |version| version.version.span),
         list.index(index),
         format!(

@@ -1,9 +1,9 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::overlap::{Reason, supported_overlaps_in};
+use crate::base::model::overlap::{OverlapReason, supported_overlaps_in};
 use crate::base::model::path::Path;
 use crate::base::release::Behavior;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule!(
     "lifecycle/several-supported",
@@ -43,7 +43,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             };
             for (peer, reason) in overlaps.peers.iter().take(errors) {
                 if let Some(peer) = versions.get(*peer) {
-                    let others = Others { peer, count };
+                    let others = OverlappingVersions { peer, count };
                     reporter.report(report(&name, &path, subject, others, *reason));
                 }
             }
@@ -53,7 +53,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 /// The versions whose support period overlaps.
 #[derive(Clone, Copy)]
-struct Others<'v, 't> {
+struct OverlappingVersions<'v, 't> {
     peer: &'v ExpirableVersion<'t>,
     /// The number of further overlaps that the finding covers.
     count: usize,
@@ -63,15 +63,17 @@ fn report(
     name: &str,
     path: &Path<'_>,
     subject: &ExpirableVersion<'_>,
-    Others { peer, count }: Others<'_, '_>,
-    reason: Reason,
-) -> Report {
+    OverlappingVersions { peer, count }: OverlappingVersions<'_, '_>,
+    reason: OverlapReason,
+) -> FindingBuilder {
     let other = messages::quoted(*peer.version);
     let why = match reason {
-        Reason::NoLifecycle => String::new(),
-        Reason::BothEndless => ", and neither lifecycle ends its support".to_owned(),
-        Reason::AlwaysSupported => ", because one of them has no start and no end".to_owned(),
-        Reason::BeginsBefore { begin, end } => {
+        OverlapReason::NoLifecycle => String::new(),
+        OverlapReason::BothEndless => ", and neither lifecycle ends its support".to_owned(),
+        OverlapReason::AlwaysSupported => {
+            ", because one of them has no start and no end".to_owned()
+        }
+        OverlapReason::BeginsBefore { begin, end } => {
             format!(", starting {begin} while the other is supported until {end}")
         }
     };
@@ -84,7 +86,7 @@ fn report(
         format!(
             "{name} is `supported` at the same time as {other} and {}: only one version per \
              minor can be supported, and the API server reports each pair",
-            messages::count(count, "other version")
+            messages::pluralize(count, "other version")
         )
     };
     let message = if subject.classification.is_none() && !peer.stages().is_empty() {
@@ -95,7 +97,7 @@ fn report(
     } else {
         message
     };
-    Report::new(subject.classification.span, path, message)
+    FindingBuilder::new(subject.classification.span, path, message)
         .error(ErrorType::Forbidden)
         .value(*subject.version)
         .also(

@@ -8,15 +8,15 @@ use crate::check::rules::{ProfileView, walk};
 pub(super) const WRITABLE: [&str; 4] = ["preview", "supported", "deprecated", "expired"];
 
 /// Whether a classification is allowed in manifests.
-pub(super) fn writable(word: &str) -> bool {
+pub(super) fn is_writable(word: &str) -> bool {
     WRITABLE.contains(&word)
 }
 
 /// Visits the versions whose lifecycle is validated. Without the feature gate, the API server skips
 /// those that have a `lifecycle`.
-pub(super) fn judged<'a>(
+pub(super) fn visit_validated<'a>(
     view: &ProfileView<'a>,
-    mut visit: impl FnMut(&Path<'_>, walk::Owner<'a>, &'a ExpirableVersion<'a>),
+    mut visit: impl FnMut(&Path<'_>, walk::VersionOwner<'a>, &'a ExpirableVersion<'a>),
 ) {
     let gate = view.settings.gates.lifecycle;
     walk::expirable_versions(view, |path, owner, version| {

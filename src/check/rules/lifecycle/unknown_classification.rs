@@ -2,9 +2,9 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, edit, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
-use super::stages::{WRITABLE, judged, writable};
+use super::stages::{WRITABLE, is_writable, visit_validated};
 
 rule!(
     "lifecycle/unknown-classification",
@@ -16,7 +16,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    judged(view, |path, owner, version| {
+    visit_validated(view, |path, owner, version| {
         if let Some(word) = version.classification.value {
             check_classification(
                 view,
@@ -47,7 +47,7 @@ fn check_classification(
     word: Spanned<&str>,
     reporter: &mut Reporter<'_>,
 ) {
-    if writable(*word) {
+    if is_writable(*word) {
         return;
     }
     let unavailable = Classification::Unavailable.as_str();
@@ -64,14 +64,14 @@ fn check_classification(
             *word
         )
     };
-    let near = messages::near(*word, WRITABLE).filter(|_| *word != unavailable);
-    let report = Report::new(word.span, path, message)
+    let near = messages::closest_match(*word, WRITABLE).filter(|_| *word != unavailable);
+    let report = FindingBuilder::new(word.span, path, message)
         .error(ErrorType::NotSupported)
         .value(*word)
         .help(format!(
             "{}the classifications are {}",
             messages::did_you_mean(near),
-            messages::all(WRITABLE)
+            messages::quoted_list(WRITABLE)
         ));
     reporter.report(edit::replace_by(report, view.item.text, word, near));
 }

@@ -2,7 +2,7 @@ use crate::base::finding::Severity;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::FieldPath;
 use crate::base::release::GardenerRelease;
-use crate::check::rules::{Report, Reporter, UsedView};
+use crate::check::rules::{FindingBuilder, ProfileUsageView, Reporter};
 
 rule!(
     "lifecycle/unsupported-kubernetes",
@@ -12,7 +12,7 @@ rule!(
     "A Kubernetes version that the Gardener release cannot run."
 );
 
-fn check(view: &UsedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     let release = view.item.release();
     let Some(profile) = view.item.body.profile() else {
         let version = shoot_version(view.item.cursor());
@@ -74,7 +74,7 @@ fn describe(
     release: GardenerRelease,
     version: Spanned<&str>,
     path: impl FnOnce() -> FieldPath,
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let minor = parse_minor(*version)?;
     let (oldest, newest) = release
         .kubernetes_minors()
@@ -99,7 +99,7 @@ fn describe(
         "use it only with a Gardener release that supports it, or the cluster will not come up"
     };
     Some(
-        Report::new(version.span, path(), message)
+        FindingBuilder::new(version.span, path(), message)
             .value(*version)
             .help(help),
     )

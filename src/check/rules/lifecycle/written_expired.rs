@@ -1,9 +1,9 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::lifecycle::Classification;
 use crate::base::release::Behavior;
-use crate::check::rules::{ProfileView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
 
-use super::stages::judged;
+use super::stages::visit_validated;
 
 rule!(
     "lifecycle/written-expired",
@@ -15,11 +15,11 @@ rule!(
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let expired = Classification::Expired.as_str();
-    judged(view, |path, owner, version| {
+    visit_validated(view, |path, owner, version| {
         if *version.classification != Some(expired) || version.lifecycle.is_some() {
             return;
         }
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             version.classification.span,
             path.field("classification"),
             format!(

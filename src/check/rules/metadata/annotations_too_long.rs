@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::metadata::repeat;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::metadata::report_twice_on_update;
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "metadata/annotations-too-long",
@@ -23,7 +23,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     if total <= MAX_TOTAL_BYTES {
         return;
     }
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         annotations.span,
         "metadata.annotations",
         format!(
@@ -44,5 +44,5 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 "keep large data in a ConfigMap or outside of the cluster"
             });
     }
-    repeat(view, reporter, report);
+    report_twice_on_update(view, reporter, report);
 }

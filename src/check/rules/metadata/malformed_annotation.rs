@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::annotation_key_faults;
-use crate::check::rules::metadata::{KEY_HELP, repeat};
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::metadata::{KEY_HELP, report_twice_on_update};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "metadata/malformed-annotation",
@@ -15,7 +15,7 @@ rule!(
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for (key, _) in view.item.object.meta.more().annotations.iter() {
         for fault in annotation_key_faults(key.value) {
-            let report = Report::new(
+            let report = FindingBuilder::new(
                 key.span,
                 "metadata.annotations",
                 format!("the annotation key `{}` {fault}", key.value),
@@ -23,7 +23,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Invalid)
             .value(key.value)
             .help(KEY_HELP);
-            repeat(view, reporter, report);
+            report_twice_on_update(view, reporter, report);
         }
     }
 }

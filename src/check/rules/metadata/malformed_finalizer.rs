@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::qualified_name_faults;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "metadata/malformed-finalizer",
@@ -20,7 +20,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 format!("the finalizer `{}` {fault}", finalizer.value)
             };
             reporter.report(
-                Report::new(
+                FindingBuilder::new(
                     finalizer.span,
                     "metadata.finalizers",
                     format!("{message}: the API server rejects the object"),

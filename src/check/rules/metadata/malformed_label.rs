@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::{label_value_faults, qualified_name_faults};
-use crate::check::rules::metadata::{KEY_HELP, repeat};
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::metadata::{KEY_HELP, report_twice_on_update};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "metadata/malformed-label",
@@ -15,7 +15,7 @@ rule!(
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for (key, value) in view.item.object.meta.more().labels.iter() {
         for fault in qualified_name_faults(key.value) {
-            let report = Report::new(
+            let report = FindingBuilder::new(
                 key.span,
                 "metadata.labels",
                 format!("the label key `{}` {fault}", key.value),
@@ -23,10 +23,10 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Invalid)
             .value(key.value)
             .help(KEY_HELP);
-            repeat(view, reporter, report);
+            report_twice_on_update(view, reporter, report);
         }
         for fault in label_value_faults(value.value) {
-            let report = Report::new(
+            let report = FindingBuilder::new(
                 value.span,
                 "metadata.labels",
                 format!("the label value `{}` {fault}", value.value),
@@ -37,7 +37,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 "use at most 63 letters, digits, `-`, `_` and `.`, starting and ending with a \
                  letter or digit; put other text into an annotation",
             );
-            repeat(view, reporter, report);
+            report_twice_on_update(view, reporter, report);
         }
     }
 }

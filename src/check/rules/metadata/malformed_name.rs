@@ -1,8 +1,8 @@
 use crate::base::finding::{Edit, ErrorType};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::name::subdomain_faults;
-use crate::check::rules::metadata::is_judged;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::metadata::uses_generic_validation;
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 use crate::edit::replace_scalar;
 
 rule!(
@@ -15,7 +15,7 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    if !is_judged(view) {
+    if !uses_generic_validation(view) {
         return;
     }
     let meta = &view.item.object.meta;
@@ -32,7 +32,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         for fault in subdomain_faults(&checked) {
-            let report = Report::new(
+            let report = FindingBuilder::new(
                 name.span,
                 field,
                 format!("the object name `{}` {fault}", *name),

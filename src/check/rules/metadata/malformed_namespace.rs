@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::name::label_faults;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 use crate::edit::replace_scalar;
 
 rule!(
@@ -18,7 +18,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     for fault in label_faults(*namespace) {
-        let report = Report::new(
+        let report = FindingBuilder::new(
             namespace.span,
             "metadata.namespace",
             format!("the namespace `{}` {fault}", *namespace),

@@ -1,8 +1,8 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
 use crate::base::source::Span;
-use crate::check::rules::metadata::repeat;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::metadata::report_twice_on_update;
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "metadata/malformed-owner-reference",
@@ -32,7 +32,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         ];
         for (field, part, good, fault) in parts {
             if !good {
-                let report = Report::new(
+                let report = FindingBuilder::new(
                     part.span,
                     owners.field(field),
                     format!("the owner reference's `{field}` {fault}"),
@@ -43,23 +43,23 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     "controllers set owner references, so they rarely belong in a file; remove \
                      it, or set `apiVersion`, `kind`, `name` and `uid`",
                 );
-                repeat(view, reporter, report);
+                report_twice_on_update(view, reporter, report);
             }
         }
         if *owner.api_version == "v1" && *owner.kind == "Event" {
-            let report = Report::new(
+            let report = FindingBuilder::new(
                 owner.kind.span,
                 owners,
                 "an Event cannot own an object: the object would disappear with it within hours",
             )
             .error(ErrorType::Invalid)
             .help("remove the owner reference");
-            repeat(view, reporter, report);
+            report_twice_on_update(view, reporter, report);
         }
         if *owner.controller == Some(true) {
             match controller {
                 Some(first) => {
-                    let report = Report::new(
+                    let report = FindingBuilder::new(
                         owner.controller.span,
                         owners,
                         "only one owner reference can be the controller",
@@ -67,7 +67,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     .error(ErrorType::Invalid)
                     .also(first, "the first one")
                     .help("remove `controller: true` from all but one");
-                    repeat(view, reporter, report);
+                    report_twice_on_update(view, reporter, report);
                 }
                 None => controller = Some(owner.controller.span),
             }

@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::metadata::is_judged;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::metadata::uses_generic_validation;
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "metadata/missing-name",
@@ -12,19 +12,19 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let meta = &view.item.object.meta;
-    if !is_judged(view) || !meta.name.is_empty() {
+    if !uses_generic_validation(view) || !meta.name.is_empty() {
         return;
     }
     let kind = view.item.object.kind.as_str();
     let report = if meta.more().generate_name.is_empty() {
-        Report::new(
+        FindingBuilder::new(
             meta.name.span,
             "metadata.name",
             format!("the {kind} has no name, so the API server rejects it"),
         )
         .help("set `metadata.name`")
     } else {
-        Report::new(
+        FindingBuilder::new(
             meta.name.span,
             "metadata.name",
             format!(

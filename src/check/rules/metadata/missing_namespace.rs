@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::metadata::is_judged;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::metadata::uses_generic_validation;
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "metadata/missing-namespace",
@@ -12,11 +12,14 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let meta = &view.item.object.meta;
-    if !is_judged(view) || !view.item.object.kind.namespaced() || !meta.namespace.is_empty() {
+    if !uses_generic_validation(view)
+        || !view.item.object.kind.namespaced()
+        || !meta.namespace.is_empty()
+    {
         return;
     }
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             meta.namespace.span,
             "metadata.namespace",
             format!(

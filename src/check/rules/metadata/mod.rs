@@ -15,7 +15,7 @@ mod unexpected_namespace;
 use crate::base::config::Operation;
 use crate::base::finding::Edit;
 use crate::base::model::object::ObjectKind;
-use crate::check::rules::{FieldDependencies, ObjectView, Report, Reporter, Rule};
+use crate::check::rules::{FieldDependencies, FindingBuilder, ObjectView, Reporter, Rule};
 use crate::edit::remove_entry;
 
 /// The fields that the group's rules read, unless they declare their own.
@@ -42,13 +42,20 @@ const KEY_HELP: &str = "write `name` or `prefix/name`: a name of at most 63 lett
      subdomain";
 
 /// Whether the generic rules for the name and a missing namespace apply. Shoots have their own.
-fn is_judged(view: &ObjectView<'_>) -> bool {
+fn uses_generic_validation(view: &ObjectView<'_>) -> bool {
     view.item.object.kind != ObjectKind::Shoot
 }
 
 /// Reports an error, twice on update, because the API server validates metadata twice then.
-fn repeat(view: &ObjectView<'_>, reporter: &mut Reporter<'_>, report: Report) {
-    if is_judged(view) && view.old.is_some() && view.settings.operation == Operation::Update {
+fn report_twice_on_update(
+    view: &ObjectView<'_>,
+    reporter: &mut Reporter<'_>,
+    report: FindingBuilder,
+) {
+    if uses_generic_validation(view)
+        && view.old.is_some()
+        && view.settings.operation == Operation::Update
+    {
         reporter.report(report.clone());
     }
     reporter.report(report);

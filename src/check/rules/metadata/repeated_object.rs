@@ -1,5 +1,5 @@
-use crate::analysis::landscape::Item;
-use crate::check::rules::{Report, Reporter, messages};
+use crate::analysis::landscape::DecodedObject;
+use crate::check::rules::{FindingBuilder, Reporter, messages};
 
 rule!(
     "metadata/repeated-object",
@@ -9,14 +9,14 @@ rule!(
     "Duplicate object in the same file."
 );
 
-fn check(item: &Item<'_>, last: &Item<'_>, reporter: &mut Reporter<'_>) {
+fn check(item: &DecodedObject<'_>, last: &DecodedObject<'_>, reporter: &mut Reporter<'_>) {
     let message = format!(
         "{} is defined again later in this file: `kubectl apply` applies both in order, so the \
          last definition wins",
-        messages::object(item),
+        messages::describe_object(item),
     );
     reporter.report(
-        Report::new(item.object.meta.name.span, "metadata.name", message)
+        FindingBuilder::new(item.object.meta.name.span, "metadata.name", message)
             .value(*item.object.meta.name)
             .also(last.object.meta.name.span, "last definition")
             .help("remove or rename one of them"),

@@ -1,5 +1,5 @@
 use crate::check::rules::metadata::removal;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "metadata/unexpected-namespace",
@@ -16,7 +16,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     if object.kind.namespaced() || namespace.is_empty() {
         return;
     }
-    let report = Report::new(
+    let report = FindingBuilder::new(
         namespace.span,
         "metadata.namespace",
         "a CloudProfile is cluster-scoped, so the API server ignores its namespace",

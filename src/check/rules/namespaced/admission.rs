@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::parents::{Found, Together};
-use crate::check::rules::namespaced::view::{Family, NamespacedView};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::parents::{MergedChild, ParentMatch};
+use crate::check::rules::namespaced::view::{MergeResults, NamespacedView};
 use crate::check::rules::namespaced::{kubernetes, overrides};
 
 /// A NamespacedCloudProfile together with its parent.
@@ -12,27 +12,27 @@ use crate::check::rules::namespaced::{kubernetes, overrides};
 pub struct AdmissionView<'a> {
     pub own: &'a NamespacedView<'a>,
     /// The parent, if it is in the input.
-    pub parent: Option<Found<'a, 'a>>,
+    pub parent: Option<ParentMatch<'a, 'a>>,
     /// The CloudProfiles in the input, by name. Set only when a rule needs suggestions.
-    pub known: Option<&'a BTreeMap<&'a str, &'a Item<'a>>>,
-    pub family: Option<Family<'a>>,
+    pub known: Option<&'a BTreeMap<&'a str, &'a DecodedObject<'a>>>,
+    pub family: Option<MergeResults<'a>>,
     /// The first Kubernetes version error, at which the API server stops.
-    pub kubernetes: Option<kubernetes::Fault>,
+    pub kubernetes: Option<kubernetes::KubernetesOverrideError>,
     /// The errors in overrides of the parent's images.
-    pub overrides: Vec<overrides::Fault<'a>>,
+    pub overrides: Vec<overrides::ImageOverrideError<'a>>,
 }
 
 impl<'a> AdmissionView<'a> {
     /// Merges the profile into its parent and runs the admission checks.
     #[must_use]
-    pub fn new(own: &'a NamespacedView<'a>, parent: Option<Found<'a, 'a>>) -> Self {
+    pub fn new(own: &'a NamespacedView<'a>, parent: Option<ParentMatch<'a, 'a>>) -> Self {
         let family = parent.map(|found| {
             let new = own.prepared.merge(found.parent);
             let old = own
                 .old_profile
                 .as_ref()
-                .map(|old| Together::new(old, found.parent));
-            Family {
+                .map(|old| MergedChild::new(old, found.parent));
+            MergeResults {
                 parent: found.parent,
                 new,
                 old,
@@ -41,9 +41,9 @@ impl<'a> AdmissionView<'a> {
         let now = own.settings.now;
         let kubernetes = family
             .as_ref()
-            .and_then(|family| kubernetes::faults(family, now).next());
+            .and_then(|family| kubernetes::validate_versions(family, now).next());
         let overrides = match &family {
-            Some(family) if kubernetes.is_none() => overrides::faults(own, family),
+            Some(family) if kubernetes.is_none() => overrides::validate_overrides(own, family),
             _ => Vec::new(),
         };
         Self {
@@ -60,7 +60,7 @@ impl<'a> AdmissionView<'a> {
     /// then the images.
     pub fn go_on(mut self, mut look: impl FnMut(&Self)) {
         let others = self.family.as_ref().map_or_else(Vec::new, |family| {
-            kubernetes::faults(family, self.own.settings.now)
+            kubernetes::validate_versions(family, self.own.settings.now)
                 .skip(1)
                 .collect()
         });
@@ -69,10 +69,9 @@ impl<'a> AdmissionView<'a> {
             look(&self);
         }
         self.kubernetes = None;
-        self.overrides = self
-            .family
-            .as_ref()
-            .map_or_else(Vec::new, |family| overrides::faults(self.own, family));
+        self.overrides = self.family.as_ref().map_or_else(Vec::new, |family| {
+            overrides::validate_overrides(self.own, family)
+        });
         look(&self);
     }
 }

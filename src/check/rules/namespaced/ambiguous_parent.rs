@@ -1,7 +1,7 @@
 use crate::base::finding::Severity;
 use crate::base::model::path::Path;
 use crate::base::source::Place;
-use crate::check::rules::{AdmissionView, Report, Reporter, messages};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
     "namespaced/ambiguous-parent",
@@ -23,7 +23,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let parent = spec.field("parent");
     let used = found.parent.item;
-    let place = |item: &crate::analysis::landscape::Item<'_>| Place {
+    let place = |item: &crate::analysis::landscape::DecodedObject<'_>| Place {
         file: item.file,
         span: item.object.meta.name.span,
     };
@@ -32,7 +32,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         candidates.filter(|candidate| !std::ptr::eq(candidate.item, used))
     };
     let is_open = found.tied && others().any(|other| !other.item.has_the_spec_of(used));
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         name.span,
         parent.field("name"),
         format!(

@@ -1,9 +1,9 @@
-use super::overrides::FaultKind;
+use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
 use crate::base::source::Place;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{AdmissionView, Report, Reporter, messages};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
     "namespaced/changed-override",
@@ -20,7 +20,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
     for fault in &view.overrides {
-        let FaultKind::Changed { fields, old } = &fault.kind else {
+        let ImageOverrideErrorKind::Changed { fields, old } = &fault.kind else {
             continue;
         };
         let Some(image) = family.new.uniform.machine_images.get(fault.image) else {
@@ -31,14 +31,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         };
         let path = images.index(fault.image);
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 version.version().span,
                 path.field("versions").index(fault.version),
                 format!(
                     "{} changes in {}, but the parent has it too, so an update may only change \
                      its expiration date",
-                    Owner::Image(*image.name).version(*version.version()),
-                    messages::all(fields.iter().copied())
+                    VersionOwner::Image(*image.name).version(*version.version()),
+                    messages::quoted_list(fields.iter().copied())
                 ),
             )
             .error(ErrorType::Forbidden)

@@ -1,7 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
 use crate::base::source::Place;
-use crate::check::rules::{NamespacedView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, NamespacedView, Reporter, messages};
 
 rule!(
     "namespaced/changed-parent",
@@ -30,7 +30,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     };
     let spec = Path::new("spec");
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             at,
             spec.field("parent"),
             format!(

@@ -1,8 +1,8 @@
-use super::overrides::FaultKind;
+use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
 use crate::base::source::Place;
-use crate::check::rules::{AdmissionView, Report, Reporter, messages};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
     "namespaced/changed-update-strategy",
@@ -19,7 +19,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
     for fault in &view.overrides {
-        let FaultKind::UpdateStrategy { old } = fault.kind else {
+        let ImageOverrideErrorKind::UpdateStrategy { old } = fault.kind else {
             continue;
         };
         let Some(image) = family.new.uniform.machine_images.get(fault.image) else {
@@ -31,7 +31,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 .map_or("none".to_owned(), messages::quoted)
         };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 image.update_strategy.span,
                 images.index(fault.image).field("updateStrategy"),
                 format!(

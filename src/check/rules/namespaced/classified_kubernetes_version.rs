@@ -1,6 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
-use crate::check::rules::{NamespacedView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, NamespacedView, Reporter, messages};
 
 rule!(
     "namespaced/classified-kubernetes-version",
@@ -20,7 +20,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 version.classification.span,
                 list.index(index).field("classification"),
                 format!(

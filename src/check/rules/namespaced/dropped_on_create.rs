@@ -2,8 +2,8 @@ use crate::base::config::Operation;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::check::rules::shoot::versions;
-use crate::check::rules::{NamespacedView, Report, Reporter, messages};
-use crate::gardener::merge::{Before, Dropped, DroppedVersion};
+use crate::check::rules::{FindingBuilder, NamespacedView, Reporter, messages};
+use crate::gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
 
 rule!(
     "namespaced/dropped-on-create",
@@ -21,7 +21,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     let dropped = if known {
         view.prepared.dropped.clone()
     } else {
-        Dropped::of_namespaced(written, Before::Nothing, view.settings.now)
+        DroppedVersions::of_namespaced(written, PreviousState::Nothing, view.settings.now)
     };
     for version in dropped.versions_of(written) {
         reporter.report(report(view, &version));
@@ -38,7 +38,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 image.name.span,
                 FieldPath::from("spec.machineImages").index(*index),
                 format!(
@@ -53,7 +53,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn report(view: &NamespacedView<'_>, dropped: &DroppedVersion<'_, '_>) -> Report {
+fn report(view: &NamespacedView<'_>, dropped: &DroppedVersion<'_, '_>) -> FindingBuilder {
     let state = dropped.version.classification_at(view.settings.now);
     let help = "set an `expirationDate` in the future, or remove the entry";
     let (how, help) = match (view.settings.operation, view.old.is_some()) {
@@ -76,5 +76,5 @@ fn report(view: &NamespacedView<'_>, dropped: &DroppedVersion<'_, '_>) -> Report
             help.to_owned(),
         ),
     };
-    versions::dropped(dropped, how, view.settings.now).help(help)
+    versions::report_dropped(dropped, how, view.settings.now).help(help)
 }

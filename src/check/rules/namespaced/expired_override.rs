@@ -2,11 +2,11 @@ use super::kubernetes;
 use super::overrides;
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::cursor::{Moment, Spanned};
+use crate::base::model::cursor::{Spanned, TimestampField};
 use crate::base::model::path::Path;
 use crate::base::source::Place;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{AdmissionView, Report, Reporter};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter};
 
 rule!(
     "namespaced/expired-override",
@@ -20,23 +20,23 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
     let spec = Path::new("spec");
     let (kubernetes, images) = (spec.field("kubernetes"), spec.field("machineImages"));
-    if let Some(kubernetes::Fault {
+    if let Some(kubernetes::KubernetesOverrideError {
         index,
-        kind: kubernetes::FaultKind::Expired { status },
+        kind: kubernetes::KubernetesOverrideErrorKind::Expired { status },
     }) = view.kubernetes
         && let Some(version) = family.new.uniform.kubernetes_versions.get(index)
     {
         let path = kubernetes.field("versions");
         reporter.report(report(
             view,
-            Owner::Kubernetes,
+            VersionOwner::Kubernetes,
             version,
             status,
             &path.index(index),
         ));
     }
     for fault in &view.overrides {
-        let overrides::FaultKind::Expired { status } = fault.kind else {
+        let overrides::ImageOverrideErrorKind::Expired { status } = fault.kind else {
             continue;
         };
         let Some(image) = family.new.uniform.machine_images.get(fault.image) else {
@@ -49,7 +49,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let path = path.field("versions");
         let report = report(
             view,
-            Owner::Image(*image.name),
+            VersionOwner::Image(*image.name),
             &version.expirable,
             status,
             &path.index(fault.version),
@@ -60,17 +60,17 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
 
 fn report(
     view: &AdmissionView<'_>,
-    owner: Owner<'_>,
+    owner: VersionOwner<'_>,
     version: &ExpirableVersion<'_>,
-    status: Spanned<Moment>,
+    status: Spanned<TimestampField>,
     path: &Path<'_>,
-) -> Report {
-    let shown = |moment: Moment| {
+) -> FindingBuilder {
+    let shown = |moment: TimestampField| {
         moment
             .time()
             .map_or_else(|| "no date".to_owned(), |time| time.to_string())
     };
-    let report = Report::new(
+    let report = FindingBuilder::new(
         version.expiration_date.span,
         path.field("expirationDate"),
         format!(

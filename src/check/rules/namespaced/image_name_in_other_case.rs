@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::base::model::path::Path;
 use crate::base::ordering::CollectOrdered as _;
-use crate::check::rules::{AdmissionView, Report, Reporter, messages};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
     "namespaced/image-name-in-other-case",
@@ -40,7 +40,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(*other)
         );
         reporter.report(
-            Report::new(image.name.span, list.index(index).field("name"), message)
+            FindingBuilder::new(image.name.span, list.index(index).field("name"), message)
                 .value(*image.name)
                 .also(other.span, "the other image")
                 .help(format!(

@@ -1,5 +1,5 @@
 use crate::base::model::object::ObjectKind;
-use crate::check::rules::{Reporter, UsedView, in_use};
+use crate::check::rules::{ProfileUsageView, Reporter, in_use};
 
 rule!(
     "namespaced/in-use",
@@ -10,7 +10,7 @@ rule!(
     Part
 );
 
-fn check(view: &UsedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     if view.item.object.kind == ObjectKind::NamespacedCloudProfile {
         in_use::check(view, reporter);
     }

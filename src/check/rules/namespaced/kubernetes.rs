@@ -7,20 +7,20 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 
-use super::view::Family;
-use crate::base::model::cursor::Moment;
+use super::view::MergeResults;
+use crate::base::model::cursor::TimestampField;
 
 /// A Kubernetes version that the API server rejects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Fault {
+pub struct KubernetesOverrideError {
     /// Its position in the list.
     pub index: usize,
-    pub kind: FaultKind,
+    pub kind: KubernetesOverrideErrorKind,
 }
 
 /// Why a Kubernetes version is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FaultKind {
+pub enum KubernetesOverrideErrorKind {
     /// The parent does not have it.
     Unknown,
     /// It has no expiration date.
@@ -28,12 +28,15 @@ pub enum FaultKind {
     /// It is expired, and its date differs from the one in effect.
     Expired {
         /// The date of the merged status.
-        status: Spanned<Moment>,
+        status: Spanned<TimestampField>,
     },
 }
 
 /// Returns all errors. The API server reports only the first.
-pub(super) fn faults(family: &Family<'_>, now: Time) -> impl Iterator<Item = Fault> {
+pub(super) fn validate_versions(
+    family: &MergeResults<'_>,
+    now: Time,
+) -> impl Iterator<Item = KubernetesOverrideError> {
     let known: BTreeSet<&str> = family
         .parent
         .profile
@@ -41,7 +44,7 @@ pub(super) fn faults(family: &Family<'_>, now: Time) -> impl Iterator<Item = Fau
         .iter()
         .map(|version| *version.version)
         .collect_ordered();
-    let status: Option<BTreeMap<&str, Spanned<Moment>>> = family.old.as_ref().map(|old| {
+    let status: Option<BTreeMap<&str, Spanned<TimestampField>>> = family.old.as_ref().map(|old| {
         old.merged
             .profile
             .kubernetes_versions
@@ -57,15 +60,19 @@ pub(super) fn faults(family: &Family<'_>, now: Time) -> impl Iterator<Item = Fau
         .enumerate()
         .filter_map(move |(index, version)| {
             let kind = if !known.contains(*version.version) {
-                FaultKind::Unknown
+                KubernetesOverrideErrorKind::Unknown
             } else if !version.expiration_date.is_set() {
-                FaultKind::NoExpirationDate
+                KubernetesOverrideErrorKind::NoExpirationDate
             } else {
                 let status = *status.as_ref()?.get(*version.version)?;
                 let expired = version.classification_at(now) == Classification::Expired;
                 (expired && *status != *version.expiration_date)
-                    .then_some(FaultKind::Expired { status })?
+                    .then_some(KubernetesOverrideErrorKind::Expired { status })?
             };
-            Some(Fault { index, kind })
+            Some(KubernetesOverrideError { index, kind })
         })
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{KubernetesOverrideError as Fault, KubernetesOverrideErrorKind as FaultKind};

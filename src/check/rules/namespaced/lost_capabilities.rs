@@ -1,7 +1,7 @@
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::{FieldPath, Path};
-use crate::check::rules::{AdmissionView, Report, Reporter, messages, walk};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
 use crate::gardener::capability::ARCHITECTURE;
 
 rule!(
@@ -40,18 +40,21 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let names: std::collections::BTreeSet<&str> = lost.iter().map(|(name, _)| name.value).collect();
     let parent = messages::quoted(*family.parent.item.object.meta.name);
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             first.span,
             path,
             format!(
                 "{} because the parent {parent} defines no capabilities: the API server keeps \
                  only the architecture, and matches images by that alone",
                 if names.len() == 1 {
-                    format!("{} is dropped", messages::all(names.iter().copied()))
+                    format!(
+                        "{} is dropped",
+                        messages::quoted_list(names.iter().copied())
+                    )
                 } else {
                     format!(
                         "{} are dropped",
-                        messages::some(names.iter().copied(), NAMED)
+                        messages::quoted_short_list(names.iter().copied(), NAMED)
                     )
                 }
             ),

@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule!(
     "namespaced/missing-architectures",
@@ -17,7 +17,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         // Never empty in a CloudProfile or a merged profile, where the field is defaulted.
         if version.architectures.is_empty() {
             reporter.report(
-                Report::new(
+                FindingBuilder::new(
                     version.version().span,
                     path.field("architectures"),
                     format!(

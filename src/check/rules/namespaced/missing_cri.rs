@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 use crate::edit::insert_entry_after;
 
 rule!(
@@ -37,7 +37,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 messages::quoted(*version.version()),
                 messages::quoted(image)
             );
-            let report = Report::new(version.version().span, path.field("cri"), message)
+            let report = FindingBuilder::new(version.version().span, path.field("cri"), message)
                 .error(ErrorType::Required)
                 .help("add `cri: [{name: containerd}]`");
             reporter.report(match edit {

@@ -3,8 +3,8 @@ use super::overrides;
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::Path;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{AdmissionView, Report, Reporter};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter};
 
 rule!(
     "namespaced/missing-expiration-date",
@@ -21,11 +21,11 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let versions = &family.new.uniform.kubernetes_versions;
     if let Some(fault) = view
         .kubernetes
-        .filter(|fault| fault.kind == kubernetes::FaultKind::NoExpirationDate)
+        .filter(|fault| fault.kind == kubernetes::KubernetesOverrideErrorKind::NoExpirationDate)
         && let Some(version) = versions.get(fault.index)
     {
         reporter.report(report(
-            Owner::Kubernetes,
+            VersionOwner::Kubernetes,
             version,
             &kubernetes.field("versions").index(fault.index),
         ));
@@ -33,7 +33,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     for fault in view
         .overrides
         .iter()
-        .filter(|fault| fault.kind == overrides::FaultKind::NoExpirationDate)
+        .filter(|fault| fault.kind == overrides::ImageOverrideErrorKind::NoExpirationDate)
     {
         let Some(image) = family.new.uniform.machine_images.get(fault.image) else {
             continue;
@@ -44,7 +44,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let path = images.index(fault.image);
         let path = path.field("versions");
         let report = report(
-            Owner::Image(*image.name),
+            VersionOwner::Image(*image.name),
             &version.expirable,
             &path.index(fault.version),
         );
@@ -52,13 +52,17 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn report(owner: Owner<'_>, version: &ExpirableVersion<'_>, path: &Path<'_>) -> Report {
+fn report(
+    owner: VersionOwner<'_>,
+    version: &ExpirableVersion<'_>,
+    path: &Path<'_>,
+) -> FindingBuilder {
     let lifecycle = if version.stages().is_empty() {
         ""
     } else {
         " (`lifecycle` cannot be used instead)"
     };
-    Report::new(
+    FindingBuilder::new(
         version.version.span,
         path.field("expirationDate"),
         format!(

@@ -1,5 +1,5 @@
 use crate::base::model::path::Path;
-use crate::check::rules::{NamespacedView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, NamespacedView, Reporter};
 
 rule!(
     "namespaced/missing-parent-name",
@@ -17,7 +17,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let parent = spec.field("parent");
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             name.span,
             parent.field("name"),
             "the name of the parent CloudProfile is missing",

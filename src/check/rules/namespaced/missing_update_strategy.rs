@@ -1,5 +1,5 @@
 use crate::base::finding::ErrorType;
-use crate::check::rules::{Part, ProfileView, Report, Reporter, messages, walk};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, walk};
 
 rule!(
     "namespaced/missing-update-strategy",
@@ -11,13 +11,13 @@ rule!(
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     // A CloudProfile has a default, and a NamespacedCloudProfile may inherit the parent's value.
-    if !matches!(view.part, Part::Merged) {
+    if !matches!(view.part, ValidatedPart::Merged) {
         return;
     }
     walk::images(view, |path, image| {
         if image.update_strategy.is_none() {
             reporter.report(
-                Report::new(
+                FindingBuilder::new(
                     image.name.span,
                     path.field("updateStrategy"),
                     format!(

@@ -2,8 +2,8 @@
 
 pub mod admission;
 pub mod kubernetes;
+mod override_diff;
 pub mod overrides;
-mod same;
 pub mod view;
 
 mod ambiguous_parent;
@@ -31,7 +31,7 @@ pub(super) mod unknown_kubernetes_version;
 mod unknown_parent;
 pub(super) mod unsupported_parent_kind;
 
-use crate::check::rules::{FieldDependencies, Role, Rule};
+use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies =
@@ -65,20 +65,20 @@ pub static RULES: &[&Rule] = &[
     &in_use::RULE,
 ];
 
-/// The group's rules by [`Role`].
-pub(super) static ROLES: &[(Role, &[&Rule])] = &[
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     (
-        Role::Update,
+        RuleRole::Update,
         &[
             &changed_parent::RULE,
             &changed_update_strategy::RULE,
             &changed_override::RULE,
         ],
     ),
-    (Role::Unchecked, &[&unknown_parent::RULE]),
-    (Role::Dropped, &[&dropped_on_create::RULE]),
-    (Role::Shadow, &[&shadowed_entry::RULE]),
-    (Role::Unused, &[&override_without_effect::RULE]),
+    (RuleRole::Unchecked, &[&unknown_parent::RULE]),
+    (RuleRole::Dropped, &[&dropped_on_create::RULE]),
+    (RuleRole::Shadow, &[&shadowed_entry::RULE]),
+    (RuleRole::Unused, &[&override_without_effect::RULE]),
 ];
 
 /// Whether a rule reports a failed parent lookup, which ends a request before validation.

@@ -1,8 +1,8 @@
-use super::overrides::FaultKind;
+use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
 use crate::base::model::path::Path;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{AdmissionView, Report, Reporter, messages};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
     "namespaced/overridden-field",
@@ -17,7 +17,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
     for fault in &view.overrides {
-        let FaultKind::Field {
+        let ImageOverrideErrorKind::Field {
             name,
             span,
             derived,
@@ -32,7 +32,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let path = images.index(fault.image);
-        let version_name = Owner::Image(*image.name).version(*version.version());
+        let version_name = VersionOwner::Image(*image.name).version(*version.version());
         let message = if derived {
             format!(
                 "{version_name} is inherited, but `architectures` implicitly sets \
@@ -47,7 +47,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         };
         let field = if derived { "architectures" } else { name };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 span,
                 path.field("versions").index(fault.version).field(name),
                 message,

@@ -3,8 +3,8 @@ use std::collections::BTreeMap;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::Path;
 use crate::base::ordering::CollectOrdered as _;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{AdmissionView, Report, Reporter};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter};
 use crate::gardener::merge;
 
 rule!(
@@ -26,7 +26,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     );
     for (index, version) in own.kubernetes_versions.iter().enumerate() {
         check_override(
-            Owner::Kubernetes,
+            VersionOwner::Kubernetes,
             version,
             &known,
             &list.index(index),
@@ -49,7 +49,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         for (index, version) in image.versions.iter().enumerate() {
             if !merge::says_more_than_a_date(version) {
                 check_override(
-                    Owner::Image(*image.name),
+                    VersionOwner::Image(*image.name),
                     &version.expirable,
                     &known,
                     &list.index(index),
@@ -69,7 +69,7 @@ fn by_name<'a, 't: 'a>(
 }
 
 fn check_override(
-    owner: Owner<'_>,
+    owner: VersionOwner<'_>,
     version: &ExpirableVersion<'_>,
     known: &BTreeMap<&str, &ExpirableVersion<'_>>,
     path: &Path<'_>,
@@ -91,7 +91,7 @@ fn check_override(
              would pin the date if the parent changes"
         );
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 version.expiration_date.span,
                 path.field("expirationDate"),
                 message,

@@ -4,28 +4,28 @@
 use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::{MachineImage, MachineImageVersion};
-use crate::base::model::cursor::{Moment, Spanned};
+use crate::base::model::cursor::{Spanned, TimestampField};
 use crate::base::model::lifecycle::Classification;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
-use crate::check::rules::Addition;
+use crate::check::rules::ImageAddition;
 
-use super::same;
-use super::view::{Family, NamespacedView};
+use super::override_diff;
+use super::view::{MergeResults, NamespacedView};
 
 /// An invalid override of a parent image.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fault<'a> {
+pub struct ImageOverrideError<'a> {
     /// The position of the image.
     pub image: usize,
     /// The version index, or 0 for an error about the image itself.
     pub version: usize,
-    pub kind: FaultKind<'a>,
+    pub kind: ImageOverrideErrorKind<'a>,
 }
 
 /// A change to an image of the parent that the API server rejects.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum FaultKind<'a> {
+pub enum ImageOverrideErrorKind<'a> {
     UpdateStrategy {
         old: Spanned<Option<&'a str>>,
     },
@@ -45,7 +45,7 @@ pub enum FaultKind<'a> {
     /// The override is expired, and its date differs from the one in effect.
     Expired {
         /// The date of the merged status.
-        status: Spanned<Moment>,
+        status: Spanned<TimestampField>,
     },
 }
 
@@ -70,17 +70,17 @@ fn images<'v, 't>(
 
 /// Returns what each image entry adds to the parent.
 #[must_use]
-pub fn additions(family: &Family<'_>) -> Vec<Addition> {
+pub fn additions(family: &MergeResults<'_>) -> Vec<ImageAddition> {
     let parent = images(&family.parent.profile.machine_images);
     let addition = |image: &MachineImage<'_>| match parent.get(*image.name) {
-        None => Addition::Image,
+        None => ImageAddition::Image,
         Some((_, versions)) => {
             let new = image
                 .versions
                 .iter()
                 .enumerate()
                 .filter(|(_, version)| !versions.contains_key(*version.version()));
-            Addition::Versions(new.map(|(index, _)| index).collect())
+            ImageAddition::Versions(new.map(|(index, _)| index).collect())
         }
     };
     family
@@ -93,7 +93,10 @@ pub fn additions(family: &Family<'_>) -> Vec<Addition> {
 }
 
 /// Returns all errors in image order.
-pub(super) fn faults<'a>(own: &NamespacedView<'a>, family: &Family<'a>) -> Vec<Fault<'a>> {
+pub(super) fn validate_overrides<'a>(
+    own: &NamespacedView<'a>,
+    family: &MergeResults<'a>,
+) -> Vec<ImageOverrideError<'a>> {
     let parent = images(&family.parent.profile.machine_images);
     let none = Vec::new();
     let old = family.old.as_ref();
@@ -106,7 +109,7 @@ pub(super) fn faults<'a>(own: &NamespacedView<'a>, family: &Family<'a>) -> Vec<F
         };
         let before = stored.get(*image.name);
         let mut fault = |version, kind| {
-            faults.push(Fault {
+            faults.push(ImageOverrideError {
                 image: index,
                 version,
                 kind,
@@ -120,7 +123,7 @@ pub(super) fn faults<'a>(own: &NamespacedView<'a>, family: &Family<'a>) -> Vec<F
             let none = Spanned::new(None, before.name.span);
             fault(
                 0,
-                FaultKind::UpdateStrategy {
+                ImageOverrideErrorKind::UpdateStrategy {
                     old: before
                         .update_strategy
                         .value
@@ -136,7 +139,7 @@ pub(super) fn faults<'a>(own: &NamespacedView<'a>, family: &Family<'a>) -> Vec<F
             let before = before.and_then(|(_, versions)| versions.get(name));
             match (before, own.old) {
                 (Some(before), Some(stored)) => {
-                    let fields = same::differences(
+                    let fields = override_diff::differences(
                         (stored.item, before),
                         (own.item, version),
                         !family.parent.vocabulary.is_empty(),
@@ -144,7 +147,7 @@ pub(super) fn faults<'a>(own: &NamespacedView<'a>, family: &Family<'a>) -> Vec<F
                     if !fields.is_empty() {
                         fault(
                             at,
-                            FaultKind::Changed {
+                            ImageOverrideErrorKind::Changed {
                                 fields,
                                 old: before.version().span,
                             },
@@ -164,7 +167,7 @@ pub(super) fn faults<'a>(own: &NamespacedView<'a>, family: &Family<'a>) -> Vec<F
             {
                 fault(
                     at,
-                    FaultKind::Expired {
+                    ImageOverrideErrorKind::Expired {
                         status: status.expirable.expiration_date,
                     },
                 );
@@ -175,7 +178,7 @@ pub(super) fn faults<'a>(own: &NamespacedView<'a>, family: &Family<'a>) -> Vec<F
 }
 
 /// Validates a new override, which must set the expiration date and nothing else.
-fn new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<FaultKind<'a>> {
+fn new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<ImageOverrideErrorKind<'a>> {
     let text = |text: Spanned<Option<&str>>| {
         text.is_some_and(|text| !text.is_empty())
             .then_some(text.span)
@@ -223,12 +226,17 @@ fn new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<FaultKind<'a>> {
         ),
     ];
     let fields = fields.into_iter().filter_map(|(name, span, derived)| {
-        Some(FaultKind::Field {
+        Some(ImageOverrideErrorKind::Field {
             name,
             span: span?,
             derived,
         })
     });
-    let date = (!version.expirable.expiration_date.is_set()).then_some(FaultKind::NoExpirationDate);
+    let date = (!version.expirable.expiration_date.is_set())
+        .then_some(ImageOverrideErrorKind::NoExpirationDate);
     fields.chain(date).collect()
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{ImageOverrideError as Fault, ImageOverrideErrorKind as FaultKind};

@@ -1,5 +1,5 @@
 use crate::base::model::path::Path;
-use crate::check::rules::{NamespacedView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, NamespacedView, Reporter, messages};
 use crate::gardener::merge;
 
 rule!(
@@ -25,19 +25,19 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     };
     let verbs = || needed.iter().map(|verb| verb.name);
     let root = Path::new("spec");
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         key(first.field).unwrap_or(view.child.spec.at),
         root.field(first.field),
         format!(
             "{doing} {} requires more than write access to NamespacedCloudProfiles: the user \
              also needs {} {}",
-            messages::all(needed.iter().map(|verb| verb.field)),
+            messages::quoted_list(needed.iter().map(|verb| verb.field)),
             if needed.len() == 1 {
                 "the verb"
             } else {
                 "the verbs"
             },
-            messages::all(verbs())
+            messages::quoted_list(verbs())
         ),
     )
     .help(format!(

@@ -4,7 +4,7 @@ use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
 use crate::base::ordering::CollectOrdered as _;
-use crate::check::rules::{AdmissionView, Report, Reporter, messages};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
     "namespaced/respelt-version",
@@ -61,7 +61,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                 messages::quoted(**theirs)
             );
             reporter.report(
-                Report::new(version.span, list.index(index).field("version"), message)
+                FindingBuilder::new(version.span, list.index(index).field("version"), message)
                     .value(*version)
                     .also(theirs.span, "the parent's spelling")
                     .help(format!(

@@ -2,9 +2,9 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value as Json};
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Severity;
-use crate::base::model::canonical::{self, Purpose};
+use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cloudprofile::{
     CloudProfile, MachineImageVersion, MachineType, VolumeType,
 };
@@ -13,8 +13,8 @@ use crate::base::model::path::Path;
 use crate::base::model::schema;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::yaml::NodeId;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{AdmissionView, Report, Reporter, messages};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 use crate::gardener::merge;
 
 rule!(
@@ -26,7 +26,7 @@ rule!(
 );
 
 /// A named list entry of the NamespacedCloudProfile or its parent.
-struct Named<'t> {
+struct NamedEntry<'t> {
     name: Spanned<&'t str>,
     node: Option<NodeId>,
     /// The defaulted fields.
@@ -36,7 +36,7 @@ struct Named<'t> {
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
     let (parent, own) = (&family.parent.profile, &family.new.uniform);
-    let mut shadows = Pen {
+    let mut shadows = ShadowReporter {
         own: view.own.item,
         parent: family.parent.item,
         reporter,
@@ -45,8 +45,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     // Merging defaults the architectures.
     let alone = merge::alone(parent);
     let (before, after) = (
-        Filled::new(&alone.profile),
-        Filled::new(&family.new.merged.profile),
+        DefaultedArchitectures::new(&alone.profile),
+        DefaultedArchitectures::new(&family.new.merged.profile),
     );
 
     let name = |name: &str| format!("machine type {}", messages::quoted(name));
@@ -94,7 +94,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             if merge::says_more_than_a_date(element) {
                 named
             } else {
-                Named {
+                NamedEntry {
                     name: nameless,
                     ..named
                 }
@@ -105,7 +105,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             .iter()
             .map(|element| before.version(*image.name, element))
             .filter(|element| !element.name.is_empty());
-        let name = |version: &str| Owner::Image(*image.name).version(version);
+        let name = |version: &str| VersionOwner::Image(*image.name).version(version);
         shadows.list(
             &["machineImages", "versions"],
             parent_entries,
@@ -117,12 +117,12 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// The architectures of a profile after merging.
-struct Filled<'t> {
+struct DefaultedArchitectures<'t> {
     machine_types: BTreeMap<&'t str, &'t str>,
     versions: BTreeMap<(&'t str, &'t str), Vec<&'t str>>,
 }
 
-impl<'t> Filled<'t> {
+impl<'t> DefaultedArchitectures<'t> {
     fn new(profile: &CloudProfile<'t>) -> Self {
         let machine_types = profile
             .machine_types
@@ -148,20 +148,20 @@ impl<'t> Filled<'t> {
         }
     }
 
-    fn machine_type(&self, element: &MachineType<'t>) -> Named<'t> {
+    fn machine_type(&self, element: &MachineType<'t>) -> NamedEntry<'t> {
         let architecture = self
             .machine_types
             .get(*element.name)
             .map(|name| ("architecture", Json::from(*name)));
         let usable = ("usable", Json::from(element.usable.unwrap_or(true)));
-        Named {
+        NamedEntry {
             name: element.name,
             node: element.node,
             filled: architecture.into_iter().chain([usable]).collect(),
         }
     }
 
-    fn version(&self, image: &str, element: &MachineImageVersion<'t>) -> Named<'t> {
+    fn version(&self, image: &str, element: &MachineImageVersion<'t>) -> NamedEntry<'t> {
         let architectures = self
             .versions
             .get(&(image, *element.version()))
@@ -170,7 +170,7 @@ impl<'t> Filled<'t> {
             .map(|names| ("architectures", Json::from(names.clone())))
             .into_iter()
             .collect();
-        Named {
+        NamedEntry {
             name: element.version(),
             node: element.expirable.node,
             filled,
@@ -178,31 +178,31 @@ impl<'t> Filled<'t> {
     }
 }
 
-fn volume_type<'t>(element: &VolumeType<'t>) -> Named<'t> {
-    Named {
+fn volume_type<'t>(element: &VolumeType<'t>) -> NamedEntry<'t> {
+    NamedEntry {
         name: element.name,
         node: element.node,
         filled: vec![("usable", Json::from(element.usable.unwrap_or(true)))],
     }
 }
 
-struct Pen<'a, 'r, 'o> {
-    own: &'a Item<'a>,
-    parent: &'a Item<'a>,
+struct ShadowReporter<'a, 'r, 'o> {
+    own: &'a DecodedObject<'a>,
+    parent: &'a DecodedObject<'a>,
     reporter: &'r mut Reporter<'o>,
 }
 
-impl Pen<'_, '_, '_> {
+impl ShadowReporter<'_, '_, '_> {
     /// Reports the entries of a list whose names the parent's list has too.
     fn list<'t>(
         &mut self,
         list: &[&str],
-        parent: impl Iterator<Item = Named<'t>>,
-        own: impl Iterator<Item = Named<'t>>,
+        parent: impl Iterator<Item = NamedEntry<'t>>,
+        own: impl Iterator<Item = NamedEntry<'t>>,
         name: impl Fn(&str) -> String,
         path: &Path<'_>,
     ) {
-        let known: BTreeMap<&str, Named<'_>> =
+        let known: BTreeMap<&str, NamedEntry<'_>> =
             parent.map(|named| (*named.name, named)).collect_ordered();
         for (index, own) in own.enumerate() {
             let Some(before) = known.get(*own.name) else {
@@ -226,15 +226,15 @@ impl Pen<'_, '_, '_> {
 }
 
 fn report(
-    parent: &Item<'_>,
+    parent: &DecodedObject<'_>,
     what: &str,
     own: Spanned<&str>,
     before: Spanned<&str>,
     new: &Map<String, Json>,
     old: &Map<String, Json>,
     path: &Path<'_>,
-) -> Report {
-    let all = |names: &[&String]| messages::all(names.iter().map(|name| name.as_str()));
+) -> FindingBuilder {
+    let all = |names: &[&String]| messages::quoted_list(names.iter().map(|name| name.as_str()));
     let lost: Vec<&String> = old.keys().filter(|name| !new.contains_key(*name)).collect();
     let other: Vec<&String> = old
         .keys()
@@ -258,7 +258,7 @@ fn report(
         "{what} shadows the parent's entry: it replaces the entire entry of {}{effect}",
         messages::quoted(*parent.object.meta.name)
     );
-    let report = Report::new(own.span, path, message)
+    let report = FindingBuilder::new(own.span, path, message)
         .value(*own)
         .also(before.span, "the parent's entry")
         .help("remove the entry to keep the parent's, or repeat the fields that you want to keep");
@@ -270,13 +270,18 @@ fn report(
 }
 
 /// The explicit and defaulted fields of an entry.
-fn fields(item: &Item<'_>, entry: &Named<'_>, list: &[&str]) -> Map<String, Json> {
+fn fields(item: &DecodedObject<'_>, entry: &NamedEntry<'_>, list: &[&str]) -> Map<String, Json> {
     let element = schema::root("CloudProfile")
         .and_then(|root| root.at(&["spec"]))
         .and_then(|spec| spec.at(list));
     let written = entry.node.zip(element);
     let mut map = written.map_or_else(Map::new, |(node, element)| {
-        canonical::object(&item.document.tree, node, element, Purpose::Print)
+        canonical::object_to_json(
+            &item.document.tree,
+            node,
+            element,
+            SerializationPurpose::Print,
+        )
     });
     map.extend(
         entry

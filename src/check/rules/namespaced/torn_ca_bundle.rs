@@ -1,4 +1,4 @@
-use crate::check::rules::{AdmissionView, Report, Reporter};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter};
 use crate::gardener::merge;
 
 rule!(
@@ -24,7 +24,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let message = "this bundle is appended to the parent's, which has no trailing newline: the \
          END and BEGIN lines are joined, so neither certificate can be parsed";
     reporter.report(
-        Report::new(own.span, "spec.caBundle", message)
+        FindingBuilder::new(own.span, "spec.caBundle", message)
             .also(parent.span, "the bundle without a final newline")
             .help(
                 "begin this bundle with an empty line, or write the parent's with `caBundle: |` \

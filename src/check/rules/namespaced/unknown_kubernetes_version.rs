@@ -1,6 +1,6 @@
-use super::kubernetes::FaultKind;
+use super::kubernetes::KubernetesOverrideErrorKind;
 use crate::base::model::path::Path;
-use crate::check::rules::{AdmissionView, Report, Reporter, messages};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule!(
     "namespaced/unknown-kubernetes-version",
@@ -17,7 +17,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let (Some(family), Some(fault)) = (
         &view.family,
         view.kubernetes
-            .filter(|fault| fault.kind == FaultKind::Unknown),
+            .filter(|fault| fault.kind == KubernetesOverrideErrorKind::Unknown),
     ) else {
         return;
     };
@@ -40,12 +40,12 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             .iter()
             .any(|version| *version.version == near)
     };
-    let near = messages::near_beside(*version.version, known(), has);
+    let near = messages::closest_unused_match(*version.version, known(), has);
     let spec = Path::new("spec");
     let kubernetes = spec.field("kubernetes");
     let parent = *family.parent.item.object.meta.name;
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             version.version.span,
             kubernetes
                 .field("versions")
@@ -66,7 +66,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         .help(format!(
             "{}the versions of the parent are {}",
             messages::did_you_mean(near),
-            messages::some(known(), NAMED)
+            messages::quoted_short_list(known(), NAMED)
         )),
     );
 }

@@ -1,7 +1,7 @@
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::Path;
 use crate::base::source::Place;
-use crate::check::rules::{AdmissionView, Report, Reporter, edit, messages};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter, edit, messages};
 
 // Not an admission error: the parent may exist in the cluster.
 rule!(
@@ -23,9 +23,9 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let kind = ObjectKind::CloudProfile.as_str();
     let near = view
         .known
-        .and_then(|known| known.get(messages::near(*name, known.keys().copied())?));
+        .and_then(|known| known.get(messages::closest_match(*name, known.keys().copied())?));
     let did_you_mean = messages::did_you_mean(near.map(|near| *near.object.meta.name));
-    let report = Report::new(
+    let report = FindingBuilder::new(
         name.span,
         parent.field("name"),
         format!(
@@ -40,7 +40,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     ));
     let only = view
         .known
-        .and_then(|known| messages::only_near(*name, known.keys().copied()));
+        .and_then(|known| messages::unique_closest_match(*name, known.keys().copied()));
     let report = edit::write_instead(report, view.own.item.text, name, only);
     reporter.report(match near {
         Some(near) => report.also_in(

@@ -1,6 +1,6 @@
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::Path;
-use crate::check::rules::{NamespacedView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, NamespacedView, Reporter};
 use crate::edit::replace_name;
 
 rule!(
@@ -29,7 +29,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
             other.escape_debug()
         ),
     };
-    let report = Report::new(kind.span, parent.field("kind"), message)
+    let report = FindingBuilder::new(kind.span, parent.field("kind"), message)
         .value(*kind)
         .help(format!("set `kind: {cloud_profile}`"));
     reporter.report(

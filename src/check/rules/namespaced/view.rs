@@ -1,34 +1,34 @@
 //! The view of a NamespacedCloudProfile by itself, and of its merged result.
 
-use crate::analysis::landscape::Item;
-use crate::analysis::resolution::parents::{Parent, Prepared, Together};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::parents::{DefaultedChild, MergedChild, ParentProfile};
 use crate::base::config::{Operation, Settings};
-use crate::base::model::canonical::Purpose;
+use crate::base::model::canonical::SerializationPurpose;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::namespaced::NamespacedCloudProfile;
-use crate::check::rules::Rewriting;
-use crate::gardener::merge::{self, Dropped};
+use crate::check::rules::WebhookMutation;
+use crate::gardener::merge::{self, DroppedVersions};
 
 #[derive(Clone, Copy, Debug)]
 pub struct StoredNamespaced<'a> {
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     pub child: &'a NamespacedCloudProfile<'a>,
 }
 
 /// A NamespacedCloudProfile by itself, as the API server validates it.
 #[derive(Debug)]
 pub struct NamespacedView<'a> {
-    pub item: &'a Item<'a>,
+    pub item: &'a DecodedObject<'a>,
     /// The NamespacedCloudProfile as written.
     pub child: &'a NamespacedCloudProfile<'a>,
     /// The profile that the API server validates: defaulted and prepared.
-    pub prepared: Prepared<'a>,
+    pub prepared: DefaultedChild<'a>,
     /// The stored profile, if this is an update and one was provided.
     pub old: Option<StoredNamespaced<'a>>,
     /// The stored profile after defaulting.
     pub old_profile: Option<CloudProfile<'a>>,
     /// Changes that a mutating webhook makes to the flavors.
-    pub rewriting: Option<Rewriting>,
+    pub rewriting: Option<WebhookMutation>,
     /// The settings of the run.
     pub settings: &'a Settings,
 }
@@ -37,7 +37,7 @@ impl<'a> NamespacedView<'a> {
     /// Prepares the object and its stored version. `spec` is the result of the mutating webhooks.
     #[must_use]
     pub fn new(
-        item: &'a Item<'a>,
+        item: &'a DecodedObject<'a>,
         child: &'a NamespacedCloudProfile<'a>,
         spec: CloudProfile<'a>,
         old: Option<StoredNamespaced<'a>>,
@@ -45,7 +45,7 @@ impl<'a> NamespacedView<'a> {
     ) -> Self {
         let old = old.filter(|_| settings.operation == Operation::Update);
         let (prepared, old_profile) =
-            Prepared::for_run(spec, old.map(|old| &old.child.spec), settings);
+            DefaultedChild::for_run(spec, old.map(|old| &old.child.spec), settings);
         Self {
             item,
             child,
@@ -62,8 +62,8 @@ impl<'a> NamespacedView<'a> {
     /// lists differ.
     #[must_use]
     pub fn is_unchanged(&self) -> bool {
-        let object = |item: &Item<'_>, dropped: Option<&Dropped>| {
-            merge::stored(item.raw(), dropped, Purpose::Compare)
+        let object = |item: &DecodedObject<'_>, dropped: Option<&DroppedVersions>| {
+            merge::stored(item.raw(), dropped, SerializationPurpose::Compare)
         };
         self.old.is_some_and(|old| {
             let (new, stored) = (
@@ -79,10 +79,14 @@ impl<'a> NamespacedView<'a> {
 
 /// A NamespacedCloudProfile's parent, and the new and stored merge results.
 #[derive(Debug)]
-pub struct Family<'a> {
-    pub parent: &'a Parent<'a>,
+pub struct MergeResults<'a> {
+    pub parent: &'a ParentProfile<'a>,
     /// In the format of the parent, and merged.
-    pub new: Together<'a>,
+    pub new: MergedChild<'a>,
     /// The same for the stored object.
-    pub old: Option<Together<'a>>,
+    pub old: Option<MergedChild<'a>>,
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::MergeResults as Family;

@@ -1,8 +1,8 @@
 use crate::base::source::Span;
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
-use super::compared::Compared;
+use super::mapping_index::MappingIndex;
 use super::names;
 
 rule!(
@@ -16,11 +16,11 @@ rule!(
 );
 
 pub(super) fn version(
-    view: &ProvidedView<'_>,
-    compared: &Compared<'_>,
-    fault: &Fault<'_>,
-    key: Of<'_>,
-) -> Report {
+    view: &ProviderConfigView<'_>,
+    compared: &MappingIndex<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+) -> FindingBuilder {
     let message = format!(
         "the parent {1} already defines {0}: a NamespacedCloudProfile can map only the versions \
          it adds",
@@ -32,7 +32,11 @@ pub(super) fn version(
     also(names::report(view, fault, message).help(help), other)
 }
 
-pub(super) fn machine_type(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> Report {
+pub(super) fn machine_type(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    name: &str,
+) -> FindingBuilder {
     let message = format!(
         "the parent {1} has machine type {0}",
         messages::quoted(name),
@@ -50,7 +54,7 @@ pub(super) fn machine_type(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &st
     )
 }
 
-fn also(report: Report, other: Option<Span>) -> Report {
+fn also(report: FindingBuilder, other: Option<Span>) -> FindingBuilder {
     match other {
         Some(span) => report.also(span, "in the parent"),
         None => report,

@@ -3,10 +3,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::check::rules::provider::{COMPARISONS, entry_path};
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
-use crate::gardener::capability::{Layout, Rows, Vocabulary};
-use crate::gardener::provider::fault::What;
-use crate::gardener::provider::lookup::Candidate;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use crate::gardener::capability::{BitLayout, RowCache, Vocabulary};
+use crate::gardener::provider::fault::WebhookErrorKind;
+use crate::gardener::provider::lookup::FlavorCandidate;
 
 rule!(
     "provider/ambiguous-artifacts",
@@ -19,7 +19,7 @@ rule!(
 /// Maximum number of further pairs shown.
 const MORE: usize = 3;
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = &view.provided.part else {
         return;
     };
@@ -41,11 +41,11 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         .faults
         .iter()
         .filter_map(|fault| match fault.what {
-            What::InParent(key) => Some((key.image, key.version)),
+            WebhookErrorKind::InParent(key) => Some((key.image, key.version)),
             _ => None,
         })
         .collect_ordered();
-    let layout = Layout::new(catalog.vocabulary());
+    let layout = BitLayout::new(catalog.vocabulary());
     let mut left = COMPARISONS;
     let mut done: BTreeSet<(&str, &str)> = BTreeSet::new();
     for (at, image) in part.config.images.iter().enumerate() {
@@ -54,7 +54,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             if in_parent.contains(&key) || !done.insert(key) {
                 continue;
             }
-            let mut rows = Rows::new(&layout);
+            let mut rows = RowCache::new(&layout);
             if catalog.all_differ(key.0, key.1, &mut rows) {
                 continue;
             }
@@ -91,7 +91,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 format!(
                     " in region{} {}",
                     if regions.len() == 1 { "" } else { "s" },
-                    messages::some(regions, 3)
+                    messages::quoted_short_list(regions, 3)
                 )
             } else {
                 String::new()
@@ -110,7 +110,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 if several { "several" } else { "two" },
                 view.title()
             );
-            let mut report = Report::new(second, entry_path(at, index), message)
+            let mut report = FindingBuilder::new(second, entry_path(at, index), message)
                 .also(first, "identical after defaulting");
             for (_, other) in found.keys().skip(1).take(MORE) {
                 report = report.also(*other, "matches equally well, too");
@@ -120,7 +120,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn unregistered(vocabulary: &Vocabulary<'_>, view: &ProvidedView<'_>) -> String {
+fn unregistered(vocabulary: &Vocabulary<'_>, view: &ProviderConfigView<'_>) -> String {
     let general = "add the capability that distinguishes them, or keep only one";
     let provider = view.provided.provider;
     match provider
@@ -133,14 +133,14 @@ fn unregistered(vocabulary: &Vocabulary<'_>, view: &ProvidedView<'_>) -> String 
             format!(
                 "{general}; if they differ in `{name}`, define it in `spec.machineCapabilities` \
                  with {}",
-                messages::all(values.iter().copied())
+                messages::quoted_list(values.iter().copied())
             )
         }
         _ => general.to_owned(),
     }
 }
 
-fn regions<'a>(view: &ProvidedView<'a>, regional: bool) -> Vec<&'a str> {
+fn regions<'a>(view: &ProviderConfigView<'a>, regional: bool) -> Vec<&'a str> {
     if regional {
         view.whole
             .regions
@@ -154,8 +154,8 @@ fn regions<'a>(view: &ProvidedView<'a>, regional: bool) -> Vec<&'a str> {
 
 /// Pairs each duplicate candidate with the first that has the same values.
 fn equal<'a, 't>(
-    candidates: &[Candidate<'a, 't>],
-    rows: &mut Rows<'_, 'a, 't>,
+    candidates: &[FlavorCandidate<'a, 't>],
+    rows: &mut RowCache<'_, 'a, 't>,
 ) -> Vec<(Span, Span)> {
     let mut first: Vec<(usize, Span)> = Vec::new();
     let mut pairs = Vec::new();

@@ -1,6 +1,6 @@
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::config::Version;
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::config::ProviderVersion;
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
 use super::names;
 
@@ -16,19 +16,27 @@ rule!(
 /// Legacy fields that errors report under their real name.
 const ALSO: &[&str] = &["architecture", "acceleratedNetworking"];
 
-pub(super) fn both(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
-    let Legacy { fields, misnomer } = legacy(view, fault);
+pub(super) fn both(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+) -> FindingBuilder {
+    let LegacyFields { fields, misnomer } = legacy(view, fault);
     let message = format!(
         "{} has both {fields} and `capabilityFlavors`: a version uses only one format{misnomer}",
         names::version(key)
     );
     let help = format!("move {fields} into a flavor");
     let report = names::report(view, fault, message).help(help);
-    with_flavors(report, names::at(view, &fault.field).version)
+    with_flavors(report, names::enclosing_entries(view, &fault.field).version)
 }
 
-pub(super) fn artifact(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
-    let Legacy { fields, misnomer } = legacy(view, fault);
+pub(super) fn artifact(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+) -> FindingBuilder {
+    let LegacyFields { fields, misnomer } = legacy(view, fault);
     let message = format!(
         "{} sets its provider image in {fields}, but the profile defines capabilities: {} reads \
          provider images only from flavors{misnomer}",
@@ -40,15 +48,19 @@ pub(super) fn artifact(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) 
          provider image",
         fault.field.last_name()
     );
-    let version = names::at(view, &fault.field).version;
+    let version = names::enclosing_entries(view, &fault.field).version;
     with_flavors(
         names::report(view, fault, message).help(help),
         version.filter(|version| !version.flavors.is_empty()),
     )
 }
 
-pub(super) fn architecture(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
-    let Legacy { fields, misnomer } = legacy(view, fault);
+pub(super) fn architecture(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+) -> FindingBuilder {
+    let LegacyFields { fields, misnomer } = legacy(view, fault);
     let message = format!(
         "a flavor of {} sets {fields}, but its architecture belongs in `capabilities`{misnomer}",
         names::version(key)
@@ -57,7 +69,7 @@ pub(super) fn architecture(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'
     names::report(view, fault, message).help(help)
 }
 
-fn with_flavors(report: Report, version: Option<&Version<'_>>) -> Report {
+fn with_flavors(report: FindingBuilder, version: Option<&ProviderVersion<'_>>) -> FindingBuilder {
     match version {
         Some(version) => report.also(version.flavors.span, "the flavors"),
         None => report,
@@ -65,33 +77,33 @@ fn with_flavors(report: Report, version: Option<&Version<'_>>) -> Report {
 }
 
 /// The legacy fields that an error refers to.
-struct Legacy {
+struct LegacyFields {
     fields: String,
     /// A message suffix, if the error path uses a different field name.
     misnomer: String,
 }
 
-fn legacy(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Legacy {
-    let version = names::at(view, &fault.field).version;
+fn legacy(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> LegacyFields {
+    let version = names::enclosing_entries(view, &fault.field).version;
     let legacy = version.map(legacy_fields).unwrap_or_default();
     let misnomer = if legacy.is_empty() {
         String::new()
     } else {
-        names::misnomer(&fault.field, &[legacy.as_slice(), ALSO].concat())
+        names::field_name_note(&fault.field, &[legacy.as_slice(), ALSO].concat())
     };
     // Some paths end at the version.
     let is_real = misnomer.is_empty() && !fault.field.is_element();
     let fields = if is_real {
-        messages::all([fault.field.last_name()])
+        messages::quoted_list([fault.field.last_name()])
     } else {
-        messages::all(legacy)
+        messages::quoted_list(legacy)
     };
-    Legacy { fields, misnomer }
+    LegacyFields { fields, misnomer }
 }
 
 /// The legacy image fields of a version: `regions`, or its own reference fields even if they are
 /// empty.
-fn legacy_fields(version: &Version<'_>) -> Vec<&'static str> {
+fn legacy_fields(version: &ProviderVersion<'_>) -> Vec<&'static str> {
     if version.regions.is_empty() {
         version
             .references

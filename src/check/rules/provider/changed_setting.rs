@@ -1,5 +1,5 @@
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::fault::Fault;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::fault::WebhookError;
 
 use super::names;
 
@@ -12,7 +12,11 @@ rule!(
     Part
 );
 
-pub(super) fn isolation(view: &ProvidedView<'_>, fault: &Fault<'_>, partition: &str) -> Report {
+pub(super) fn isolation(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    partition: &str,
+) -> FindingBuilder {
     let message = format!(
         "the update removes the network isolation of partition {}, which clusters there may need",
         messages::quoted(partition)
@@ -23,12 +27,12 @@ pub(super) fn isolation(view: &ProvidedView<'_>, fault: &Fault<'_>, partition: &
 }
 
 pub(super) fn count(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
     list: &str,
     old: usize,
     new: usize,
-) -> Report {
+) -> FindingBuilder {
     let message =
         format!("`{list}` changes from {old} to {new} entries, but its length is immutable");
     names::report(view, fault, message)
@@ -36,7 +40,12 @@ pub(super) fn count(
         .help("keep the stored number of entries")
 }
 
-pub(super) fn value(view: &ProvidedView<'_>, fault: &Fault<'_>, old: &str, new: &str) -> Report {
+pub(super) fn value(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    old: &str,
+    new: &str,
+) -> FindingBuilder {
     let message = format!(
         "{} was {} in the stored object, and must not change",
         messages::quoted(new),

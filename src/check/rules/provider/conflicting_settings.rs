@@ -1,5 +1,5 @@
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::fault::Fault;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::fault::WebhookError;
 
 use super::names;
 
@@ -12,10 +12,14 @@ rule!(
     Part
 );
 
-pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, fields: &[&str]) -> Report {
+pub(super) fn report(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    fields: &[&str],
+) -> FindingBuilder {
     let message = format!(
         "{} are mutually exclusive: {} accepts only one of them",
-        messages::all(fields.iter().copied()),
+        messages::quoted_list(fields.iter().copied()),
         names::extension(view)
     );
     names::report(view, fault, message).help("keep one, and remove the rest")

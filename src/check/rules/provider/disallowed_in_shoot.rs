@@ -1,8 +1,8 @@
 use std::collections::BTreeSet;
 
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "provider/disallowed-in-shoot",
@@ -20,14 +20,14 @@ const ALLOWS: &str = "allowed values";
 
 pub(in crate::check::rules) fn value(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     what: &str,
     allowed: &[&str],
     in_region: bool,
     at: Span,
-) -> Report {
+) -> FindingBuilder {
     let pool_suffix = if fault.worker.is_some() {
-        format!(" of {}", view.pool(fault))
+        format!(" of {}", view.describe_pool(fault))
     } else {
         String::new()
     };
@@ -41,30 +41,36 @@ pub(in crate::check::rules) fn value(
         view.profile_name(),
         messages::quoted(fault.value)
     );
-    let near = messages::did_you_mean(messages::near(fault.value, allowed.iter().copied()));
+    let near = messages::did_you_mean(messages::closest_match(
+        fault.value,
+        allowed.iter().copied(),
+    ));
     let report = report(fault, &why).help(format!("{near}{}", allows(allowed)));
-    let report = view.misspelt(report, fault, allowed.iter().copied());
-    view.in_profile(report, at, ALLOWS)
+    let report = view.suggest_closest(report, fault, allowed.iter().copied());
+    view.label_in_profile(report, at, ALLOWS)
 }
 
 pub(in crate::check::rules) fn no_policy(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     allowed: &[&str],
     at: Span,
-) -> Report {
-    let why = format!("the server group of {} has no policy", view.pool(fault));
-    view.in_profile(report(fault, &why).help(allows(allowed)), at, ALLOWS)
+) -> FindingBuilder {
+    let why = format!(
+        "the server group of {} has no policy",
+        view.describe_pool(fault)
+    );
+    view.label_in_profile(report(fault, &why).help(allows(allowed)), at, ALLOWS)
 }
 
 pub(in crate::check::rules) fn lost_image(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     image: &str,
-) -> Report {
+) -> FindingBuilder {
     let why = format!(
         "{} keeps version {} of image {}, which {} no longer has",
-        view.pool(fault),
+        view.describe_pool(fault),
         messages::quoted(fault.value),
         messages::quoted(image),
         view.profile_name()
@@ -72,14 +78,14 @@ pub(in crate::check::rules) fn lost_image(
     let images = view
         .offer()
         .map_or_else(Span::default, |offer| offer.profile().machine_images.span);
-    view.in_profile(
+    view.label_in_profile(
         report(fault, &why).help("use a version listed in the profile"),
         images,
         "the images of the profile",
     )
 }
 
-fn report(fault: &Fault<'_>, why: &str) -> Report {
+fn report(fault: &ShootError<'_>, why: &str) -> FindingBuilder {
     ShootView::report(
         fault,
         format!("{why}; the extension's webhook rejects the Shoot"),
@@ -93,7 +99,7 @@ fn allows(allowed: &[&str]) -> String {
         let mut seen = BTreeSet::new();
         format!(
             "`providerConfig` allows {}",
-            messages::some(
+            messages::quoted_short_list(
                 allowed.iter().copied().filter(|name| seen.insert(*name)),
                 NAMED
             )

@@ -1,8 +1,8 @@
 use crate::base::model::cloudprofile::Capabilities;
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
-use super::compared::Compared;
+use super::mapping_index::MappingIndex;
 use super::names;
 
 rule!(
@@ -14,12 +14,12 @@ rule!(
 );
 
 pub(super) fn flavor<'a>(
-    view: &ProvidedView<'a>,
-    compared: &Compared<'a>,
-    fault: &Fault<'a>,
-    key: Of<'a>,
+    view: &ProviderConfigView<'a>,
+    compared: &MappingIndex<'a>,
+    fault: &WebhookError<'a>,
+    key: ImageVersionName<'a>,
     flavor: &Capabilities<'a>,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "`providerConfig` has {} for {}, which `spec.machineImages` does not list: {} rejects \
          the {}",
@@ -41,13 +41,13 @@ pub(super) fn flavor<'a>(
 }
 
 pub(super) fn architecture<'a>(
-    view: &ProvidedView<'a>,
-    compared: &Compared<'a>,
-    fault: &Fault<'a>,
-    key: Of<'a>,
+    view: &ProviderConfigView<'a>,
+    compared: &MappingIndex<'a>,
+    fault: &WebhookError<'a>,
+    key: ImageVersionName<'a>,
     architecture: &str,
     region: Option<&str>,
-) -> Report {
+) -> FindingBuilder {
     let name = messages::quoted(architecture);
     let place = region.map_or_else(String::new, |region| {
         format!(" in region {}", messages::quoted(region))

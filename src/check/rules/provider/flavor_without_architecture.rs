@@ -1,6 +1,6 @@
 use crate::check::rules::provider::entry_path;
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
-use crate::gardener::capability::{ARCHITECTURE, written};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 
 rule!(
     "provider/flavor-without-architecture",
@@ -11,7 +11,7 @@ rule!(
      machines."
 );
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = &view.provided.part else {
         return;
     };
@@ -25,7 +25,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     for (at, image) in part.config.images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
             for (flavor, listed) in version.flavors.iter().enumerate() {
-                if !written(&listed.capabilities, ARCHITECTURE).is_empty() {
+                if !declared_values(&listed.capabilities, ARCHITECTURE).is_empty() {
                     continue;
                 }
                 let message = format!(
@@ -39,7 +39,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                     .field("capabilityFlavors")
                     .index(flavor)
                     .field("capabilities");
-                let report = Report::new(listed.capabilities.span, path, message)
+                let report = FindingBuilder::new(listed.capabilities.span, path, message)
                     .help(format!(
                         "add `architecture: [{}]` to its capabilities",
                         single.value

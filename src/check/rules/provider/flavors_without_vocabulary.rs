@@ -1,5 +1,5 @@
-use crate::check::rules::{ProvidedView, Report};
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::check::rules::{FindingBuilder, ProviderConfigView};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
 use super::names;
 
@@ -11,7 +11,11 @@ rule!(
     "Flavors in `providerConfig` of a profile that defines no capabilities."
 );
 
-pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
+pub(super) fn report(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+) -> FindingBuilder {
     let legacy = match view.provided.provider.fields.in_region {
         Some(_) => "`regions`",
         None => "the provider image",

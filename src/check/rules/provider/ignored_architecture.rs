@@ -1,7 +1,7 @@
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::check::rules::provider::{entry_path, region_mapping};
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::ArchitectureAt;
 
@@ -14,7 +14,7 @@ rule!(
     Part
 );
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let provider = view.provided.provider;
     if provider.lookup.direct.is_some()
         && provider.fields.in_region.is_some()
@@ -57,7 +57,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                         "set a real architecture, or omit the field",
                     )
                 };
-                let report = Report::new(
+                let report = FindingBuilder::new(
                     region.architecture.span,
                     place.below(entry_path(at, index)).field("architecture"),
                     message,
@@ -69,7 +69,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Reports non-amd64 versions for providers whose legacy format always uses a region's first image.
-fn versions(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn versions(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
     for (at, image) in view.written.machine_images.iter().enumerate() {
@@ -94,7 +94,7 @@ fn versions(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 messages::quoted(architecture.value),
                 view.title(),
             );
-            let report = Report::new(
+            let report = FindingBuilder::new(
                 architecture.span,
                 path.field("architectures").index(position),
                 message,

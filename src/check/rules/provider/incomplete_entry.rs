@@ -1,5 +1,5 @@
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
 use super::names;
 
@@ -11,7 +11,7 @@ rule!(
     "A `providerConfig` entry lacks a required value."
 );
 
-pub(super) fn images(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
+pub(super) fn images(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> FindingBuilder {
     let message = format!(
         "`providerConfig` maps no machine image: {} needs at least one so that worker pools find \
          a provider image",
@@ -23,11 +23,15 @@ pub(super) fn images(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
 }
 
 /// `what` is the kind of entry that lacks a name.
-pub(super) fn name(view: &ProvidedView<'_>, fault: &Fault<'_>, what: &str) -> Report {
-    let at = names::at(view, &fault.field);
+pub(super) fn name(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    what: &str,
+) -> FindingBuilder {
+    let at = names::enclosing_entries(view, &fault.field);
     // An unnamed image cannot be mentioned by name.
     let within = if at.version.is_some() {
-        at.of()
+        at.owner_suffix()
     } else {
         " of `providerConfig`".to_owned()
     };
@@ -35,7 +39,11 @@ pub(super) fn name(view: &ProvidedView<'_>, fault: &Fault<'_>, what: &str) -> Re
     names::report(view, fault, message).help("add `name`; it must match exactly")
 }
 
-pub(super) fn versions(view: &ProvidedView<'_>, fault: &Fault<'_>, image: &str) -> Report {
+pub(super) fn versions(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    image: &str,
+) -> FindingBuilder {
     let message = format!(
         "image {} has no versions in `providerConfig`, so it maps to nothing",
         messages::quoted(image)
@@ -43,8 +51,8 @@ pub(super) fn versions(view: &ProvidedView<'_>, fault: &Fault<'_>, image: &str) 
     names::report(view, fault, message).help("list its versions in `versions`, or remove the image")
 }
 
-pub(super) fn version(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
-    let image = match names::at(view, &fault.field).image {
+pub(super) fn version(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> FindingBuilder {
+    let image = match names::enclosing_entries(view, &fault.field).image {
         Some(image) => format!("image {}", messages::quoted(*image.name)),
         None => "an image".to_owned(),
     };
@@ -53,8 +61,12 @@ pub(super) fn version(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
         .help("add `version`, spelled exactly as in `spec.machineImages`")
 }
 
-pub(super) fn regions(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
-    let holder = match names::at(view, &fault.field).flavor {
+pub(super) fn regions(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+) -> FindingBuilder {
+    let holder = match names::enclosing_entries(view, &fault.field).flavor {
         Some(_) => "a flavor of ",
         None => "",
     };
@@ -72,28 +84,40 @@ pub(super) fn regions(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -
     }
 }
 
-pub(super) fn one_of(view: &ProvidedView<'_>, fault: &Fault<'_>, fields: &[&str]) -> Report {
+pub(super) fn one_of(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    fields: &[&str],
+) -> FindingBuilder {
     let message = format!(
         "none of {} is set{}: {} needs one",
-        messages::all(fields.iter().copied()),
-        names::at(view, &fault.field).of(),
+        messages::quoted_list(fields.iter().copied()),
+        names::enclosing_entries(view, &fault.field).owner_suffix(),
         names::extension(view)
     );
     names::report(view, fault, message).help("set one of them")
 }
 
 /// Reports an optional field that is set but empty.
-pub(super) fn filled(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> Report {
+pub(super) fn filled(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    name: &str,
+) -> FindingBuilder {
     let message = format!(
         "`{name}` is empty{}: {} requires a value if the field is set{}",
-        names::at(view, &fault.field).of(),
+        names::enclosing_entries(view, &fault.field).owner_suffix(),
         names::extension(view),
-        names::misnomer(&fault.field, &[name])
+        names::field_name_note(&fault.field, &[name])
     );
     names::report(view, fault, message).help(format!("set `{name}`, or remove it"))
 }
 
-pub(super) fn value(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> Report {
+pub(super) fn value(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    name: &str,
+) -> FindingBuilder {
     // Some errors carry a description instead of a field name.
     let name = if name.contains(' ') {
         fault.field.last_name()
@@ -102,18 +126,22 @@ pub(super) fn value(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> R
     };
     let message = format!(
         "`{name}` is missing or empty{}: {} requires it{}",
-        names::at(view, &fault.field).of(),
+        names::enclosing_entries(view, &fault.field).owner_suffix(),
         names::extension(view),
-        names::misnomer(&fault.field, &[name])
+        names::field_name_note(&fault.field, &[name])
     );
     names::report(view, fault, message).help(format!("set `{name}`"))
 }
 
 /// Reports a field that its enclosing setting requires.
-pub(super) fn empty(view: &ProvidedView<'_>, fault: &Fault<'_>, name: &str) -> Report {
+pub(super) fn empty(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    name: &str,
+) -> FindingBuilder {
     let message = format!(
         "`{name}`{} is missing or empty: {} requires a value",
-        names::at(view, &fault.field).of(),
+        names::enclosing_entries(view, &fault.field).owner_suffix(),
         names::extension(view)
     );
     names::report(view, fault, message)

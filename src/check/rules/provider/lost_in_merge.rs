@@ -2,11 +2,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::entry_path;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
-use crate::gardener::provider::config::{ArchitectureAt, Version};
-use crate::gardener::provider::lookup::Way;
-use crate::gardener::provider::merge::{self, Lost};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use crate::gardener::provider::config::{ArchitectureAt, ProviderVersion};
+use crate::gardener::provider::lookup::LookupStrategy;
+use crate::gardener::provider::merge::{self, LostEntry};
 
 rule!(
     "provider/lost-in-merge",
@@ -19,9 +19,9 @@ rule!(
 /// Maximum number of names listed.
 const NAMED: usize = 3;
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
-    let mut versions: BTreeMap<(&str, &str, bool), Vec<Lost<'_, '_>>> = BTreeMap::new();
-    for lost in own(view) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+    let mut versions: BTreeMap<(&str, &str, bool), Vec<LostEntry<'_, '_>>> = BTreeMap::new();
+    for lost in child_losses(view) {
         versions
             .entry((*lost.image.name, *lost.version.version, lost.kept.is_some()))
             .or_default()
@@ -29,44 +29,46 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
     versions
         .into_values()
-        .for_each(|lost| reporter.report(of_child(view, &lost)));
-    let mut images: BTreeMap<(&str, bool), Vec<Lost<'_, '_>>> = BTreeMap::new();
-    for lost in of_parent(view) {
+        .for_each(|lost| reporter.report(report_child_losses(view, &lost)));
+    let mut images: BTreeMap<(&str, bool), Vec<LostEntry<'_, '_>>> = BTreeMap::new();
+    for lost in parent_losses(view) {
         images
             .entry((*lost.image.name, lost.kept.is_some()))
             .or_default()
             .push(lost);
     }
     for ((image, _), lost) in images {
-        reporter.report(of_image(view, image, &lost));
+        reporter.report(report_parent_losses(view, image, &lost));
     }
 }
 
 /// The versions of the object's own `providerConfig` that lose entries in the merge.
-pub(super) fn versions<'a>(view: &ProvidedView<'a>) -> BTreeSet<(&'a str, &'a str)> {
-    own(view)
+pub(super) fn versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'a str)> {
+    child_losses(view)
         .into_iter()
         .map(|lost| (*lost.image.name, *lost.version.version))
         .collect_ordered()
 }
 
 /// The losses in the object's own `providerConfig`.
-fn own<'a>(view: &ProvidedView<'a>) -> Vec<Lost<'a, 'a>> {
+fn child_losses<'a>(view: &ProviderConfigView<'a>) -> Vec<LostEntry<'a, 'a>> {
     match (&view.provided.part, merged_with(view)) {
-        (Some(part), true) => merge::lost(view.provided.provider, &view.artifacts.config, part),
+        (Some(part), true) => {
+            merge::lost_entries(view.provided.provider, &view.artifacts.config, part)
+        }
         _ => Vec::new(),
     }
 }
 
 /// The losses in the parent's `providerConfig`, of versions that Shoots can use.
-fn of_parent<'a>(view: &ProvidedView<'a>) -> Vec<Lost<'a, 'a>> {
+fn parent_losses<'a>(view: &ProviderConfigView<'a>) -> Vec<LostEntry<'a, 'a>> {
     let part = view
         .parent
         .and_then(|parent| parent.provided.as_ref()?.part.as_ref());
     let Some(part) = part.filter(|_| merged_with(view)) else {
         return Vec::new();
     };
-    let mut lost = merge::lost(view.provided.provider, &view.artifacts.config, part);
+    let mut lost = merge::lost_entries(view.provided.provider, &view.artifacts.config, part);
     if !lost.is_empty() {
         let images = view.whole.machine_images.iter();
         let used: BTreeSet<(&str, &str)> = images
@@ -83,7 +85,7 @@ fn of_parent<'a>(view: &ProvidedView<'a>) -> Vec<Lost<'a, 'a>> {
 }
 
 /// Whether both profiles have a decodable `providerConfig`.
-fn merged_with(view: &ProvidedView<'_>) -> bool {
+fn merged_with(view: &ProviderConfigView<'_>) -> bool {
     let part = view
         .parent
         .and_then(|parent| parent.provided.as_ref()?.part.as_ref());
@@ -94,9 +96,9 @@ fn merged_with(view: &ProvidedView<'_>) -> bool {
 }
 
 /// Reports the child's entries of one version that are lost for the same reason.
-fn of_child(view: &ProvidedView<'_>, all: &[Lost<'_, '_>]) -> Report {
+fn report_child_losses(view: &ProviderConfigView<'_>, all: &[LostEntry<'_, '_>]) -> FindingBuilder {
     let lost = &all[0];
-    let version = Owner::Image(*lost.image.name).version(*lost.version.version);
+    let version = VersionOwner::Image(*lost.image.name).version(*lost.version.version);
     let why = match lost.kept {
         Some(_) => {
             "the parent's `providerConfig` also has the image, so only the last entry of each \
@@ -115,19 +117,24 @@ fn of_child(view: &ProvidedView<'_>, all: &[Lost<'_, '_>]) -> Report {
         architectures(view, all)
     );
     let (image, entry) = lost.position;
-    let mut report = Report::new(lost.version.version.span, entry_path(image, entry), message)
-        .value(*lost.version.version);
+    let mut report =
+        FindingBuilder::new(lost.version.version.span, entry_path(image, entry), message)
+            .value(*lost.version.version);
     for other in &all[1..] {
         report = report.also(other.version.version.span, "also dropped");
     }
-    stays(view, report, lost).help(match lost.kept {
-        Some(_) => one_entry(view),
+    label_kept_entry(view, report, lost).help(match lost.kept {
+        Some(_) => single_entry_help(view),
         None => "put all versions under one entry of the image",
     })
 }
 
 /// Reports the parent's entries of one image that are lost for the same reason.
-fn of_image(view: &ProvidedView<'_>, image: &str, lost: &[Lost<'_, '_>]) -> Report {
+fn report_parent_losses(
+    view: &ProviderConfigView<'_>,
+    image: &str,
+    lost: &[LostEntry<'_, '_>],
+) -> FindingBuilder {
     let first = &lost[0];
     let names: BTreeSet<&str> = lost
         .iter()
@@ -152,24 +159,24 @@ fn of_image(view: &ProvidedView<'_>, image: &str, lost: &[Lost<'_, '_>]) -> Repo
         "merging drops the parent's entries for version{} {} of image {}: {why}; Shoots that use \
          this NamespacedCloudProfile cannot find their provider images{}",
         if names.len() == 1 { "" } else { "s" },
-        messages::some(names.iter().copied(), NAMED),
+        messages::quoted_short_list(names.iter().copied(), NAMED),
         messages::quoted(image),
         architectures(view, lost)
     );
     let report = match own {
-        Some((index, own)) => Report::new(
+        Some((index, own)) => FindingBuilder::new(
             own.name.span,
             super::image_path(index).field("name"),
             message,
         )
         .value(image),
-        None => Report::new(
+        None => FindingBuilder::new(
             part.map_or(view.core.at, |part| part.config.at),
             "spec.providerConfig",
             message,
         ),
     };
-    let report = stays(
+    let report = label_kept_entry(
         view,
         report.also(first.version.version.span, "dropped from the parent"),
         first,
@@ -184,7 +191,11 @@ fn of_image(view: &ProvidedView<'_>, image: &str, lost: &[Lost<'_, '_>]) -> Repo
 }
 
 /// Labels the entry that is kept instead.
-fn stays(view: &ProvidedView<'_>, report: Report, lost: &Lost<'_, '_>) -> Report {
+fn label_kept_entry(
+    view: &ProviderConfigView<'_>,
+    report: FindingBuilder,
+    lost: &LostEntry<'_, '_>,
+) -> FindingBuilder {
     let image = || {
         view.artifacts
             .config
@@ -203,28 +214,28 @@ fn stays(view: &ProvidedView<'_>, report: Report, lost: &Lost<'_, '_>) -> Report
 }
 
 /// Lists the lost architectures, for providers that set them per version.
-fn architectures(view: &ProvidedView<'_>, lost: &[Lost<'_, '_>]) -> String {
+fn architectures(view: &ProviderConfigView<'_>, lost: &[LostEntry<'_, '_>]) -> String {
     if view.provided.provider.fields.architecture != ArchitectureAt::Version {
         return String::new();
     }
     let versions = lost.iter().map(|lost| lost.version);
     let names: BTreeSet<&str> = versions
         .filter(|version| version.flavors.is_empty())
-        .map(Version::architecture)
+        .map(ProviderVersion::architecture)
         .collect_ordered();
     if names.is_empty() {
         String::new()
     } else {
-        format!(" for {}", messages::some(names, NAMED))
+        format!(" for {}", messages::quoted_short_list(names, NAMED))
     }
 }
 
 /// Returns the help for combining the entries into one.
-fn one_entry(view: &ProvidedView<'_>) -> &'static str {
+fn single_entry_help(view: &ProviderConfigView<'_>) -> &'static str {
     let provider = view.provided.provider;
     if !view.vocabulary.is_empty()
         && provider.lookup.is_by_flavor()
-        && matches!(provider.lookup.way, Way::Flavors)
+        && matches!(provider.lookup.way, LookupStrategy::Flavors)
     {
         "put all provider images of the version into the `capabilityFlavors` of one entry"
     } else if provider.fields.in_region.is_some() {

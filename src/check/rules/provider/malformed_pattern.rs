@@ -1,6 +1,6 @@
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::provider::pattern;
 
 rule!(
@@ -11,7 +11,7 @@ rule!(
     "Floating pool or subnet pattern that is not a valid regular expression."
 );
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let (Some(part), Some(list)) = (
         &view.provided.part,
         view.provided.provider.settings.patterns,
@@ -45,13 +45,13 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 
 fn check_pattern(entry: Cursor<'_>, path: &FieldPath, field: &str, reporter: &mut Reporter<'_>) {
     let text = entry.field(field).string();
-    if let Some(reason) = text.strip_prefix('~').and_then(pattern::fault) {
+    if let Some(reason) = text.strip_prefix('~').and_then(pattern::pattern_error) {
         let message = format!(
             "pattern {} is not a valid regular expression: {reason}",
             messages::quoted(text.value)
         );
         reporter.report(
-            Report::new(text.span, path.clone().field(field), message)
+            FindingBuilder::new(text.span, path.clone().field(field), message)
                 .value(text.value)
                 .help("use Go (RE2) regular expression syntax after `~`"),
         );

@@ -1,6 +1,6 @@
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::{ProvidedView, Report, edit, messages};
-use crate::gardener::provider::fault::{Fault, Form};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, edit, messages};
+use crate::gardener::provider::fault::{ValueFormat, WebhookError};
 
 use super::names;
 
@@ -14,8 +14,13 @@ rule!(
 );
 
 /// Reports a value with an invalid format.
-pub(super) fn form(view: &ProvidedView<'_>, fault: &Fault<'_>, form: Form, value: &str) -> Report {
-    let (form, help) = in_words(form);
+pub(super) fn form(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    form: ValueFormat,
+    value: &str,
+) -> FindingBuilder {
+    let (form, help) = describe_format(form);
     let message = format!(
         "{} must be {form}, but is {}",
         setting(view, fault),
@@ -24,7 +29,11 @@ pub(super) fn form(view: &ProvidedView<'_>, fault: &Fault<'_>, form: Form, value
     names::report(view, fault, message).value(value).help(help)
 }
 
-pub(super) fn negative(view: &ProvidedView<'_>, fault: &Fault<'_>, value: i64) -> Report {
+pub(super) fn negative(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    value: i64,
+) -> FindingBuilder {
     let message = format!(
         "{} must not be negative, but is {value}",
         setting(view, fault)
@@ -34,7 +43,11 @@ pub(super) fn negative(view: &ProvidedView<'_>, fault: &Fault<'_>, value: i64) -
         .help("write 0 or a larger number")
 }
 
-pub(super) fn not_positive(view: &ProvidedView<'_>, fault: &Fault<'_>, value: i64) -> Report {
+pub(super) fn not_positive(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    value: i64,
+) -> FindingBuilder {
     let message = format!(
         "{} must be greater than 0, but is {value}",
         setting(view, fault)
@@ -45,107 +58,111 @@ pub(super) fn not_positive(view: &ProvidedView<'_>, fault: &Fault<'_>, value: i6
 }
 
 pub(super) fn too_many(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
     list: &str,
     limit: usize,
     count: usize,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "`{list}`{} has {count} entries, but the limit is {limit}",
-        names::at(view, &fault.field).of()
+        names::enclosing_entries(view, &fault.field).owner_suffix()
     );
     names::report(view, fault, message)
         .value(count)
         .help(format!("keep {limit} of them"))
 }
 
-pub(super) fn too_long(view: &ProvidedView<'_>, fault: &Fault<'_>, limit: usize) -> Report {
+pub(super) fn too_long(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    limit: usize,
+) -> FindingBuilder {
     let message = format!("{} has more than {limit} characters", setting(view, fault));
     names::report(view, fault, message).help("shorten it")
 }
 
 /// `what` is a noun that describes the value.
-pub(super) fn not_known(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
+pub(super) fn report_unsupported(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
     what: &str,
     value: &str,
     known: &[&str],
-) -> Report {
-    let near = messages::near(value, known.iter().copied());
+) -> FindingBuilder {
+    let near = messages::closest_match(value, known.iter().copied());
     let message = format!(
         "{1} does not know the {what} {0}{2}",
         messages::quoted(value),
         names::extension(view),
-        names::at(view, &fault.field).of()
+        names::enclosing_entries(view, &fault.field).owner_suffix()
     );
     let report = names::report(view, fault, message)
         .value(value)
         .help(format!(
             "{}allowed: {}",
             messages::did_you_mean(near),
-            messages::all(known.iter().copied())
+            messages::quoted_list(known.iter().copied())
         ));
     let old = Spanned::new(value, fault.span);
     edit::replace_by(report, view.item.text, old, near)
 }
 
 /// The setting, as the subject of a sentence.
-fn setting(view: &ProvidedView<'_>, fault: &Fault<'_>) -> String {
-    let owner = names::at(view, &fault.field).of();
+fn setting(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> String {
+    let owner = names::enclosing_entries(view, &fault.field).owner_suffix();
     format!("`{}`{owner}", fault.field.last_name())
 }
 
 /// Returns the description of a format, and its help.
-fn in_words(form: Form) -> (&'static str, &'static str) {
+fn describe_format(form: ValueFormat) -> (&'static str, &'static str) {
     match form {
-        Form::Urn => (
+        ValueFormat::Urn => (
             "a marketplace image `publisher:offer:sku:version`",
             "write four non-empty parts separated by three colons",
         ),
-        Form::CommunityGallery => (
+        ValueFormat::CommunityGallery => (
             "an image `/CommunityGalleries/<gallery>/Images/<image>/Versions/<version>`",
             "use this format, starting with the slash",
         ),
-        Form::SharedGallery => (
+        ValueFormat::SharedGallery => (
             "an image `/SharedGalleries/<gallery>/Images/<image>/Versions/<version>`",
             "use this format, starting with the slash",
         ),
-        Form::Certificate => (
+        ValueFormat::Certificate => (
             "a PEM certificate",
             "write the block from `-----BEGIN CERTIFICATE-----` to `-----END CERTIFICATE-----`",
         ),
-        Form::Ip => (
+        ValueFormat::Ip => (
             "an IP address",
             "write an address such as `10.0.0.10`, without port or prefix length",
         ),
-        Form::Uuid => (
+        ValueFormat::Uuid => (
             "a UUID",
             "write an id such as `9b1d8e6a-2f3c-4d5e-8f90-123456789abc`",
         ),
-        Form::ClassText => (
+        ValueFormat::ClassText => (
             "text without braces, brackets and line breaks",
             "write a plain name: it becomes part of a configuration file",
         ),
-        Form::Cidr => (
+        ValueFormat::Cidr => (
             "a network in CIDR notation",
             "write address and prefix length, such as `10.0.0.0/16`",
         ),
-        Form::Url => (
+        ValueFormat::Url => (
             "a URL",
             "write it with its scheme, such as `https://registry.example`",
         ),
-        Form::HttpUrl => ("an HTTP or HTTPS URL", "begin it with `https://`"),
-        Form::RegistryHost => (
+        ValueFormat::HttpUrl => ("an HTTP or HTTPS URL", "begin it with `https://`"),
+        ValueFormat::RegistryHost => (
             "the host of a container registry",
             "write host and port alone, without scheme and path, such as `registry.example:5000`",
         ),
-        Form::NamePrefix => (
+        ValueFormat::NamePrefix => (
             "a name prefix",
             "write lower-case letters, digits and `-`, starting and ending with a letter or digit",
         ),
-        Form::DnsLabel => (
+        ValueFormat::DnsLabel => (
             "a DNS label",
             "write at most 63 lower-case letters, digits and `-`, starting and ending with a \
              letter or digit",

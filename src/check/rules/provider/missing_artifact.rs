@@ -1,5 +1,5 @@
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
 use super::names;
 
@@ -11,37 +11,45 @@ rule!(
     "A `providerConfig` version or flavor has no image reference, or more than one."
 );
 
-pub(super) fn reference(view: &ProvidedView<'_>, fault: &Fault<'_>, field: &str) -> Report {
+pub(super) fn reference(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    field: &str,
+) -> FindingBuilder {
     let message = format!(
         "{} has no image reference: `{field}` is missing or empty{}",
-        subject(&names::at(view, &fault.field)),
-        names::misnomer(&fault.field, &[field])
+        subject(&names::enclosing_entries(view, &fault.field)),
+        names::field_name_note(&fault.field, &[field])
     );
     report(view, fault, message, &[]).help(format!("set `{field}`"))
 }
 
-pub(super) fn no_format(view: &ProvidedView<'_>, fault: &Fault<'_>, key: Of<'_>) -> Report {
+pub(super) fn no_format(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+) -> FindingBuilder {
     let fields = view.provided.provider.fields.references;
     let message = format!(
         "{} has no image reference in `providerConfig`: it has neither flavors nor {}{}",
         names::version(key),
         if fields.is_empty() {
-            messages::all(["regions"])
+            messages::quoted_list(["regions"])
         } else {
-            messages::all(fields.iter().copied())
+            messages::quoted_list(fields.iter().copied())
         },
-        names::misnomer(&fault.field, fields)
+        names::field_name_note(&fault.field, fields)
     );
     report(view, fault, message, fields)
         .help("add `capabilityFlavors`, one entry for each provider image")
 }
 
 pub(super) fn not_one(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
     fields: &[&str],
     count: usize,
-) -> Report {
+) -> FindingBuilder {
     let (has, help, missing) = if count == 0 {
         (
             "has no image reference".to_owned(),
@@ -54,15 +62,15 @@ pub(super) fn not_one(
     };
     let message = format!(
         "{} {has}: exactly one of {} must be set{}",
-        subject(&names::at(view, &fault.field)),
-        messages::all(fields.iter().copied()),
-        names::misnomer(&fault.field, fields)
+        subject(&names::enclosing_entries(view, &fault.field)),
+        messages::quoted_list(fields.iter().copied()),
+        names::field_name_note(&fault.field, fields)
     );
     report(view, fault, message, missing).help(help)
 }
 
 /// Describes the entry that needs an image reference.
-fn subject(at: &names::At<'_>) -> String {
+fn subject(at: &names::EnclosingEntries<'_>) -> String {
     match (&at.flavor, at.name()) {
         (Some(flavor), Some(name)) => format!(
             "flavor {} of {name}",
@@ -74,7 +82,12 @@ fn subject(at: &names::At<'_>) -> String {
 }
 
 /// `missing` lists the fields that might be present under a misspelled key.
-fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, message: String, missing: &[&str]) -> Report {
+fn report(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    message: String,
+    missing: &[&str],
+) -> FindingBuilder {
     let report = names::report(view, fault, message);
     // Flavors are used only if capabilities are defined.
     let report = if names::has_flavors(view, fault) && view.parent.is_none() {
@@ -88,6 +101,6 @@ fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, message: String, missing: 
         .copied()
         .chain(regions)
         .fold(report, |report, field| {
-            report.needs(names::beside(&fault.field, field))
+            report.needs(names::sibling_path(&fault.field, field))
         })
 }

@@ -1,6 +1,6 @@
 use crate::base::model::cursor::Cursor;
-use crate::check::rules::{ProvidedView, Report};
-use crate::gardener::provider::fault::Fault;
+use crate::check::rules::{FindingBuilder, ProviderConfigView};
+use crate::gardener::provider::fault::WebhookError;
 use crate::gardener::provider::part::CONFIG_KIND;
 
 use super::names;
@@ -13,7 +13,7 @@ rule!(
     "A profile without the `spec.providerConfig` that its extension requires."
 );
 
-pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
+pub(super) fn report(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> FindingBuilder {
     let provider = view.provided.provider;
     let (extension, kind) = (names::extension(view), names::kind(view));
     let header = format!("`apiVersion: {}`", provider.api_version);
@@ -29,7 +29,7 @@ pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Report {
             "`providerConfig` is empty, but {extension} requires it because it maps image \
              versions to provider images: the API server rejects the {kind}"
         );
-        let fault = Fault {
+        let fault = WebhookError {
             span,
             ..fault.clone()
         };

@@ -1,8 +1,8 @@
 use crate::base::model::cloudprofile::Capabilities;
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::fault::{Fault, Names, Of};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::fault::{ImageVersionName, TruncatedNames, WebhookError};
 
-use super::compared::Compared;
+use super::mapping_index::MappingIndex;
 use super::names;
 
 rule!(
@@ -15,14 +15,14 @@ rule!(
 
 /// Returns `None` if some provider images are undecodable.
 pub(super) fn report(
-    view: &ProvidedView<'_>,
-    compared: &Compared<'_>,
-    fault: &Fault<'_>,
-    key: Of<'_>,
-    regions: &Names<'_>,
+    view: &ProviderConfigView<'_>,
+    compared: &MappingIndex<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+    regions: &TruncatedNames<'_>,
     flavor: &Capabilities<'_>,
-) -> Option<Report> {
-    if !compared.knows(key) {
+) -> Option<FindingBuilder> {
+    if !compared.is_decoded(key) {
         return None;
     }
     let subject = if view.vocabulary.is_empty() {
@@ -36,7 +36,7 @@ pub(super) fn report(
     };
     let region = regions.first.first()?;
     let several = regions.count() > 1;
-    let names = messages::counted(&regions.first, regions.more);
+    let names = messages::quoted_list_with_rest(&regions.first, regions.more);
     let message = format!(
         "{subject} of {} has no provider image in region{} {names}, unlike other variants of \
          this version: {} requires the same regions for all of them",

@@ -2,11 +2,12 @@
 
 mod already_in_parent;
 pub(super) mod ambiguous_artifacts;
+mod availability;
 mod both_formats;
 mod changed_setting;
-mod compared;
 mod conflicting_settings;
 pub(super) mod disallowed_in_shoot;
+pub mod errors;
 pub(super) mod excess_flavor;
 mod flavor_without_architecture;
 pub(super) mod flavors_without_vocabulary;
@@ -15,6 +16,7 @@ pub(super) mod incomplete_entry;
 mod lost_in_merge;
 mod malformed_pattern;
 mod malformed_setting;
+mod mapping_index;
 pub(super) mod missing_artifact;
 mod missing_config;
 pub(super) mod missing_region;
@@ -25,10 +27,8 @@ mod no_bastion_artifact;
 pub(super) mod not_in_child;
 pub(super) mod not_in_profile;
 mod not_one_architecture;
-mod offered;
 mod only_in_parent;
 mod overwritten_flavors;
-pub mod refusals;
 mod region_mapping;
 mod region_setting;
 mod region_without_setting;
@@ -54,12 +54,15 @@ pub mod view;
 mod wrong_kind;
 
 use crate::base::model::path::FieldPath;
-use crate::check::rules::{FieldDependencies, Role, Rule};
+use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
-/// The group's rules by [`Role`].
-pub(super) static ROLES: &[(Role, &[&Rule])] = &[
-    (Role::Update, &[&changed_setting::RULE]),
-    (Role::Unused, &[&unused_entry::RULE, &unused_setting::RULE]),
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
+    (RuleRole::Update, &[&changed_setting::RULE]),
+    (
+        RuleRole::Unused,
+        &[&unused_entry::RULE, &unused_setting::RULE],
+    ),
 ];
 
 /// The fields that the group's rules read, unless they declare their own.
@@ -131,3 +134,7 @@ fn image_path(image: usize) -> FieldPath {
 fn entry_path(image: usize, version: usize) -> FieldPath {
     image_path(image).field("versions").index(version)
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::errors as refusals;

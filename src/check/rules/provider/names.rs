@@ -3,35 +3,35 @@
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::path::{FieldPath, PathStep, element};
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::checks::Judge;
-use crate::gardener::provider::config::{Flavor, Image, Version};
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::checks::ValidatingComponent;
+use crate::gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
 /// Maximum number of capabilities per flavor, and values per capability, in a message.
 const SHOWN: usize = 8;
 
 /// Describes an image or image version.
-pub(super) fn version(key: Of<'_>) -> String {
+pub(super) fn version(key: ImageVersionName<'_>) -> String {
     if key.version.is_empty() {
         format!("image {}", messages::quoted(key.image))
     } else {
-        Owner::Image(key.image).version(key.version)
+        VersionOwner::Image(key.image).version(key.version)
     }
 }
 
 /// The extension, as the subject of a sentence.
-pub(super) fn extension(view: &ProvidedView<'_>) -> String {
+pub(super) fn extension(view: &ProviderConfigView<'_>) -> String {
     format!("the {} extension", view.title())
 }
 
-pub(super) fn kind(view: &ProvidedView<'_>) -> &'static str {
+pub(super) fn kind(view: &ProviderConfigView<'_>) -> &'static str {
     view.item.object.kind.as_str()
 }
 
 /// The parent's quoted name.
-pub(super) fn parent(view: &ProvidedView<'_>) -> String {
+pub(super) fn parent(view: &ProviderConfigView<'_>) -> String {
     messages::quoted(
         view.parent
             .map_or("", |parent| *parent.item.object.meta.name),
@@ -39,36 +39,45 @@ pub(super) fn parent(view: &ProvidedView<'_>) -> String {
 }
 
 /// Describes what the extension does with an invalid value, as a clause.
-pub(super) fn consequence(view: &ProvidedView<'_>) -> String {
+pub(super) fn consequence(view: &ProviderConfigView<'_>) -> String {
     let (extension, kind) = (extension(view), kind(view));
     match view.provided.provider.checks.judge {
-        Judge::Webhook | Judge::WebhookInWords => format!("{extension} rejects the {kind}"),
-        Judge::Controller => {
+        ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {
+            format!("{extension} rejects the {kind}")
+        }
+        ValidatingComponent::Controller => {
             format!("the {kind} is admitted, but {extension} reconciles no Shoot that uses it")
         }
-        Judge::Nobody => format!("{extension} has a rule against it, but does not enforce it"),
+        ValidatingComponent::Nobody => {
+            format!("{extension} has a rule against it, but does not enforce it")
+        }
     }
 }
 
 /// The consequence as a ", so ..." suffix if a webhook rejects the value. Otherwise empty, because
 /// `report` appends it.
-pub(super) fn so(view: &ProvidedView<'_>) -> String {
+pub(super) fn consequence_suffix(view: &ProviderConfigView<'_>) -> String {
     match view.provided.provider.checks.judge {
-        Judge::Webhook | Judge::WebhookInWords => format!(", so {}", consequence(view)),
-        Judge::Controller | Judge::Nobody => String::new(),
+        ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {
+            format!(", so {}", consequence(view))
+        }
+        ValidatingComponent::Controller | ValidatingComponent::Nobody => String::new(),
     }
 }
 
 /// Starts a report for an extension error.
 pub(super) fn report(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
     message: impl Into<String>,
-) -> Report {
+) -> FindingBuilder {
     let provider = view.provided.provider;
     let error = provider.error_type(&fault.what);
     let (mut message, mut field) = (message.into(), fault.field.clone());
-    if matches!(provider.checks.judge, Judge::Controller | Judge::Nobody) {
+    if matches!(
+        provider.checks.judge,
+        ValidatingComponent::Controller | ValidatingComponent::Nobody
+    ) {
         message.push_str(&format!("; {}", consequence(view)));
     }
     let absolute = provider
@@ -78,13 +87,13 @@ pub(super) fn report(
     if let Some(absolute) = absolute.as_ref().filter(|_| error.is_none()) {
         field.clone_from(absolute);
     }
-    let report = Report::new(fault.span, field, message);
+    let report = FindingBuilder::new(fault.span, field, message);
     // Undecodable fields are tracked by absolute path.
     let report = absolute
         .into_iter()
         .chain((provider.settings.in_text)(&fault.field))
-        .fold(report, Report::needs);
-    let report = if provider.checks.judge == Judge::Nobody {
+        .fold(report, FindingBuilder::needs);
+    let report = if provider.checks.judge == ValidatingComponent::Nobody {
         report.severity(Severity::Warning)
     } else {
         report
@@ -101,13 +110,13 @@ pub(super) fn capabilities(map: &Capabilities<'_>) -> String {
         format!(
             "{}: [{}]",
             *capability.name,
-            shown(capability.values.iter().map(|value| value.value))
+            join_truncated(capability.values.iter().map(|value| value.value))
         )
     };
-    format!("`{{{}}}`", shown(map.iter().map(one)))
+    format!("`{{{}}}`", join_truncated(map.iter().map(one)))
 }
 
-fn shown<T: AsRef<str>>(mut parts: impl Iterator<Item = T>) -> String {
+fn join_truncated<T: AsRef<str>>(mut parts: impl Iterator<Item = T>) -> String {
     let mut text = String::new();
     for (n, part) in parts.by_ref().take(SHOWN).enumerate() {
         if n > 0 {
@@ -132,18 +141,18 @@ pub(super) fn flavor(map: &Capabilities<'_>) -> String {
 
 /// The `providerConfig` entries along a path.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct At<'a> {
-    pub(super) image: Option<&'a Image<'a>>,
-    pub(super) version: Option<&'a Version<'a>>,
-    pub(super) flavor: Option<&'a Flavor<'a>>,
+pub(super) struct EnclosingEntries<'a> {
+    pub(super) image: Option<&'a ProviderImage<'a>>,
+    pub(super) version: Option<&'a ProviderVersion<'a>>,
+    pub(super) flavor: Option<&'a ProviderFlavor<'a>>,
 }
 
-impl At<'_> {
+impl EnclosingEntries<'_> {
     /// Describes the image or version, if the path is inside one.
     pub(super) fn name(&self) -> Option<String> {
         let version = self.version.map_or("", |version| *version.version);
         self.image.map(|image| {
-            self::version(Of {
+            self::version(ImageVersionName {
                 image: *image.name,
                 version,
             })
@@ -151,19 +160,22 @@ impl At<'_> {
     }
 
     /// The description as an ` of version ...` suffix, or an empty string.
-    pub(super) fn of(&self) -> String {
+    pub(super) fn owner_suffix(&self) -> String {
         self.name()
             .map_or_else(String::new, |name| format!(" of {name}"))
     }
 }
 
 /// The `providerConfig` entries along a path.
-pub(super) fn at<'a>(view: &ProvidedView<'a>, path: &FieldPath) -> At<'a> {
-    let mut at = At::default();
+pub(super) fn enclosing_entries<'a>(
+    view: &ProviderConfigView<'a>,
+    path: &FieldPath,
+) -> EnclosingEntries<'a> {
+    let mut at = EnclosingEntries::default();
     let Some(part) = &view.provided.part else {
         return at;
     };
-    let Some((index, rest)) = element(in_part(path), "machineImages") else {
+    let Some((index, rest)) = element(relative_steps(path), "machineImages") else {
         return at;
     };
     at.image = part.config.images.get(index);
@@ -179,21 +191,21 @@ pub(super) fn at<'a>(view: &ProvidedView<'a>, path: &FieldPath) -> At<'a> {
 }
 
 /// Whether an error is in a version that has flavors.
-pub(super) fn has_flavors(view: &ProvidedView<'_>, fault: &Fault<'_>) -> bool {
-    at(view, &fault.field)
+pub(super) fn has_flavors(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>) -> bool {
+    enclosing_entries(view, &fault.field)
         .version
         .is_some_and(|version| !version.flavors.is_empty())
 }
 
 /// The path relative to `providerConfig`. Extensions report either relative or absolute paths.
-fn in_part(path: &FieldPath) -> &[PathStep] {
+fn relative_steps(path: &FieldPath) -> &[PathStep] {
     path.after(["spec", "providerConfig"])
         .unwrap_or(path.steps())
 }
 
 /// The absolute path of the field `name` in the entry that contains `path`.
-pub(super) fn beside(path: &FieldPath, name: &str) -> FieldPath {
-    let steps = in_part(path);
+pub(super) fn sibling_path(path: &FieldPath, name: &str) -> FieldPath {
+    let steps = relative_steps(path);
     let is_index = |step: &PathStep| step.position().is_some();
     let entry = steps.iter().rposition(is_index).map_or(0, |at| at + 1);
     FieldPath::from("spec.providerConfig")
@@ -202,7 +214,7 @@ pub(super) fn beside(path: &FieldPath, name: &str) -> FieldPath {
 }
 
 /// Whether `providerConfig` lists the image, in which case it is not suggested for a typo.
-pub(super) fn part_has_image(view: &ProvidedView<'_>, name: &str) -> bool {
+pub(super) fn part_has_image(view: &ProviderConfigView<'_>, name: &str) -> bool {
     view.provided
         .part
         .as_ref()
@@ -210,7 +222,7 @@ pub(super) fn part_has_image(view: &ProvidedView<'_>, name: &str) -> bool {
 }
 
 /// Whether `providerConfig` lists the machine type.
-pub(super) fn part_has_machine_type(view: &ProvidedView<'_>, name: &str) -> bool {
+pub(super) fn part_has_machine_type(view: &ProviderConfigView<'_>, name: &str) -> bool {
     view.provided.part.as_ref().is_some_and(|part| {
         part.config
             .machine_types
@@ -220,7 +232,7 @@ pub(super) fn part_has_machine_type(view: &ProvidedView<'_>, name: &str) -> bool
 }
 
 /// A message suffix for an error path that ends in a nonexistent field, or an empty string.
-pub(super) fn misnomer(path: &FieldPath, real: &[&str]) -> String {
+pub(super) fn field_name_note(path: &FieldPath, real: &[&str]) -> String {
     let name = path.last_name();
     // A list index cannot be mistaken for a field name.
     if real.is_empty() || real.contains(&name) || path.is_element() {
@@ -231,7 +243,7 @@ pub(super) fn misnomer(path: &FieldPath, real: &[&str]) -> String {
 
 /// A message suffix for a `providerConfig` path whose indices refer to `spec.machineImages`, or an
 /// empty string.
-pub(super) fn core_position(path: &FieldPath) -> String {
+pub(super) fn index_note(path: &FieldPath) -> String {
     let below = path.after(["spec", "providerConfig", "machineImages"]);
     if below.is_some_and(|below| !below.is_empty()) {
         "; the indices in the path refer to `spec.machineImages`".to_owned()

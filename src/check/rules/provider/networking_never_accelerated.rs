@@ -1,9 +1,9 @@
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
 use crate::check::rules::provider::entry_path;
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::provider::azure::NETWORKING;
-use crate::gardener::provider::config::Version;
+use crate::gardener::provider::config::ProviderVersion;
 
 rule!(
     "provider/networking-never-accelerated",
@@ -14,7 +14,7 @@ rule!(
      defined."
 );
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = &view.provided.part else {
         return;
     };
@@ -28,7 +28,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     if !decides || view.vocabulary.is_empty() || view.vocabulary.get(NETWORKING).is_some() {
         return;
     }
-    let accelerated = |version: &Version<'_>| version.accelerated_networking.value == Some(true);
+    let accelerated =
+        |version: &ProviderVersion<'_>| version.accelerated_networking.value == Some(true);
     let images = part.config.images.iter().enumerate();
     let mut versions = images.flat_map(|(at, image)| {
         image
@@ -68,7 +69,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         messages::quoted(NETWORKING),
         view.title()
     );
-    let report = Report::new(span, path, message)
+    let report = FindingBuilder::new(span, path, message)
         .help(format!(
             "define `{{name: {NETWORKING}, values: [accelerated, basic]}}`, and set `[basic]` on \
              machine types without it"

@@ -4,13 +4,13 @@ use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
+use crate::check::rules::provider::availability::RegionAvailability;
 use crate::check::rules::provider::lost_in_merge;
-use crate::check::rules::provider::offered::Offered;
-use crate::check::rules::provider::unserved::{self, Cause};
+use crate::check::rules::provider::unserved::{self, LookupFailureKind};
 use crate::check::rules::provider::{COMPARISONS, names};
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
-use crate::gardener::matching::Version;
-use crate::gardener::provider::fault::{Missing, What};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use crate::gardener::matching::IndexedImageVersion;
+use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
 
 rule!(
     "provider/no-artifact",
@@ -25,9 +25,9 @@ const NAMED: usize = 3;
 
 /// Versions of one image without a provider image in the same regions, for the same machine types
 /// and cause.
-type Key<'a> = (usize, Vec<&'a str>, Vec<usize>, Cause);
+type MissingImageGroup<'a> = (usize, Vec<&'a str>, Vec<usize>, LookupFailureKind);
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     if view.undecodable.is_some() || view.provided.part.is_none() && view.parent.is_none() {
         return;
     }
@@ -43,12 +43,13 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         .map(MachineImageVersion::at)
         .collect_ordered();
     // `provider/lost-in-merge` reports entries that merging drops.
-    let mut refused = refused(view);
+    let mut refused = rejected_versions(view);
     refused.extend(lost_in_merge::versions(view));
-    let offered = Offered::new(view);
+    let offered = RegionAvailability::new(view);
     let mut left = COMPARISONS;
     let classes = unserved::classes(view);
-    let mut found: BTreeMap<Key<'_>, Vec<&Version<'_, '_>>> = BTreeMap::new();
+    let mut found: BTreeMap<MissingImageGroup<'_>, Vec<&IndexedImageVersion<'_, '_>>> =
+        BTreeMap::new();
     for version in view.matcher.versions() {
         let active = version
             .version
@@ -82,26 +83,28 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// The provider images that the webhook itself reports as missing.
-fn refused<'a>(view: &ProvidedView<'a>) -> BTreeSet<(&'a str, &'a str)> {
+fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'a str)> {
     let mut refused = BTreeSet::new();
     for fault in view.faults {
         match fault.what {
-            What::UnmappedVersion(key)
-            | What::UnmappedFlavor { of: key, .. }
-            | What::UnmappedArchitecture { of: key, .. }
-            | What::UnmappedRegion { of: key, .. }
-            | What::NoFormat(key)
-            | What::BothFormats(key)
-            | What::Missing(Missing::Regions(key)) => _ = refused.insert((key.image, key.version)),
-            What::Missing(Missing::Reference(_))
-            | What::NotOneReference { .. }
-            | What::ArtifactOutsideFlavors(_) => {
-                let at = names::at(view, &fault.field);
+            WebhookErrorKind::UnmappedVersion(key)
+            | WebhookErrorKind::UnmappedFlavor { of: key, .. }
+            | WebhookErrorKind::UnmappedArchitecture { of: key, .. }
+            | WebhookErrorKind::UnmappedRegion { of: key, .. }
+            | WebhookErrorKind::NoFormat(key)
+            | WebhookErrorKind::BothFormats(key)
+            | WebhookErrorKind::Missing(MissingProviderField::Regions(key)) => {
+                _ = refused.insert((key.image, key.version))
+            }
+            WebhookErrorKind::Missing(MissingProviderField::Reference(_))
+            | WebhookErrorKind::NotOneReference { .. }
+            | WebhookErrorKind::ArtifactOutsideFlavors(_) => {
+                let at = names::enclosing_entries(view, &fault.field);
                 if let (Some(image), Some(version)) = (at.image, at.version) {
                     refused.insert((*image.name, *version.version));
                 }
             }
-            What::UnmappedImage(key) => {
+            WebhookErrorKind::UnmappedImage(key) => {
                 let image = view
                     .core
                     .machine_images
@@ -120,12 +123,12 @@ fn refused<'a>(view: &ProvidedView<'a>) -> BTreeSet<(&'a str, &'a str)> {
 }
 
 fn report(
-    view: &ProvidedView<'_>,
+    view: &ProviderConfigView<'_>,
     regions: &[&str],
     classes: &[usize],
-    cause: Cause,
-    versions: &[&Version<'_, '_>],
-) -> Report {
+    cause: LookupFailureKind,
+    versions: &[&IndexedImageVersion<'_, '_>],
+) -> FindingBuilder {
     let classes: BTreeSet<usize> = classes.iter().copied().collect_ordered();
     let machines = view
         .matcher
@@ -137,7 +140,7 @@ fn report(
         .map(|machine| *machine.machine_type.name)
         .collect();
     let first = versions[0];
-    let names = messages::some(
+    let names = messages::quoted_short_list(
         versions.iter().map(|version| *version.version.version()),
         NAMED,
     );
@@ -146,12 +149,13 @@ fn report(
         several => format!(
             " in region{} {}",
             if several.len() == 1 { "" } else { "s" },
-            messages::some(several.iter().copied(), NAMED)
+            messages::quoted_short_list(several.iter().copied(), NAMED)
         ),
     };
     let why = describe_cause(view, cause, versions.len() == 1);
     // The webhook accepts a flavor without an architecture, which another rule reports.
-    let refused = view.provided.provider.lookup.judges_shoots && cause != Cause::NoArchitecture;
+    let refused =
+        view.provided.provider.lookup.judges_shoots && cause != LookupFailureKind::NoArchitecture;
     // Do not say "admitted" if the extension rejects the Shoot or the profile.
     let fits = match (refused || !view.faults.is_empty(), versions.len()) {
         (false, 1) => "is admitted for",
@@ -170,7 +174,7 @@ fn report(
         if versions.len() == 1 { "" } else { "s" },
         messages::quoted(*first.image.name),
         if machines.len() == 1 { "" } else { "s" },
-        messages::some(machines.iter().copied(), NAMED),
+        messages::quoted_short_list(machines.iter().copied(), NAMED),
     );
     // The indices refer to the effective profile.
     let spec = FieldPath::from(if view.parent.is_some() {
@@ -181,7 +185,7 @@ fn report(
     let images = spec.field("machineImages").index(first.image_index);
     let path = images.field("versions").index(first.version_index);
     let help = help_for(view, cause);
-    let mut report = Report::new(first.version.version().span, path, message).help(help);
+    let mut report = FindingBuilder::new(first.version.version().span, path, message).help(help);
     let config = &view.artifacts.config;
     let entry = config
         .images
@@ -205,42 +209,48 @@ fn report(
     report
 }
 
-fn help_for(view: &ProvidedView<'_>, cause: Cause) -> &'static str {
+fn help_for(view: &ProviderConfigView<'_>, cause: LookupFailureKind) -> &'static str {
     match cause {
-        Cause::Region => {
+        LookupFailureKind::Region => {
             "add a provider image for the region, or mark the machine types as unavailable there"
         }
-        Cause::Absent => "add the version to `providerConfig`, or remove it here",
-        Cause::Unnamed => "add its provider images to `providerConfig`, or remove the version",
-        Cause::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
+        LookupFailureKind::Absent => "add the version to `providerConfig`, or remove it here",
+        LookupFailureKind::Unnamed => {
+            "add its provider images to `providerConfig`, or remove the version"
+        }
+        LookupFailureKind::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
             "add a provider image for the architecture of the machine type"
         }
-        Cause::Incompatible => {
+        LookupFailureKind::Incompatible => {
             "add a provider image with the capabilities of the machine type, or remove the \
              flavor from the profile"
         }
-        Cause::Nameless => "set the image reference",
-        Cause::NoArchitecture => "set the architecture in `providerConfig`",
+        LookupFailureKind::Nameless => "set the image reference",
+        LookupFailureKind::NoArchitecture => "set the architecture in `providerConfig`",
     }
 }
 
-fn describe_cause(view: &ProvidedView<'_>, cause: Cause, is_single: bool) -> String {
+fn describe_cause(
+    view: &ProviderConfigView<'_>,
+    cause: LookupFailureKind,
+    is_single: bool,
+) -> String {
     let it = if is_single { "it" } else { "them" };
     match cause {
-        Cause::Absent => format!("`providerConfig` does not have {it}"),
-        Cause::Unnamed => messages::artifacts::names_none(it),
-        Cause::Region => format!("`providerConfig` has {it} in other regions only"),
-        Cause::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
+        LookupFailureKind::Absent => format!("`providerConfig` does not have {it}"),
+        LookupFailureKind::Unnamed => messages::artifacts::describe_unlisted(it),
+        LookupFailureKind::Region => format!("`providerConfig` has {it} in other regions only"),
+        LookupFailureKind::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
             "no `providerConfig` entry has the right architecture".to_owned()
         }
-        Cause::Incompatible => "no `providerConfig` flavor is compatible".to_owned(),
-        Cause::Nameless => if is_single {
+        LookupFailureKind::Incompatible => "no `providerConfig` flavor is compatible".to_owned(),
+        LookupFailureKind::Nameless => if is_single {
             "its image reference is empty"
         } else {
             "their image references are empty"
         }
         .to_owned(),
-        Cause::NoArchitecture => {
+        LookupFailureKind::NoArchitecture => {
             "the `providerConfig` entry has no architecture, so it matches no worker pool"
                 .to_owned()
         }

@@ -4,8 +4,8 @@ use crate::analysis::messages::bastion as bastion_messages;
 use crate::analysis::messages::{self, artifacts};
 use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::selection::names;
-use crate::check::rules::{ProvidedView, Report, Reporter};
-use crate::gardener::matching::{bastion, without};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter};
+use crate::gardener::matching::{regions_without_machine_type, select_bastion};
 use crate::gardener::provider::lookup::NoArtifact;
 
 rule!(
@@ -19,7 +19,7 @@ rule!(
 /// Maximum number of regions listed.
 const NAMED: usize = 3;
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     // Draw no conclusions from a `providerConfig` that the extension rejects.
     let readable = view.undecodable.is_none()
         && !view.item.unread.hides(&"spec.bastion".into())
@@ -28,7 +28,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let matcher = view.matcher;
-    let bastion = bastion(matcher, view.settings.now);
+    let bastion = select_bastion(matcher, view.settings.now);
     let (Some(machine), Some(chosen), Some(text)) = (
         bastion.machine,
         bastion.version,
@@ -49,7 +49,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     if name.span.is_elsewhere() && at.span.is_elsewhere() {
         return;
     }
-    let unavailable: BTreeSet<&str> = without(view.whole, *name)
+    let unavailable: BTreeSet<&str> = regions_without_machine_type(view.whole, *name)
         .map(|region| *region.name)
         .collect_ordered();
     let regions = view
@@ -74,7 +74,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             format!(
                 "in region{} {}",
                 names::plural(&answer.regions),
-                messages::some(answer.regions.iter().copied(), NAMED)
+                messages::quoted_short_list(answer.regions.iter().copied(), NAMED)
             )
         } else {
             "anywhere".to_owned()
@@ -82,9 +82,9 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         let message = format!(
             "no bastion can start {place}: Gardener selects {}, {}, for {}, but {}",
             names::versions(&[version]),
-            bastion_messages::by(chosen.by),
-            bastion_messages::machine_type(machine),
-            artifacts::reason(&why)
+            bastion_messages::describe_criterion(chosen.by),
+            bastion_messages::describe_machine_type(machine),
+            artifacts::describe_lookup_failure(&why)
         );
         let help = if text == written {
             "add the provider image, or choose a machine type and an image version in \
@@ -98,7 +98,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 messages::quoted(written)
             )
         };
-        let mut report = Report::new(at.span, names::version_path(version), message).help(help);
+        let mut report =
+            FindingBuilder::new(at.span, names::version_path(version), message).help(help);
         if let Some(region) = spans
             .iter()
             .find(|region| catalog.is_regional() && answer.regions.first() == Some(&region.value))

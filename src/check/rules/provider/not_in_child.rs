@@ -1,9 +1,9 @@
 use crate::base::model::version::Version;
-use crate::check::rules::{ProvidedView, Report};
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::check::rules::{FindingBuilder, ProviderConfigView};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
 use super::names;
-use super::unlisted::{self, Entry};
+use super::unlisted::{self, UnlistedEntry};
 
 rule!(
     "provider/not-in-child",
@@ -13,15 +13,19 @@ rule!(
     "A NamespacedCloudProfile's `providerConfig` maps an entry that the profile does not add."
 );
 
-pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, entry: Entry<'_>) -> Report {
+pub(super) fn report(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    entry: UnlistedEntry<'_>,
+) -> FindingBuilder {
     let near = match entry {
-        Entry::Version(key) => respelt(view, key),
-        Entry::Image(_) | Entry::MachineType(_) => entry.near(view),
+        UnlistedEntry::Version(key) => respelt(view, key),
+        UnlistedEntry::Image(_) | UnlistedEntry::MachineType(_) => entry.suggestion(view),
     };
     let message = format!(
         "`providerConfig` has {}, which `{}` of this NamespacedCloudProfile does not have: {} \
          rejects unused entries",
-        entry.what(),
+        entry.describe(),
         entry.list(),
         names::extension(view)
     );
@@ -29,7 +33,7 @@ pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, entry: Entry<'_
 }
 
 /// Finds a different spelling of the same version.
-fn respelt<'a>(view: &ProvidedView<'a>, key: Of<'_>) -> Option<&'a str> {
+fn respelt<'a>(view: &ProviderConfigView<'a>, key: ImageVersionName<'_>) -> Option<&'a str> {
     let parsed = Version::parse(key.version.strip_prefix('v').unwrap_or(key.version))?;
     let mut images = view.core.machine_images.iter();
     let versions = &images.find(|image| *image.name == key.image)?.versions;

@@ -1,7 +1,7 @@
-use crate::check::rules::{ProvidedView, Report};
-use crate::gardener::provider::fault::Fault;
+use crate::check::rules::{FindingBuilder, ProviderConfigView};
+use crate::gardener::provider::fault::WebhookError;
 
-use super::unlisted::{self, Entry};
+use super::unlisted::{self, UnlistedEntry};
 
 rule!(
     "provider/not-in-profile",
@@ -12,11 +12,15 @@ rule!(
      rejects this."
 );
 
-pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, entry: Entry<'_>) -> Report {
+pub(super) fn report(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    entry: UnlistedEntry<'_>,
+) -> FindingBuilder {
     let message = format!(
         "`providerConfig` has {}, which `{}` does not have",
-        entry.what(),
+        entry.describe(),
         entry.list()
     );
-    unlisted::report(view, fault, entry, entry.near(view), message)
+    unlisted::report(view, fault, entry, entry.suggestion(view), message)
 }

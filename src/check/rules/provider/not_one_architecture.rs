@@ -1,8 +1,8 @@
-use crate::check::rules::{ProvidedView, Report, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
 use crate::gardener::capability::ARCHITECTURE;
-use crate::gardener::provider::fault::Fault;
+use crate::gardener::provider::fault::WebhookError;
 
-use super::compared::Compared;
+use super::mapping_index::MappingIndex;
 use super::names;
 
 rule!(
@@ -15,12 +15,12 @@ rule!(
 
 /// Returns `None` for a flavor that the webhook copies into `spec.machineImages`.
 pub(super) fn report(
-    view: &ProvidedView<'_>,
-    compared: &Compared<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    compared: &MappingIndex<'_>,
+    fault: &WebhookError<'_>,
     count: usize,
-) -> Option<Report> {
-    let at = names::at(view, &fault.field);
+) -> Option<FindingBuilder> {
+    let at = names::enclosing_entries(view, &fault.field);
     if compared.is_copied(at.flavor) {
         return None;
     }
@@ -29,10 +29,10 @@ pub(super) fn report(
         count => format!("has {count} architectures"),
     };
     let architectures = view.vocabulary.architectures();
-    let all = messages::all(architectures.iter().map(|value| value.value));
+    let all = messages::quoted_list(architectures.iter().map(|value| value.value));
     let message = format!(
         "a flavor{} {says}: it represents one provider image, so it must have exactly one of {all}",
-        at.of()
+        at.owner_suffix()
     );
     let help = if count == 0 {
         "add the provider image's `architecture` to its `capabilities`"

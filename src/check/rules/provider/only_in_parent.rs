@@ -1,5 +1,5 @@
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::fault::Fault;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::fault::WebhookError;
 
 use super::names;
 
@@ -13,25 +13,29 @@ rule!(
     Part
 );
 
-pub(super) fn field(view: &ProvidedView<'_>, fault: &Fault<'_>, field: &str) -> Report {
+pub(super) fn field(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    field: &str,
+) -> FindingBuilder {
     report(view, fault, &messages::quoted(field)).help("remove it here")
 }
 
 /// Reports fields other than `machineImages` and those in `allowed`.
 pub(super) fn fields(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
     fields: &[&str],
     allowed: &[&str],
-) -> Report {
+) -> FindingBuilder {
     let allowed = ["machineImages"].iter().chain(allowed).copied();
-    report(view, fault, &messages::all(fields.iter().copied())).help(format!(
+    report(view, fault, &messages::quoted_list(fields.iter().copied())).help(format!(
         "remove everything but {} here",
-        messages::all(allowed)
+        messages::quoted_list(allowed)
     ))
 }
 
-fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, what: &str) -> Report {
+fn report(view: &ProviderConfigView<'_>, fault: &WebhookError<'_>, what: &str) -> FindingBuilder {
     let message = format!(
         "{} reads {what} only from the parent {}: a NamespacedCloudProfile must not set it",
         names::extension(view),

@@ -2,8 +2,8 @@ use crate::base::model::cloudprofile::{Flavor, MachineImageVersion};
 use crate::base::model::path::Path;
 use crate::base::source::Span;
 use crate::check::rules::provider::names;
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
-use crate::gardener::capability::{Layout, Row};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use crate::gardener::capability::{BitLayout, CapabilityRow};
 
 rule!(
     "provider/overwritten-flavors",
@@ -16,9 +16,9 @@ rule!(
 /// Maximum number of flavors listed.
 const SHOWN: usize = 4;
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(mutated) = view.mutated else { return };
-    let layout = Layout::new(view.vocabulary);
+    let layout = BitLayout::new(view.vocabulary);
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
     for (index, (written, effective)) in view
@@ -79,7 +79,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 messages::quoted(*before.version()),
                 messages::quoted(*written.name),
             );
-            let mut report = Report::new(
+            let mut report = FindingBuilder::new(
                 before.capability_flavors.span,
                 path.field("capabilityFlavors"),
                 message,
@@ -100,7 +100,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 /// Labels the differences between the written and effective flavors, comparing each unmatched
 /// flavor with the most similar one.
 fn differences(
-    layout: &Layout<'_>,
+    layout: &BitLayout<'_>,
     before: &MachineImageVersion<'_>,
     after: &MachineImageVersion<'_>,
 ) -> Vec<(Span, String)> {
@@ -146,7 +146,7 @@ fn compare(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, 
             .iter()
             .find(|other| *other.name == *capability.name)
         else {
-            let near = messages::near(
+            let near = messages::closest_match(
                 *capability.name,
                 other.capabilities.iter().map(|other| *other.name),
             );
@@ -160,7 +160,8 @@ fn compare(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, 
         };
         let has = |value: &str| same.values.iter().any(|other| other.value == value);
         for value in capability.values.iter().filter(|value| !has(value.value)) {
-            let near = messages::near(value.value, same.values.iter().map(|value| value.value));
+            let near =
+                messages::closest_match(value.value, same.values.iter().map(|value| value.value));
             labels.push((
                 value.span,
                 format!(
@@ -214,8 +215,8 @@ fn is_replaced(before: &MachineImageVersion<'_>, after: &MachineImageVersion<'_>
     places(before) != places(after)
 }
 
-fn rows<'t>(layout: &Layout<'t>, version: &MachineImageVersion<'t>) -> Vec<Row<'t>> {
-    let mut rows: Vec<Row<'t>> = version
+fn rows<'t>(layout: &BitLayout<'t>, version: &MachineImageVersion<'t>) -> Vec<CapabilityRow<'t>> {
+    let mut rows: Vec<CapabilityRow<'t>> = version
         .capability_flavors
         .iter()
         .map(|flavor| layout.row(&flavor.capabilities))

@@ -1,18 +1,18 @@
 //! Iterates over a version's region mappings in both formats. Paths are built only for findings.
 
 use crate::base::model::path::FieldPath;
-use crate::gardener::provider::config::{RegionMapping, Version};
+use crate::gardener::provider::config::{ProviderVersion, RegionMapping};
 
 /// The position of a region mapping within its version.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Place {
+pub(super) struct MappingPosition {
     /// The flavor index, or `None` in the legacy format.
     pub(super) flavor: Option<usize>,
     /// The position in the list.
     pub(super) index: usize,
 }
 
-impl Place {
+impl MappingPosition {
     /// The mapping's path, given that of its version.
     pub(super) fn below(self, version: FieldPath) -> FieldPath {
         let owner = match self.flavor {
@@ -25,11 +25,11 @@ impl Place {
 
 /// All region mappings of a version.
 pub(super) fn all<'v, 't>(
-    version: &'v Version<'t>,
-) -> impl Iterator<Item = (Place, &'v RegionMapping<'t>)> {
+    version: &'v ProviderVersion<'t>,
+) -> impl Iterator<Item = (MappingPosition, &'v RegionMapping<'t>)> {
     version.region_lists().flat_map(|(flavor, list)| {
         list.iter()
             .enumerate()
-            .map(move |(index, mapping)| (Place { flavor, index }, mapping))
+            .map(move |(index, mapping)| (MappingPosition { flavor, index }, mapping))
     })
 }

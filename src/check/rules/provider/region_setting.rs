@@ -3,10 +3,10 @@
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::FieldPath;
-use crate::check::rules::ProvidedView;
+use crate::check::rules::ProviderConfigView;
 
 #[derive(Debug)]
-pub(super) struct List<'t> {
+pub(super) struct RegionalSettings<'t> {
     pub(super) name: &'t str,
     pub(super) path: FieldPath,
     /// The index and region of each entry that has one.
@@ -14,7 +14,7 @@ pub(super) struct List<'t> {
 }
 
 /// Returns the per-region lists in `providerConfig` and its `constraints`.
-pub(super) fn lists<'t>(view: &ProvidedView<'t>) -> Vec<List<'t>> {
+pub(super) fn lists<'t>(view: &ProviderConfigView<'t>) -> Vec<RegionalSettings<'t>> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let part = Cursor::new(tree, text, view.item.object.node)
         .field("spec")
@@ -35,7 +35,7 @@ pub(super) fn lists<'t>(view: &ProvidedView<'t>) -> Vec<List<'t>> {
                 .filter(|(_, region)| !region.is_empty())
                 .collect();
             if !entries.is_empty() {
-                all.push(List {
+                all.push(RegionalSettings {
                     name,
                     path: FieldPath::from(path).field(name),
                     entries,

@@ -4,7 +4,7 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::{region_setting, unknown_region};
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule!(
     "provider/region-without-setting",
@@ -17,7 +17,7 @@ rule!(
 /// Maximum number of regions listed.
 const NAMED: usize = 5;
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = view
         .provided
         .part
@@ -66,7 +66,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         };
         let message = format!(
             "region{plural} {} {verb} not in `{}`: {}",
-            messages::some(lacking.iter().map(|region| *region.name), NAMED),
+            messages::quoted_short_list(lacking.iter().map(|region| *region.name), NAMED),
             list.name,
             list.lack
         );
@@ -74,7 +74,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             Some(field) => format!("add an entry for each region, or set `{field}` for all others"),
             None => "add an entry for each region".to_owned(),
         };
-        let report = Report::new(
+        let report = FindingBuilder::new(
             part.cursor.field(list.name).at(),
             FieldPath::from("spec.providerConfig").field(list.name),
             message,
@@ -89,7 +89,11 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn check_floating_pools(view: &ProvidedView<'_>, config: Cursor<'_>, reporter: &mut Reporter<'_>) {
+fn check_floating_pools(
+    view: &ProviderConfigView<'_>,
+    config: Cursor<'_>,
+    reporter: &mut Reporter<'_>,
+) {
     let pools = config.field("constraints").field("floatingPools");
     let regions = pools.list(|pool| *pool.field("region").string());
     let served: BTreeSet<&str> = regions.iter().copied().collect_ordered();
@@ -104,7 +108,7 @@ fn check_floating_pools(view: &ProvidedView<'_>, config: Cursor<'_>, reporter: &
                 messages::quoted(*region)
             );
             reporter.report(
-                Report::new(
+                FindingBuilder::new(
                     pools.at(),
                     "spec.providerConfig.constraints.floatingPools",
                     message,

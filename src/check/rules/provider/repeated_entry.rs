@@ -1,13 +1,13 @@
 use std::collections::BTreeMap;
 
 use crate::base::source::Span;
-use crate::base::yaml::is_same;
+use crate::base::yaml::strings_equal;
 use crate::check::rules::provider::lost_in_merge;
-use crate::check::rules::provider::region_mapping::Place;
+use crate::check::rules::provider::region_mapping::MappingPosition;
 use crate::check::rules::provider::{entry_path, image_path};
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::provider::config::{ArchitectureAt, RegionMapping};
-use crate::gardener::provider::lookup::{Entries, Way};
+use crate::gardener::provider::lookup::{EntrySelection, LookupStrategy};
 
 rule!(
     "provider/repeated-entry",
@@ -20,22 +20,22 @@ rule!(
 /// Region lists up to this length are checked pairwise, which avoids allocating.
 const FEW: usize = 32;
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = &view.provided.part else {
         return;
     };
     // Other providers either reject duplicates or consistently use the first.
-    if !matches!(view.provided.provider.lookup.way, Way::Flavors) {
+    if !matches!(view.provided.provider.lookup.way, LookupStrategy::Flavors) {
         return;
     }
     let fields = &view.provided.provider.fields;
     let counts = match view.provided.provider.lookup.entries {
-        Entries::Merged => "worker pools use the flavors of all entries",
-        Entries::First | Entries::FirstInAFormat => "worker pools use the first",
+        EntrySelection::Merged => "worker pools use the flavors of all entries",
+        EntrySelection::First | EntrySelection::FirstInAFormat => "worker pools use the first",
     };
     let image_counts = match view.provided.provider.lookup.entries {
-        Entries::Merged => "worker pools use the first with matching flavors",
-        Entries::First | Entries::FirstInAFormat => {
+        EntrySelection::Merged => "worker pools use the first with matching flavors",
+        EntrySelection::First | EntrySelection::FirstInAFormat => {
             "worker pools use the first that lists their version"
         }
     };
@@ -49,7 +49,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                  last, and {image_counts}",
                 messages::quoted(*image.name)
             );
-            let report = Report::new(image.name.span, image_path(at), message).value(*image.name);
+            let report =
+                FindingBuilder::new(image.name.span, image_path(at), message).value(*image.name);
             reporter.report(
                 report
                     .also(first, "first listed here")
@@ -85,8 +86,9 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                     messages::quoted(*version.version),
                     messages::quoted(*image.name)
                 );
-                let report = Report::new(version.version.span, entry_path(at, index), message)
-                    .value(*version.version);
+                let report =
+                    FindingBuilder::new(version.version.span, entry_path(at, index), message)
+                        .value(*version.version);
                 reporter.report(
                     report
                         .also(first, "first listed here")
@@ -112,7 +114,7 @@ fn repeated(
             let before = &regions[..at];
             !before
                 .iter()
-                .any(|other| is_same(*other.name, *region.name))
+                .any(|other| strings_equal(*other.name, *region.name))
         })
     };
     if regions.len() <= FEW && names_differ() {
@@ -140,9 +142,9 @@ fn repeated(
                     messages::quoted(*region.name),
                     messages::quoted(region.architecture())
                 );
-                let report = Report::new(
+                let report = FindingBuilder::new(
                     region.name.span,
-                    Place { flavor, index }
+                    MappingPosition { flavor, index }
                         .below(entry_path(entry.0, entry.1))
                         .field("name"),
                     message,

@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{ProvidedView, Report, messages};
-use crate::gardener::provider::fault::Fault;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
+use crate::gardener::provider::fault::WebhookError;
 
 use super::names;
 
@@ -14,11 +14,11 @@ rule!(
 );
 
 pub(super) fn repeated(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
     value: &str,
     first: Option<Span>,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "duplicate entry for {}: {} requires unique entries",
         messages::quoted(value),
@@ -39,11 +39,11 @@ pub(super) fn repeated(
 }
 
 pub(super) fn several_defaults(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
     purpose: &str,
     first: Span,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "several load balancer classes are marked as {purpose} by purpose or name: {} allows only one",
         names::extension(view)

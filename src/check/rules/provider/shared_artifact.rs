@@ -3,10 +3,10 @@ use std::collections::btree_map::Entry;
 
 use crate::base::model::cursor::Spanned;
 use crate::check::rules::provider::entry_path;
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
-use crate::gardener::capability::{ARCHITECTURE, written};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::provider::config::{
-    ArchitectureAt, Flavor, Reference, RegionMapping, Version,
+    ArchitectureAt, ImageReference, ProviderFlavor, ProviderVersion, RegionMapping,
 };
 
 rule!(
@@ -18,16 +18,16 @@ rule!(
 );
 
 /// The field name, value and architecture of an image reference.
-type Named<'t> = (&'static str, Spanned<&'t str>, &'t str);
+type ArchitectureReference<'t> = (&'static str, Spanned<&'t str>, &'t str);
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = &view.provided.part else {
         return;
     };
     let mut known: BTreeMap<(&str, &str), (&str, Spanned<&str>)> = BTreeMap::new();
     for (at, image) in part.config.images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
-            for (field, artifact, architecture) in named(view, version) {
+            for (field, artifact, architecture) in image_references(view, version) {
                 let first = match known.entry((field, *artifact)) {
                     Entry::Vacant(free) => {
                         free.insert((architecture, artifact));
@@ -46,7 +46,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                     messages::quoted(first.0),
                 );
                 reporter.report(
-                    Report::new(artifact.span, entry_path(at, index), message)
+                    FindingBuilder::new(artifact.span, entry_path(at, index), message)
                         .value(*artifact)
                         .also(
                             first.1.span,
@@ -60,11 +60,14 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Returns the version's image references that have a single architecture.
-fn named<'t>(view: &ProvidedView<'t>, version: &Version<'t>) -> Vec<Named<'t>> {
+fn image_references<'t>(
+    view: &ProviderConfigView<'t>,
+    version: &ProviderVersion<'t>,
+) -> Vec<ArchitectureReference<'t>> {
     let fields = &view.provided.provider.fields;
     let mut all = Vec::new();
     let mut add =
-        |references: &[Reference<'t>],
+        |references: &[ImageReference<'t>],
          regions: &[RegionMapping<'t>],
          architecture_for: &dyn Fn(Option<&RegionMapping<'t>>) -> Option<&'t str>| {
             let version_references = references
@@ -99,11 +102,11 @@ fn named<'t>(view: &ProvidedView<'t>, version: &Version<'t>) -> Vec<Named<'t>> {
 }
 
 /// The only architecture of a flavor.
-fn architecture<'t>(view: &ProvidedView<'t>, flavor: &Flavor<'t>) -> Option<&'t str> {
+fn architecture<'t>(view: &ProviderConfigView<'t>, flavor: &ProviderFlavor<'t>) -> Option<&'t str> {
     let values = view
         .vocabulary
         .defaulted(&flavor.capabilities, ARCHITECTURE)
-        .unwrap_or_else(|| written(&flavor.capabilities, ARCHITECTURE));
+        .unwrap_or_else(|| declared_values(&flavor.capabilities, ARCHITECTURE));
     match values {
         [only] => Some(only.value),
         _ => None,

@@ -1,6 +1,6 @@
 use crate::check::rules::provider::names;
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
-use crate::gardener::provider::fault::{Fault, Missing, What};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use crate::gardener::provider::fault::{MissingProviderField, WebhookError, WebhookErrorKind};
 
 rule!(
     "provider/unchecked-in-child",
@@ -11,7 +11,7 @@ rule!(
      in a CloudProfile."
 );
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let (Some(part), Some(_), None) = (&view.provided.part, view.parent, &view.undecodable) else {
         return;
     };
@@ -27,37 +27,40 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             "{what}: {} rejects that in a CloudProfile, but accepts it in a NamespacedCloudProfile",
             names::extension(view)
         );
-        reporter.report(Report::new(fault.span, fault.field, message).help(help));
+        reporter.report(FindingBuilder::new(fault.span, fault.field, message).help(help));
     }
 }
 
 /// Returns the message and help for an error.
 #[allow(clippy::too_many_lines, reason = "one exhaustive dispatch table")]
-fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'static str)> {
+fn mistake(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+) -> Option<(String, &'static str)> {
     Some(match fault.what {
-        What::Missing(Missing::Name(_)) => (
+        WebhookErrorKind::Missing(MissingProviderField::Name(_)) => (
             "an image has no name, so it is never used".to_owned(),
             "set `name`",
         ),
-        What::Missing(Missing::Versions(image)) => (
+        WebhookErrorKind::Missing(MissingProviderField::Versions(image)) => (
             format!(
                 "image {} has no versions here, so the entry has no effect",
                 messages::quoted(image)
             ),
             "list its versions, or remove it",
         ),
-        What::Missing(Missing::Version) => (
+        WebhookErrorKind::Missing(MissingProviderField::Version) => (
             "an entry has no version, so it is never used".to_owned(),
             "set `version`",
         ),
-        What::Missing(Missing::Reference(field)) => (
+        WebhookErrorKind::Missing(MissingProviderField::Reference(field)) => (
             format!(
                 "`{field}` is missing or empty, so workers get no container image from this entry"
             ),
             "set the container image",
         ),
-        What::ArtifactOutsideFlavors(key)
-            if names::at(view, &fault.field)
+        WebhookErrorKind::ArtifactOutsideFlavors(key)
+            if names::enclosing_entries(view, &fault.field)
                 .version
                 .is_some_and(|version| !version.flavors.is_empty()) =>
         {
@@ -69,12 +72,12 @@ fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'stat
                 "remove `image`",
             )
         }
-        What::ArtifactOutsideFlavors(key) => (
+        WebhookErrorKind::ArtifactOutsideFlavors(key) => (
             format!(
                 "`image` of {} becomes a flavor that matches everything, so {} machine types all \
                  get the same container image",
                 names::version(key),
-                messages::all(
+                messages::quoted_list(
                     view.vocabulary
                         .architectures()
                         .iter()
@@ -83,7 +86,7 @@ fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'stat
             ),
             "write `capabilityFlavors` with an image for each architecture",
         ),
-        What::FlavorsWithoutVocabulary(key) => (
+        WebhookErrorKind::FlavorsWithoutVocabulary(key) => (
             format!(
                 "the parent defines no capabilities, so only the first flavor's image of {} is \
                  kept",
@@ -91,14 +94,14 @@ fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'stat
             ),
             "write `image` instead of flavors",
         ),
-        What::UnregisteredCapability(name) => (
+        WebhookErrorKind::UnregisteredCapability(name) => (
             format!(
                 "the parent does not define capability {}",
                 messages::quoted(name)
             ),
             "remove the capability, or use one that the parent has",
         ),
-        What::UnregisteredValue { capability, value } => (
+        WebhookErrorKind::UnregisteredValue { capability, value } => (
             format!(
                 "the parent does not define value {} of capability {}",
                 messages::quoted(value),
@@ -106,7 +109,7 @@ fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'stat
             ),
             "use a value that the parent has",
         ),
-        What::NotOneArchitecture { count } => (
+        WebhookErrorKind::NotOneArchitecture { count } => (
             format!(
                 "a flavor has {count} architectures instead of one, so it also matches machines \
                  that cannot boot its image"
@@ -114,53 +117,53 @@ fn mistake(view: &ProvidedView<'_>, fault: &Fault<'_>) -> Option<(String, &'stat
             "write a flavor for each architecture",
         ),
         // No extension restricts these checks to CloudProfiles.
-        What::Missing(
-            Missing::Config
-            | Missing::Images
-            | Missing::Regions(_)
-            | Missing::Value(_)
-            | Missing::Filled(_)
-            | Missing::OneOf(_),
+        WebhookErrorKind::Missing(
+            MissingProviderField::Config
+            | MissingProviderField::Images
+            | MissingProviderField::Regions(_)
+            | MissingProviderField::Value(_)
+            | MissingProviderField::Filled(_)
+            | MissingProviderField::OneOf(_),
         )
-        | What::BothFormats(_)
-        | What::NoFormat(_)
-        | What::ArchitectureOutsideCapabilities(_)
-        | What::UnknownArchitecture(_)
-        | What::UnmappedImage(_)
-        | What::UnmappedVersion(_)
-        | What::UnmappedFlavor { .. }
-        | What::UnmappedArchitecture { .. }
-        | What::UnmappedRegion { .. }
-        | What::ExcessFlavor { .. }
-        | What::ExcessArchitecture { .. }
-        | What::InParent(_)
-        | What::ImageNotInChild(_)
-        | What::VersionNotInChild(_)
-        | What::OnlyInParent { .. }
-        | What::OnlyImages { .. }
-        | What::MachineTypeInParent(_)
-        | What::MachineTypeNotInChild(_)
-        | What::NotOneReference { .. }
-        | What::Malformed { .. }
-        | What::Negative(_)
-        | What::Repeated { .. }
-        | What::NotAllowed { .. }
-        | What::TooLong { .. }
-        | What::Exclusive { .. }
-        | What::SeveralDefaults { .. }
-        | What::NotKnown { .. }
-        | What::Empty(_)
-        | What::TooMany { .. }
-        | What::NotPositive(_)
-        | What::RepeatedVersion(_)
-        | What::NotAZone { .. }
-        | What::IsolationRemoved { .. }
-        | What::CountChanged { .. }
-        | What::Changed { .. }
-        | What::ImageNotInProfile(_)
-        | What::VersionNotInProfile(_)
-        | What::VersionsNotMapped { .. }
-        | What::MachineTypeNotInProfile(_)
-        | What::SeveralZones { .. } => return None,
+        | WebhookErrorKind::BothFormats(_)
+        | WebhookErrorKind::NoFormat(_)
+        | WebhookErrorKind::ArchitectureOutsideCapabilities(_)
+        | WebhookErrorKind::UnknownArchitecture(_)
+        | WebhookErrorKind::UnmappedImage(_)
+        | WebhookErrorKind::UnmappedVersion(_)
+        | WebhookErrorKind::UnmappedFlavor { .. }
+        | WebhookErrorKind::UnmappedArchitecture { .. }
+        | WebhookErrorKind::UnmappedRegion { .. }
+        | WebhookErrorKind::ExcessFlavor { .. }
+        | WebhookErrorKind::ExcessArchitecture { .. }
+        | WebhookErrorKind::InParent(_)
+        | WebhookErrorKind::ImageNotInChild(_)
+        | WebhookErrorKind::VersionNotInChild(_)
+        | WebhookErrorKind::OnlyInParent { .. }
+        | WebhookErrorKind::OnlyImages { .. }
+        | WebhookErrorKind::MachineTypeInParent(_)
+        | WebhookErrorKind::MachineTypeNotInChild(_)
+        | WebhookErrorKind::NotOneReference { .. }
+        | WebhookErrorKind::Malformed { .. }
+        | WebhookErrorKind::Negative(_)
+        | WebhookErrorKind::Repeated { .. }
+        | WebhookErrorKind::NotAllowed { .. }
+        | WebhookErrorKind::TooLong { .. }
+        | WebhookErrorKind::Exclusive { .. }
+        | WebhookErrorKind::SeveralDefaults { .. }
+        | WebhookErrorKind::NotKnown { .. }
+        | WebhookErrorKind::Empty(_)
+        | WebhookErrorKind::TooMany { .. }
+        | WebhookErrorKind::NotPositive(_)
+        | WebhookErrorKind::RepeatedVersion(_)
+        | WebhookErrorKind::NotAZone { .. }
+        | WebhookErrorKind::IsolationRemoved { .. }
+        | WebhookErrorKind::CountChanged { .. }
+        | WebhookErrorKind::Changed { .. }
+        | WebhookErrorKind::ImageNotInProfile(_)
+        | WebhookErrorKind::VersionNotInProfile(_)
+        | WebhookErrorKind::VersionsNotMapped { .. }
+        | WebhookErrorKind::MachineTypeNotInProfile(_)
+        | WebhookErrorKind::SeveralZones { .. } => return None,
     })
 }

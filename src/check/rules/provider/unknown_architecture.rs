@@ -1,8 +1,8 @@
 use crate::base::model::cursor::Spanned;
 use crate::check::rules::capability::architecture;
-use crate::check::rules::{ProvidedView, Report, edit, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, edit, messages};
 use crate::gardener::capability::ARCHITECTURES;
-use crate::gardener::provider::fault::Fault;
+use crate::gardener::provider::fault::WebhookError;
 
 use super::names;
 
@@ -15,13 +15,17 @@ rule!(
     Part
 );
 
-pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, value: &str) -> Option<Report> {
+pub(super) fn report(
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    value: &str,
+) -> Option<FindingBuilder> {
     // Core validation reports architectures in `spec.machineImages`.
     if fault.field.after(["spec", "machineImages"]).is_some() {
         return None;
     }
     let near = architecture::near(value);
-    let owner = names::at(view, &fault.field).of();
+    let owner = names::enclosing_entries(view, &fault.field).owner_suffix();
     let message = format!(
         "Gardener does not support architecture {}{owner}, so this provider image is never used",
         messages::quoted(value)
@@ -29,7 +33,7 @@ pub(super) fn report(view: &ProvidedView<'_>, fault: &Fault<'_>, value: &str) ->
     let help = format!(
         "{}the architectures are {}",
         messages::did_you_mean(near),
-        messages::all(ARCHITECTURES)
+        messages::quoted_list(ARCHITECTURES)
     );
     let report = names::report(view, fault, message).value(value).help(help);
     let old = Spanned::new(value, fault.span);

@@ -2,13 +2,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
-use crate::base::model::near::is_place_slip;
 use crate::base::model::path::FieldPath;
+use crate::base::model::spelling::is_place_slip;
 use crate::base::ordering::{CollectOrdered as _, Order as _};
 use crate::base::source::Span;
-use crate::base::yaml::is_same;
+use crate::base::yaml::strings_equal;
 use crate::check::rules::provider::{entry_path, region_mapping, region_setting};
-use crate::check::rules::{ProvidedView, Report, Reporter, edit, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, edit, messages};
 
 rule!(
     "provider/unknown-region",
@@ -21,7 +21,7 @@ rule!(
 /// Maximum number of regions listed.
 const NAMED: usize = 5;
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = &view.provided.part else {
         return;
     };
@@ -35,7 +35,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     // Each region name with its first location and count.
-    let mut found: Vec<(&str, Found)> = Vec::new();
+    let mut found: Vec<(&str, RegionOccurrences)> = Vec::new();
     let mut positions: BTreeMap<&str, usize> = BTreeMap::new();
     // Fast path: lists usually repeat the same regions in the same order.
     let mut next = 0;
@@ -43,11 +43,13 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         for (index, version) in image.versions.iter().enumerate() {
             for (place, mapping) in region_mapping::all(version) {
                 let name = *mapping.name;
-                let expected = found.get(next).filter(|(known, _)| is_same(known, name));
+                let expected = found
+                    .get(next)
+                    .filter(|(known, _)| strings_equal(known, name));
                 let position = match expected {
                     Some(_) => next,
                     None => *positions.entry(name).or_insert_with(|| {
-                        let occurrences = Found {
+                        let occurrences = RegionOccurrences {
                             span: mapping.name.span,
                             path: place.below(entry_path(at, index)).field("name"),
                             count: 0,
@@ -63,7 +65,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             }
         }
     }
-    let mapped: BTreeMap<&str, Found> = found.into_iter().collect_ordered();
+    let mapped: BTreeMap<&str, RegionOccurrences> = found.into_iter().collect_ordered();
     misspelt_settings(view, reporter);
     let names: BTreeSet<&str> = mapped.keys().copied().collect_ordered();
     let mut foreign = Vec::new();
@@ -71,7 +73,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         .into_iter()
         .filter(|(name, _)| !name.is_empty() && !known.contains(name))
     {
-        match meant(name, &known, &names) {
+        match intended_region(name, &known, &names) {
             Some(near) => reporter.report(misspelt_mapping(view, name, near, &found)),
             None => foreign.push((name, found)),
         }
@@ -80,7 +82,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     foreign.order_by_key(|(_, found)| found.span);
     if let Some((name, first)) = foreign.first() {
         let entries: usize = foreign.iter().map(|(_, found)| found.count).sum();
-        let names = messages::some(foreign.iter().map(|(name, _)| *name), NAMED);
+        let names = messages::quoted_short_list(foreign.iter().map(|(name, _)| *name), NAMED);
         let (plural, verb) = if foreign.len() == 1 {
             ("", "is")
         } else {
@@ -97,7 +99,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 )
             }
         );
-        let report = Report::new(first.span, &first.path, message)
+        let report = FindingBuilder::new(first.span, &first.path, message)
             .value(name)
             .severity(Severity::Note);
         reporter.report(
@@ -110,13 +112,17 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Suggests the intended region. Region names are similar, so only those without an entry are
 /// candidates.
-fn meant<'n>(name: &str, known: &BTreeSet<&'n str>, mapped: &BTreeSet<&str>) -> Option<&'n str> {
+fn intended_region<'n>(
+    name: &str,
+    known: &BTreeSet<&'n str>,
+    mapped: &BTreeSet<&str>,
+) -> Option<&'n str> {
     let same = known
         .iter()
         .find(|region| region.eq_ignore_ascii_case(name))
         .copied();
     same.or_else(|| {
-        messages::near(
+        messages::closest_match(
             name,
             known
                 .iter()
@@ -128,8 +134,8 @@ fn meant<'n>(name: &str, known: &BTreeSet<&'n str>, mapped: &BTreeSet<&str>) -> 
 
 /// Maps the misspelled regions in a settings list to the intended ones.
 pub(super) fn misspelt<'a>(
-    view: &ProvidedView<'a>,
-    list: &region_setting::List<'a>,
+    view: &ProviderConfigView<'a>,
+    list: &region_setting::RegionalSettings<'a>,
 ) -> BTreeMap<&'a str, &'a str> {
     let known: BTreeSet<&str> = view
         .whole
@@ -147,14 +153,14 @@ pub(super) fn misspelt<'a>(
         .filter_map(|name| {
             Some((
                 name,
-                meant(name, &known, &named).filter(|near| is_place_slip(name, near))?,
+                intended_region(name, &known, &named).filter(|near| is_place_slip(name, near))?,
             ))
         })
         .collect_ordered()
 }
 
 /// Reports only definite typos, because a settings list may cover all of a cloud's regions.
-fn misspelt_settings(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn misspelt_settings(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     for list in region_setting::lists(view) {
         let typos = misspelt(view, &list);
         for (index, region) in &list.entries {
@@ -173,7 +179,7 @@ fn misspelt_settings(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 messages::quoted(name),
                 list.name
             );
-            let report = Report::new(
+            let report = FindingBuilder::new(
                 region.span,
                 list.path.clone().index(*index).field("region"),
                 message,
@@ -184,13 +190,17 @@ fn misspelt_settings(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 messages::did_you_mean(Some(near))
             ));
             let report = edit::write_instead(report, view.item.text, *region, Some(near));
-            reporter.report(beside(view, report, near));
+            reporter.report(label_region(view, report, near));
         }
     }
 }
 
 /// Labels the intended region.
-fn beside(view: &ProvidedView<'_>, report: Report, near: &str) -> Report {
+fn label_region(
+    view: &ProviderConfigView<'_>,
+    report: FindingBuilder,
+    near: &str,
+) -> FindingBuilder {
     match view
         .whole
         .regions
@@ -203,13 +213,18 @@ fn beside(view: &ProvidedView<'_>, report: Report, near: &str) -> Report {
 }
 
 /// The first location of a region name, and its number of occurrences.
-struct Found {
+struct RegionOccurrences {
     span: Span,
     path: FieldPath,
     count: usize,
 }
 
-fn misspelt_mapping(view: &ProvidedView<'_>, name: &str, near: &str, found: &Found) -> Report {
+fn misspelt_mapping(
+    view: &ProviderConfigView<'_>,
+    name: &str,
+    near: &str,
+    found: &RegionOccurrences,
+) -> FindingBuilder {
     let more = if found.count > 1 {
         format!(" (used {} times in `providerConfig`)", found.count)
     } else {
@@ -228,7 +243,7 @@ fn misspelt_mapping(view: &ProvidedView<'_>, name: &str, near: &str, found: &Fou
             messages::quoted(name)
         )
     };
-    let report = Report::new(found.span, &found.path, message)
+    let report = FindingBuilder::new(found.span, &found.path, message)
         .value(name)
         .help(format!(
             "{}remove the entry, or add the region to the profile",
@@ -240,5 +255,5 @@ fn misspelt_mapping(view: &ProvidedView<'_>, name: &str, near: &str, found: &Fou
     } else {
         report
     };
-    beside(view, report, near)
+    label_region(view, report, near)
 }

@@ -1,7 +1,7 @@
 use crate::base::config::ProviderRules;
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Cursor;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::edit::replace_scalar;
 use crate::gardener::provider;
 
@@ -28,7 +28,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let names = || provider::ALL.iter().map(|provider| provider.name);
-    let near = messages::near(*provider_type, names());
+    let near = messages::closest_match(*provider_type, names());
     let message = format!(
         "cpcap does not know type {}, so it did not check `providerConfig`",
         messages::quoted(*provider_type)
@@ -56,7 +56,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         ),
         None => message,
     };
-    let report = Report::new(provider_type.span, "spec.type", message)
+    let report = FindingBuilder::new(provider_type.span, "spec.type", message)
         .severity(severity)
         .value(*provider_type)
         .also(part.at(), "not checked")
@@ -64,7 +64,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "{}the types are {}; if an extension reads the same `providerConfig` under another \
              type name, choose its rules with `--provider-rules TYPE`",
             messages::did_you_mean(near),
-            messages::all(names())
+            messages::quoted_list(names())
         ));
     let edit = near.and_then(|near| Some((near, replace_scalar(item.text, provider_type, near)?)));
     reporter.report(match edit {

@@ -1,22 +1,22 @@
 //! `providerConfig` entries that have no counterpart in the profile.
 
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::{ProvidedView, Report, edit, messages};
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, edit, messages};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
 use super::names;
 
 /// An entry of `providerConfig`.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Entry<'a> {
-    Image(Of<'a>),
-    Version(Of<'a>),
+pub(super) enum UnlistedEntry<'a> {
+    Image(ImageVersionName<'a>),
+    Version(ImageVersionName<'a>),
     MachineType(&'a str),
 }
 
-impl<'a> Entry<'a> {
+impl<'a> UnlistedEntry<'a> {
     /// Describes the entry for a message.
-    pub(super) fn what(self) -> String {
+    pub(super) fn describe(self) -> String {
         match self {
             Self::Image(key) | Self::Version(key) => names::version(key),
             Self::MachineType(name) => format!("machine type {}", messages::quoted(name)),
@@ -41,12 +41,14 @@ impl<'a> Entry<'a> {
 
     /// Suggests a name from that list. Versions get no suggestion, because similar ones usually
     /// coexist.
-    pub(super) fn near(self, view: &ProvidedView<'a>) -> Option<&'a str> {
+    pub(super) fn suggestion(self, view: &ProviderConfigView<'a>) -> Option<&'a str> {
         let core = view.core;
         match self {
             Self::Image(key) => {
                 let known = core.machine_images.iter().map(|image| *image.name);
-                messages::near_beside(key.image, known, |near| names::part_has_image(view, near))
+                messages::closest_unused_match(key.image, known, |near| {
+                    names::part_has_image(view, near)
+                })
             }
             Self::Version(_) => None,
             Self::MachineType(name) => {
@@ -54,7 +56,9 @@ impl<'a> Entry<'a> {
                     .machine_types
                     .iter()
                     .map(|machine_type| *machine_type.name);
-                messages::near_beside(name, known, |near| names::part_has_machine_type(view, near))
+                messages::closest_unused_match(name, known, |near| {
+                    names::part_has_machine_type(view, near)
+                })
             }
         }
     }
@@ -62,12 +66,12 @@ impl<'a> Entry<'a> {
 
 /// Builds the report, with `near` as the suggested name.
 pub(super) fn report(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
-    entry: Entry<'_>,
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
+    entry: UnlistedEntry<'_>,
     near: Option<&str>,
     message: String,
-) -> Report {
+) -> FindingBuilder {
     let value = entry.value();
     let report = names::report(view, fault, message)
         .value(value)
@@ -79,13 +83,13 @@ pub(super) fn report(
     let mut images = view.core.machine_images.iter();
     let mut image = |name: &str| images.find(|image| *image.name == name);
     let also = match entry {
-        Entry::Image(_) => near
+        UnlistedEntry::Image(_) => near
             .and_then(image)
             .map(|image| (image, "similarly named image")),
-        Entry::Version(key) => {
+        UnlistedEntry::Version(key) => {
             image(key.image).map(|image| (image, "the image in `spec.machineImages`"))
         }
-        Entry::MachineType(_) => None,
+        UnlistedEntry::MachineType(_) => None,
     };
     let report = match also {
         Some((image, text)) => report.also(image.name.span, text),

@@ -1,11 +1,11 @@
 use std::collections::BTreeSet;
 
 use crate::base::model::cloudprofile::Capabilities;
-use crate::check::rules::{ProvidedView, Report, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
 use crate::gardener::provider::config::{ArchitectureAt, RegionMapping};
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
-use super::compared::Compared;
+use super::mapping_index::MappingIndex;
 use super::names;
 
 rule!(
@@ -18,13 +18,13 @@ rule!(
 
 /// Returns `None` if a matching flavor could be in an undecodable part.
 pub(super) fn flavor<'a>(
-    view: &ProvidedView<'a>,
-    compared: &Compared<'a>,
-    fault: &Fault<'a>,
-    key: Of<'a>,
+    view: &ProviderConfigView<'a>,
+    compared: &MappingIndex<'a>,
+    fault: &WebhookError<'a>,
+    key: ImageVersionName<'a>,
     flavor: &Capabilities<'a>,
-) -> Option<Report> {
-    if !compared.knows_flavors(key) {
+) -> Option<FindingBuilder> {
+    if !compared.are_flavors_decoded(key) {
         return None;
     }
     let listed = compared
@@ -40,7 +40,7 @@ pub(super) fn flavor<'a>(
          values does not count{}",
         names::flavor(flavor),
         names::version(key),
-        names::core_position(&fault.field)
+        names::index_note(&fault.field)
     );
     let report = names::report(view, fault, message);
     let entries = compared.entries(key);
@@ -73,20 +73,20 @@ pub(super) fn flavor<'a>(
 }
 
 pub(super) fn architecture<'a>(
-    view: &ProvidedView<'a>,
-    compared: &Compared<'a>,
-    fault: &Fault<'a>,
-    key: Of<'a>,
+    view: &ProviderConfigView<'a>,
+    compared: &MappingIndex<'a>,
+    fault: &WebhookError<'a>,
+    key: ImageVersionName<'a>,
     architecture: &str,
-) -> Option<Report> {
-    if !compared.knows_flavors(key) {
+) -> Option<FindingBuilder> {
+    if !compared.are_flavors_decoded(key) {
         return None;
     }
     let message = format!(
         "`providerConfig` has no provider image of {} for architecture {}{}",
         names::version(key),
         messages::quoted(architecture),
-        names::so(view)
+        names::consequence_suffix(view)
     );
     let report = names::report(view, fault, message).value(architecture);
     let entries = compared.entries(key);
@@ -107,7 +107,7 @@ pub(super) fn architecture<'a>(
     let known = if has.is_empty() {
         String::new()
     } else {
-        format!("; it has one for {}", messages::all(has))
+        format!("; it has one for {}", messages::quoted_list(has))
     };
     let add = match fields.architecture {
         ArchitectureAt::Nowhere => {

@@ -1,8 +1,8 @@
-use crate::check::rules::{ProvidedView, Report, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
 use crate::edit::replace_name;
-use crate::gardener::provider::fault::{Fault, Of};
+use crate::gardener::provider::fault::{ImageVersionName, WebhookError};
 
-use super::compared::Compared;
+use super::mapping_index::MappingIndex;
 use super::names;
 
 rule!(
@@ -15,12 +15,12 @@ rule!(
 
 /// Returns `None` if some images are undecodable.
 pub(super) fn report(
-    view: &ProvidedView<'_>,
-    compared: &Compared<'_>,
-    fault: &Fault<'_>,
-    key: Of<'_>,
-) -> Option<Report> {
-    if !compared.knows(key) {
+    view: &ProviderConfigView<'_>,
+    compared: &MappingIndex<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+) -> Option<FindingBuilder> {
+    if !compared.is_decoded(key) {
         return None;
     }
     let neither = match view.parent {
@@ -38,8 +38,8 @@ pub(super) fn report(
     let message = format!(
         "{neither}{knows} image {}: worker pools would have no provider image{}{}",
         messages::quoted(key.image),
-        names::so(view),
-        names::core_position(&fault.field)
+        names::consequence_suffix(view),
+        names::index_note(&fault.field)
     );
     // Do not suggest an entry that maps a different image of the profile.
     let has = |near: &str| {
@@ -48,10 +48,13 @@ pub(super) fn report(
             .iter()
             .any(|core| *core.name == near)
     };
-    let near = messages::near_beside(key.image, compared.image_names(), has);
+    let near = messages::closest_unused_match(key.image, compared.image_names(), has);
     let mapped = match compared.image_names().next() {
         None => "it has no images yet".to_owned(),
-        Some(_) => format!("it maps {}", messages::some(compared.image_names(), 5)),
+        Some(_) => format!(
+            "it maps {}",
+            messages::quoted_short_list(compared.image_names(), 5)
+        ),
     };
     let help = match near {
         Some(near) => {
@@ -66,7 +69,7 @@ pub(super) fn report(
         .value(key.image)
         .help(help);
     let Some(image) = near.and_then(|near| {
-        compared.image(Of {
+        compared.image(ImageVersionName {
             image: near,
             version: "",
         })

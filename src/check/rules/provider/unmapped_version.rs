@@ -1,9 +1,9 @@
-use crate::check::rules::{ProvidedView, Report, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, messages};
 use crate::edit::replace_scalar;
-use crate::gardener::provider::config::{self, Image};
-use crate::gardener::provider::fault::{Fault, Names, Of};
+use crate::gardener::provider::config::{self, ProviderImage};
+use crate::gardener::provider::fault::{ImageVersionName, TruncatedNames, WebhookError};
 
-use super::compared::Compared;
+use super::mapping_index::MappingIndex;
 use super::names;
 
 rule!(
@@ -16,19 +16,19 @@ rule!(
 
 /// Returns `None` if some versions are undecodable.
 pub(super) fn several(
-    view: &ProvidedView<'_>,
-    compared: &Compared<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    compared: &MappingIndex<'_>,
+    fault: &WebhookError<'_>,
     image: &str,
-    versions: &Names<'_>,
-) -> Option<Report> {
-    if !compared.knows(Of { image, version: "" }) {
+    versions: &TruncatedNames<'_>,
+) -> Option<FindingBuilder> {
+    if !compared.is_decoded(ImageVersionName { image, version: "" }) {
         return None;
     }
     let message = format!(
         "image {} of `providerConfig` lacks versions that the profile has: {}",
         messages::quoted(image),
-        messages::counted(&versions.first, versions.more)
+        messages::quoted_list_with_rest(&versions.first, versions.more)
     );
     Some(
         names::report(view, fault, message)
@@ -39,22 +39,22 @@ pub(super) fn several(
 
 /// Returns `None` if some versions are undecodable.
 pub(super) fn one(
-    view: &ProvidedView<'_>,
-    compared: &Compared<'_>,
-    fault: &Fault<'_>,
-    key: Of<'_>,
-) -> Option<Report> {
+    view: &ProviderConfigView<'_>,
+    compared: &MappingIndex<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+) -> Option<FindingBuilder> {
     compared
-        .knows(key)
+        .is_decoded(key)
         .then(|| report(view, compared, fault, key))
 }
 
 fn report(
-    view: &ProvidedView<'_>,
-    compared: &Compared<'_>,
-    fault: &Fault<'_>,
-    key: Of<'_>,
-) -> Report {
+    view: &ProviderConfigView<'_>,
+    compared: &MappingIndex<'_>,
+    fault: &WebhookError<'_>,
+    key: ImageVersionName<'_>,
+) -> FindingBuilder {
     let neither = match view.parent {
         Some(_) => format!(
             "neither `providerConfig` nor the parent {} has {}",
@@ -65,8 +65,8 @@ fn report(
     };
     let message = format!(
         "{neither}: worker pools would have no provider image{}{}",
-        names::so(view),
-        names::core_position(&fault.field)
+        names::consequence_suffix(view),
+        names::index_note(&fault.field)
     );
     let report = names::report(view, fault, message).value(key.version);
     let Some(image) = compared.image(key) else {
@@ -85,7 +85,7 @@ fn report(
             .also(image.name.span, "this entry is used")
             .help("only the last entry of an image is used: put all versions in one entry");
     }
-    if let Some(respelt) = compared.respelt(image, key.version) {
+    if let Some(respelt) = compared.equivalent_version(image, key.version) {
         let written = messages::quoted(*respelt.version);
         let report = report
             .also(respelt.version.span, "mapped under this spelling")
@@ -95,7 +95,7 @@ fn report(
             ));
         // Do not rename a mapping that another version of the profile uses.
         if compared
-            .core(Of {
+            .core(ImageVersionName {
                 version: *respelt.version,
                 ..key
             })
@@ -111,7 +111,7 @@ fn report(
             None => report,
         };
     }
-    let versions = messages::some(
+    let versions = messages::quoted_short_list(
         image
             .versions
             .iter()
@@ -133,8 +133,8 @@ fn report(
 }
 
 fn entry<'i, 'a>(
-    image: &'i Image<'a>,
+    image: &'i ProviderImage<'a>,
     is: impl Fn(&str) -> bool,
-) -> Option<&'i config::Version<'a>> {
+) -> Option<&'i config::ProviderVersion<'a>> {
     image.versions.iter().find(|version| is(*version.version))
 }

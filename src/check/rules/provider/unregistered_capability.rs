@@ -1,9 +1,9 @@
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::{ProvidedView, Report, edit, messages};
-use crate::gardener::capability::written;
-use crate::gardener::provider::fault::Fault;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, edit, messages};
+use crate::gardener::capability::declared_values;
+use crate::gardener::provider::fault::WebhookError;
 
-use super::compared::Compared;
+use super::mapping_index::MappingIndex;
 use super::names;
 
 rule!(
@@ -17,12 +17,12 @@ rule!(
 
 /// Returns `None` for a flavor that the webhook copies into `spec.machineImages`.
 pub(super) fn capability(
-    view: &ProvidedView<'_>,
-    compared: &Compared<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    compared: &MappingIndex<'_>,
+    fault: &WebhookError<'_>,
     name: &str,
-) -> Option<Report> {
-    let at = names::at(view, &fault.field);
+) -> Option<FindingBuilder> {
+    let at = names::enclosing_entries(view, &fault.field);
     if compared.is_copied(at.flavor) {
         return None;
     }
@@ -35,10 +35,10 @@ pub(super) fn capability(
                 .any(|capability| *capability.name == near)
         })
     };
-    let near = messages::near_beside(name, view.vocabulary.names(), has);
+    let near = messages::closest_unused_match(name, view.vocabulary.names(), has);
     let message = format!(
         "a flavor{} uses capability {}, which `spec.machineCapabilities` does not define",
-        at.of(),
+        at.owner_suffix(),
         messages::quoted(name)
     );
     let mut report = names::report(view, fault, message)
@@ -46,7 +46,7 @@ pub(super) fn capability(
         .help(format!(
             "{}the defined capabilities are {}",
             messages::did_you_mean(near),
-            messages::all(view.vocabulary.names())
+            messages::quoted_list(view.vocabulary.names())
         ));
     if let Some(first) = view.vocabulary.definitions().first() {
         report = report.also(first.name.span, "capabilities are defined here");
@@ -57,13 +57,13 @@ pub(super) fn capability(
 
 /// Returns `None` for a flavor that the webhook copies into `spec.machineImages`.
 pub(super) fn value(
-    view: &ProvidedView<'_>,
-    compared: &Compared<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    compared: &MappingIndex<'_>,
+    fault: &WebhookError<'_>,
     name: &str,
     value: &str,
-) -> Option<Report> {
-    let at = names::at(view, &fault.field);
+) -> Option<FindingBuilder> {
+    let at = names::enclosing_entries(view, &fault.field);
     if compared.is_copied(at.flavor) {
         return None;
     }
@@ -73,16 +73,16 @@ pub(super) fn value(
             .into_iter()
             .flat_map(|definition| definition.values.iter().map(|value| value.value))
     };
-    let listed = at
-        .flavor
-        .map_or(&[][..], |flavor| written(&flavor.capabilities, name));
-    let near = messages::near_beside(value, known(), |near| {
+    let listed = at.flavor.map_or(&[][..], |flavor| {
+        declared_values(&flavor.capabilities, name)
+    });
+    let near = messages::closest_unused_match(value, known(), |near| {
         listed.iter().any(|value| value.value == near)
     });
     let message = format!(
         "a flavor{} has value {} for capability {}, whose definition does not list it: no valid \
          machine type would match",
-        at.of(),
+        at.owner_suffix(),
         messages::quoted(value),
         messages::quoted(name)
     );
@@ -92,7 +92,7 @@ pub(super) fn value(
             "{}the values of {} are {}",
             messages::did_you_mean(near),
             messages::quoted(name),
-            messages::each(known())
+            messages::quoted_unique_list(known())
         ));
     if let Some(definition) = definition {
         report = report.also(

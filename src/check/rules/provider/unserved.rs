@@ -3,16 +3,16 @@
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::check::rules::ProvidedView;
-use crate::check::rules::provider::offered::Offered;
-use crate::gardener::capability::Row;
-use crate::gardener::matching::{Machine, Verdict, Version};
+use crate::check::rules::ProviderConfigView;
+use crate::check::rules::provider::availability::RegionAvailability;
+use crate::gardener::capability::CapabilityRow;
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, PairVerdict};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::{Absent, Catalog, NoArtifact};
+use crate::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
 
 /// The reason for a failed lookup, by which findings are grouped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Cause {
+pub(super) enum LookupFailureKind {
     Absent,
     Unnamed,
     Region,
@@ -22,24 +22,24 @@ pub(super) enum Cause {
 }
 
 /// The representative of a class of equivalent machine types.
-pub(super) struct Class<'a> {
-    machine: &'a Machine<'a, 'a>,
-    row: OnceCell<Row<'a>>,
+pub(super) struct MachineRepresentative<'a> {
+    machine: &'a IndexedMachineType<'a, 'a>,
+    row: OnceCell<CapabilityRow<'a>>,
 }
 
 /// The affected machine classes, by regions and cause.
-pub(super) type Failing<'a> = BTreeMap<(Vec<&'a str>, Cause), Vec<usize>>;
+pub(super) type FailedLookups<'a> = BTreeMap<(Vec<&'a str>, LookupFailureKind), Vec<usize>>;
 
 /// Returns the failed lookups of a version. `left` is the remaining comparison budget; if it
 /// reaches zero, the result is incomplete.
 pub(super) fn find<'a>(
-    view: &ProvidedView<'a>,
+    view: &ProviderConfigView<'a>,
     catalog: &Catalog<'_, 'a>,
-    version: &Version<'_, 'a>,
-    offered: &Offered<'_>,
-    classes: &[Class<'a>],
+    version: &IndexedImageVersion<'_, 'a>,
+    offered: &RegionAvailability<'_>,
+    classes: &[MachineRepresentative<'a>],
     left: &mut usize,
-) -> Failing<'a> {
+) -> FailedLookups<'a> {
     let find = if catalog.is_by_flavor() {
         by_flavor
     } else {
@@ -49,7 +49,7 @@ pub(super) fn find<'a>(
 }
 
 /// The regions for which provider images are looked up.
-fn regions<'a>(view: &ProvidedView<'a>, catalog: &Catalog<'_, 'a>) -> Vec<&'a str> {
+fn regions<'a>(view: &ProviderConfigView<'a>, catalog: &Catalog<'_, 'a>) -> Vec<&'a str> {
     if catalog.is_regional() {
         view.whole
             .regions
@@ -62,14 +62,14 @@ fn regions<'a>(view: &ProvidedView<'a>, catalog: &Catalog<'_, 'a>) -> Vec<&'a st
 }
 
 /// One usable machine type of each class.
-pub(super) fn classes<'a>(view: &ProvidedView<'a>) -> Vec<Class<'a>> {
+pub(super) fn classes<'a>(view: &ProviderConfigView<'a>) -> Vec<MachineRepresentative<'a>> {
     let mut seen = BTreeSet::new();
     let machines = view.matcher.machines().iter();
     machines
         .filter(|machine| {
             machine.machine_type.usable.value != Some(false) && seen.insert(machine.class)
         })
-        .map(|machine| Class {
+        .map(|machine| MachineRepresentative {
             machine,
             row: OnceCell::new(),
         })
@@ -78,30 +78,32 @@ pub(super) fn classes<'a>(view: &ProvidedView<'a>) -> Vec<Class<'a>> {
 
 /// The classes for which the API server admits a version.
 fn admitted<'c, 'a>(
-    view: &ProvidedView<'a>,
-    classes: &'c [Class<'a>],
-    version: &Version<'_, 'a>,
-) -> impl Iterator<Item = &'c Class<'a>> {
+    view: &ProviderConfigView<'a>,
+    classes: &'c [MachineRepresentative<'a>],
+    version: &IndexedImageVersion<'_, 'a>,
+) -> impl Iterator<Item = &'c MachineRepresentative<'a>> {
     let matcher = view.matcher;
-    let fits = move |class: &&Class<'_>| matcher.verdict(class.machine, version) == Verdict::Fits;
+    let fits = move |class: &&MachineRepresentative<'_>| {
+        matcher.verdict(class.machine, version) == PairVerdict::Fits
+    };
     classes.iter().filter(fits)
 }
 
 /// The lookup for providers that do not select by flavor.
 fn by_entry<'a>(
-    view: &ProvidedView<'a>,
+    view: &ProviderConfigView<'a>,
     catalog: &Catalog<'_, 'a>,
-    version: &Version<'_, 'a>,
-    offered: &Offered<'_>,
-    classes: &[Class<'a>],
+    version: &IndexedImageVersion<'_, 'a>,
+    offered: &RegionAvailability<'_>,
+    classes: &[MachineRepresentative<'a>],
     left: &mut usize,
-) -> Failing<'a> {
+) -> FailedLookups<'a> {
     let (image, name) = (*version.image.name, *version.version.version());
     let all = regions(view, catalog);
     let scanned = 1 + catalog.mappings(image, name);
-    let mut answers: BTreeMap<&str, Vec<Option<Cause>>> = BTreeMap::new();
-    let mut failing = Failing::new();
-    for Class { machine, .. } in admitted(view, classes, version) {
+    let mut answers: BTreeMap<&str, Vec<Option<LookupFailureKind>>> = BTreeMap::new();
+    let mut failing = FailedLookups::new();
+    for MachineRepresentative { machine, .. } in admitted(view, classes, version) {
         let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
         let causes = answers.entry(architecture).or_insert_with(|| {
             *left = left.saturating_sub(scanned * all.len());
@@ -113,7 +115,7 @@ fn by_entry<'a>(
                 .collect()
         });
         *left = left.saturating_sub(all.len());
-        let mut by_cause: BTreeMap<Cause, Vec<&str>> = BTreeMap::new();
+        let mut by_cause: BTreeMap<LookupFailureKind, Vec<&str>> = BTreeMap::new();
         for (region, cause) in all.iter().zip(causes) {
             if let Some(cause) = cause.filter(|_| offered.in_region(machine.class, region)) {
                 by_cause.entry(cause).or_default().push(region);
@@ -130,14 +132,16 @@ fn by_entry<'a>(
 }
 
 /// Classifies a failed lookup. Returns `None` on success, or if another rule reports the failure.
-fn cause(answer: &Result<(), NoArtifact>) -> Option<Cause> {
+fn cause(answer: &Result<(), NoArtifact>) -> Option<LookupFailureKind> {
     match answer {
-        Err(NoArtifact::Absent(Absent::Region { elsewhere: false })) => Some(Cause::Unnamed),
-        Err(NoArtifact::Absent(Absent::Region { .. })) => Some(Cause::Region),
-        Err(NoArtifact::Absent(_)) => Some(Cause::Absent),
-        Err(NoArtifact::Incompatible { .. }) => Some(Cause::Incompatible),
-        Err(NoArtifact::Nameless(_)) => Some(Cause::Nameless),
-        Err(NoArtifact::NoArchitecture(_)) => Some(Cause::NoArchitecture),
+        Err(NoArtifact::Absent(AbsentEntry::Region { elsewhere: false })) => {
+            Some(LookupFailureKind::Unnamed)
+        }
+        Err(NoArtifact::Absent(AbsentEntry::Region { .. })) => Some(LookupFailureKind::Region),
+        Err(NoArtifact::Absent(_)) => Some(LookupFailureKind::Absent),
+        Err(NoArtifact::Incompatible { .. }) => Some(LookupFailureKind::Incompatible),
+        Err(NoArtifact::Nameless(_)) => Some(LookupFailureKind::Nameless),
+        Err(NoArtifact::NoArchitecture(_)) => Some(LookupFailureKind::NoArchitecture),
         Ok(()) | Err(NoArtifact::Ambiguous(_) | NoArtifact::UnknownMachineType) => None,
         // The image may still exist in the cloud.
         Err(NoArtifact::Elsewhere) => None,
@@ -145,22 +149,22 @@ fn cause(answer: &Result<(), NoArtifact>) -> Option<Cause> {
 }
 
 fn by_flavor<'a>(
-    view: &ProvidedView<'a>,
+    view: &ProviderConfigView<'a>,
     catalog: &Catalog<'_, 'a>,
-    version: &Version<'_, 'a>,
-    offered: &Offered<'_>,
-    classes: &[Class<'a>],
+    version: &IndexedImageVersion<'_, 'a>,
+    offered: &RegionAvailability<'_>,
+    classes: &[MachineRepresentative<'a>],
     left: &mut usize,
-) -> Failing<'a> {
+) -> FailedLookups<'a> {
     let (image, name) = (*version.image.name, *version.version.version());
     let all = regions(view, catalog);
-    let mut failing = Failing::new();
+    let mut failing = FailedLookups::new();
     *left = left.saturating_sub(all.len() * (1 + catalog.mappings(image, name)));
     if *left == 0 {
         return failing;
     }
     let offers = catalog.offers(image, name, &all);
-    for Class { machine, row } in admitted(view, classes, version) {
+    for MachineRepresentative { machine, row } in admitted(view, classes, version) {
         let row = row.get_or_init(|| {
             let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
             catalog.machine_row(machine.machine_type, architecture)
@@ -169,7 +173,9 @@ fn by_flavor<'a>(
             *left = left.saturating_sub(1 + alike.regions.len());
             let answer = offers.in_alike(alike, row);
             // Another rule reports a flavor that is chosen and does not state its architecture.
-            let Some(cause) = cause(&answer).filter(|cause| *cause != Cause::NoArchitecture) else {
+            let Some(cause) =
+                cause(&answer).filter(|cause| *cause != LookupFailureKind::NoArchitecture)
+            else {
                 continue;
             };
             let regions: Vec<&str> = alike

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "provider/unsupported-pool-setting",
@@ -11,22 +11,22 @@ rule!(
 
 pub(in crate::check::rules) fn field(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     field: &str,
-) -> Report {
+) -> FindingBuilder {
     let why = format!(
         "{} sets `{field}`, which the extension does not support",
-        view.pool(fault)
+        view.describe_pool(fault)
     );
     report(fault, &why).help(format!("remove `{field}`"))
 }
 
 pub(in crate::check::rules) fn zones(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     zones: usize,
-) -> Report {
-    let (pool, policy) = (view.pool(fault), messages::quoted(fault.value));
+) -> FindingBuilder {
+    let (pool, policy) = (view.describe_pool(fault), messages::quoted(fault.value));
     report(
         fault,
         &format!("{pool} is in {zones} zones, but the extension allows only one with server group policy {policy}"),
@@ -34,6 +34,6 @@ pub(in crate::check::rules) fn zones(
     .help("create a pool for each zone, or choose another policy")
 }
 
-fn report(fault: &Fault<'_>, why: &str) -> Report {
+fn report(fault: &ShootError<'_>, why: &str) -> FindingBuilder {
     ShootView::report(fault, format!("{why}; its webhook rejects the Shoot"))
 }

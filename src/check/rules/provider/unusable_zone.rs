@@ -1,6 +1,6 @@
 use crate::base::model::cursor::Spanned;
-use crate::check::rules::{ProvidedView, Report, edit, messages};
-use crate::gardener::provider::fault::Fault;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, edit, messages};
+use crate::gardener::provider::fault::WebhookError;
 
 use super::names;
 
@@ -13,18 +13,18 @@ rule!(
 );
 
 pub(super) fn unknown(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
     partition: &str,
     zones: &[&str],
-) -> Report {
-    let near = messages::near(partition, zones.iter().copied());
+) -> FindingBuilder {
+    let near = messages::closest_match(partition, zones.iter().copied());
     let known = if zones.is_empty() {
         "no region has zones".to_owned()
     } else {
         format!(
             "the zones are {}",
-            messages::some(zones.iter().copied(), 10)
+            messages::quoted_short_list(zones.iter().copied(), 10)
         )
     };
     let message = format!(
@@ -39,11 +39,11 @@ pub(super) fn unknown(
 }
 
 pub(super) fn several(
-    view: &ProvidedView<'_>,
-    fault: &Fault<'_>,
+    view: &ProviderConfigView<'_>,
+    fault: &WebhookError<'_>,
     region: &str,
     count: usize,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "region {} has {count} zones, but {} can use only one zone of a region",
         messages::quoted(region),

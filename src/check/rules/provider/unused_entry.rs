@@ -2,9 +2,9 @@ use std::collections::BTreeMap;
 
 use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::{entry_path, image_path, names as provider_names};
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
-use crate::gardener::provider::config::Image;
-use crate::gardener::provider::fault::What;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use crate::gardener::provider::config::ProviderImage;
+use crate::gardener::provider::fault::WebhookErrorKind;
 
 rule!(
     "provider/unused-entry",
@@ -16,12 +16,12 @@ rule!(
 
 const NAMED: usize = 5;
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     // Webhooks reject such entries in a NamespacedCloudProfile, and a few also in a CloudProfile.
-    let is_rejected = |what: &What<'_>| {
+    let is_rejected = |what: &WebhookErrorKind<'_>| {
         matches!(
             what,
-            What::ImageNotInProfile(_) | What::VersionNotInProfile(_)
+            WebhookErrorKind::ImageNotInProfile(_) | WebhookErrorKind::VersionNotInProfile(_)
         )
     };
     if view.parent.is_some()
@@ -78,7 +78,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
         let message = format!(
             "version{plural} {} of image {} {verb} in `providerConfig`, but not in \
              `spec.machineImages`: no worker pool can use {}",
-            messages::some(names.iter().copied(), NAMED),
+            messages::quoted_short_list(names.iter().copied(), NAMED),
             messages::quoted(*image.name),
             if names.len() == 1 { "it" } else { "them" },
         );
@@ -88,8 +88,8 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
                 .iter()
                 .any(|version| *version.version == near)
         };
-        let near = messages::near_beside(names[0], versions.iter().copied(), has);
-        let report = Report::new(
+        let near = messages::closest_unused_match(names[0], versions.iter().copied(), has);
+        let report = FindingBuilder::new(
             image.versions[*first].version.span,
             entry_path(index, *first),
             message,
@@ -104,20 +104,20 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn unknown_image<'a>(
-    view: &ProvidedView<'_>,
+    view: &ProviderConfigView<'_>,
     index: usize,
-    image: &Image<'_>,
+    image: &ProviderImage<'_>,
     known: impl Iterator<Item = &'a str>,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "image {} is in `providerConfig`, but not in `spec.machineImages`: no worker pool can \
          use it",
         messages::quoted(*image.name)
     );
-    let near = messages::near_beside(*image.name, known, |near| {
+    let near = messages::closest_unused_match(*image.name, known, |near| {
         provider_names::part_has_image(view, near)
     });
-    Report::new(image.name.span, image_path(index), message)
+    FindingBuilder::new(image.name.span, image_path(index), message)
         .value(*image.name)
         .help(format!(
             "{}remove it, or list it in `spec.machineImages`",

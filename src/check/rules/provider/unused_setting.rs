@@ -4,8 +4,8 @@ use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::FieldPath;
 use crate::base::ordering::CollectOrdered as _;
 use crate::check::rules::provider::{region_setting, unknown_region};
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
-use crate::gardener::provider::fault::What;
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+use crate::gardener::provider::fault::WebhookErrorKind;
 
 rule!(
     "provider/unused-setting",
@@ -20,22 +20,22 @@ rule!(
 const NAMED: usize = 5;
 
 /// The `providerConfig` lists whose entries are named after a profile entry.
-const NAMED_LISTS: [(&str, Thing); 4] = [
-    ("regions", Thing::Region),
-    ("regionConfigs", Thing::Region),
-    ("machineTypes", Thing::MachineType),
-    ("machineTypeOptions", Thing::MachineType),
+const NAMED_LISTS: [(&str, SettingTarget); 4] = [
+    ("regions", SettingTarget::Region),
+    ("regionConfigs", SettingTarget::Region),
+    ("machineTypes", SettingTarget::MachineType),
+    ("machineTypeOptions", SettingTarget::MachineType),
 ];
 
 #[derive(Clone, Copy)]
-enum Thing {
+enum SettingTarget {
     Region,
     Zone,
     MachineType,
 }
 
-impl Thing {
-    fn called(self) -> &'static str {
+impl SettingTarget {
+    fn noun(self) -> &'static str {
         match self {
             Self::Region => "region",
             Self::Zone => "zone",
@@ -51,7 +51,7 @@ impl Thing {
         }
     }
 
-    fn known<'a>(self, view: &ProvidedView<'a>) -> BTreeSet<&'a str> {
+    fn known<'a>(self, view: &ProviderConfigView<'a>) -> BTreeSet<&'a str> {
         match self {
             Self::Region => view
                 .whole
@@ -76,7 +76,7 @@ impl Thing {
     }
 }
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = view
         .provided
         .part
@@ -96,15 +96,15 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
             .into_iter()
             .filter(|(_, region)| !misspelt.contains_key(region.value))
             .collect();
-        report(view, list.name, Thing::Region, entries, reporter);
+        report(view, list.name, SettingTarget::Region, entries, reporter);
     }
     // Some extensions already reject unknown machine types.
     let is_rejected = view
-        .faults_of(|fault| matches!(fault.what, What::MachineTypeNotInProfile(_)))
+        .faults_of(|fault| matches!(fault.what, WebhookErrorKind::MachineTypeNotInProfile(_)))
         .next()
         .is_some();
     for (field, target) in NAMED_LISTS {
-        if is_rejected && matches!(target, Thing::MachineType) {
+        if is_rejected && matches!(target, SettingTarget::MachineType) {
             continue;
         }
         let path = FieldPath::from("spec.providerConfig").field(field);
@@ -127,7 +127,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     report(
         view,
         "regions[].zones",
-        Thing::Zone,
+        SettingTarget::Zone,
         zones.collect(),
         reporter,
     );
@@ -145,9 +145,9 @@ fn names<'t>(list: Cursor<'t>, path: &FieldPath) -> Vec<(FieldPath, Spanned<&'t 
 
 /// Reports one finding per list, since settings often cover an entire cloud.
 fn report(
-    view: &ProvidedView<'_>,
+    view: &ProviderConfigView<'_>,
     list: &str,
-    target: Thing,
+    target: SettingTarget,
     entries: Vec<(FieldPath, Spanned<&str>)>,
     reporter: &mut Reporter<'_>,
 ) {
@@ -171,13 +171,13 @@ fn report(
     };
     let message = format!(
         "{}{plural} {} in `{list}` {verb} not in `{}`: {entry}{}",
-        target.called(),
-        messages::some(names.iter().copied(), NAMED),
+        target.noun(),
+        messages::quoted_short_list(names.iter().copied(), NAMED),
         target.list(),
         if unused.len() == 1 { "" } else { "s" }
     );
     reporter.report(
-        Report::new(first.span, path, message)
+        FindingBuilder::new(first.span, path, message)
             .value(first.value)
             .help("remove it, or add it to the profile"),
     );

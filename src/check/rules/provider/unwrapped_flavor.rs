@@ -1,9 +1,9 @@
 use crate::base::finding::Edit;
 use crate::base::model::shape::ShapeProblem;
-use crate::base::yaml::{Kind, NodeId, Tree};
-use crate::check::rules::schema::place::{flavor_of, flavor_path};
+use crate::base::yaml::{NodeId, NodeKind, Tree};
+use crate::check::rules::schema::location::{flavor_of, flavor_path};
 use crate::check::rules::schema::unwrapped;
-use crate::check::rules::{ObjectView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages};
 use crate::edit::nest_entries;
 
 rule!(
@@ -27,7 +27,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn report(view: &ObjectView<'_>, problems: &[&ShapeProblem], first: &ShapeProblem) -> Report {
+fn report(
+    view: &ObjectView<'_>,
+    problems: &[&ShapeProblem],
+    first: &ShapeProblem,
+) -> FindingBuilder {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let names = || {
         problems
@@ -39,9 +43,9 @@ fn report(view: &ObjectView<'_>, problems: &[&ShapeProblem], first: &ShapeProble
     let message = format!(
         "a `providerConfig` flavor must nest {} under `capabilities`; only flavors in \
          `spec.machineImages` list capabilities directly",
-        messages::some(names(), 3)
+        messages::quoted_short_list(names(), 3)
     );
-    let report = Report::new(first.span, &first.field, message)
+    let report = FindingBuilder::new(first.span, &first.field, message)
         .value(shown)
         .meant(
             flavor_path(&first.field)
@@ -65,7 +69,7 @@ fn wrap(
     flavor: NodeId,
     problems: &[&ShapeProblem],
 ) -> Option<Vec<Edit>> {
-    let Kind::Mapping(pairs) = tree.node(flavor).kind else {
+    let NodeKind::Mapping(pairs) = tree.node(flavor).kind else {
         return None;
     };
     let is_bare = |key: NodeId| problems.iter().any(|problem| problem.key == Some(key));
@@ -73,7 +77,7 @@ fn wrap(
     let bare = pairs.get(from..from + problems.len())?;
     let plain = |(key, value): &(NodeId, NodeId)| {
         is_bare(*key)
-            && matches!(tree.node(*value).kind, Kind::Sequence(_))
+            && matches!(tree.node(*value).kind, NodeKind::Sequence(_))
             && tree.anchor(*key).is_none()
     };
     if !bare.iter().all(plain) || tree.get(flavor, "capabilities").is_some() {

@@ -1,10 +1,10 @@
 use crate::base::finding::Edit;
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
-use crate::check::rules::{ProvidedView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::edit::{prepend_entries, replace_scalar};
-use crate::gardener::provider::checks::Judge;
-use crate::gardener::provider::part::{CONFIG_KIND, Part, Undecodable};
+use crate::gardener::provider::checks::ValidatingComponent;
+use crate::gardener::provider::part::{CONFIG_KIND, ProviderConfigSection, Undecodable};
 use crate::gardener::provider::{self, Provider};
 
 use super::names;
@@ -17,7 +17,7 @@ rule!(
     "`providerConfig` has a missing or wrong `apiVersion` or `kind`."
 );
 
-fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(part) = &view.provided.part else {
         return;
     };
@@ -26,7 +26,7 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     }
     let provider = view.provided.provider;
     let header = part.header;
-    let report = match (said(header.api_version), said(header.kind)) {
+    let report = match (non_empty(header.api_version), non_empty(header.kind)) {
         (Some(version), _) if version != provider.api_version => {
             other_version(view, provider, version, header.api_version.span)
         }
@@ -41,17 +41,17 @@ fn check(view: &ProvidedView<'_>, reporter: &mut Reporter<'_>) {
     )));
 }
 
-fn said(text: Spanned<Option<&str>>) -> Option<&str> {
+fn non_empty(text: Spanned<Option<&str>>) -> Option<&str> {
     text.value.filter(|text| !text.is_empty())
 }
 
 /// An `apiVersion` that the extension does not know.
 fn other_version(
-    view: &ProvidedView<'_>,
+    view: &ProviderConfigView<'_>,
     provider: &Provider,
     version: &str,
     span: Span,
-) -> Report {
+) -> FindingBuilder {
     let owner = provider::ALL
         .iter()
         .find(|other| other.api_version == version);
@@ -70,7 +70,8 @@ fn other_version(
     let type_span = view.parent.map_or(view.core.provider_type.span, |parent| {
         parent.profile.provider_type.span
     });
-    let report = Report::new(span, "spec.providerConfig.apiVersion", message).value(version);
+    let report =
+        FindingBuilder::new(span, "spec.providerConfig.apiVersion", message).value(version);
     let report = if type_span.is_empty() {
         report
     } else {
@@ -80,7 +81,12 @@ fn other_version(
 }
 
 /// Reports a `kind` that is not valid in a profile.
-fn other_kind(view: &ProvidedView<'_>, provider: &Provider, kind: &str, span: Span) -> Report {
+fn other_kind(
+    view: &ProviderConfigView<'_>,
+    provider: &Provider,
+    kind: &str,
+    span: Span,
+) -> FindingBuilder {
     let known = provider.others.iter().any(|(other, _)| *other == kind);
     let problem = match known {
         true if kind.ends_with("Status") => {
@@ -95,7 +101,7 @@ fn other_kind(view: &ProvidedView<'_>, provider: &Provider, kind: &str, span: Sp
         names::extension(view)
     );
     replaced(
-        Report::new(span, "spec.providerConfig.kind", message).value(kind),
+        FindingBuilder::new(span, "spec.providerConfig.kind", message).value(kind),
         view,
         span,
         kind,
@@ -104,14 +110,25 @@ fn other_kind(view: &ProvidedView<'_>, provider: &Provider, kind: &str, span: Sp
 }
 
 /// Attaches a fix that replaces the value, which may contain slashes.
-fn replaced(report: Report, view: &ProvidedView<'_>, span: Span, old: &str, new: &str) -> Report {
+fn replaced(
+    report: FindingBuilder,
+    view: &ProviderConfigView<'_>,
+    span: Span,
+    old: &str,
+    new: &str,
+) -> FindingBuilder {
     match replace_scalar(view.item.text, Spanned::new(old, span), new) {
         Some(edit) => report.unsafe_fix(format!("write `{new}`"), vec![edit]),
         None => report,
     }
 }
 
-fn missing(view: &ProvidedView<'_>, part: &Part<'_>, version: bool, kind: bool) -> Report {
+fn missing(
+    view: &ProviderConfigView<'_>,
+    part: &ProviderConfigSection<'_>,
+    version: bool,
+    kind: bool,
+) -> FindingBuilder {
     let what = match (version, kind) {
         (true, true) => "`apiVersion` and `kind`",
         (true, false) => "`apiVersion`",
@@ -121,13 +138,13 @@ fn missing(view: &ProvidedView<'_>, part: &Part<'_>, version: bool, kind: bool) 
         "`providerConfig` has no {what}: {} cannot read it{}",
         names::extension(view),
         match view.provided.provider.checks.judge {
-            Judge::Webhook | Judge::WebhookInWords =>
+            ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords =>
                 format!(", and rejects the {}", names::kind(view)),
-            Judge::Controller | Judge::Nobody =>
+            ValidatingComponent::Controller | ValidatingComponent::Nobody =>
                 format!("; the API server still admits the {}", names::kind(view)),
         }
     );
-    let report = Report::new(part.span(), "spec.providerConfig", message);
+    let report = FindingBuilder::new(part.span(), "spec.providerConfig", message);
     let lines = [
         (version, "apiVersion", view.provided.provider.api_version),
         (kind, "kind", CONFIG_KIND),
@@ -144,7 +161,11 @@ fn missing(view: &ProvidedView<'_>, part: &Part<'_>, version: bool, kind: bool) 
 }
 
 /// Builds the edit that adds absent fields. Fields that are present but empty get no fix.
-fn edits(view: &ProvidedView<'_>, part: &Part<'_>, lines: &[(&str, &str)]) -> Option<Edit> {
+fn edits(
+    view: &ProviderConfigView<'_>,
+    part: &ProviderConfigSection<'_>,
+    lines: &[(&str, &str)],
+) -> Option<Edit> {
     let tree = &view.item.document.tree;
     let node = part.cursor.node()?;
     let absent = lines.iter().all(|(name, _)| tree.get(node, name).is_none());

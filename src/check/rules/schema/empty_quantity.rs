@@ -2,9 +2,9 @@ use std::sync::LazyLock;
 
 use crate::base::model::quantity::{Quantity, trimmed};
 use crate::base::model::schema::{self, Shape};
-use crate::base::yaml::Value;
-use crate::check::rules::schema::walk::{self, Wanted};
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::base::yaml::NodeValue;
+use crate::check::rules::schema::walk::{self, ShapeFilter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "schema/empty-quantity",
@@ -15,21 +15,21 @@ rule!(
     Part
 );
 
-static QUANTITIES: LazyLock<Wanted> =
-    LazyLock::new(|| Wanted::new(|shape| matches!(shape, Shape::Quantity)));
+static QUANTITIES: LazyLock<ShapeFilter> =
+    LazyLock::new(|| ShapeFilter::new(|shape| matches!(shape, Shape::Quantity)));
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;
     let Some(root) = schema::root(view.item.object.kind.as_str()) else {
         return;
     };
-    walk::each(
+    walk::visit_values(
         tree,
         view.item.object.node,
         root,
         Some(&QUANTITIES),
         &mut |visit| {
-            let Value::String(text) = tree.value(visit.node) else {
+            let NodeValue::String(text) = tree.value(visit.node) else {
                 return;
             };
             let text = trimmed(text);
@@ -40,7 +40,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 let message =
                     format!("`{text}` has a unit but no number: the API server reads it as 0");
                 reporter.report(
-                    Report::new(tree.span(visit.node), visit.path, message)
+                    FindingBuilder::new(tree.span(visit.node), visit.path, message)
                         .value(text)
                         .help(format!("write the number, such as `8{text}`, or `0`")),
                 );

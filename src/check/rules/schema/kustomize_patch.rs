@@ -1,5 +1,5 @@
-use crate::analysis::landscape::kustomize::Patch;
-use crate::check::rules::{ObjectView, Report, Reporter, messages};
+use crate::analysis::landscape::kustomize::PatchEvidence;
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter, messages};
 
 rule!(
     "schema/kustomize-patch",
@@ -12,8 +12,10 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let why = match &view.item.patch {
-        Some(Patch::Listed(by)) => format!("{} lists this file as a patch", messages::quoted(by)),
-        Some(Patch::Directive(key)) => {
+        Some(PatchEvidence::Listed(by)) => {
+            format!("{} lists this file as a patch", messages::quoted(by))
+        }
+        Some(PatchEvidence::Directive(key)) => {
             format!("{} marks this as a Kustomize patch", messages::quoted(key))
         }
         None => return,
@@ -26,7 +28,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         "{why}: a patch is not a complete object, so cpcap checked only field names and types"
     );
     reporter.report(
-        Report::new(tree.span(key), "", message)
+        FindingBuilder::new(tree.span(key), "", message)
             .help("lint the result: `kustomize build DIR | cpcap lint -`"),
     );
 }

@@ -3,18 +3,18 @@
 use std::collections::BTreeSet;
 
 use crate::base::model::cursor::Cursor;
-use crate::base::model::near::{near, slip};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::model::schema::{self, Field, Shape, Type};
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
+use crate::base::model::spelling::{differs_by_one_typo, near};
 use crate::check::rules::ObjectView;
-use crate::check::rules::schema::place::{Owner, along, object_of};
+use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects, object_of};
 use crate::gardener::provider;
 
 /// The place where a misplaced field belongs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Home {
+pub enum CorrectLocation {
     /// Another path of the same object.
     Path(FieldPath),
     /// The parent CloudProfile of a NamespacedCloudProfile.
@@ -25,14 +25,14 @@ pub enum Home {
 
 /// Finds the correct location of a field that is one level off or in the wrong kind of profile.
 /// Returns `None` if a typo is more likely.
-pub fn home(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<Home> {
+pub fn correct_location(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<CorrectLocation> {
     let ShapeKind::UnknownField { name, .. } = &problem.kind else {
         return None;
     };
-    let steps = along(view, &problem.field).0;
+    let steps = enclosing_objects(view, &problem.field).0;
     let (owner, outer) = steps.split_last()?;
     if near(name, owner.of.fields.iter().map(|field| field.name))
-        .is_some_and(|meant| slip(name, meant))
+        .is_some_and(|meant| differs_by_one_typo(name, meant))
     {
         return None;
     }
@@ -60,11 +60,11 @@ pub fn home(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<Home> {
         })
         .collect();
     if let [only] = below.as_slice() {
-        return Some(Home::Path(only.clone()));
+        return Some(CorrectLocation::Path(only.clone()));
     }
     let parent = outer.last()?;
     if parent.of.field(name).is_some() {
-        return Some(Home::Path(parent.path.clone().field(name)));
+        return Some(CorrectLocation::Path(parent.path.clone().field(name)));
     }
     let beside: Vec<FieldPath> = parent
         .of
@@ -77,14 +77,14 @@ pub fn home(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<Home> {
         .map(|field| parent.path.clone().field(field.name).field(name))
         .collect();
     if let [only] = beside.as_slice() {
-        Some(Home::Path(only.clone()))
+        Some(CorrectLocation::Path(only.clone()))
     } else {
         None
     }
 }
 
 /// Fields of the spec that only the other kind of profile has.
-fn other_kind(kind: ObjectKind, owner: &Owner, name: &str) -> Option<Home> {
+fn other_kind(kind: ObjectKind, owner: &EnclosingObject, name: &str) -> Option<CorrectLocation> {
     if owner.path != "spec" {
         return None;
     }
@@ -92,9 +92,11 @@ fn other_kind(kind: ObjectKind, owner: &Owner, name: &str) -> Option<Home> {
         ObjectKind::NamespacedCloudProfile
             if name == "capabilities" || spec_has("CloudProfile", name) =>
         {
-            Some(Home::Parent)
+            Some(CorrectLocation::Parent)
         }
-        ObjectKind::CloudProfile if spec_has("NamespacedCloudProfile", name) => Some(Home::Child),
+        ObjectKind::CloudProfile if spec_has("NamespacedCloudProfile", name) => {
+            Some(CorrectLocation::Child)
+        }
         _ => None,
     }
 }
@@ -107,8 +109,8 @@ fn spec_has(kind: &str, name: &str) -> bool {
 }
 
 /// Returns the path patterns of all spec fields with this name.
-pub fn elsewhere(kind: &str, name: &str) -> Vec<String> {
-    let mut search = Search {
+pub fn paths_of_field(kind: &str, name: &str) -> Vec<String> {
+    let mut search = SchemaSearch {
         name,
         seen: BTreeSet::new(),
         path: Vec::new(),
@@ -121,7 +123,7 @@ pub fn elsewhere(kind: &str, name: &str) -> Vec<String> {
     search.found
 }
 
-struct Search<'a> {
+struct SchemaSearch<'a> {
     name: &'a str,
     /// The types already searched.
     seen: BTreeSet<&'static str>,
@@ -130,7 +132,7 @@ struct Search<'a> {
     found: Vec<String>,
 }
 
-impl Search<'_> {
+impl SchemaSearch<'_> {
     fn object(&mut self, object_type: &'static Type) {
         if !self.seen.insert(object_type.name) {
             return;
@@ -158,7 +160,7 @@ impl Search<'_> {
 
 /// Whether `name` is a provider setting that belongs in the adjacent `providerConfig`. The
 /// configuration of other extensions, such as networking, is not considered.
-pub fn is_setting(view: &ObjectView<'_>, owner: &Owner, name: &str) -> bool {
+pub fn is_setting(view: &ObjectView<'_>, owner: &EnclosingObject, name: &str) -> bool {
     let (spec, kind) = (
         Cursor::new(
             &view.item.document.tree,
@@ -189,12 +191,16 @@ pub fn is_setting(view: &ObjectView<'_>, owner: &Owner, name: &str) -> bool {
         && owner.of.field("providerConfig").is_some()
         && types
             .into_iter()
-            .any(|object_type| knows(object_type, name, &mut BTreeSet::new()))
+            .any(|object_type| contains_field(object_type, name, &mut BTreeSet::new()))
 }
 
-fn knows(object_type: &'static Type, name: &str, seen: &mut BTreeSet<&'static str>) -> bool {
+fn contains_field(
+    object_type: &'static Type,
+    name: &str,
+    seen: &mut BTreeSet<&'static str>,
+) -> bool {
     let inside = |field: &'static Field, seen: &mut BTreeSet<&'static str>| {
-        object_of(&field.shape).is_some_and(|object_type| knows(object_type, name, seen))
+        object_of(&field.shape).is_some_and(|object_type| contains_field(object_type, name, seen))
     };
     seen.insert(object_type.name)
         && object_type

@@ -1,10 +1,10 @@
 use crate::base::finding::Edit;
 use crate::base::model::duration::DurationError;
 use crate::base::model::shape::ShapeKind;
-use crate::base::yaml::Value;
-use crate::check::rules::schema::place::{content, inside};
+use crate::base::yaml::NodeValue;
+use crate::check::rules::schema::location::{substring_span, unquoted_span};
 use crate::check::rules::schema::problems;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "schema/malformed-duration",
@@ -18,7 +18,7 @@ rule!(
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     for problem in problems(view, &RULE) {
-        let (ShapeKind::Duration(error), Value::String(value)) =
+        let (ShapeKind::Duration(error), NodeValue::String(value)) =
             (&problem.kind, tree.value(problem.node))
         else {
             continue;
@@ -31,21 +31,23 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 0..value.len()
             }
         };
-        let report = Report::new(
-            inside(tree, text, problem.node, at),
+        let report = FindingBuilder::new(
+            substring_span(tree, text, problem.node, at),
             &problem.field,
             format!("`{value}` is not a duration: {error}"),
         )
         .value(value);
-        reporter.report(match (days(value), content(tree, text, problem.node)) {
-            (Some(hours), Some(span)) => {
-                let meant = format!("{hours}h");
-                report
-                    .help(format!("write days in hours: `{meant}`"))
-                    .safe_fix(format!("write `{meant}`"), vec![Edit { span, text: meant }])
-            }
-            _ => report.help("write numbers with units, such as `20m` or `1h30m`"),
-        });
+        reporter.report(
+            match (days(value), unquoted_span(tree, text, problem.node)) {
+                (Some(hours), Some(span)) => {
+                    let meant = format!("{hours}h");
+                    report
+                        .help(format!("write days in hours: `{meant}`"))
+                        .safe_fix(format!("write `{meant}`"), vec![Edit { span, text: meant }])
+                }
+                _ => report.help("write numbers with units, such as `20m` or `1h30m`"),
+            },
+        );
     }
 }
 

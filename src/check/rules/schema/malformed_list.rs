@@ -1,7 +1,7 @@
-use crate::analysis::landscape::{Other, OtherKind};
+use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::model::object::ListFault;
 use crate::base::yaml;
-use crate::check::rules::{Report, Reporter};
+use crate::check::rules::{FindingBuilder, Reporter};
 
 rule!(
     "schema/malformed-list",
@@ -11,7 +11,7 @@ rule!(
     "A malformed List, whose objects cannot be validated."
 );
 
-fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
+fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Foreign(foreign) = &other.what else {
         return;
     };
@@ -28,21 +28,21 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let report = match fault {
-        ListFault::NoItems => Report::new(
+        ListFault::NoItems => FindingBuilder::new(
             span,
             "items",
             "`items` is not a list, so kubectl rejects the document, and cpcap checked none of \
              its objects",
         )
         .help("begin each object below `items` with `- `"),
-        ListFault::OtherItems => Report::new(
+        ListFault::OtherItems => FindingBuilder::new(
             span,
             "items",
             "the objects of a List must be under `items`: kubectl does not find them here, and \
              cpcap checked none",
         )
         .help("write `items:`"),
-        ListFault::NoObject => Report::new(
+        ListFault::NoObject => FindingBuilder::new(
             span,
             "",
             "this item of the list is not an object, so kubectl rejects the list, and cpcap did \
@@ -53,14 +53,14 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         } else {
             "write the object here, or remove the item"
         }),
-        ListFault::NoList => Report::new(
+        ListFault::NoList => FindingBuilder::new(
             span,
             "",
             "this looks like a list of objects, but its `apiVersion` and `kind` do not say so: \
              kubectl rejects the document, and cpcap checked none of its objects",
         )
         .help("write `apiVersion: v1` and `kind: List`"),
-        ListFault::Nested => Report::new(
+        ListFault::Nested => FindingBuilder::new(
             span,
             "items",
             "kubectl rejects nested Lists; the objects in this one were not validated",

@@ -1,10 +1,10 @@
 use crate::base::finding::Edit;
 use crate::base::model::quantity::{QuantityError, trimmed};
 use crate::base::model::shape::ShapeKind;
-use crate::base::yaml::Value;
-use crate::check::rules::schema::place::inside;
+use crate::base::yaml::NodeValue;
+use crate::check::rules::schema::location::substring_span;
 use crate::check::rules::schema::problems;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "schema/malformed-quantity",
@@ -18,7 +18,7 @@ rule!(
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     for problem in problems(view, &RULE) {
-        let (ShapeKind::Quantity(error), Value::String(value)) =
+        let (ShapeKind::Quantity(error), NodeValue::String(value)) =
             (&problem.kind, tree.value(problem.node))
         else {
             continue;
@@ -32,8 +32,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             }
             _ => 0..value.len(),
         };
-        let span = inside(tree, text, problem.node, at);
-        let mut report = Report::new(
+        let span = substring_span(tree, text, problem.node, at);
+        let mut report = FindingBuilder::new(
             span,
             &problem.field,
             format!("`{value}` is not a quantity: {error}"),

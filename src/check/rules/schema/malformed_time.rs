@@ -1,10 +1,10 @@
 use crate::base::finding::Edit;
 use crate::base::model::shape::ShapeKind;
 use crate::base::model::time::Time;
-use crate::base::yaml::Value;
-use crate::check::rules::schema::place::{content, inside};
+use crate::base::yaml::NodeValue;
+use crate::check::rules::schema::location::{substring_span, unquoted_span};
 use crate::check::rules::schema::problems;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "schema/malformed-time",
@@ -18,20 +18,20 @@ rule!(
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     for problem in problems(view, &RULE) {
-        let (ShapeKind::Time(error), Value::String(value)) =
+        let (ShapeKind::Time(error), NodeValue::String(value)) =
             (&problem.kind, tree.value(problem.node))
         else {
             continue;
         };
         let message = format!("`{value}` is not a time: {error}");
-        let report = Report::new(
-            inside(tree, text, problem.node, error.range.clone()),
+        let report = FindingBuilder::new(
+            substring_span(tree, text, problem.node, error.range.clone()),
             &problem.field,
             message,
         )
         .value(value);
         reporter.report(
-            match (&error.suggestion, content(tree, text, problem.node)) {
+            match (&error.suggestion, unquoted_span(tree, text, problem.node)) {
                 (Some(time), Some(span)) => {
                     let edit = Edit {
                         span,

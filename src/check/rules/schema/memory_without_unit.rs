@@ -2,8 +2,8 @@ use crate::base::finding::Edit;
 use crate::base::model::path::Path;
 use crate::base::model::quantity::Quantity;
 use crate::check::rules::schema::machine_types;
-use crate::check::rules::{ObjectView, Report, Reporter};
-use crate::edit::in_quotes_of;
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
+use crate::edit::quote_like;
 
 rule!(
     "schema/memory-without-unit",
@@ -37,10 +37,10 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let unit = likely_unit(bytes);
         let edit = Edit {
             span: machine_type.memory.span,
-            text: in_quotes_of(raw, view.item.document.json, &format!("{number}{unit}")),
+            text: quote_like(raw, view.item.document.json, &format!("{number}{unit}")),
         };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 machine_type.memory.span,
                 list.index(index).field("memory"),
                 format!(

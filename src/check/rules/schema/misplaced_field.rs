@@ -1,8 +1,8 @@
 use crate::base::model::shape::ShapeKind;
-use crate::check::rules::schema::lookup::{self, Home};
-use crate::check::rules::schema::place::along;
-use crate::check::rules::schema::{REFUSES, consequence, problems};
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::schema::location::enclosing_objects;
+use crate::check::rules::schema::lookup::{self, CorrectLocation};
+use crate::check::rules::schema::{UNKNOWN_FIELD_OUTCOME, consequence, problems};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "schema/misplaced-field",
@@ -19,11 +19,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let ShapeKind::UnknownField { name, .. } = &problem.kind else {
             continue;
         };
-        let Some(home) = lookup::home(view, problem) else {
+        let Some(home) = lookup::correct_location(view, problem) else {
             continue;
         };
         let (message, help) = match home {
-            Home::Parent if matches!(name.as_str(), "machineCapabilities" | "capabilities") => (
+            CorrectLocation::Parent if matches!(name.as_str(), "machineCapabilities" | "capabilities") => (
                 format!(
                     "a NamespacedCloudProfile has no field `{name}`: it inherits its parent's \
                      capability definitions"
@@ -32,27 +32,27 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                  and only use them here"
                     .to_owned(),
             ),
-            Home::Parent => (
+            CorrectLocation::Parent => (
                 format!(
                     "a NamespacedCloudProfile has no field `{name}`: only its parent \
                     CloudProfile sets it"
                 ),
                 format!("set `spec.{name}` in the parent CloudProfile, and remove it here"),
             ),
-            Home::Child => (
+            CorrectLocation::Child => (
                 format!(
                     "a CloudProfile has no field `{name}`: only a NamespacedCloudProfile has \
                     a parent"
                 ),
                 "write `kind: NamespacedCloudProfile`, or remove the field".to_owned(),
             ),
-            Home::Path(path) => (
+            CorrectLocation::Path(path) => (
                 format!(
                     "the field `{name}` belongs at `{}`: {}",
                     path.pattern(),
-                    consequence(view, problem, REFUSES)
+                    consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
                 ),
-                if along(view, &path).1.is_some() {
+                if enclosing_objects(view, &path).1.is_some() {
                     format!("remove it here: `{path}` already has a value")
                 } else {
                     meant = Some(path.clone());
@@ -60,7 +60,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 },
             ),
         };
-        let report = Report::new(problem.span, &problem.field, message)
+        let report = FindingBuilder::new(problem.span, &problem.field, message)
             .value(name)
             .help(help);
         reporter.report(match meant {

@@ -1,6 +1,6 @@
-use crate::analysis::landscape::{Other, OtherKind};
+use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::model::object::API_VERSION;
-use crate::check::rules::{Report, Reporter};
+use crate::check::rules::{FindingBuilder, Reporter};
 
 rule!(
     "schema/missing-kind",
@@ -10,7 +10,7 @@ rule!(
     "A document looks like a profile or Shoot, but lacks `apiVersion` or `kind`."
 );
 
-fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
+fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     // The field may be in the unreadable part.
     if other.document.incomplete || !other.document.readable() {
         return;
@@ -22,7 +22,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
                  kubectl rejects it; cpcap still checks its objects";
             let help = "put each object into its own document, or write `apiVersion: v1`, `kind: \
                 List`, and the list below `items`";
-            return reporter.report(Report::new(*span, "", message).help(help));
+            return reporter.report(FindingBuilder::new(*span, "", message).help(help));
         }
         OtherKind::Foreign(_) | OtherKind::Unknown(_) => return,
     };
@@ -38,7 +38,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
                 "`{name}` is not a string, so the kind of this object is unknown: cpcap skipped \
                  it, and kubectl rejects it"
             );
-            return reporter.report(Report::new(span, name, message).help(format!(
+            return reporter.report(FindingBuilder::new(span, name, message).help(format!(
                 "write the text without brackets, such as `apiVersion: {API_VERSION}`"
             )));
         }
@@ -53,7 +53,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         let message =
             format!("this document has {missing}, so cpcap skipped it and kubectl rejects it");
         return reporter
-            .report(Report::new(foreign.at, "", message).help(
+            .report(FindingBuilder::new(foreign.at, "", message).help(
                 "if it belongs to the object before it, remove the line `---` between them",
             ));
     }
@@ -63,7 +63,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         " and `kind: CloudProfile`, `NamespacedCloudProfile` or `Shoot`".to_owned()
     };
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             foreign.at,
             "",
             format!(

@@ -1,9 +1,9 @@
 use crate::base::finding::Severity;
 use crate::base::model::path::Path;
-use crate::base::yaml::Value;
+use crate::base::yaml::NodeValue;
 use crate::check::rules::messages;
 use crate::check::rules::schema::machine_types;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 use crate::edit::insert_entry_after;
 
 rule!(
@@ -26,17 +26,17 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .into_iter()
             .filter(|field| {
                 tree.get(node, field)
-                    .is_none_or(|entry| tree.value(entry.value) == Value::Null)
+                    .is_none_or(|entry| tree.value(entry.value) == NodeValue::Null)
             })
             .collect();
-        if missing.is_empty() || tree.value(node) != Value::Mapping {
+        if missing.is_empty() || tree.value(node) != NodeValue::Mapping {
             continue;
         }
         let message = format!(
             "the machine type has no {}: the API server defaults to 0",
-            messages::all(missing.iter().copied())
+            messages::quoted_list(missing.iter().copied())
         );
-        let report = Report::new(machine_type.at, list.index(index), message);
+        let report = FindingBuilder::new(machine_type.at, list.index(index), message);
         if missing != ["gpu"] {
             reporter.report(report.help(
                 "write the amount that the machine has, such as `cpu: \"4\"` and `memory: 16Gi`; \

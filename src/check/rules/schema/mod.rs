@@ -2,6 +2,7 @@
 
 mod empty_quantity;
 mod kustomize_patch;
+pub(super) mod location;
 mod lookup;
 mod malformed_duration;
 mod malformed_list;
@@ -13,12 +14,11 @@ mod missing_kind;
 mod missing_quantity;
 mod null_entry;
 mod number_out_of_range;
-pub(super) mod place;
 pub(super) mod renamed_field;
 mod renames;
 mod retired_group;
 
-mod types;
+mod type_mismatch;
 mod unknown_field;
 mod unknown_group;
 mod unknown_kind;
@@ -27,11 +27,11 @@ mod walk;
 mod wrapped_flavor;
 mod wrong_type;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::path::FieldPath;
-use crate::base::model::shape::{Expected, Found, ShapeKind, ShapeProblem};
-use crate::check::rules::{FieldDependencies, ObjectView, Role, Rule};
+use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
+use crate::check::rules::{FieldDependencies, ObjectView, Rule, RuleRole};
 use crate::gardener::release_fields::find_field_change;
 
 /// The fields that the group's rules read, unless they declare their own.
@@ -61,12 +61,12 @@ pub static RULES: &[&Rule] = &[
     &kustomize_patch::RULE,
 ];
 
-/// The group's rules by [`Role`].
-pub(super) static ROLES: &[(Role, &[&Rule])] = &[(Role::Outdated, &[&retired_group::RULE])];
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(RuleRole::Outdated, &[&retired_group::RULE])];
 
 /// Maps a decoding problem to its rule. Returns `None` for unwrapped flavor capabilities, which
 /// `provider/unwrapped-flavor` reports.
-fn rule_of(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Rule> {
+fn rule_for(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Rule> {
     Some(match &problem.kind {
         ShapeKind::UnknownField { name, owner, .. } if renames::find(owner, name).is_some() => {
             &renamed_field::RULE
@@ -76,15 +76,15 @@ fn rule_of(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Rul
         {
             &unknown_field::RULE
         }
-        ShapeKind::UnknownField { .. } if place::is_unwrapped(view, problem) => return None,
+        ShapeKind::UnknownField { .. } if location::is_unwrapped(view, problem) => return None,
         ShapeKind::UnknownField { crowd: true, .. } => &unknown_field::RULE,
-        ShapeKind::UnknownField { .. } if lookup::home(view, problem).is_some() => {
+        ShapeKind::UnknownField { .. } if lookup::correct_location(view, problem).is_some() => {
             &misplaced_field::RULE
         }
         ShapeKind::UnknownField { .. } => &unknown_field::RULE,
         ShapeKind::WrongType {
-            expected: Expected::List,
-            found: Found::Map,
+            expected: ExpectedType::List,
+            found: ActualValue::Map,
         } if is_wrapped(&problem.field) => &wrapped_flavor::RULE,
         ShapeKind::WrongType { .. } => &wrong_type::RULE,
         ShapeKind::OutOfRange { .. } => &number_out_of_range::RULE,
@@ -99,19 +99,19 @@ fn problems<'a>(
     view: &'a ObjectView<'_>,
     rule: &'static Rule,
 ) -> impl Iterator<Item = &'a ShapeProblem> {
-    of(view, rule.name.ends_with("-field"), move |found| {
+    filter_problems(view, rule.name.ends_with("-field"), move |found| {
         found.is_some_and(|found| found.name == rule.name)
     })
 }
 
 /// Returns the capabilities written directly in a `providerConfig` flavor.
 pub(super) fn unwrapped<'a>(view: &'a ObjectView<'_>) -> impl Iterator<Item = &'a ShapeProblem> {
-    of(view, true, |found| found.is_none())
+    filter_problems(view, true, |found| found.is_none())
 }
 
 /// Filters decoding problems. Classifying an unknown field requires a schema search, so it is done
 /// only if `fields` is set.
-fn of<'a>(
+fn filter_problems<'a>(
     view: &'a ObjectView<'_>,
     fields: bool,
     wanted: impl Fn(Option<&'static Rule>) -> bool,
@@ -126,11 +126,11 @@ fn of<'a>(
         .shape
         .iter()
         .chain(config_problems)
-        .filter(move |problem| unknown(problem) == fields && wanted(rule_of(view, problem)))
+        .filter(move |problem| unknown(problem) == fields && wanted(rule_for(view, problem)))
 }
 
 /// The API server's handling of an unknown field depends on the client's field validation mode.
-const REFUSES: &str =
+const UNKNOWN_FIELD_OUTCOME: &str =
     "rejects the object when kubectl sends it, and silently drops the field for lenient clients";
 
 /// The consequence of a problem: the API server cannot decode the object, or the extension cannot
@@ -155,12 +155,12 @@ fn consequence(view: &ObjectView<'_>, problem: &ShapeProblem, server_outcome: &s
 
 /// Whether a path is that of `capabilities` in a flavor.
 fn is_wrapped(path: &FieldPath) -> bool {
-    place::flavor_step(path).is_some_and(|(version, _)| version.len() + 3 == path.steps().len())
+    location::flavor_step(path).is_some_and(|(version, _)| version.len() + 3 == path.steps().len())
         && path.last_name() == "capabilities"
 }
 
 /// `spec.machineTypes`, or an empty list for a Shoot.
-fn machine_types<'i, 't>(item: &'i Item<'t>) -> &'i [MachineType<'t>] {
+fn machine_types<'i, 't>(item: &'i DecodedObject<'t>) -> &'i [MachineType<'t>] {
     item.body
         .profile()
         .map_or(&[], |profile| &profile.machine_types)

@@ -1,8 +1,8 @@
 use crate::base::model::schema::{self, Shape};
 use crate::base::source::Span;
-use crate::base::yaml::Value;
+use crate::base::yaml::NodeValue;
 use crate::check::rules::schema::walk;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "schema/null-entry",
@@ -20,9 +20,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     if !tree.has_null_items() {
         return;
     }
-    walk::each(tree, view.item.object.node, root, None, &mut |visit| {
+    walk::visit_values(tree, view.item.object.node, root, None, &mut |visit| {
         if visit.key.is_some()
-            || tree.value(visit.node) != Value::Null
+            || tree.value(visit.node) != NodeValue::Null
             || visit.node == view.item.object.node
         {
             return;
@@ -41,7 +41,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .filter(|at| span.is_empty() && view.item.text.as_bytes().get(*at) == Some(&b'-'));
         let span = dash.map_or(span, |at| Span::new(at, at + 1));
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 span,
                 visit.path,
                 format!("this list entry is null, which the API server reads as {what}"),

@@ -1,6 +1,6 @@
 use crate::base::model::shape::ShapeKind;
 use crate::check::rules::schema::{consequence, problems};
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule!(
     "schema/number-out-of-range",
@@ -23,7 +23,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             consequence(view, problem, "cannot decode the object")
         );
         reporter.report(
-            Report::new(problem.span, &problem.field, message)
+            FindingBuilder::new(problem.span, &problem.field, message)
                 .value(raw)
                 .help(format!("write a number from {min} to {max}")),
         );

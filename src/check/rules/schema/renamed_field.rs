@@ -1,9 +1,9 @@
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::yaml::{NodeId, Value};
-use crate::check::rules::schema::place::along;
+use crate::base::yaml::{NodeId, NodeValue};
+use crate::check::rules::schema::location::enclosing_objects;
 use crate::check::rules::schema::problems;
-use crate::check::rules::schema::renames::{self, Change};
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::schema::renames::{self, FieldMigration};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 use crate::edit::{map_to_definitions, names_to_objects, nest_scalar, remove_entry, rename_key};
 use crate::gardener::release_fields::find_field_change;
 
@@ -32,16 +32,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             removal.unwrap_or_default()
         );
         let mut help = rename.help.to_owned();
-        if let Change::Stage(classification) = rename.change {
+        if let FieldMigration::Stage(classification) = rename.change {
             let date = view.item.document.tree.raw(problem.node, view.item.text);
             help = format!(
                 "the stage is `{{classification: {classification}, startTime: {date}}}`: {help}"
             );
         }
-        let report = Report::new(problem.span, &problem.field, message)
+        let report = FindingBuilder::new(problem.span, &problem.field, message)
             .value(name)
             .help(help);
-        let steps = along(view, &problem.field).0;
+        let steps = enclosing_objects(view, &problem.field).0;
         reporter.report(match (problem.key, steps.last()) {
             (Some(key), Some(step)) => fix(report, view, problem, rename.change, key, step.node),
             _ => report,
@@ -50,22 +50,22 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn fix(
-    report: Report,
+    report: FindingBuilder,
     view: &ObjectView<'_>,
     problem: &ShapeProblem,
-    change: Change,
+    change: FieldMigration,
     key: NodeId,
     map: NodeId,
-) -> Report {
+) -> FindingBuilder {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let free = |name: &str| tree.get(map, name).is_none();
     match change {
-        Change::Key(name) if free(name) => match rename_key(tree, text, key, name) {
+        FieldMigration::Key(name) if free(name) => match rename_key(tree, text, key, name) {
             Some(edit) => report.safe_fix(format!("rename to `{name}`"), vec![edit]),
             None => report,
         },
-        Change::Definitions if free("machineCapabilities") => {
-            let list = tree.value(problem.node) == Value::Sequence;
+        FieldMigration::Definitions if free("machineCapabilities") => {
+            let list = tree.value(problem.node) == NodeValue::Sequence;
             let values = if list {
                 Some(Vec::new())
             } else {
@@ -79,7 +79,7 @@ fn fix(
                 None => report,
             }
         }
-        Change::Zones if free("zones") => {
+        FieldMigration::Zones if free("zones") => {
             match names_to_objects(tree, text, problem.node, "name")
                 .zip(rename_key(tree, text, key, "zones"))
             {
@@ -89,7 +89,9 @@ fn fix(
                 None => report,
             }
         }
-        Change::Under(parent, name) if free(parent) && alone(view, map, parent) => {
+        FieldMigration::Under(parent, name)
+            if free(parent) && is_only_moved_field(view, map, parent) =>
+        {
             match nest_scalar(tree, text, map, (key, problem.node), parent, name) {
                 Some(edit) => {
                     report.unsafe_fix(format!("move it to `{parent}.{name}`"), vec![edit])
@@ -98,7 +100,7 @@ fn fix(
             }
         }
         // A removed field set to `false` had no effect.
-        Change::Gone if tree.value(problem.node) == Value::Bool(false) => {
+        FieldMigration::Gone if tree.value(problem.node) == NodeValue::Bool(false) => {
             match remove_entry(tree, text, map, key) {
                 Some(edit) => report.safe_fix("remove the field", vec![edit]),
                 None => report,
@@ -109,14 +111,14 @@ fn fix(
 }
 
 /// Whether exactly one field moves under `parent`. Two such fixes would create the parent twice.
-fn alone(view: &ObjectView<'_>, map: NodeId, parent: &str) -> bool {
+fn is_only_moved_field(view: &ObjectView<'_>, map: NodeId, parent: &str) -> bool {
     let tree = &view.item.document.tree;
     let moves = |name: &str| {
         ["v1beta1.Worker", "v1beta1.MachineImageVersion"]
             .iter()
             .any(|owner| {
                 renames::find(owner, name).is_some_and(
-                    |rename| matches!(rename.change, Change::Under(to, _) if to == parent),
+                    |rename| matches!(rename.change, FieldMigration::Under(to, _) if to == parent),
                 )
             })
     };

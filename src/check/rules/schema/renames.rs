@@ -2,18 +2,18 @@
 
 /// A renamed or removed field.
 #[derive(Debug)]
-pub struct Rename {
+pub struct RenamedField {
     /// The types that had it.
     pub owners: &'static [&'static str],
     pub old: &'static str,
     /// What happened to the field, as a predicate whose subject is the old name.
     pub now: &'static str,
     pub help: &'static str,
-    pub change: Change,
+    pub change: FieldMigration,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum FieldMigration {
     /// The key was renamed.
     Key(&'static str),
     /// A map of capabilities became the list of definitions `machineCapabilities`.
@@ -38,109 +38,109 @@ const DRAFT_33: &str = "the old name comes from an earlier draft of GEP-33";
 const STAGE: &str = "write `lifecycle`, a list of stages of `classification` and `startTime`; it \
     needs the feature gate VersionClassificationLifecycle";
 
-static RENAMES: &[Rename] = &[
-    Rename {
+static RENAMES: &[RenamedField] = &[
+    RenamedField {
         owners: &["v1beta1.CloudProfileSpec"],
         old: "capabilities",
         now: "is now `machineCapabilities`, an ordered list of `name` and `values`",
         help: "write `machineCapabilities: [{name: architecture, values: [amd64, arm64]}, …]`",
-        change: Change::Definitions,
+        change: FieldMigration::Definitions,
     },
-    Rename {
+    RenamedField {
         owners: IMAGE_VERSION,
         old: "capabilitySets",
         now: "was renamed to `capabilityFlavors`",
         help: DRAFT_33,
-        change: Change::Key("capabilityFlavors"),
+        change: FieldMigration::Key("capabilityFlavors"),
     },
-    Rename {
+    RenamedField {
         owners: IMAGE_VERSION,
         old: "capabilityCombinations",
         now: "was renamed to `capabilityFlavors`",
         help: DRAFT_33,
-        change: Change::Key("capabilityFlavors"),
+        change: FieldMigration::Key("capabilityFlavors"),
     },
-    Rename {
+    RenamedField {
         owners: IMAGE_VERSION,
         old: "capabilities",
         now: "became `capabilityFlavors`, a list with one entry for each image of the version",
         help: "write `capabilityFlavors: [{architecture: [amd64]}, …]`; only machine types have \
             `capabilities`",
-        change: Change::Gone,
+        change: FieldMigration::Gone,
     },
-    Rename {
+    RenamedField {
         owners: MAPPED_VERSION,
         old: "capabilitySets",
         now: "was renamed to `capabilityFlavors`",
         help: DRAFT_33,
-        change: Change::Key("capabilityFlavors"),
+        change: FieldMigration::Key("capabilityFlavors"),
     },
-    Rename {
+    RenamedField {
         owners: MAPPED_VERSION,
         old: "capabilityCombinations",
         now: "was renamed to `capabilityFlavors`",
         help: DRAFT_33,
-        change: Change::Key("capabilityFlavors"),
+        change: FieldMigration::Key("capabilityFlavors"),
     },
-    Rename {
+    RenamedField {
         owners: MAPPED_VERSION,
         old: "capabilities",
         now: "belongs in `capabilityFlavors`, a list with one entry per provider image",
         help: "write `capabilityFlavors: [{capabilities: {architecture: [amd64]}, …}]`, with an \
              image reference in each entry",
-        change: Change::Gone,
+        change: FieldMigration::Gone,
     },
-    Rename {
+    RenamedField {
         owners: &["v1alpha1.CloudProfileConfig"],
         old: "useOctavia",
         now: "no longer exists: the OpenStack extension supports only Octavia load balancers",
         help: "remove it; list Octavia providers in `constraints.loadBalancerProviders`",
-        change: Change::Gone,
+        change: FieldMigration::Gone,
     },
-    Rename {
+    RenamedField {
         owners: IMAGE_VERSION,
         old: "minVersionForInPlaceUpdate",
         now: "is `inPlaceUpdates.minVersionForUpdate`; only the API server's messages use the \
              other name",
         help: "write `inPlaceUpdates: {supported: true, minVersionForUpdate: …}`",
-        change: Change::Under("inPlaceUpdates", "minVersionForUpdate"),
+        change: FieldMigration::Under("inPlaceUpdates", "minVersionForUpdate"),
     },
-    Rename {
+    RenamedField {
         owners: &["v1beta1.Region"],
         old: "region",
         now: "is called `name`",
         help: "write `name`",
-        change: Change::Key("name"),
+        change: FieldMigration::Key("name"),
     },
-    Rename {
+    RenamedField {
         owners: &["v1beta1.Region"],
         old: "names",
         now: "is called `zones`, and each zone is an object with a `name`",
         help: "write `zones: [{name: …}, …]`",
-        change: Change::Zones,
+        change: FieldMigration::Zones,
     },
-    Rename {
+    RenamedField {
         owners: EXPIRABLE,
         old: "previewDate",
         now: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
         help: STAGE,
-        change: Change::Stage("preview"),
+        change: FieldMigration::Stage("preview"),
     },
-    Rename {
+    RenamedField {
         owners: EXPIRABLE,
         old: "supportedDate",
         now: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
         help: STAGE,
-        change: Change::Stage("supported"),
+        change: FieldMigration::Stage("supported"),
     },
-    Rename {
+    RenamedField {
         owners: EXPIRABLE,
         old: "deprecationDate",
         now: "comes from a draft of GEP-32 and is now a `lifecycle` stage",
         help: STAGE,
-        change: Change::Stage("deprecated"),
+        change: FieldMigration::Stage("deprecated"),
     },
-    Rename {
+    RenamedField {
         owners: &[
             "v1beta1.ExpirableVersionStatus",
             "v1beta1.ExpirableVersion",
@@ -149,93 +149,93 @@ static RENAMES: &[Rename] = &[
         old: "classificationState",
         now: "comes from a draft of GEP-32 and is now `classification`",
         help: "write `classification`",
-        change: Change::Key("classification"),
+        change: FieldMigration::Key("classification"),
     },
-    Rename {
+    RenamedField {
         owners: KUBERNETES,
         old: "allowPrivilegedContainers",
         now: "no longer exists because Kubernetes 1.25 has no PodSecurityPolicy",
         help: "restrict pods with labels `pod-security.kubernetes.io/enforce` on namespaces, or \
             set defaults in the PodSecurity plugin under `kubeAPIServer.admissionPlugins`",
-        change: Change::Gone,
+        change: FieldMigration::Gone,
     },
-    Rename {
+    RenamedField {
         owners: KUBERNETES,
         old: "enableStaticTokenKubeconfig",
         now: "no longer exists: Gardener has removed static token kubeconfigs",
         help: "request a short-lived kubeconfig from the subresource `shoots/adminkubeconfig` or \
             `shoots/viewerkubeconfig`",
-        change: Change::Gone,
+        change: FieldMigration::Gone,
     },
-    Rename {
+    RenamedField {
         owners: API_SERVER,
         old: "enableBasicAuthentication",
         now: "no longer exists because Kubernetes 1.19 has no basic authentication",
         help: "use the subresource `shoots/adminkubeconfig`, or `structuredAuthentication` for \
             users of an identity provider",
-        change: Change::Gone,
+        change: FieldMigration::Gone,
     },
-    Rename {
+    RenamedField {
         owners: API_SERVER,
         old: "oidcConfig",
         now: "was replaced by `structuredAuthentication`",
         help: "put the issuer, client ID and claims in an AuthenticationConfiguration in a \
              ConfigMap, and reference it in `structuredAuthentication.configMapName`",
-        change: Change::Gone,
+        change: FieldMigration::Gone,
     },
-    Rename {
+    RenamedField {
         owners: &["v1beta1.KubeletConfig"],
         old: "systemReserved",
         now: "no longer exists: put all reservations into `kubeReserved`",
         help: "add the amounts to `kubeReserved`, which has the same fields",
-        change: Change::Gone,
+        change: FieldMigration::Gone,
     },
-    Rename {
+    RenamedField {
         owners: &["v1beta1.ServiceAccountConfig"],
         old: "signingKeySecretName",
         now: "no longer exists: Gardener manages the signing key itself",
         help: "remove it; to change the key, start a rotation of the service account key",
-        change: Change::Gone,
+        change: FieldMigration::Gone,
     },
-    Rename {
+    RenamedField {
         owners: WORKER,
         old: "autoScalerMin",
         now: "is called `minimum`",
         help: "write `minimum`",
-        change: Change::Key("minimum"),
+        change: FieldMigration::Key("minimum"),
     },
-    Rename {
+    RenamedField {
         owners: WORKER,
         old: "autoScalerMax",
         now: "is called `maximum`",
         help: "write `maximum`",
-        change: Change::Key("maximum"),
+        change: FieldMigration::Key("maximum"),
     },
-    Rename {
+    RenamedField {
         owners: WORKER,
         old: "machineType",
         now: "is written `machine.type`",
         help: "write `machine: {type: …}`",
-        change: Change::Under("machine", "type"),
+        change: FieldMigration::Under("machine", "type"),
     },
-    Rename {
+    RenamedField {
         owners: WORKER,
         old: "volumeType",
         now: "is written `volume.type`",
         help: "write `volume: {type: …}`",
-        change: Change::Under("volume", "type"),
+        change: FieldMigration::Under("volume", "type"),
     },
-    Rename {
+    RenamedField {
         owners: WORKER,
         old: "volumeSize",
         now: "is written `volume.size`",
         help: "write `volume: {size: …}`",
-        change: Change::Under("volume", "size"),
+        change: FieldMigration::Under("volume", "size"),
     },
 ];
 
 /// The rename of a field of a type, if there is one.
-pub fn find(owner: &str, name: &str) -> Option<&'static Rename> {
+pub fn find(owner: &str, name: &str) -> Option<&'static RenamedField> {
     RENAMES
         .iter()
         .find(|rename| rename.old == name && rename.owners.contains(&owner))

@@ -1,6 +1,6 @@
-use crate::analysis::landscape::{Other, OtherKind};
+use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::model::object::{ObjectKind, RETIRED_GROUP, group_of};
-use crate::check::rules::{Report, Reporter};
+use crate::check::rules::{FindingBuilder, Reporter};
 
 rule!(
     "schema/retired-group",
@@ -11,7 +11,7 @@ rule!(
     Part
 );
 
-fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
+fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Foreign(foreign) = &other.what else {
         return;
     };
@@ -22,7 +22,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     reporter.report(
-        Report::new(
+        FindingBuilder::new(
             foreign.at,
             "apiVersion",
             format!(

@@ -1,15 +1,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::model::near::near;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
+use crate::base::model::spelling::near;
 use crate::base::yaml::NodeId;
 use crate::check::rules::lookalike;
 use crate::check::rules::messages;
-use crate::check::rules::schema::lookup::{self, elsewhere};
-use crate::check::rules::schema::place::{Owner, along};
-use crate::check::rules::schema::{REFUSES, consequence, problems};
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects};
+use crate::check::rules::schema::lookup::{self, paths_of_field};
+use crate::check::rules::schema::{UNKNOWN_FIELD_OUTCOME, consequence, problems};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 use crate::edit::rename_key;
 use crate::gardener::release_fields::find_field_change;
 
@@ -23,9 +23,9 @@ rule!(
 );
 
 /// Maximum number of valid fields listed in the help.
-const FEW: usize = 14;
+const MAX_LISTED_FIELDS: usize = 14;
 /// Maximum number of other locations suggested for a field.
-const PLACES: usize = 2;
+const MAX_SUGGESTED_PATHS: usize = 2;
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;
@@ -52,7 +52,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 )
             };
             reporter.report(
-                Report::new(problem.span, &problem.field, message)
+                FindingBuilder::new(problem.span, &problem.field, message)
                     .value(name)
                     .help(help),
             );
@@ -61,16 +61,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         if *crowd {
             let message = format!(
                 "`{name}` is one of many unknown fields: {}",
-                consequence(view, problem, REFUSES)
+                consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
             );
             reporter.report(
-                Report::new(problem.span, &problem.field, message)
+                FindingBuilder::new(problem.span, &problem.field, message)
                     .value(name)
                     .help("fix the earlier unknown fields first"),
             );
             continue;
         }
-        let steps = along(view, &problem.field).0;
+        let steps = enclosing_objects(view, &problem.field).0;
         if let Some(step) = steps.last() {
             let known = || {
                 tree.entries(step.node)
@@ -88,9 +88,9 @@ fn report(
     view: &ObjectView<'_>,
     problem: &ShapeProblem,
     name: &str,
-    step: &Owner,
+    step: &EnclosingObject,
     present: &BTreeSet<&str>,
-) -> Report {
+) -> FindingBuilder {
     let kind = view.item.object.kind.as_str();
     let owner = if step.path.is_root() {
         format!("a {kind}")
@@ -99,9 +99,9 @@ fn report(
     };
     let message = format!(
         "{owner} has no field `{name}`: {}",
-        consequence(view, problem, REFUSES)
+        consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
     );
-    let report = Report::new(problem.span, &problem.field, message).value(name);
+    let report = FindingBuilder::new(problem.span, &problem.field, message).value(name);
     let tree = &view.item.document.tree;
     if let Some(help) = lookalike::help(name) {
         return report.help(help);
@@ -125,7 +125,7 @@ fn report(
             None => report,
         };
     }
-    let places = elsewhere(kind, name);
+    let places = paths_of_field(kind, name);
     // A preview field is intentional, so point to the flag that enables it.
     if let Some(preview) = step.of.preview_field(name) {
         let help = format!(
@@ -137,10 +137,10 @@ fn report(
     }
     let mut help = match places.as_slice() {
         [] => String::new(),
-        places if places.len() <= PLACES => {
+        places if places.len() <= MAX_SUGGESTED_PATHS => {
             format!(
                 "a field with this name exists at {}; ",
-                messages::all(places.iter().map(String::as_str))
+                messages::quoted_list(places.iter().map(String::as_str))
             )
         }
         _ => String::new(),
@@ -150,8 +150,11 @@ fn report(
             "provider settings belong in `{}.providerConfig`",
             step.path
         ));
-    } else if step.of.fields.len() <= FEW {
-        help.push_str(&format!("valid fields here: {}", messages::all(fields())));
+    } else if step.of.fields.len() <= MAX_LISTED_FIELDS {
+        help.push_str(&format!(
+            "valid fields here: {}",
+            messages::quoted_list(fields())
+        ));
     } else {
         help.push_str("remove it here");
     }

@@ -1,9 +1,9 @@
-use crate::analysis::landscape::{Other, OtherKind};
+use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::model::cursor::Spanned;
-use crate::base::model::near::near;
 use crate::base::model::object::{API_VERSION, GROUP, ObjectKind, group_of};
+use crate::base::model::spelling::near;
 use crate::check::rules::messages;
-use crate::check::rules::{Report, Reporter};
+use crate::check::rules::{FindingBuilder, Reporter};
 use crate::edit::replace_scalar;
 
 use super::retired_group;
@@ -17,7 +17,7 @@ rule!(
     Part
 );
 
-fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
+fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Foreign(foreign) = &other.what else {
         return;
     };
@@ -40,7 +40,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     let message = format!(
         "{what}: cpcap skipped this {kind} without checking it, and the API server rejects it"
     );
-    let report = Report::new(written.span, "apiVersion", message)
+    let report = FindingBuilder::new(written.span, "apiVersion", message)
         .value(version)
         .help(format!("did you mean `{API_VERSION}`?"));
     reporter.report(match replace_scalar(other.text, written, API_VERSION) {

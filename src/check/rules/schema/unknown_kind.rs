@@ -1,9 +1,9 @@
-use crate::analysis::landscape::{Other, OtherKind};
-use crate::base::model::near::near;
+use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::model::object::{API_VERSION, OTHER_KINDS, ObjectKind};
+use crate::base::model::spelling::near;
 use crate::base::yaml;
 use crate::check::rules::messages;
-use crate::check::rules::{Report, Reporter};
+use crate::check::rules::{FindingBuilder, Reporter};
 use crate::edit::replace_scalar;
 
 rule!(
@@ -15,7 +15,7 @@ rule!(
     Part
 );
 
-fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
+fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Unknown(unknown) = &other.what else {
         return;
     };
@@ -25,7 +25,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     let kind = *unknown.kind;
     let ours = || ObjectKind::ALL.into_iter().map(ObjectKind::as_str);
     let known = || ours().chain(OTHER_KINDS.iter().copied());
-    let names = messages::all(ours());
+    let names = messages::quoted_list(ours());
     // `yaml/unrendered-template` reports this.
     let is_marker = yaml::template(kind).is_some();
     if is_marker || kind.is_empty() && !other.document.readable() {
@@ -33,7 +33,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
     }
     if kind.is_empty() {
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 unknown.kind.span,
                 "kind",
                 format!("this {API_VERSION} object has no kind"),
@@ -46,7 +46,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         "{API_VERSION} has no kind `{kind}`: the API server rejects the object, and cpcap did \
          not check it"
     );
-    let report = Report::new(unknown.kind.span, "kind", message).value(kind);
+    let report = FindingBuilder::new(unknown.kind.span, "kind", message).value(kind);
     reporter.report(match near(kind, known()) {
         Some(meant) => {
             let report = report.help(format!("did you mean `{meant}`? cpcap checks {names}"));

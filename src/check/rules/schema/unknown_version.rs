@@ -1,7 +1,7 @@
-use crate::analysis::landscape::{Other, OtherKind};
+use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::model::object::{API_VERSION, GROUP};
 use crate::base::yaml;
-use crate::check::rules::{Report, Reporter};
+use crate::check::rules::{FindingBuilder, Reporter};
 use crate::edit::replace_scalar;
 
 rule!(
@@ -13,7 +13,7 @@ rule!(
     Part
 );
 
-fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
+fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Unknown(unknown) = &other.what else {
         return;
     };
@@ -29,7 +29,7 @@ fn check(other: &Other<'_>, reporter: &mut Reporter<'_>) {
         "the group {GROUP} does not serve profiles and Shoots as `{version}`: cpcap did not check \
          this object"
     );
-    let mut report = Report::new(unknown.api_version.span, "apiVersion", message)
+    let mut report = FindingBuilder::new(unknown.api_version.span, "apiVersion", message)
         .value(version)
         .help(format!(
             "write `apiVersion: {API_VERSION}`, the only version known"

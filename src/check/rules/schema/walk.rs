@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::Path;
 use crate::base::model::schema::{self, Shape, Type};
-use crate::base::yaml::{NodeId, Tree, Value};
+use crate::base::yaml::{NodeId, NodeValue, Tree};
 
 /// A value and its field.
 #[derive(Clone, Copy, Debug)]
-pub struct Visit<'v> {
+pub struct VisitedValue<'v> {
     pub node: NodeId,
     /// The key, or `None` for a list entry.
     pub key: Option<NodeId>,
@@ -19,13 +19,13 @@ pub struct Visit<'v> {
 
 /// Restricts a traversal to values of certain shapes.
 #[derive(Debug)]
-pub struct Wanted {
+pub struct ShapeFilter {
     is: fn(&Shape) -> bool,
     /// The object types that can contain such values.
     holders: BTreeSet<&'static str>,
 }
 
-impl Wanted {
+impl ShapeFilter {
     /// Precomputes which object types can contain matching values.
     #[must_use]
     pub fn new(is: fn(&Shape) -> bool) -> Self {
@@ -71,20 +71,20 @@ impl Wanted {
 
 /// Visits values in source order, skipping unknown fields and type mismatches. With `wanted`,
 /// visits only matching values and prunes subtrees that cannot contain any.
-pub fn each(
+pub fn visit_values(
     tree: &Tree<'_>,
     object: NodeId,
     root: &'static Type,
-    wanted: Option<&Wanted>,
-    visit: &mut dyn FnMut(Visit<'_>),
+    wanted: Option<&ShapeFilter>,
+    visit: &mut dyn FnMut(VisitedValue<'_>),
 ) {
-    let at = Visit {
+    let at = VisitedValue {
         node: object,
         key: None,
         shape: &Shape::Object(root),
         path: &Path::ROOT,
     };
-    Walk {
+    SchemaWalker {
         tree,
         wanted,
         visit,
@@ -92,22 +92,22 @@ pub fn each(
     .value(at);
 }
 
-struct Walk<'w> {
+struct SchemaWalker<'w> {
     tree: &'w Tree<'w>,
-    wanted: Option<&'w Wanted>,
-    visit: &'w mut dyn FnMut(Visit<'_>),
+    wanted: Option<&'w ShapeFilter>,
+    visit: &'w mut dyn FnMut(VisitedValue<'_>),
 }
 
-impl Walk<'_> {
-    fn value(&mut self, at: Visit<'_>) {
+impl SchemaWalker<'_> {
+    fn value(&mut self, at: VisitedValue<'_>) {
         let tree = self.tree;
         if self.wanted.is_none_or(|wanted| (wanted.is)(at.shape)) {
             (self.visit)(at);
         }
         match (at.shape, tree.value(at.node)) {
-            (Shape::List(shape), Value::Sequence) => {
+            (Shape::List(shape), NodeValue::Sequence) => {
                 for (index, node) in tree.items(at.node).iter().enumerate() {
-                    self.value(Visit {
+                    self.value(VisitedValue {
                         node: *node,
                         key: None,
                         shape,
@@ -115,9 +115,9 @@ impl Walk<'_> {
                     });
                 }
             }
-            (Shape::Map(shape), Value::Mapping) => {
+            (Shape::Map(shape), NodeValue::Mapping) => {
                 for entry in tree.entries(at.node) {
-                    self.value(Visit {
+                    self.value(VisitedValue {
                         node: entry.value,
                         key: Some(entry.key),
                         shape,
@@ -125,7 +125,7 @@ impl Walk<'_> {
                     });
                 }
             }
-            (Shape::Object(object_type), Value::Mapping) => {
+            (Shape::Object(object_type), NodeValue::Mapping) => {
                 for entry in tree.entries(at.node) {
                     let name = tree.key(entry.key);
                     let Some(field) = object_type.field(name) else {
@@ -135,7 +135,7 @@ impl Walk<'_> {
                         .wanted
                         .is_none_or(|wanted| wanted.may_be_in(&field.shape))
                     {
-                        self.value(Visit {
+                        self.value(VisitedValue {
                             node: entry.value,
                             key: Some(entry.key),
                             shape: &field.shape,

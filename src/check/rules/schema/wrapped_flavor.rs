@@ -1,6 +1,6 @@
-use crate::check::rules::schema::place::flavor_of;
+use crate::check::rules::schema::location::flavor_of;
 use crate::check::rules::schema::problems;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 use crate::edit::unnest_entry;
 
 rule!(
@@ -20,7 +20,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             .entries(problem.node)
             .next()
             .map_or("architecture", |entry| tree.key(entry.key));
-        let report = Report::new(
+        let report = FindingBuilder::new(
             problem.key.map_or(problem.span, |key| tree.span(key)),
             &problem.field,
             "flavors in `spec.machineImages` list their capabilities directly; only \

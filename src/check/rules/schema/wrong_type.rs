@@ -1,6 +1,6 @@
-use crate::base::model::shape::{Expected, Found, ShapeKind, ShapeProblem};
+use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
 use crate::check::rules::schema::problems;
-use crate::check::rules::schema::types::{self, About};
+use crate::check::rules::schema::type_mismatch::{self, TypeMismatch};
 use crate::check::rules::{ObjectView, Reporter, messages};
 
 rule!(
@@ -17,29 +17,35 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let ShapeKind::WrongType { expected, found } = problem.kind else {
             continue;
         };
-        let mismatch = About {
+        let mismatch = TypeMismatch {
             view,
             problem,
-            what: what(problem),
+            what: describe_field(problem),
         };
         reporter.report(match (expected, found) {
-            (Expected::String, Found::Number | Found::Bool(_)) => types::unquoted(&mismatch),
-            (Expected::Bool | Expected::Integer | Expected::Number, Found::String) => {
-                types::quoted(&mismatch, expected)
+            (ExpectedType::String, ActualValue::Number | ActualValue::Bool(_)) => {
+                type_mismatch::report_unquoted(&mismatch)
             }
-            (Expected::List, Found::Map) => types::map_for_list(&mismatch),
-            (Expected::List, _) => types::one_for_list(&mismatch),
-            (Expected::Object, Found::String | Found::Number | Found::Bool(_)) => {
-                types::name_for_object(&mismatch)
+            (
+                ExpectedType::Bool | ExpectedType::Integer | ExpectedType::Number,
+                ActualValue::String,
+            ) => type_mismatch::report_quoted(&mismatch, expected),
+            (ExpectedType::List, ActualValue::Map) => type_mismatch::map_for_list(&mismatch),
+            (ExpectedType::List, _) => type_mismatch::one_for_list(&mismatch),
+            (
+                ExpectedType::Object,
+                ActualValue::String | ActualValue::Number | ActualValue::Bool(_),
+            ) => type_mismatch::name_for_object(&mismatch),
+            (ExpectedType::Map | ExpectedType::Object, ActualValue::List) => {
+                type_mismatch::list_for_map(&mismatch)
             }
-            (Expected::Map | Expected::Object, Found::List) => types::list_for_map(&mismatch),
-            _ => types::other(&mismatch, expected, found),
+            _ => type_mismatch::report_generic(&mismatch, expected, found),
         });
     }
 }
 
 /// Describes the field or list entry for a message.
-fn what(problem: &ShapeProblem) -> String {
+fn describe_field(problem: &ShapeProblem) -> String {
     let name = messages::quoted(problem.field.last_name());
     if problem.field.is_element() {
         format!("an entry of {name}")

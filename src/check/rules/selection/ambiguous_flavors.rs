@@ -1,11 +1,11 @@
 use std::collections::BTreeMap;
 
 use crate::base::ordering::Order as _;
-use crate::check::rules::{ProfileView, Report, Reporter};
-use crate::gardener::capability::Row;
-use crate::gardener::matching::{Machine, Version};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::gardener::capability::CapabilityRow;
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
 
-use super::kinds::Kinds;
+use super::classes::ProfileClasses;
 use super::{names, ties};
 
 rule!(
@@ -17,18 +17,19 @@ rule!(
 );
 
 /// The versions that have these flavors, each with their positions.
-type Found<'a> = Vec<(&'a Version<'a, 'a>, &'a [usize])>;
+type AmbiguousVersions<'a> = Vec<(&'a IndexedImageVersion<'a, 'a>, &'a [usize])>;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = Kinds::with_vocabulary(view) else {
+    let Some(kinds) = ProfileClasses::with_vocabulary(view) else {
         return;
     };
-    let mut found: BTreeMap<(Vec<&Row<'_>>, Vec<usize>), Found<'_>> = BTreeMap::new();
+    let mut found: BTreeMap<(Vec<&CapabilityRow<'_>>, Vec<usize>), AmbiguousVersions<'_>> =
+        BTreeMap::new();
     for kind in kinds.versions() {
-        for (group, machines) in ties::hit(&kinds, kind) {
+        for (group, machines) in ties::selected_ties(&kinds, kind) {
             if !group
                 .iter()
-                .all(|flavor| kinds.is_sound_flavor(kind.first, *flavor))
+                .all(|flavor| kinds.is_valid_flavor(kind.first, *flavor))
             {
                 continue;
             }
@@ -55,11 +56,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 fn report(
     view: &ProfileView<'_>,
-    version: &Version<'_, '_>,
+    version: &IndexedImageVersion<'_, '_>,
     group: &[usize],
-    versions: &[&Version<'_, '_>],
-    machines: &[&Machine<'_, '_>],
-) -> Report {
+    versions: &[&IndexedImageVersion<'_, '_>],
+    machines: &[&IndexedMachineType<'_, '_>],
+) -> FindingBuilder {
     let (first, others) = group
         .split_first()
         .map_or((0, group), |(first, others)| (*first, others));
@@ -71,7 +72,7 @@ fn report(
         names::versions(versions),
         names::machine_types(machines),
     );
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         names::flavor_span(version, last),
         names::flavor_path(version, last),
         message,

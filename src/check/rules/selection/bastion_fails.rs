@@ -2,15 +2,18 @@ use std::ops::Range;
 
 use crate::analysis::messages::bastion as bastion_messages;
 use crate::base::model::cursor::Spanned;
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::source::Span;
-use crate::check::rules::cloudprofile::bastion::Need;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::cloudprofile::bastion::BastionRequirements;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
-use crate::gardener::matching::{Bastion, Machine, Matcher, NoBastion, Verdict, bastion, unfit};
+use crate::gardener::matching::{
+    BastionSelection, IndexedMachineType, Matcher, NoBastion, PairVerdict, select_bastion,
+    version_exclusion,
+};
 
-use super::kinds::{Kinds, has_known_architectures};
+use super::classes::{ProfileClasses, has_known_architectures};
 use super::names;
 
 rule!(
@@ -28,12 +31,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     else {
         return;
     };
-    let bastion = bastion(matcher, view.settings.now);
+    let bastion = select_bastion(matcher, view.settings.now);
     let Some(message) = message(view, matcher, &bastion) else {
         return;
     };
-    let (span, field) = place(matcher, &bastion);
-    let mut report = Report::new(span, field, format!("no bastion can start: {message}"));
+    let (span, field) = locate_cause(matcher, &bastion);
+    let mut report = FindingBuilder::new(span, field, format!("no bastion can start: {message}"));
     let machine = bastion
         .machine
         .map(|chosen| matcher.machines()[chosen.index].machine_type.name.span);
@@ -75,10 +78,10 @@ pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
 fn message<'a>(
     view: &ProfileView<'a>,
     matcher: &'a Matcher<'a, 'a>,
-    bastion: &Bastion<'_>,
+    bastion: &BastionSelection<'_>,
 ) -> Option<String> {
     let already_reported = match bastion.fault {
-        None => return misfit(view, matcher, bastion),
+        None => return describe_incompatible_version(view, matcher, bastion),
         Some(NoBastion::NoImage) => false,
         // A machine type without an architecture is already a validation error.
         Some(NoBastion::NoMachineType) => matcher
@@ -86,7 +89,7 @@ fn message<'a>(
             .iter()
             .any(|machine| machine.machine_type.usable.value != Some(false)),
         Some(NoBastion::NoVersion) => bastion.image.is_none_or(|image| {
-            let need = Need::new(view);
+            let need = BastionRequirements::new(view);
             view.profile
                 .machine_images
                 .get(image.index)
@@ -105,21 +108,21 @@ fn message<'a>(
             | NoBastion::UnsupportedVersion(_),
         ) => true,
     };
-    if already_reported || might_fit(view, matcher, bastion) {
+    if already_reported || may_be_compatible(view, matcher, bastion) {
         None
     } else {
-        bastion_messages::reason(matcher, bastion, view.settings.now)
+        bastion_messages::describe_failure(matcher, bastion, view.settings.now)
     }
 }
 
 /// Whether a version might be compatible once the validation errors are fixed.
-fn might_fit<'a>(
+fn may_be_compatible<'a>(
     view: &ProfileView<'a>,
     matcher: &'a Matcher<'a, 'a>,
-    bastion: &Bastion<'_>,
+    bastion: &BastionSelection<'_>,
 ) -> bool {
     let (Some(kinds), Some(machine)) = (
-        Kinds::new(view),
+        ProfileClasses::new(view),
         bastion
             .machine
             .map(|chosen| &matcher.machines()[chosen.index]),
@@ -130,8 +133,9 @@ fn might_fit<'a>(
         let version = &kinds.matcher.versions()[index];
         matches!(
             matcher.current(index, view.settings.now),
-            Current::Unknown(_)
-        ) || (0..version.flavors.len()).any(|flavor| kinds.might_fit(machine, version, flavor))
+            CurrentClassification::Unknown(_)
+        ) || (0..version.flavors.len())
+            .any(|flavor| kinds.may_be_compatible(machine, version, flavor))
     };
     machine
         .architecture
@@ -140,37 +144,39 @@ fn might_fit<'a>(
 }
 
 /// The candidate versions.
-fn versions(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>) -> Range<usize> {
+fn versions(matcher: &Matcher<'_, '_>, bastion: &BastionSelection<'_>) -> Range<usize> {
     bastion.image.map_or(0..matcher.versions().len(), |image| {
         matcher.range_of(image.index)
     })
 }
 
 /// Reports an explicitly set version that passes validation but is incompatible.
-fn misfit<'a>(
+fn describe_incompatible_version<'a>(
     view: &ProfileView<'a>,
     matcher: &'a Matcher<'a, 'a>,
-    bastion: &Bastion<'_>,
+    bastion: &BastionSelection<'_>,
 ) -> Option<String> {
     let (machine, version) = (bastion.machine?, bastion.version?);
-    let by = bastion_messages::by(machine.by);
+    let by = bastion_messages::describe_criterion(machine.by);
     let (machine, version) = (
         &matcher.machines()[machine.index],
         &matcher.versions()[version.index],
     );
-    let fits = matcher.verdict(machine, version) == Verdict::Fits
-        || Need::new(view).fault(version.version).is_some();
-    (!fits && !might_fit(view, matcher, bastion)).then(|| {
+    let fits = matcher.verdict(machine, version) == PairVerdict::Fits
+        || BastionRequirements::new(view)
+            .fault(version.version)
+            .is_some();
+    (!fits && !may_be_compatible(view, matcher, bastion)).then(|| {
         format!(
             "{}, set in `spec.bastion`, is incompatible with {}, {by}",
             names::versions(&[version]),
-            bastion_messages::machine_type(machine)
+            bastion_messages::describe_machine_type(machine)
         )
     })
 }
 
 /// The span and path of the field that determines the selection.
-fn place(matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>) -> (Span, FieldPath) {
+fn locate_cause(matcher: &Matcher<'_, '_>, bastion: &BastionSelection<'_>) -> (Span, FieldPath) {
     let profile = matcher.profile();
     let spec = Path::new("spec");
     let (bastion_path, named) = (spec.field("bastion"), profile.bastion.as_ref());
@@ -201,21 +207,26 @@ fn at(name: Spanned<&str>, path: &Path<'_>) -> (Span, FieldPath) {
     (name.span, path.into())
 }
 
-fn help(view: &ProfileView<'_>, matcher: &Matcher<'_, '_>, bastion: &Bastion<'_>) -> String {
+fn help(
+    view: &ProfileView<'_>,
+    matcher: &Matcher<'_, '_>,
+    bastion: &BastionSelection<'_>,
+) -> String {
     // An explicitly set version only needs to be compatible.
-    let serves = |machine: &&Machine<'_, '_>, version: usize| match bastion.version {
+    let serves = |machine: &&IndexedMachineType<'_, '_>, version: usize| match bastion.version {
         Some(named) => {
             named.index == version
-                && matcher.verdict(machine, &matcher.versions()[version]) == Verdict::Fits
+                && matcher.verdict(machine, &matcher.versions()[version]) == PairVerdict::Fits
         }
-        None => unfit(matcher, machine, version, view.settings.now).is_none(),
+        None => version_exclusion(matcher, machine, version, view.settings.now).is_none(),
     };
     let may_serve = |version: &usize| {
         bastion.version.is_some()
             || matcher.current(*version, view.settings.now) == Classification::Supported
     };
     let versions: Vec<usize> = versions(matcher, bastion).filter(may_serve).collect();
-    let usable = |machine: &&Machine<'_, '_>| machine.machine_type.usable.value != Some(false);
+    let usable =
+        |machine: &&IndexedMachineType<'_, '_>| machine.machine_type.usable.value != Some(false);
     let mut machines = matcher.machines().iter().filter(usable);
     match machines.find(|machine| versions.iter().any(|version| serves(machine, *version))) {
         Some(machine) => format!(

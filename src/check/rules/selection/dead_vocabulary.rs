@@ -1,8 +1,8 @@
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::capability::{ARCHITECTURE, Definition};
 
-use super::named_values::{NamedValues, has};
+use super::named_values::{ExplicitValues, contains_value};
 
 rule!(
     "selection/dead-vocabulary",
@@ -13,7 +13,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(named) = NamedValues::of_view(view) else {
+    let Some(named) = ExplicitValues::from_view(view) else {
         return;
     };
     let spec = Path::new("spec");
@@ -30,7 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let path = definitions.index(i);
-        if !named.names(*definition.name) {
+        if !named.is_listed(*definition.name) {
             // It may only look unused because of a typo, which is reported separately.
             if !named.strange_names {
                 reporter.report(capability(definition, &path));
@@ -42,7 +42,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
         let (flavors, machine_types) = (&named.flavors, &named.machine_types);
         let is_dead = |value: &str| {
-            !has(flavors, *definition.name, value) && !has(machine_types, *definition.name, value)
+            !contains_value(flavors, *definition.name, value)
+                && !contains_value(machine_types, *definition.name, value)
         };
         let dead: Vec<usize> = (0..definition.values.len())
             .filter(|n| {
@@ -58,13 +59,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn capability(definition: &Definition<'_>, path: &Path<'_>) -> Report {
+fn capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
     let message = format!(
         "no machine type or flavor uses the capability {name}: all of them default to every \
          value, so it has no effect"
     );
-    Report::new(definition.name.span, path.field("name"), message)
+    FindingBuilder::new(definition.name.span, path.field("name"), message)
         .value(*definition.name)
         .help(
             "remove the definition, or set the capability on the machine types and flavors that \
@@ -72,7 +73,7 @@ fn capability(definition: &Definition<'_>, path: &Path<'_>) -> Report {
         )
 }
 
-fn values(definition: &Definition<'_>, dead: &[usize], path: &Path<'_>) -> Option<Report> {
+fn values(definition: &Definition<'_>, dead: &[usize], path: &Path<'_>) -> Option<FindingBuilder> {
     let (first, rest) = dead.split_first()?;
     let name = messages::quoted(*definition.name);
     let all: Vec<_> = dead
@@ -83,11 +84,11 @@ fn values(definition: &Definition<'_>, dead: &[usize], path: &Path<'_>) -> Optio
     let message = format!(
         "no machine type or flavor lists {} of capability {name}: only those that omit {name} \
          have {}, and nothing requires {}",
-        messages::all(all.iter().map(|value| value.value)),
+        messages::quoted_list(all.iter().map(|value| value.value)),
         if rest.is_empty() { "it" } else { "them" },
         if rest.is_empty() { "it" } else { "them" },
     );
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         first_value.span,
         path.field("values").index(*first),
         message,

@@ -2,11 +2,14 @@ use std::collections::BTreeMap;
 
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::capability::ARCHITECTURES;
-use crate::gardener::matching::{Default, DefaultFault, Machine, Version, Wanted, default_image};
+use crate::gardener::matching::{
+    DefaultFault, DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType,
+    default_image,
+};
 
-use super::kinds::{Kinds, has_known_architectures, is_readable};
+use super::classes::{ProfileClasses, has_known_architectures, is_readable};
 use super::names;
 
 rule!(
@@ -21,7 +24,7 @@ rule!(
 const MOST_PAIRS: usize = 1_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Why {
+enum DefaultingFailure {
     /// The image is selected by architecture, but no version has compatible capabilities.
     Capabilities,
     /// The image is picked though no version has the architecture.
@@ -33,19 +36,20 @@ enum Why {
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let (Some(kinds), Some(matcher)) = (Kinds::new(view), view.matcher) else {
+    let (Some(kinds), Some(matcher)) = (ProfileClasses::new(view), view.matcher) else {
         return;
     };
     if !kinds.are_complete() || !has_known_architectures(view) || !is_readable(view) {
         return;
     }
-    let mut found: BTreeMap<(usize, Why), Vec<usize>> = BTreeMap::new();
+    let mut found: BTreeMap<(usize, DefaultingFailure), Vec<usize>> = BTreeMap::new();
     for kind in kinds
         .machines()
         .iter()
         .take(MOST_PAIRS / matcher.versions().len().max(1))
     {
-        let fits = |version: &Version<'_, '_>| matcher.answer(kind.first, version).compatible;
+        let fits =
+            |version: &IndexedImageVersion<'_, '_>| matcher.answer(kind.first, version).compatible;
         // `selection/machine-type-without-image` reports this.
         if !view.vocabulary.is_empty() && !matcher.versions().iter().any(fits) {
             continue;
@@ -56,14 +60,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     for ((image, why), classes) in found {
         // Skip images with validation errors, which are the real cause.
-        let known = |version: &Version<'_, '_>| {
+        let known = |version: &IndexedImageVersion<'_, '_>| {
             version
                 .architectures
                 .iter()
                 .all(|name| ARCHITECTURES.contains(name))
         };
-        let sound = |version: &Version<'_, '_>| {
-            (0..version.flavors.len()).all(|flavor| kinds.is_sound_flavor(version, flavor))
+        let sound = |version: &IndexedImageVersion<'_, '_>| {
+            (0..version.flavors.len()).all(|flavor| kinds.is_valid_flavor(version, flavor))
         };
         let mut versions = matcher
             .versions()
@@ -80,21 +84,27 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Returns the selected image and the reason why defaulting fails.
-fn failure<'a>(view: &ProfileView<'a>, machine: &'a Machine<'a, 'a>) -> Option<(usize, Why)> {
+fn failure<'a>(
+    view: &ProfileView<'a>,
+    machine: &'a IndexedMachineType<'a, 'a>,
+) -> Option<(usize, DefaultingFailure)> {
     let matcher = view.matcher?;
     let architecture = machine.architecture.unwrap_or("amd64");
-    let wanted = Wanted {
+    let wanted = ImageRequest {
         architecture,
-        ..Wanted::default()
+        ..ImageRequest::default()
     };
     match default_image(matcher, Some(machine), wanted, view.settings.now) {
-        Ok(Default::Chosen { version, .. }) => {
+        Ok(DefaultImageVersion::Chosen { version, .. }) => {
             let inactive = !version
                 .version
                 .expirable
                 .classification_at(view.settings.now)
                 .is_active();
-            inactive.then_some((version.image_index, Why::Inactive(version.version_index)))
+            inactive.then_some((
+                version.image_index,
+                DefaultingFailure::Inactive(version.version_index),
+            ))
         }
         Err(DefaultFault::NoCandidate { image, preview }) => {
             let index = matcher
@@ -107,24 +117,24 @@ fn failure<'a>(view: &ProfileView<'a>, machine: &'a Machine<'a, 'a>) -> Option<(
                 .iter()
                 .filter(|version| version.image_index == index);
             let why = if preview > 0 {
-                Why::Preview
+                DefaultingFailure::Preview
             } else if versions.any(|version| version.architectures.contains(&architecture)) {
-                Why::Capabilities
+                DefaultingFailure::Capabilities
             } else {
-                Why::Architecture
+                DefaultingFailure::Architecture
             };
             Some((index, why))
         }
-        Ok(Default::Kept) | Err(_) => None,
+        Ok(DefaultImageVersion::Kept) | Err(_) => None,
     }
 }
 
 fn report<'a>(
     view: &ProfileView<'a>,
     image: usize,
-    why: Why,
-    machines: &[&'a Machine<'a, 'a>],
-) -> Option<Report> {
+    why: DefaultingFailure,
+    machines: &[&'a IndexedMachineType<'a, 'a>],
+) -> Option<FindingBuilder> {
     let (matcher, machine) = (view.matcher?, machines.first()?);
     let images = &matcher.profile().machine_images;
     let written = images.get(image)?;
@@ -137,27 +147,27 @@ fn report<'a>(
             .filter(move |version| version.image_index == image)
     };
     let because = match why {
-        Why::Capabilities => format!(
+        DefaultingFailure::Capabilities => format!(
             "Gardener selects image {name} because one of its versions supports {architecture}, \
              but none has compatible capabilities"
         ),
-        Why::Architecture if matcher.vocabulary().is_empty() => {
+        DefaultingFailure::Architecture if matcher.vocabulary().is_empty() => {
             format!(
                 "Gardener selects image {name} because it is listed first, but none of its \
                  versions supports {architecture}"
             )
         }
-        Why::Architecture => {
+        DefaultingFailure::Architecture => {
             format!(
                 "Gardener selects image {name} because one of its versions has compatible \
                  capabilities, but none supports {architecture}"
             )
         }
-        Why::Preview => format!(
+        DefaultingFailure::Preview => format!(
             "Gardener selects image {name}, but all its compatible versions are in preview, \
              which is never a default"
         ),
-        Why::Inactive(version) => {
+        DefaultingFailure::Inactive(version) => {
             let version = image_versions().find(|other| other.version_index == version)?;
             let state = version
                 .version
@@ -190,18 +200,18 @@ fn report<'a>(
     );
     let alternatives = images
         .iter()
-        .filter(|other| failure_free(view, machine, *other.name))
+        .filter(|other| has_default_version(view, machine, *other.name))
         .map(|other| *other.name);
-    let alternatives = messages::some(alternatives, 2);
+    let alternatives = messages::quoted_short_list(alternatives, 2);
     let help = help_for(why, &name, &alternatives);
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         written.name.span,
         FieldPath::from("spec.machineImages").index(image),
         message,
     )
     .help(help)
     .also(machine.machine_type.name.span, "affected machine type");
-    if let Why::Inactive(version) = why
+    if let DefaultingFailure::Inactive(version) = why
         && let Some(version) = image_versions().find(|other| other.version_index == version)
     {
         report = report.also(
@@ -213,29 +223,33 @@ fn report<'a>(
 }
 
 /// Whether version defaulting succeeds for a pool that specifies this image.
-fn failure_free<'a>(view: &ProfileView<'a>, machine: &Machine<'a, 'a>, image: &str) -> bool {
+fn has_default_version<'a>(
+    view: &ProfileView<'a>,
+    machine: &IndexedMachineType<'a, 'a>,
+    image: &str,
+) -> bool {
     let architecture = machine.architecture.unwrap_or("amd64");
-    let wanted = Wanted {
+    let wanted = ImageRequest {
         image: Some(image),
         architecture,
-        ..Wanted::default()
+        ..ImageRequest::default()
     };
     let Some(matcher) = view.matcher else {
         return false;
     };
     match default_image(matcher, Some(machine), wanted, view.settings.now) {
-        Ok(Default::Chosen { version, .. }) => version
+        Ok(DefaultImageVersion::Chosen { version, .. }) => version
             .version
             .expirable
             .classification_at(view.settings.now)
             .is_active(),
-        Ok(Default::Kept) | Err(_) => false,
+        Ok(DefaultImageVersion::Kept) | Err(_) => false,
     }
 }
 
-fn help_for(why: Why, name: &str, alternatives: &str) -> String {
+fn help_for(why: DefaultingFailure, name: &str, alternatives: &str) -> String {
     match why {
-        Why::Inactive(_) => {
+        DefaultingFailure::Inactive(_) => {
             "remove the version once it is unused, or extend its expiration date; until then, \
              Shoots must specify a version"
                 .to_owned()

@@ -1,9 +1,9 @@
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
-use crate::gardener::capability::Selected;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::gardener::capability::SelectionOutcome;
 
-use super::duel::{Duels, Group};
-use super::kinds::Kinds;
+use super::classes::ProfileClasses;
 use super::names;
+use super::unexpected_selection::{SelectionGroup, UnexpectedSelections};
 
 rule!(
     "selection/documented-tie-break-differs",
@@ -14,17 +14,21 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = Kinds::with_vocabulary(view).map(|kinds| kinds.without_workers(view)) else {
+    let Some(kinds) =
+        ProfileClasses::with_vocabulary(view).map(|kinds| kinds.without_workers(view))
+    else {
         return;
     };
-    let mut duels = Duels::default();
+    let mut duels = UnexpectedSelections::default();
     for version in kinds.versions() {
         duels.add(&kinds, version, |machine| {
             let answer = kinds
                 .matcher
                 .answer_of_classes(machine.class, version.class);
             match (&answer.selected, &answer.documented) {
-                (Selected::One(selected), Selected::One(documented)) if selected != documented => {
+                (SelectionOutcome::One(selected), SelectionOutcome::One(documented))
+                    if selected != documented =>
+                {
                     Some((*selected, *documented))
                 }
                 _ => None,
@@ -36,7 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn report<'a>(kinds: &Kinds<'a>, group: &Group<'a>) -> Report {
+fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> FindingBuilder {
     let duel = group.duel;
     let (because, help) = match group.deciding(kinds) {
         Some(bit) => {

@@ -1,11 +1,11 @@
 use std::collections::BTreeMap;
 
 use crate::base::ordering::Order as _;
-use crate::check::rules::{ProfileView, Report, Reporter};
-use crate::gardener::capability::Row;
-use crate::gardener::matching::Version;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::gardener::capability::CapabilityRow;
+use crate::gardener::matching::IndexedImageVersion;
 
-use super::kinds::Kinds;
+use super::classes::ProfileClasses;
 use super::{names, ties};
 
 rule!(
@@ -17,18 +17,19 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = Kinds::with_vocabulary(view) else {
+    let Some(kinds) = ProfileClasses::with_vocabulary(view) else {
         return;
     };
-    let mut found: BTreeMap<&Row<'_>, Vec<(&Version<'_, '_>, Vec<usize>)>> = BTreeMap::new();
+    let mut found: BTreeMap<&CapabilityRow<'_>, Vec<(&IndexedImageVersion<'_, '_>, Vec<usize>)>> =
+        BTreeMap::new();
     for kind in kinds.versions() {
-        let equal = ties::equal(kind.first);
+        let equal = ties::identical_flavors(kind.first);
         if equal.is_empty() {
             continue;
         }
-        let hit = ties::hit(&kinds, kind);
+        let hit = ties::selected_ties(&kinds, kind);
         for group in equal {
-            let sound = |flavor: &usize| kinds.is_sound_flavor(kind.first, *flavor);
+            let sound = |flavor: &usize| kinds.is_valid_flavor(kind.first, *flavor);
             // `selection/ambiguous-flavors` reports those that a machine type selects.
             if hit
                 .keys()
@@ -60,10 +61,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 fn report(
     view: &ProfileView<'_>,
-    version: &Version<'_, '_>,
+    version: &IndexedImageVersion<'_, '_>,
     group: &[usize],
-    versions: &[&Version<'_, '_>],
-) -> Report {
+    versions: &[&IndexedImageVersion<'_, '_>],
+) -> FindingBuilder {
     let (first, last) = (
         group.first().copied().unwrap_or_default(),
         group.last().copied().unwrap_or_default(),
@@ -74,7 +75,7 @@ fn report(
         names::flavors(group),
         names::versions(versions),
     );
-    Report::new(
+    FindingBuilder::new(
         names::flavor_span(version, last),
         names::flavor_path(version, last),
         message,

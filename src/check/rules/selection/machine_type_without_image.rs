@@ -1,11 +1,11 @@
 use std::collections::BTreeMap;
 
-use crate::check::rules::{ProfileView, Report, Reporter};
-use crate::gardener::matching::Machine;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter};
+use crate::gardener::matching::IndexedMachineType;
 
-use super::kinds::{Kind, Kinds};
+use super::classes::{EquivalenceClass, ProfileClasses};
 use super::names;
-use super::nearest::{self, Cause, Nearest};
+use super::nearest::{self, ClosestMismatch, MismatchKey};
 
 rule!(
     "selection/machine-type-without-image",
@@ -16,20 +16,21 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = Kinds::with_vocabulary(view).filter(Kinds::are_complete) else {
+    let Some(kinds) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)
+    else {
         return;
     };
-    let mut found: BTreeMap<Cause<'_>, (Nearest<'_>, Vec<usize>)> = BTreeMap::new();
+    let mut found: BTreeMap<MismatchKey<'_>, (ClosestMismatch<'_>, Vec<usize>)> = BTreeMap::new();
     for machine in kinds
         .machines()
         .iter()
-        .filter(|machine| kinds.is_sound(&machine.first.machine_type.capabilities))
+        .filter(|machine| kinds.is_valid(&machine.first.machine_type.capabilities))
     {
-        if fits_some(&kinds, machine) {
+        if has_compatible_version(&kinds, machine) {
             continue;
         }
         let versions = kinds.versions().iter().map(|kind| kind.first);
-        if let Some(nearest) = Nearest::of(
+        if let Some(nearest) = ClosestMismatch::find(
             &kinds,
             std::iter::once(machine.first),
             &nearest::flavors(versions),
@@ -47,9 +48,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Whether any version is compatible, or might be once validation errors are fixed.
-fn fits_some(kinds: &Kinds<'_>, machine: &Kind<&Machine<'_, '_>>) -> bool {
+fn has_compatible_version(
+    kinds: &ProfileClasses<'_>,
+    machine: &EquivalenceClass<&IndexedMachineType<'_, '_>>,
+) -> bool {
     kinds.versions().iter().any(|version| {
-        let might_fit = |flavor| kinds.might_fit(machine.first, version.first, flavor);
+        let might_fit = |flavor| kinds.may_be_compatible(machine.first, version.first, flavor);
         kinds
             .matcher
             .answer_of_classes(machine.class, version.class)
@@ -58,7 +62,11 @@ fn fits_some(kinds: &Kinds<'_>, machine: &Kind<&Machine<'_, '_>>) -> bool {
     })
 }
 
-fn report(kinds: &Kinds<'_>, nearest: &Nearest<'_>, machines: &[&Machine<'_, '_>]) -> Report {
+fn report(
+    kinds: &ProfileClasses<'_>,
+    nearest: &ClosestMismatch<'_>,
+    machines: &[&IndexedMachineType<'_, '_>],
+) -> FindingBuilder {
     let machine = machines.first().copied().unwrap_or(nearest.machine);
     let message = format!(
         "no image version is compatible with {}, so the API server rejects every worker pool \
@@ -69,7 +77,7 @@ fn report(kinds: &Kinds<'_>, nearest: &Nearest<'_>, machines: &[&Machine<'_, '_>
         names::versions(&[nearest.version]),
         names::clashes(&nearest.clashes),
     );
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         machine.machine_type.name.span,
         names::machine_path(machine, kinds.matcher.machines()),
         message,

@@ -1,10 +1,10 @@
 use std::collections::BTreeMap;
 
-use crate::base::model::lifecycle::{Classification, Current};
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
-use crate::gardener::matching::{Machine, Version};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
 
-use super::kinds::Kinds;
+use super::classes::ProfileClasses;
 use super::names;
 
 rule!(
@@ -16,7 +16,8 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = Kinds::with_vocabulary(view).filter(Kinds::are_complete) else {
+    let Some(kinds) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)
+    else {
         return;
     };
     // For each version class, whether it contains a supported version.
@@ -63,7 +64,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             });
         let machines = kinds.machines_of(&classes);
         // If the problem is entirely inherited, it is reported on the parent.
-        let inherited = |machine: &&Machine<'_, '_>| machine.machine_type.name.span.is_elsewhere();
+        let inherited =
+            |machine: &&IndexedMachineType<'_, '_>| machine.machine_type.name.span.is_elsewhere();
         if machines.iter().any(inherited)
             && versions
                 .iter()
@@ -87,13 +89,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn report(
-    kinds: &Kinds<'_>,
-    machines: &[&Machine<'_, '_>],
-    machine: &Machine<'_, '_>,
-    versions: &[&Version<'_, '_>],
-    best: &Version<'_, '_>,
+    kinds: &ProfileClasses<'_>,
+    machines: &[&IndexedMachineType<'_, '_>],
+    machine: &IndexedMachineType<'_, '_>,
+    versions: &[&IndexedImageVersion<'_, '_>],
+    best: &IndexedImageVersion<'_, '_>,
     state: &str,
-) -> Report {
+) -> FindingBuilder {
     let consequence = match state {
         "deprecated" => "; new worker pools must start on a version that is being phased out",
         "preview" => {
@@ -114,7 +116,7 @@ fn report(
         names::versions(&[best]),
         messages::quoted(state),
     );
-    Report::new(
+    FindingBuilder::new(
         machine.machine_type.name.span,
         names::machine_path(machine, kinds.matcher.machines()),
         message,
@@ -125,13 +127,16 @@ fn report(
     )
 }
 
-fn state<'t>(view: &ProfileView<'_>, version: &Version<'_, 't>) -> Current<'t> {
+fn state<'t>(
+    view: &ProfileView<'_>,
+    version: &IndexedImageVersion<'_, 't>,
+) -> CurrentClassification<'t> {
     version
         .version
         .expirable
         .classification_at(view.settings.now)
 }
 
-fn state_span(version: &Version<'_, '_>) -> crate::base::source::Span {
+fn state_span(version: &IndexedImageVersion<'_, '_>) -> crate::base::source::Span {
     version.version.expirable.because()
 }

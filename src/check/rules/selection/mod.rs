@@ -2,12 +2,11 @@
 
 mod ambiguous_flavors;
 mod bastion_fails;
+mod classes;
 mod dead_vocabulary;
 mod default_image_fails;
 mod documented_tie_break_differs;
-mod duel;
 mod indistinguishable_flavors;
-mod kinds;
 mod machine_type_without_image;
 mod machine_type_without_supported_image;
 mod named_values;
@@ -17,11 +16,12 @@ mod preference_of_absent_value;
 mod preference_only_value;
 mod ties;
 mod unavailable_bastion_machine_type;
+mod unexpected_selection;
 mod unreachable_flavor;
 mod unreached;
 mod version_without_machine_type;
 
-use crate::check::rules::{FieldDependencies, Role, Rule};
+use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[
@@ -47,8 +47,8 @@ pub static RULES: &[&Rule] = &[
     &unavailable_bastion_machine_type::RULE,
 ];
 
-/// The group's rules by [`Role`].
-pub(super) static ROLES: &[(Role, &[&Rule])] = &[(
-    Role::Unused,
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(
+    RuleRole::Unused,
     &[&unreachable_flavor::RULE, &dead_vocabulary::RULE],
 )];

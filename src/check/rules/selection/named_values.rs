@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::{Capabilities, CloudProfile};
 use crate::check::rules::ProfileView;
-use crate::check::rules::selection::kinds::is_readable;
+use crate::check::rules::selection::classes::is_readable;
 use crate::gardener::capability::Vocabulary;
 
 /// The explicitly listed values, by capability.
-pub(super) struct NamedValues<'t> {
+pub(super) struct ExplicitValues<'t> {
     pub(super) machine_types: BTreeMap<&'t str, BTreeSet<&'t str>>,
     pub(super) flavors: BTreeMap<&'t str, BTreeSet<&'t str>>,
     /// Whether the profile uses an undefined capability, which may be a typo.
@@ -19,17 +19,20 @@ pub(super) struct NamedValues<'t> {
     pub(super) alone: BTreeSet<(&'t str, &'t str)>,
 }
 
-impl<'t> NamedValues<'t> {
+impl<'t> ExplicitValues<'t> {
     /// Returns `None` for legacy or partly undecodable profiles.
-    pub(super) fn of_view(view: &ProfileView<'t>) -> Option<Self> {
+    pub(super) fn from_view(view: &ProfileView<'t>) -> Option<Self> {
         if view.vocabulary.is_empty() || !is_readable(view) {
             return None;
         }
-        Self::of(view.matcher?.profile(), view.vocabulary)
+        Self::from_profile(view.matcher?.profile(), view.vocabulary)
     }
 
     /// Returns `None` unless the profile has both machine types and image versions.
-    pub(super) fn of(profile: &CloudProfile<'t>, vocabulary: &Vocabulary<'t>) -> Option<Self> {
+    pub(super) fn from_profile(
+        profile: &CloudProfile<'t>,
+        vocabulary: &Vocabulary<'t>,
+    ) -> Option<Self> {
         let mut named = Self {
             machine_types: BTreeMap::new(),
             flavors: BTreeMap::new(),
@@ -71,13 +74,17 @@ impl<'t> NamedValues<'t> {
     }
 
     /// Whether any machine type or flavor lists the capability.
-    pub(super) fn names(&self, capability: &str) -> bool {
+    pub(super) fn is_listed(&self, capability: &str) -> bool {
         self.machine_types.contains_key(capability) || self.flavors.contains_key(capability)
     }
 }
 
 /// Whether the value is listed explicitly.
-pub(super) fn has(named: &BTreeMap<&str, BTreeSet<&str>>, capability: &str, value: &str) -> bool {
+pub(super) fn contains_value(
+    named: &BTreeMap<&str, BTreeSet<&str>>,
+    capability: &str,
+    value: &str,
+) -> bool {
     named
         .get(capability)
         .is_some_and(|values| values.contains(value))

@@ -3,14 +3,16 @@
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::source::Span;
 use crate::check::rules::messages;
-use crate::gardener::matching::{Clash, Machine, Values, ValuesOrigin, Version};
+use crate::gardener::matching::{
+    CapabilityConflict, CapabilityValues, IndexedImageVersion, IndexedMachineType, ValuesOrigin,
+};
 
 /// Maximum number of machine types or versions listed.
 const NAMED: usize = 3;
 
 /// `machine type ...` or `machine types ...`.
-pub(in crate::check::rules) fn machine_types(machines: &[&Machine<'_, '_>]) -> String {
-    let names = messages::some(
+pub(in crate::check::rules) fn machine_types(machines: &[&IndexedMachineType<'_, '_>]) -> String {
+    let names = messages::quoted_short_list(
         machines.iter().map(|machine| *machine.machine_type.name),
         NAMED,
     );
@@ -18,13 +20,13 @@ pub(in crate::check::rules) fn machine_types(machines: &[&Machine<'_, '_>]) -> S
 }
 
 /// `version ... of image ...`, or several.
-pub(in crate::check::rules) fn versions(versions: &[&Version<'_, '_>]) -> String {
+pub(in crate::check::rules) fn versions(versions: &[&IndexedImageVersion<'_, '_>]) -> String {
     let same_image = versions
         .windows(2)
         .all(|pair| matches!(pair, [a, b] if a.image_index == b.image_index));
     match versions {
         [first, ..] if same_image => {
-            let names = messages::some(
+            let names = messages::quoted_short_list(
                 versions.iter().map(|version| *version.version.version()),
                 NAMED,
             );
@@ -41,7 +43,7 @@ pub(in crate::check::rules) fn versions(versions: &[&Version<'_, '_>]) -> String
                 .collect();
             format!(
                 "versions {}",
-                messages::some(names.iter().map(String::as_str), NAMED)
+                messages::quoted_short_list(names.iter().map(String::as_str), NAMED)
             )
         }
     }
@@ -58,7 +60,7 @@ pub(in crate::check::rules) fn verb<T>(things: &[T]) -> &'static str {
 }
 
 /// Calls `with` with the path of a version.
-fn at_version<R>(version: &Version<'_, '_>, with: impl FnOnce(&Path<'_>) -> R) -> R {
+fn at_version<R>(version: &IndexedImageVersion<'_, '_>, with: impl FnOnce(&Path<'_>) -> R) -> R {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
     let image = images.index(version.image_index);
@@ -67,12 +69,15 @@ fn at_version<R>(version: &Version<'_, '_>, with: impl FnOnce(&Path<'_>) -> R) -
 }
 
 /// The path of a version.
-pub(in crate::check::rules) fn version_path(version: &Version<'_, '_>) -> FieldPath {
+pub(in crate::check::rules) fn version_path(version: &IndexedImageVersion<'_, '_>) -> FieldPath {
     at_version(version, |path| path.into())
 }
 
 /// The path of a flavor.
-pub(in crate::check::rules) fn flavor_path(version: &Version<'_, '_>, flavor: usize) -> FieldPath {
+pub(in crate::check::rules) fn flavor_path(
+    version: &IndexedImageVersion<'_, '_>,
+    flavor: usize,
+) -> FieldPath {
     at_version(version, |path| {
         path.field("capabilityFlavors").index(flavor).into()
     })
@@ -80,8 +85,8 @@ pub(in crate::check::rules) fn flavor_path(version: &Version<'_, '_>, flavor: us
 
 /// The path of a machine type.
 pub(in crate::check::rules) fn machine_path(
-    machine: &Machine<'_, '_>,
-    all: &[Machine<'_, '_>],
+    machine: &IndexedMachineType<'_, '_>,
+    all: &[IndexedMachineType<'_, '_>],
 ) -> FieldPath {
     let index = all
         .iter()
@@ -101,11 +106,14 @@ pub(in crate::check::rules) fn flavors(indexes: &[usize]) -> String {
         .iter()
         .map(|index| format!("capabilityFlavors[{index}]"))
         .collect();
-    messages::all(names.iter().map(String::as_str))
+    messages::quoted_list(names.iter().map(String::as_str))
 }
 
 /// The span of a flavor.
-pub(in crate::check::rules) fn flavor_span(version: &Version<'_, '_>, flavor: usize) -> Span {
+pub(in crate::check::rules) fn flavor_span(
+    version: &IndexedImageVersion<'_, '_>,
+    flavor: usize,
+) -> Span {
     let at = version.version.capability_flavors.span;
     version
         .version
@@ -121,8 +129,8 @@ pub(in crate::check::rules) fn flavor_span(version: &Version<'_, '_>, flavor: us
 }
 
 /// Describes why a machine type and a flavor are incompatible, as a clause.
-pub(in crate::check::rules) fn clashes(clashes: &[Clash<'_>]) -> String {
-    let one = |clash: &Clash<'_>| {
+pub(in crate::check::rules) fn clashes(clashes: &[CapabilityConflict<'_>]) -> String {
+    let one = |clash: &CapabilityConflict<'_>| {
         let (capability, machine, flavor) = (
             messages::quoted(clash.capability),
             list(&clash.machine),
@@ -146,17 +154,17 @@ pub(in crate::check::rules) fn clashes(clashes: &[Clash<'_>]) -> String {
 }
 
 /// Formats the values of a machine type or flavor.
-pub(in crate::check::rules) fn list(values: &Values<'_>) -> String {
+pub(in crate::check::rules) fn list(values: &CapabilityValues<'_>) -> String {
     match values.origin {
         ValuesOrigin::Written | ValuesOrigin::Converted if values.values.is_empty() => {
             "none".to_owned()
         }
         ValuesOrigin::Written | ValuesOrigin::Converted => {
-            messages::some(values.values.iter().copied(), NAMED)
+            messages::quoted_short_list(values.values.iter().copied(), NAMED)
         }
         ValuesOrigin::Defaulted => format!(
             "all ({})",
-            messages::some(values.values.iter().copied(), NAMED)
+            messages::quoted_short_list(values.values.iter().copied(), NAMED)
         ),
     }
 }

@@ -1,30 +1,35 @@
 //! Finds the closest incompatible pair, which best explains why nothing is compatible.
 
-use crate::gardener::matching::{Clash, Machine, Version};
+use crate::gardener::matching::{CapabilityConflict, IndexedImageVersion, IndexedMachineType};
 
-use super::kinds::Kinds;
+use super::classes::ProfileClasses;
 
 /// An incompatible machine type and flavor.
-pub(super) struct Nearest<'a> {
-    pub(super) machine: &'a Machine<'a, 'a>,
-    pub(super) version: &'a Version<'a, 'a>,
+pub(super) struct ClosestMismatch<'a> {
+    pub(super) machine: &'a IndexedMachineType<'a, 'a>,
+    pub(super) version: &'a IndexedImageVersion<'a, 'a>,
     /// The flavor's index.
     pub(super) flavor: usize,
-    pub(super) clashes: Vec<Clash<'a>>,
+    pub(super) clashes: Vec<CapabilityConflict<'a>>,
 }
 
 /// The conflicting capabilities and values. Equal conflicts share a finding.
-pub(super) type Cause<'a> = Vec<(&'a str, Vec<&'a str>, Vec<&'a str>)>;
+pub(super) type MismatchKey<'a> = Vec<(&'a str, Vec<&'a str>, Vec<&'a str>)>;
 
-impl<'a> Nearest<'a> {
+impl<'a> ClosestMismatch<'a> {
     /// Returns the first pair with the fewest conflicts.
-    pub(super) fn of(
-        kinds: &Kinds<'a>,
-        machines: impl Iterator<Item = &'a Machine<'a, 'a>>,
-        flavors: &(impl Iterator<Item = (&'a Version<'a, 'a>, usize)> + Clone),
+    pub(super) fn find(
+        kinds: &ProfileClasses<'a>,
+        machines: impl Iterator<Item = &'a IndexedMachineType<'a, 'a>>,
+        flavors: &(impl Iterator<Item = (&'a IndexedImageVersion<'a, 'a>, usize)> + Clone),
     ) -> Option<Self> {
         let layout = kinds.matcher.layout();
-        let mut best: Option<(usize, &Machine<'_, '_>, &Version<'_, '_>, usize)> = None;
+        let mut best: Option<(
+            usize,
+            &IndexedMachineType<'_, '_>,
+            &IndexedImageVersion<'_, '_>,
+            usize,
+        )> = None;
         for machine in machines {
             for (version, flavor) in flavors.clone() {
                 let Some(row) = version.flavors.get(flavor) else {
@@ -52,7 +57,7 @@ impl<'a> Nearest<'a> {
     }
 
     /// The key by which findings are grouped.
-    pub(super) fn cause(&self) -> Cause<'a> {
+    pub(super) fn cause(&self) -> MismatchKey<'a> {
         self.clashes
             .iter()
             .map(|clash| {
@@ -68,7 +73,7 @@ impl<'a> Nearest<'a> {
 
 /// All flavors of some versions.
 pub(super) fn flavors<'k, 'a: 'k>(
-    versions: impl Iterator<Item = &'a Version<'a, 'a>> + Clone + 'k,
-) -> impl Iterator<Item = (&'a Version<'a, 'a>, usize)> + Clone + 'k {
+    versions: impl Iterator<Item = &'a IndexedImageVersion<'a, 'a>> + Clone + 'k,
+) -> impl Iterator<Item = (&'a IndexedImageVersion<'a, 'a>, usize)> + Clone + 'k {
     versions.flat_map(|version| (0..version.flavors.len()).map(move |flavor| (version, flavor)))
 }

@@ -1,10 +1,10 @@
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
-use crate::gardener::capability::{Row, Selected, choose};
-use crate::gardener::matching::{Machine, Version};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::gardener::capability::{CapabilityRow, SelectionOutcome, choose_flavor};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
 
-use super::duel::{Duels, Group};
-use super::kinds::Kinds;
+use super::classes::ProfileClasses;
 use super::names;
+use super::unexpected_selection::{SelectionGroup, UnexpectedSelections};
 
 rule!(
     "selection/preference-of-absent-value",
@@ -15,18 +15,20 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = Kinds::with_vocabulary(view).map(|kinds| kinds.without_workers(view)) else {
+    let Some(kinds) =
+        ProfileClasses::with_vocabulary(view).map(|kinds| kinds.without_workers(view))
+    else {
         return;
     };
-    let mut duels = Duels::default();
+    let mut duels = UnexpectedSelections::default();
     for version in kinds.versions() {
         duels.add(&kinds, version, |machine| {
             match kinds.selected(machine, version) {
-                Selected::One(selected) => {
+                SelectionOutcome::One(selected) => {
                     other_choice(&kinds, machine.first, version.first, *selected)
                         .map(|other| (*selected, other))
                 }
-                Selected::Nothing | Selected::Ambiguous(_) => None,
+                SelectionOutcome::Nothing | SelectionOutcome::Ambiguous(_) => None,
             }
         });
     }
@@ -37,27 +39,27 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Returns a flavor that would win or tie if only the machine type's values were considered.
 fn other_choice<'a>(
-    kinds: &Kinds<'a>,
-    machine: &Machine<'a, 'a>,
-    version: &Version<'a, 'a>,
+    kinds: &ProfileClasses<'a>,
+    machine: &IndexedMachineType<'a, 'a>,
+    version: &IndexedImageVersion<'a, 'a>,
     selected: usize,
 ) -> Option<usize> {
-    let fits = |row: &&Row<'a>| kinds.fits(machine, row);
+    let fits = |row: &&CapabilityRow<'a>| kinds.is_compatible(machine, row);
     // Preference matters only with at least two compatible flavors.
     version.flavors.iter().filter(fits).nth(1)?;
-    let rows: Vec<Row<'_>> = version
+    let rows: Vec<CapabilityRow<'_>> = version
         .flavors
         .iter()
         .map(|row| row.common(&machine.row))
         .collect();
-    match choose(kinds.matcher.layout(), &machine.row, &rows) {
-        Selected::Nothing => None,
-        Selected::One(other) => (other != selected).then_some(other),
-        Selected::Ambiguous(others) => others.into_iter().find(|other| *other != selected),
+    match choose_flavor(kinds.matcher.layout(), &machine.row, &rows) {
+        SelectionOutcome::Nothing => None,
+        SelectionOutcome::One(other) => (other != selected).then_some(other),
+        SelectionOutcome::Ambiguous(others) => others.into_iter().find(|other| *other != selected),
     }
 }
 
-fn report<'a>(kinds: &Kinds<'a>, group: &Group<'a>) -> Report {
+fn report<'a>(kinds: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> FindingBuilder {
     let duel = group.duel;
     // The machine type cannot have the deciding value, or the restricted comparison would have the
     // same result.

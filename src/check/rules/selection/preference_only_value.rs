@@ -1,8 +1,8 @@
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use crate::gardener::capability::{ARCHITECTURE, Definition};
 
-use super::named_values::{NamedValues, has};
+use super::named_values::{ExplicitValues, contains_value};
 
 rule!(
     "selection/preference-only-value",
@@ -13,7 +13,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(named) = NamedValues::of_view(view) else {
+    let Some(named) = ExplicitValues::from_view(view) else {
         return;
     };
     let spec = Path::new("spec");
@@ -45,7 +45,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         // the capability.
         let only_preferred = |value: &str| {
             in_flavors.contains(value)
-                && !has(&named.machine_types, name, value)
+                && !contains_value(&named.machine_types, name, value)
                 && !named.alone.contains(&(name, value))
         };
         let found: Vec<usize> = (0..definition.values.len())
@@ -62,22 +62,22 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn capability(definition: &Definition<'_>, path: &Path<'_>) -> Report {
+fn capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
     let message = format!(
         "no machine type sets the capability {name}, so all default to every value: it affects \
          only flavor preference, not compatibility"
     );
-    Report::new(definition.name.span, path.field("name"), message)
+    FindingBuilder::new(definition.name.span, path.field("name"), message)
         .value(*definition.name)
         .help(format!(
             "set {name} on the machine types that do not support all of {}; if all do, remove it \
              from the flavors",
-            messages::all(definition.values.iter().map(|value| value.value))
+            messages::quoted_list(definition.values.iter().map(|value| value.value))
         ))
 }
 
-fn values(definition: &Definition<'_>, found: &[usize], path: &Path<'_>) -> Option<Report> {
+fn values(definition: &Definition<'_>, found: &[usize], path: &Path<'_>) -> Option<FindingBuilder> {
     let (first, rest) = found.split_first()?;
     let (name, first_value) = (
         messages::quoted(*definition.name),
@@ -95,9 +95,9 @@ fn values(definition: &Definition<'_>, found: &[usize], path: &Path<'_>) -> Opti
     let message = format!(
         "no machine type lists {} of capability {name}, and every flavor that lists {them} also \
          has another value: {they} only flavor preference",
-        messages::all(all.iter().map(|value| value.value)),
+        messages::quoted_list(all.iter().map(|value| value.value)),
     );
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         first_value.span,
         path.field("values").index(*first),
         message,

@@ -2,8 +2,8 @@ use crate::analysis::messages::bastion as bastion_messages;
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::Region;
 use crate::base::model::path::Path;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
-use crate::gardener::matching::{bastion, without};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::gardener::matching::{regions_without_machine_type, select_bastion};
 
 use super::bastion_fails::is_readable;
 use super::names::plural;
@@ -23,7 +23,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(matcher) = view.matcher.filter(|_| is_readable(view)) else {
         return;
     };
-    let bastion = bastion(matcher, view.settings.now);
+    let bastion = select_bastion(matcher, view.settings.now);
     // A profile without an explicit machine type may not use bastions at all.
     let named = matcher
         .profile()
@@ -39,24 +39,24 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         spec.field("bastion"),
         format!(
             "{}, {}",
-            bastion_messages::machine_type(machine),
-            bastion_messages::by(chosen.by)
+            bastion_messages::describe_machine_type(machine),
+            bastion_messages::describe_criterion(chosen.by)
         ),
     );
     let type_path = bastion_path.field("machineType");
     let path = type_path.field("name");
 
     let regions: Vec<&Region<'_>> =
-        without(matcher.profile(), *machine.machine_type.name).collect();
+        regions_without_machine_type(matcher.profile(), *machine.machine_type.name).collect();
     if let Some(first) = regions.first() {
         let (what, s) = (
-            messages::some(regions.iter().map(|region| *region.name), NAMED),
+            messages::quoted_short_list(regions.iter().map(|region| *region.name), NAMED),
             plural(&regions),
         );
         let message = format!(
             "{description}, is not available in any zone of region{s} {what}: no bastion can start there"
         );
-        let report = Report::new(name.span, path, message)
+        let report = FindingBuilder::new(name.span, path, message)
             .also(first.name.span, "unavailable in this region");
         reporter.report(
             report
@@ -68,7 +68,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "{description}, is marked as unusable: Gardener still uses it, and fails if the provider no \
              longer offers it"
         );
-        let report = Report::new(name.span, path, message).severity(Severity::Note);
+        let report = FindingBuilder::new(name.span, path, message).severity(Severity::Note);
         let help = "use a usable machine type, unless this one is reserved for bastions";
         reporter.report(
             report

@@ -2,13 +2,13 @@ use std::collections::BTreeMap;
 
 use crate::base::finding::Severity;
 use crate::base::ordering::Order as _;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
-use crate::gardener::matching::Machine;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::gardener::matching::IndexedMachineType;
 
-use super::kinds::Kinds;
+use super::classes::ProfileClasses;
 use super::names;
-use super::nearest::Nearest;
-use super::unreached::{Cause, Unreached, unreached};
+use super::nearest::ClosestMismatch;
+use super::unreached::{UnselectedFlavor, UnselectedReason, unselected_flavors};
 
 rule!(
     "selection/unreachable-flavor",
@@ -20,12 +20,14 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = Kinds::with_vocabulary(view).map(|kinds| kinds.without_workers(view)) else {
+    let Some(kinds) =
+        ProfileClasses::with_vocabulary(view).map(|kinds| kinds.without_workers(view))
+    else {
         return;
     };
-    let mut found: BTreeMap<Cause<'_>, Vec<Unreached<'_>>> = BTreeMap::new();
+    let mut found: BTreeMap<UnselectedReason<'_>, Vec<UnselectedFlavor<'_>>> = BTreeMap::new();
     for kind in kinds.versions() {
-        for (cause, flavor, winner) in unreached(&kinds, kind) {
+        for (cause, flavor, winner) in unselected_flavors(&kinds, kind) {
             // Inherited flavors are reported on the parent, since a child cannot change them.
             let own = kind
                 .all
@@ -34,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             found
                 .entry(cause)
                 .or_default()
-                .extend(own.map(|version| Unreached {
+                .extend(own.map(|version| UnselectedFlavor {
                     version,
                     flavor,
                     winner,
@@ -45,17 +47,19 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         found.order_by_key(|unreached| (unreached.version.version.at(), unreached.flavor));
         if let Some(first) = found.first().copied() {
             reporter.report(match cause {
-                Cause::Beaten(..) => beaten(&kinds, first, &found),
-                Cause::Value(capability, values) => {
-                    unfit(&kinds, first, &found, Some((capability, &values)))
+                UnselectedReason::Beaten(..) => report_never_preferred(&kinds, first, &found),
+                UnselectedReason::Value(capability, values) => {
+                    report_incompatible(&kinds, first, &found, Some((capability, &values)))
                 }
-                Cause::Combination(_) => unfit(&kinds, first, &found, None),
+                UnselectedReason::Combination(_) => {
+                    report_incompatible(&kinds, first, &found, None)
+                }
             });
         }
     }
 }
 
-fn named(found: &[Unreached<'_>]) -> String {
+fn describe_flavors(found: &[UnselectedFlavor<'_>]) -> String {
     let Some((first, rest)) = found.split_first() else {
         return String::new();
     };
@@ -69,25 +73,25 @@ fn named(found: &[Unreached<'_>]) -> String {
     } else {
         format!(
             "{name} and {}",
-            messages::count(rest.len(), "further flavor")
+            messages::pluralize(rest.len(), "further flavor")
         )
     }
 }
 
-fn unfit(
-    kinds: &Kinds<'_>,
-    first: Unreached<'_>,
-    found: &[Unreached<'_>],
+fn report_incompatible(
+    kinds: &ProfileClasses<'_>,
+    first: UnselectedFlavor<'_>,
+    found: &[UnselectedFlavor<'_>],
     value: Option<(&str, &[&str])>,
-) -> Report {
-    let Unreached {
+) -> FindingBuilder {
+    let UnselectedFlavor {
         version, flavor, ..
     } = first;
-    let fits = |machine: &&Machine<'_, '_>| {
+    let fits = |machine: &&IndexedMachineType<'_, '_>| {
         version
             .flavors
             .get(flavor)
-            .is_some_and(|row| kinds.fits(machine, row))
+            .is_some_and(|row| kinds.is_compatible(machine, row))
     };
     let unusable = kinds.unusable().iter().copied().find(fits);
     let usable = if kinds.unusable().is_empty() {
@@ -95,17 +99,20 @@ fn unfit(
     } else {
         "usable "
     };
-    let nearest = Nearest::of(
+    let nearest = ClosestMismatch::find(
         kinds,
         kinds.machines().iter().map(|kind| kind.first),
         &std::iter::once((version, flavor)),
     );
-    let (subject, verb) = (named(found), if found.len() == 1 { "is" } else { "are" });
+    let (subject, verb) = (
+        describe_flavors(found),
+        if found.len() == 1 { "is" } else { "are" },
+    );
     let mut message = match value {
         Some((capability, values)) => {
             format!(
                 "{subject} {verb} never selected: no {usable}machine type has {} for {}",
-                messages::all(values.iter().copied()),
+                messages::quoted_list(values.iter().copied()),
                 messages::quoted(capability)
             )
         }
@@ -124,7 +131,8 @@ fn unfit(
         `providerConfig`";
     let span = names::flavor_span(version, flavor);
     let report = |message: String, help: &str| {
-        let mut report = Report::new(span, names::flavor_path(version, flavor), message).help(help);
+        let mut report =
+            FindingBuilder::new(span, names::flavor_path(version, flavor), message).help(help);
         // Images come with flavors for machine types that not every landscape offers.
         report = report.severity(Severity::Note);
         for clash in nearest
@@ -155,8 +163,12 @@ fn unfit(
     report(message, help)
 }
 
-fn beaten(kinds: &Kinds<'_>, first: Unreached<'_>, found: &[Unreached<'_>]) -> Report {
-    let Unreached {
+fn report_never_preferred(
+    kinds: &ProfileClasses<'_>,
+    first: UnselectedFlavor<'_>,
+    found: &[UnselectedFlavor<'_>],
+) -> FindingBuilder {
+    let UnselectedFlavor {
         version,
         flavor,
         winner,
@@ -174,12 +186,12 @@ fn beaten(kinds: &Kinds<'_>, first: Unreached<'_>, found: &[Unreached<'_>]) -> R
     });
     let message = format!(
         "{} {} never selected: {}, such as {}{because}",
-        named(found),
+        describe_flavors(found),
         if found.len() == 1 { "is" } else { "are" },
         messages::artifacts::NEVER_PREFERRED,
         names::flavor(winner),
     );
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         names::flavor_span(version, flavor),
         names::flavor_path(version, flavor),
         message,
@@ -194,7 +206,7 @@ fn beaten(kinds: &Kinds<'_>, first: Unreached<'_>, found: &[Unreached<'_>]) -> R
         kinds
             .machines()
             .iter()
-            .find(|machine| kinds.fits(machine.first, row))
+            .find(|machine| kinds.is_compatible(machine.first, row))
     });
     if let Some(machine) = fitting {
         report = report.also(machine.first.machine_type.name.span, "compatible with both");

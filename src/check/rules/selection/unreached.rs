@@ -2,27 +2,27 @@
 
 use std::collections::BTreeSet;
 
-use crate::gardener::capability::{Row, Selected};
-use crate::gardener::matching::Version;
+use crate::gardener::capability::{CapabilityRow, SelectionOutcome};
+use crate::gardener::matching::IndexedImageVersion;
 
-use super::kinds::{Kind, Kinds};
+use super::classes::{EquivalenceClass, ProfileClasses};
 use super::ties;
 
 /// The reason why selection never chooses a flavor. Equal causes are one finding.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Cause<'a> {
+pub(super) enum UnselectedReason<'a> {
     /// No machine type has any of its values for this capability.
     Value(&'a str, Vec<&'a str>),
     /// Each value has its machine types, but no machine type has them all.
-    Combination(&'a Row<'a>),
+    Combination(&'a CapabilityRow<'a>),
     /// Selection always prefers these flavors.
-    Beaten(&'a Row<'a>, Vec<&'a Row<'a>>),
+    Beaten(&'a CapabilityRow<'a>, Vec<&'a CapabilityRow<'a>>),
 }
 
 /// A flavor that selection never chooses.
 #[derive(Clone, Copy)]
-pub(super) struct Unreached<'a> {
-    pub(super) version: &'a Version<'a, 'a>,
+pub(super) struct UnselectedFlavor<'a> {
+    pub(super) version: &'a IndexedImageVersion<'a, 'a>,
     /// The flavor's index.
     pub(super) flavor: usize,
     /// A flavor that wins instead.
@@ -31,18 +31,18 @@ pub(super) struct Unreached<'a> {
 
 /// Returns the flavors of a version class that are never selected, each with a flavor that wins
 /// instead.
-pub(super) fn unreached<'a>(
-    kinds: &Kinds<'a>,
-    kind: &Kind<&'a Version<'a, 'a>>,
-) -> Vec<(Cause<'a>, usize, Option<usize>)> {
+pub(super) fn unselected_flavors<'a>(
+    kinds: &ProfileClasses<'a>,
+    kind: &EquivalenceClass<&'a IndexedImageVersion<'a, 'a>>,
+) -> Vec<(UnselectedReason<'a>, usize, Option<usize>)> {
     let mut chosen = BTreeSet::new();
     for machine in kinds.machines() {
         match kinds.selected(machine, kind) {
-            Selected::Nothing => {}
-            Selected::One(flavor) => {
+            SelectionOutcome::Nothing => {}
+            SelectionOutcome::One(flavor) => {
                 chosen.insert(*flavor);
             }
-            Selected::Ambiguous(flavors) => chosen.extend(flavors.iter().copied()),
+            SelectionOutcome::Ambiguous(flavors) => chosen.extend(flavors.iter().copied()),
         }
     }
     // `selection/version-without-machine-type` reports versions with no compatible flavor.
@@ -50,23 +50,25 @@ pub(super) fn unreached<'a>(
         return Vec::new();
     }
     // Identical flavors have their own rules.
-    chosen.extend(ties::equal(kind.first).into_iter().flatten());
+    chosen.extend(ties::identical_flavors(kind.first).into_iter().flatten());
     let mut unreached = Vec::new();
     for (index, row) in kind.first.flavors.iter().enumerate() {
-        if chosen.contains(&index) || !kinds.is_sound_flavor(kind.first, index) {
+        if chosen.contains(&index) || !kinds.is_valid_flavor(kind.first, index) {
             continue;
         }
         let fitting: Vec<_> = kinds
             .machines()
             .iter()
-            .filter(|machine| kinds.fits(machine.first, row))
+            .filter(|machine| kinds.is_compatible(machine.first, row))
             .collect();
         let mut winners: Vec<usize> = Vec::new();
         for machine in &fitting {
             let winner = match kinds.selected(machine, kind) {
-                Selected::Nothing => continue,
-                Selected::One(winner) => *winner,
-                Selected::Ambiguous(winners) => winners.first().copied().unwrap_or_default(),
+                SelectionOutcome::Nothing => continue,
+                SelectionOutcome::One(winner) => *winner,
+                SelectionOutcome::Ambiguous(winners) => {
+                    winners.first().copied().unwrap_or_default()
+                }
             };
             if !winners.contains(&winner) {
                 winners.push(winner);
@@ -77,12 +79,12 @@ pub(super) fn unreached<'a>(
                 .iter()
                 .filter_map(|winner| kind.first.flavors.get(*winner))
                 .collect();
-            unreached.push((Cause::Beaten(row, rows), index, Some(winner)));
+            unreached.push((UnselectedReason::Beaten(row, rows), index, Some(winner)));
         } else if fitting.is_empty()
             && !kinds
                 .machines()
                 .iter()
-                .any(|machine| kinds.might_fit(machine.first, kind.first, index))
+                .any(|machine| kinds.may_be_compatible(machine.first, kind.first, index))
         {
             unreached.push((cause(kinds, kind.first, index, row), index, None));
         }
@@ -91,11 +93,11 @@ pub(super) fn unreached<'a>(
 }
 
 fn cause<'a>(
-    kinds: &Kinds<'a>,
-    version: &'a Version<'a, 'a>,
+    kinds: &ProfileClasses<'a>,
+    version: &'a IndexedImageVersion<'a, 'a>,
     flavor: usize,
-    row: &'a Row<'a>,
-) -> Cause<'a> {
+    row: &'a CapabilityRow<'a>,
+) -> UnselectedReason<'a> {
     let layout = kinds.matcher.layout();
     let mut machines = kinds.machines().iter();
     let mut common = machines.next().map_or_else(Vec::new, |machine| {
@@ -111,7 +113,7 @@ fn cause<'a>(
     ) {
         (Some(capability), Some(written)) => {
             let capability = layout.name(*capability);
-            Cause::Value(
+            UnselectedReason::Value(
                 capability,
                 kinds
                     .matcher
@@ -119,6 +121,6 @@ fn cause<'a>(
                     .values,
             )
         }
-        _ => Cause::Combination(row),
+        _ => UnselectedReason::Combination(row),
     }
 }

@@ -2,12 +2,12 @@ use std::collections::BTreeMap;
 
 use crate::base::finding::Severity;
 use crate::base::ordering::Order as _;
-use crate::check::rules::{ProfileView, Report, Reporter, messages};
-use crate::gardener::matching::Version;
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::gardener::matching::IndexedImageVersion;
 
-use super::kinds::{Kind, Kinds};
+use super::classes::{EquivalenceClass, ProfileClasses};
 use super::names;
-use super::nearest::{self, Cause, Nearest};
+use super::nearest::{self, ClosestMismatch, MismatchKey};
 
 rule!(
     "selection/version-without-machine-type",
@@ -18,33 +18,34 @@ rule!(
 );
 
 /// The closest mismatch, and the versions that share it.
-type Found<'a> = (Nearest<'a>, Vec<&'a Version<'a, 'a>>);
+type UnusableVersions<'a> = (ClosestMismatch<'a>, Vec<&'a IndexedImageVersion<'a, 'a>>);
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(kinds) = Kinds::with_vocabulary(view) else {
+    let Some(kinds) = ProfileClasses::with_vocabulary(view) else {
         return;
     };
     if kinds.machines().is_empty() {
         return;
     }
     // Versions that are compatible only with unusable machine types are grouped separately.
-    let mut found: BTreeMap<(Option<&str>, Cause<'_>), Found<'_>> = BTreeMap::new();
+    let mut found: BTreeMap<(Option<&str>, MismatchKey<'_>), UnusableVersions<'_>> =
+        BTreeMap::new();
     for kind in kinds
         .versions()
         .iter()
-        .filter(|kind| !fits_some(&kinds, kind))
+        .filter(|kind| !has_compatible_machine(&kinds, kind))
     {
         let sound =
-            (0..kind.first.flavors.len()).any(|flavor| kinds.is_sound_flavor(kind.first, flavor));
+            (0..kind.first.flavors.len()).any(|flavor| kinds.is_valid_flavor(kind.first, flavor));
         let might_fit = |flavor| {
             kinds
                 .machines()
                 .iter()
-                .any(|machine| kinds.might_fit(machine.first, kind.first, flavor))
+                .any(|machine| kinds.may_be_compatible(machine.first, kind.first, flavor))
         };
         let sound = sound && !(0..kind.first.flavors.len()).any(might_fit);
         let machines = kinds.machines().iter().map(|machine| machine.first);
-        let nearest = Nearest::of(
+        let nearest = ClosestMismatch::find(
             &kinds,
             machines,
             &nearest::flavors(std::iter::once(kind.first)),
@@ -54,7 +55,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 kinds
                     .unusable()
                     .iter()
-                    .find(|machine| kinds.fits(machine, row))
+                    .find(|machine| kinds.is_compatible(machine, row))
             };
             let unusable = kind
                 .first
@@ -76,7 +77,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Whether any usable machine type is compatible.
-fn fits_some(kinds: &Kinds<'_>, version: &Kind<&Version<'_, '_>>) -> bool {
+fn has_compatible_machine(
+    kinds: &ProfileClasses<'_>,
+    version: &EquivalenceClass<&IndexedImageVersion<'_, '_>>,
+) -> bool {
     kinds.machines().iter().any(|machine| {
         kinds
             .matcher
@@ -86,11 +90,11 @@ fn fits_some(kinds: &Kinds<'_>, version: &Kind<&Version<'_, '_>>) -> bool {
 }
 
 fn report(
-    kinds: &Kinds<'_>,
-    nearest: &Nearest<'_>,
-    versions: &[&Version<'_, '_>],
+    kinds: &ProfileClasses<'_>,
+    nearest: &ClosestMismatch<'_>,
+    versions: &[&IndexedImageVersion<'_, '_>],
     unusable: Option<&str>,
-) -> Report {
+) -> FindingBuilder {
     let version = versions.first().copied().unwrap_or(nearest.version);
     let subject = format!(
         "{} support{}",
@@ -120,7 +124,7 @@ fn report(
             "remove the version together with these machine types, once no worker pool uses them",
         ),
     };
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         version.version.version().span,
         names::version_path(version),
         message,

@@ -1,9 +1,9 @@
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Severity;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::source::Place;
-use crate::check::rules::shoot::view::Profile;
-use crate::check::rules::{Report, Reporter, ShootView, messages};
+use crate::check::rules::shoot::view::ProfileLookup;
+use crate::check::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule!(
     "shoot/ambiguous-profile",
@@ -18,7 +18,7 @@ const SHOWN: usize = 3;
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let tied = view.referred.is_tied(view.item);
-    let is_checked = matches!(view.profile, Profile::Known(..));
+    let is_checked = matches!(view.profile, ProfileLookup::Known(..));
     let Some((_, Ok(usable))) = view.referred.of(view.item) else {
         return;
     };
@@ -36,7 +36,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     } else {
         spec.field("cloudProfile").field("name").into()
     };
-    let place = |item: &Item<'_>| Place {
+    let place = |item: &DecodedObject<'_>| Place {
         file: item.file,
         span: item.object.meta.name.span,
     };
@@ -53,10 +53,10 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             "the one in the nearest directory"
         }
     );
-    let is_other = |other: &&&Item<'_>| !std::ptr::eq(**other, usable.item);
+    let is_other = |other: &&&DecodedObject<'_>| !std::ptr::eq(**other, usable.item);
     let mut others = view.namesakes.iter().filter(is_other);
     let is_in_file = others.any(|other| other.file == usable.item.file);
-    let mut report = Report::new(reference.name.span, path, message)
+    let mut report = FindingBuilder::new(reference.name.span, path, message)
         .severity(if tied {
             Severity::Warning
         } else {

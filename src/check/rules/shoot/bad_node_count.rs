@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/bad-node-count",
@@ -13,22 +13,22 @@ rule!(
 
 pub(in crate::check::rules) fn negative(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     name: &str,
-) -> Report {
-    let message = format!("the `{name}` of {} is negative", view.pool(fault));
+) -> FindingBuilder {
+    let message = format!("the `{name}` of {} is negative", view.describe_pool(fault));
     ShootView::report(fault, message).help("set a node count of 0 or more")
 }
 
 pub(in crate::check::rules) fn swapped(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     minimum: i64,
     at: Span,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "the `maximum` of {} is below its `minimum` of {minimum}",
-        view.pool(fault)
+        view.describe_pool(fault)
     );
     let report = ShootView::report(fault, message).help(format!(
         "raise `maximum` to {minimum} or more, or lower `minimum`"

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::{Fault, ReferenceFault};
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::{ProfileReferenceError, ShootError};
 
 rule!(
     "shoot/bad-profile-reference",
@@ -9,19 +9,22 @@ rule!(
     "A Shoot's profile reference is invalid."
 );
 
-pub(in crate::check::rules) fn report(fault: &Fault<'_>, why: ReferenceFault) -> Report {
+pub(in crate::check::rules) fn report(
+    fault: &ShootError<'_>,
+    why: ProfileReferenceError,
+) -> FindingBuilder {
     let (message, help) = match why {
-        ReferenceFault::Both => (
+        ProfileReferenceError::Both => (
             "the Shoot has both `cloudProfile` and `cloudProfileName`, but a new Shoot may have \
              only one of them",
             "remove `cloudProfileName`, which is forbidden in Kubernetes 1.34 and later",
         ),
-        ReferenceFault::Kind => (
+        ProfileReferenceError::Kind => (
             "a Shoot can only refer to a CloudProfile or a NamespacedCloudProfile",
             "write `kind: CloudProfile` or `kind: NamespacedCloudProfile`; the default is \
              CloudProfile",
         ),
-        ReferenceFault::NoName => (
+        ProfileReferenceError::NoName => (
             "the profile reference has no name",
             "set `cloudProfile.name`",
         ),

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::{BudgetFault, Fault};
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::{RolloutBudgetError, ShootError};
 
 rule!(
     "shoot/bad-rollout-budget",
@@ -11,25 +11,25 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     name: &str,
-    why: BudgetFault,
-) -> Report {
-    let pool = view.pool(fault);
+    why: RolloutBudgetError,
+) -> FindingBuilder {
+    let pool = view.describe_pool(fault);
     let (message, help) = match why {
-        BudgetFault::Malformed => (
+        RolloutBudgetError::Malformed => (
             format!("`{name}` of {pool} is neither a number of nodes nor a percentage"),
             "use a non-negative number or percentage, such as `1` or `10%`",
         ),
-        BudgetFault::TooMuch => (
+        RolloutBudgetError::TooMuch => (
             format!("`{name}` of {pool} exceeds 100%"),
             "write at most `100%`",
         ),
-        BudgetFault::Manual => (
+        RolloutBudgetError::Manual => (
             format!("{pool} is updated manually, so `{name}` has no effect"),
             "remove `maxSurge` and `maxUnavailable`, or use `AutoInPlaceUpdate`",
         ),
-        BudgetFault::BothZero => (
+        RolloutBudgetError::BothZero => (
             format!(
                 "`maxSurge` and `maxUnavailable` of {pool} are both zero, so no node could ever \
                  be replaced"

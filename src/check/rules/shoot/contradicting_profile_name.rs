@@ -1,6 +1,6 @@
 use crate::base::model::object::ObjectKind;
-use crate::check::rules::{Report, Reporter, ShootView, messages};
-use crate::gardener::shoot::{Reason, ReferenceFault};
+use crate::check::rules::{FindingBuilder, Reporter, ShootView, messages};
+use crate::gardener::shoot::{ProfileReferenceError, ShootErrorReason};
 
 rule!(
     "shoot/contradicting-profile-name",
@@ -20,10 +20,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     // Other rules report a `cloudProfileName` that is forbidden altogether.
-    let refused = |reason: &Reason<'_>| {
+    let refused = |reason: &ShootErrorReason<'_>| {
         matches!(
             reason,
-            Reason::Reference(ReferenceFault::Both) | Reason::RetiredProfileName
+            ShootErrorReason::Reference(ProfileReferenceError::Both)
+                | ShootErrorReason::RetiredProfileName
         )
     };
     if (kind == ObjectKind::CloudProfile && *reference.name == name_text)
@@ -44,7 +45,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         messages::quoted(*reference.name)
     );
     reporter.report(
-        Report::new(name.span, "spec.cloudProfileName", message)
+        FindingBuilder::new(name.span, "spec.cloudProfileName", message)
             .value(name_text)
             .also(reference.name.span, "this profile is used")
             .help(

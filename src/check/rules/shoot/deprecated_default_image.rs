@@ -1,7 +1,7 @@
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::Path;
 use crate::check::rules::shoot::images;
-use crate::check::rules::{Report, Reporter, ShootView, messages};
+use crate::check::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule!(
     "shoot/deprecated-default-image",
@@ -24,7 +24,10 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         .zip(view.written.workers.iter())
         .enumerate()
     {
-        let Some(image) = worker.image.filter(|_| images::is_chosen(written, worker)) else {
+        let Some(image) = worker
+            .image
+            .filter(|_| images::is_defaulted(written, worker))
+        else {
             continue;
         };
         let begun = written
@@ -61,7 +64,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(*version.version.version()),
             messages::quoted(*version.image.name)
         );
-        let report = Report::new(
+        let report = FindingBuilder::new(
             image.version.span,
             path.field("machine").field("image"),
             message,
@@ -69,6 +72,10 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         .help(
             "specify a different image or version; preview versions must be requested explicitly",
         );
-        reporter.report(view.in_profile(report, version.version.version().span, "deprecated"));
+        reporter.report(view.label_in_profile(
+            report,
+            version.version.version().span,
+            "deprecated",
+        ));
     }
 }

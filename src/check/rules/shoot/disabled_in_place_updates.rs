@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/disabled-in-place-updates",
@@ -9,10 +9,13 @@ rule!(
     "A worker pool uses in-place updates while their feature gate is disabled."
 );
 
-pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>) -> Report {
+pub(in crate::check::rules) fn report(
+    view: &ShootView<'_>,
+    fault: &ShootError<'_>,
+) -> FindingBuilder {
     let message = format!(
         "{} uses in-place updates, but the feature gate `InPlaceNodeUpdates` is disabled",
-        view.pool(fault)
+        view.describe_pool(fault)
     );
     let help = "use `AutoRollingUpdate`; if the gate is on in your landscape, pass \
         `--feature-gate InPlaceNodeUpdates=true`";

@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::{Fault, Twice};
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::{DuplicateKind, ShootError};
 
 rule!(
     "shoot/duplicate-name",
@@ -11,22 +11,26 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn report(fault: &Fault<'_>, kind: Twice, first: Span) -> Report {
+pub(in crate::check::rules) fn report(
+    fault: &ShootError<'_>,
+    kind: DuplicateKind,
+    first: Span,
+) -> FindingBuilder {
     let name = messages::quoted(fault.value);
     let (message, help) = match kind {
-        Twice::Worker => (
+        DuplicateKind::Worker => (
             format!("two worker pools have the name {name}"),
             "give each pool its own name",
         ),
-        Twice::DataVolume => (
+        DuplicateKind::DataVolume => (
             format!("two data volumes have the name {name}"),
             "give each data volume its own name",
         ),
-        Twice::Taint => (
+        DuplicateKind::Taint => (
             format!("the pool has the taint {name} twice with the same effect"),
             "remove one of the two",
         ),
-        Twice::Runtime => (
+        DuplicateKind::Runtime => (
             format!("the pool has the container runtime {name} twice"),
             "remove one of the two",
         ),

@@ -1,7 +1,7 @@
-use crate::analysis::messages::{Names, maintenance};
+use crate::analysis::messages::{QuoteStyle, maintenance};
 use crate::base::model::path::Path;
-use crate::check::rules::shoot::maintained::{moving, way_out};
-use crate::check::rules::{Report, Reporter, ShootView};
+use crate::check::rules::shoot::planned_updates::{pending_updates, upgrade_path_help};
+use crate::check::rules::{FindingBuilder, Reporter, ShootView};
 use crate::gardener::maintenance::{ImagesFault, Outcome};
 
 rule!(
@@ -13,16 +13,19 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    for moving in moving(view) {
+    for moving in pending_updates(view) {
         let Outcome::Fails { cause, fault } = moving.outcome else {
             continue;
         };
-        let (way, help) = (maintenance::no_way(*fault, Names::Quoted), way_out(*fault));
+        let (way, help) = (
+            maintenance::describe_missing_upgrade_path(*fault, QuoteStyle::Quoted),
+            upgrade_path_help(*fault),
+        );
         let message = format!(
             "the next maintenance window will fail to update {} from {}: {}, and {way}",
-            moving.who(),
+            moving.describe_component(),
             moving.version(),
-            moving.because(cause)
+            moving.describe_cause(cause)
         );
         let candidates = moving.candidates();
         let others = if candidates.is_empty() {
@@ -57,18 +60,18 @@ fn images_blocked(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let path = list.index(at);
     let machine = path.field("machine");
     let blocked = |thing, name| {
-        maintenance::blocked(
+        maintenance::describe_blocked_updates(
             &view.profile_name(),
             thing,
             name,
             *worker.name,
-            Names::Quoted,
+            QuoteStyle::Quoted,
         )
     };
     let report = match (fault, worker.image) {
         (ImagesFault::UnknownImage(_), Some(image)) => {
             let message = blocked("image", *image.name);
-            Report::new(
+            FindingBuilder::new(
                 image.name.span,
                 machine.field("image").field("name"),
                 message,
@@ -77,7 +80,7 @@ fn images_blocked(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         }
         _ => {
             let message = blocked("machine type", *worker.machine_type);
-            Report::new(worker.machine_type.span, machine.field("type"), message)
+            FindingBuilder::new(worker.machine_type.span, machine.field("type"), message)
                 .value(*worker.machine_type)
         }
     };

@@ -1,6 +1,6 @@
-use crate::check::rules::shoot::maintained::moving;
+use crate::check::rules::shoot::planned_updates::pending_updates;
 use crate::check::rules::{Reporter, ShootView, messages};
-use crate::gardener::maintenance::{Absence, Cause};
+use crate::gardener::maintenance::{Absence, UpdateCause};
 
 rule!(
     "shoot/filtered-version-in-use",
@@ -12,8 +12,8 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    for moving in moving(view) {
-        let (Some(to), Some(Cause::Missing(Absence::Filtered(filter)))) =
+    for moving in pending_updates(view) {
+        let (Some(to), Some(UpdateCause::Missing(Absence::Filtered(filter)))) =
             (moving.outcome.moves(), moving.outcome.cause())
         else {
             continue;
@@ -26,7 +26,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let message = format!(
             "the next maintenance window force-updates {} from {} to {}{although}: the current \
              version {}, so it counts as missing",
-            moving.who(),
+            moving.describe_component(),
             moving.version(),
             messages::quoted(to.to),
             moving.filtered(filter)

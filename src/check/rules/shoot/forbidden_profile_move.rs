@@ -1,7 +1,7 @@
 use crate::base::source::Span;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::{Fault, MoveFault};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::{ProfileSwitchError, ShootError};
 
 rule!(
     "shoot/forbidden-profile-move",
@@ -13,12 +13,12 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
-    why: &MoveFault<'_>,
-) -> Report {
+    fault: &ShootError<'_>,
+    why: &ProfileSwitchError<'_>,
+) -> FindingBuilder {
     let new = view.profile_name();
     let (message, help) = match why {
-        MoveFault::Family { kind, old } => (
+        ProfileSwitchError::Family { kind, old } => (
             format!(
                 "a Shoot can only switch between a CloudProfile and its NamespacedCloudProfiles, \
                  but {new} is unrelated to {kind} {}",
@@ -26,7 +26,7 @@ pub(in crate::check::rules) fn report(
             ),
             "use a profile based on the same CloudProfile, or create a new Shoot",
         ),
-        MoveFault::UnknownFamily { old } => (
+        ProfileSwitchError::UnknownFamily { old } => (
             format!(
                 "the Shoot's previous NamespacedCloudProfile {} is not in the input: unless its \
                  parent is the CloudProfile {}, the API server rejects the switch to {new}",
@@ -35,20 +35,20 @@ pub(in crate::check::rules) fn report(
             ),
             "pass the file of the old profile with `--with`, or create a new Shoot",
         ),
-        MoveFault::Image {
+        ProfileSwitchError::Image {
             pool,
             image,
             version,
         } => (
             format!(
                 "the Shoot cannot switch to {new}: it has no {}, which pool {} uses",
-                Owner::Image(image).version(version),
+                VersionOwner::Image(image).version(version),
                 messages::quoted(pool)
             ),
             "add the version to the new profile first, or update the pool to a version that both \
              profiles list",
         ),
-        MoveFault::MachineType { pool, machine_type } => (
+        ProfileSwitchError::MachineType { pool, machine_type } => (
             format!(
                 "the Shoot cannot switch to {new}: it has no machine type {}, which pool {} uses",
                 messages::quoted(machine_type),
@@ -56,7 +56,7 @@ pub(in crate::check::rules) fn report(
             ),
             "add the machine type to the new profile first",
         ),
-        MoveFault::VolumeType { pool, volume_type } => (
+        ProfileSwitchError::VolumeType { pool, volume_type } => (
             format!(
                 "the Shoot cannot switch to {new}: it has no volume type {}, which pool {} uses",
                 messages::quoted(volume_type),
@@ -71,7 +71,7 @@ pub(in crate::check::rules) fn report(
         .as_ref()
         .and_then(|old| old.shoot.profile())
         .map_or_else(Span::default, |old| old.name.span);
-    view.in_old(
+    view.label_in_stored(
         ShootView::report(fault, message).help(help),
         old,
         "previous profile",

@@ -2,10 +2,10 @@
 
 use crate::base::model::shoot::Worker;
 use crate::check::rules::ShootView;
-use crate::gardener::shoot::Fault;
+use crate::gardener::shoot::ShootError;
 
 /// Whether the pool's image version was defaulted.
-pub(super) fn is_chosen(written: &Worker<'_>, worker: &Worker<'_>) -> bool {
+pub(super) fn is_defaulted(written: &Worker<'_>, worker: &Worker<'_>) -> bool {
     match (written.image, worker.image) {
         (None, Some(_)) => true,
         (Some(before), Some(now)) => (*before.name, *before.version) != (*now.name, *now.version),
@@ -14,9 +14,9 @@ pub(super) fn is_chosen(written: &Worker<'_>, worker: &Worker<'_>) -> bool {
 }
 
 /// The versions of an image that the rejected pool could use now, newest first.
-pub(super) fn that_fit<'a>(
+pub(super) fn compatible_versions<'a>(
     view: &ShootView<'a>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     image: usize,
 ) -> impl Iterator<Item = String> + use<'a> {
     let found = view.offer().zip(view.worker(fault));

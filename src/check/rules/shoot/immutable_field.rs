@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::{Fault, ImmutableWhy};
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::{ImmutabilityReason, ShootError};
 
 rule!(
     "shoot/immutable-field",
@@ -12,33 +12,33 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     name: &str,
     old: &str,
-    why: ImmutableWhy,
+    why: ImmutabilityReason,
     old_at: Span,
-) -> Report {
+) -> FindingBuilder {
     let was = if old.is_empty() {
         "it was not set before".to_owned()
     } else {
         format!("it was {}", messages::quoted(old))
     };
     let (because, help) = match why {
-        ImmutableWhy::Always => (
+        ImmutabilityReason::Always => (
             "it determines where the Shoot runs",
             "create a new Shoot and migrate the workload",
         ),
-        ImmutableWhy::Strategy => (
+        ImmutabilityReason::Strategy => (
             "a pool cannot switch between rolling and in-place updates",
             "replace the pool with one that has a different name and the new strategy",
         ),
-        ImmutableWhy::InPlace => (
+        ImmutabilityReason::InPlace => (
             "the pool updates its nodes in place, so their settings cannot change",
             "replace the pool with one that has a different name",
         ),
     };
     let message = format!("`{name}` cannot change ({was}): {because}");
-    view.in_old(
+    view.label_in_stored(
         ShootView::report(fault, message).help(help),
         old_at,
         "stored value",

@@ -1,8 +1,8 @@
-use crate::base::model::lifecycle::Current;
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::source::Span;
 use crate::check::rules::shoot::versions;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/inactive-kubernetes-version",
@@ -14,11 +14,11 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
-    (state, at): (Current<'_>, Span),
+    fault: &ShootError<'_>,
+    (state, at): (CurrentClassification<'_>, Span),
     supported: &[&str],
     preview: &[&str],
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let version = view
         .offer()
         .and_then(|offer| offer.kubernetes(fault.value))?;
@@ -31,15 +31,15 @@ pub(in crate::check::rules) fn report(
         "Kubernetes version {} of {} {}, so a new {new} cannot use it",
         messages::quoted(fault.value),
         view.profile_name(),
-        versions::state(state, Some(version), view.settings.now)
+        versions::describe_state(state, Some(version), view.settings.now)
     );
-    let mut help = versions::would_do(supported, preview);
+    let mut help = versions::describe_available(supported, preview);
     if view.old.is_none() {
         help.push_str(
             "; an existing Shoot can keep this version: pass the stored object with `--old`",
         );
     }
     let report = ShootView::report(fault, message).help(help);
-    let report = view.in_profile(report, at, format!("{state} here"));
+    let report = view.label_in_profile(report, at, format!("{state} here"));
     Some(report)
 }

@@ -1,8 +1,8 @@
 use crate::check::rules::selection::names;
 use crate::check::rules::shoot::images;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::capability::Demand;
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/incompatible-machine-image",
@@ -18,14 +18,14 @@ const MOST_FLAVORS: usize = 3;
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     machine: usize,
     version: usize,
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let offer = view.offer()?;
     let (machine, version) = (offer.machine_at(machine), offer.version_at(version));
     let worker = view.worker(fault)?;
-    let demand = Demand::of(worker, *view.judged.shoot.provider.provider_type);
+    let demand = WorkerRequirements::of(worker, *view.judged.shoot.provider.provider_type);
     let reasons = offer.matcher.reasons_for(machine, version, demand);
     let flavors: Vec<String> = reasons
         .flavors
@@ -44,10 +44,10 @@ pub(in crate::check::rules) fn report(
         messages::quoted(fault.value),
         messages::quoted(*version.image.name),
         messages::quoted(*machine.machine_type.name),
-        view.pool(fault),
+        view.describe_pool(fault),
         flavors.join("; ")
     );
-    let fit: Vec<String> = images::that_fit(view, fault, version.image_index)
+    let fit: Vec<String> = images::compatible_versions(view, fault, version.image_index)
         .take(6)
         .collect();
     let help = if fit.is_empty() {
@@ -57,21 +57,21 @@ pub(in crate::check::rules) fn report(
     } else {
         format!(
             "compatible versions: {}",
-            messages::some(fit.iter().map(String::as_str), 5)
+            messages::quoted_short_list(fit.iter().map(String::as_str), 5)
         )
     };
-    let mut report = view.in_profile(
+    let mut report = view.label_in_profile(
         ShootView::report(fault, message).help(help),
         machine.machine_type.name.span,
         "the machine type",
     );
     if let Some(clash) = reasons.flavors.first().and_then(|clashes| clashes.first()) {
-        report = view.in_profile(
+        report = view.label_in_profile(
             report,
             clash.machine.span,
             format!("its {} values", messages::quoted(clash.capability)),
         );
-        report = view.in_profile(report, clash.flavor.span, "the flavor's values");
+        report = view.label_in_profile(report, clash.flavor.span, "the flavor's values");
     }
     Some(report)
 }

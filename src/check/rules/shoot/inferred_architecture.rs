@@ -1,6 +1,6 @@
 use crate::base::finding::Edit;
 use crate::base::model::path::Path;
-use crate::check::rules::{Report, Reporter, ShootView, messages};
+use crate::check::rules::{FindingBuilder, Reporter, ShootView, messages};
 use crate::edit::{insert_entry_after, is_simple_name};
 
 rule!(
@@ -45,7 +45,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(architecture),
             messages::quoted(*worker.machine_type)
         );
-        let report = Report::new(
+        let report = FindingBuilder::new(
             worker.machine_type.span,
             path.field("machine").field("architecture"),
             message,
@@ -53,7 +53,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         .help(format!(
             "write `architecture: {architecture}`, which works on every version of Gardener"
         ));
-        let report = match written_out(view, index, architecture) {
+        let report = match insert_architecture(view, index, architecture) {
             Some(edit) => {
                 report.safe_fix(format!("write `architecture: {architecture}`"), vec![edit])
             }
@@ -63,14 +63,14 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             .machine(*worker.machine_type)
             .map(|at| offer.machine_at(at).machine_type.name.span);
         reporter.report(match at {
-            Some(at) => view.in_profile(report, at, "the machine type"),
+            Some(at) => view.label_in_profile(report, at, "the machine type"),
             None => report,
         });
     }
 }
 
 /// Builds the edit that inserts `architecture` after the pool's machine type.
-fn written_out(view: &ShootView<'_>, pool: usize, architecture: &str) -> Option<Edit> {
+fn insert_architecture(view: &ShootView<'_>, pool: usize, architecture: &str) -> Option<Edit> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     let mut node = view.item.object.node;
     for field in ["spec", "provider", "workers"] {

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/internal-provider-config",
@@ -9,7 +9,7 @@ rule!(
     "A `providerConfig` uses an internal API version."
 );
 
-pub(in crate::check::rules) fn report(fault: &Fault<'_>) -> Report {
+pub(in crate::check::rules) fn report(fault: &ShootError<'_>) -> FindingBuilder {
     let message = format!(
         "{} is an internal API version",
         messages::quoted(fault.value)

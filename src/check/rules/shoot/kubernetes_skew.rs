@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/kubernetes-skew",
@@ -12,13 +12,13 @@ rule!(
 
 pub(in crate::check::rules) fn skew(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     control_plane: &str,
     at: Span,
     above: bool,
-) -> Report {
+) -> FindingBuilder {
     let (pool, own, theirs) = (
-        view.pool(fault),
+        view.describe_pool(fault),
         messages::quoted(fault.value),
         messages::quoted(control_plane),
     );
@@ -43,7 +43,7 @@ pub(in crate::check::rules) fn skew(
         .also(at, "control plane version")
 }
 
-pub(in crate::check::rules) fn unreadable(fault: &Fault<'_>) -> Report {
+pub(in crate::check::rules) fn unreadable(fault: &ShootError<'_>) -> FindingBuilder {
     let message = if fault.value.is_empty() {
         "cpcap cannot compare the Shoot with the stored object without a Kubernetes version"
             .to_owned()

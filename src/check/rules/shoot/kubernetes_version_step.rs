@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/kubernetes-version-step",
@@ -12,13 +12,13 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     old: &str,
     down: bool,
     follows: bool,
-) -> Report {
+) -> FindingBuilder {
     let who = if fault.worker.is_some() {
-        view.pool(fault)
+        view.describe_pool(fault)
     } else {
         "the control plane".to_owned()
     };

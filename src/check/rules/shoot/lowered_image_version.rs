@@ -1,6 +1,6 @@
 use crate::base::release::Behavior;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/lowered-image-version",
@@ -12,11 +12,11 @@ rule!(
 
 pub(in crate::check::rules) fn lowered(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     old: &str,
-) -> Report {
+) -> FindingBuilder {
     let (pool, old, new) = (
-        view.pool(fault),
+        view.describe_pool(fault),
         messages::quoted(old),
         messages::quoted(fault.value),
     );
@@ -33,11 +33,11 @@ pub(in crate::check::rules) fn lowered(
 
 pub(in crate::check::rules) fn unreadable(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     old: Option<&str>,
-) -> Report {
+) -> FindingBuilder {
     let old = old.map_or_else(|| "none".to_owned(), messages::quoted);
-    let (pool, new) = (view.pool(fault), messages::quoted(fault.value));
+    let (pool, new) = (view.describe_pool(fault), messages::quoted(fault.value));
     ShootView::report(
         fault,
         format!(

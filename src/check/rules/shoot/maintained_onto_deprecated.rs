@@ -1,7 +1,7 @@
-use crate::base::model::lifecycle::{Classification, Current};
-use crate::check::rules::shoot::maintained::moving;
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::check::rules::shoot::planned_updates::pending_updates;
 use crate::check::rules::{Reporter, ShootView, messages};
-use crate::gardener::maintenance::How;
+use crate::gardener::maintenance::UpdateMethod;
 
 rule!(
     "shoot/maintained-onto-deprecated",
@@ -12,12 +12,13 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    for moving in moving(view) {
+    for moving in pending_updates(view) {
         let Some((to, cause)) = moving.outcome.moves().zip(moving.outcome.cause()) else {
             continue;
         };
-        let is_deprecated =
-            |state: Current<'_>| state == Current::Known(Classification::Deprecated);
+        let is_deprecated = |state: CurrentClassification<'_>| {
+            state == CurrentClassification::Known(Classification::Deprecated)
+        };
         if !to.state.is_some_and(is_deprecated) {
             continue;
         }
@@ -30,19 +31,19 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         }
         let listed = moving.listed(to.index);
         let now = view.settings.now;
-        let end = listed.and_then(|listed| messages::maintenance::end(listed, now));
+        let end = listed.and_then(|listed| messages::maintenance::next_expiration(listed, now));
         let until = end.map_or_else(String::new, |date| {
-            format!(" and expires after {}", messages::day(date))
+            format!(" and expires after {}", messages::format_date(date))
         });
         let how = if cause.forces() { " (forced)" } else { "" };
         let message = format!(
             "the next maintenance window updates {} from {} to {}{how}, which is \
              deprecated{until}: {}{}",
-            moving.who(),
+            moving.describe_component(),
             moving.version(),
             messages::quoted(to.to),
-            moving.because(cause),
-            if to.how == How::Capped {
+            moving.describe_cause(cause),
+            if to.how == UpdateMethod::Capped {
                 ", and a pool cannot be newer than its control plane"
             } else {
                 ""

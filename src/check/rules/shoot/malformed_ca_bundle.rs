@@ -1,6 +1,6 @@
 use crate::base::model::pem::CertificateFault;
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/malformed-ca-bundle",
@@ -12,12 +12,12 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     why: &CertificateFault,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "`caBundle` of {} does not start with a valid certificate: {why}",
-        view.pool(fault)
+        view.describe_pool(fault)
     );
     let help = "paste the complete PEM block, including the BEGIN and END lines, below \
          `caBundle: |` with uniform indentation";

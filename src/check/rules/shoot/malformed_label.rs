@@ -1,6 +1,6 @@
 use crate::base::model::name::NameFault;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/malformed-label",
@@ -11,7 +11,11 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn key(fault: &Fault<'_>, what: &str, why: &NameFault) -> Report {
+pub(in crate::check::rules) fn key(
+    fault: &ShootError<'_>,
+    what: &str,
+    why: &NameFault,
+) -> FindingBuilder {
     let article = if what == "annotation" { "an" } else { "a" };
     let message = format!(
         "{} is not valid as {article} {what} key: it {why}",
@@ -23,7 +27,7 @@ pub(in crate::check::rules) fn key(fault: &Fault<'_>, what: &str, why: &NameFaul
     )
 }
 
-pub(in crate::check::rules) fn value(fault: &Fault<'_>, why: &NameFault) -> Report {
+pub(in crate::check::rules) fn value(fault: &ShootError<'_>, why: &NameFault) -> FindingBuilder {
     ShootView::report(
         fault,
         format!(
@@ -39,18 +43,18 @@ pub(in crate::check::rules) fn value(fault: &Fault<'_>, why: &NameFault) -> Repo
 
 pub(in crate::check::rules) fn too_long(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     bytes: usize,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "the annotations of {} total {bytes} bytes, which exceeds the limit of 262144",
-        view.pool(fault)
+        view.describe_pool(fault)
     );
     ShootView::report(fault, message)
         .help("keep large data in a ConfigMap or outside of the cluster")
 }
 
-pub(in crate::check::rules) fn reserved(fault: &Fault<'_>) -> Report {
+pub(in crate::check::rules) fn reserved(fault: &ShootError<'_>) -> FindingBuilder {
     ShootView::report(
         fault,
         format!(

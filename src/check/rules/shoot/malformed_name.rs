@@ -1,7 +1,7 @@
 use std::fmt::Display;
 
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::{Fault, NameKind};
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::{NameKind, ShootError};
 
 rule!(
     "shoot/malformed-name",
@@ -12,7 +12,11 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn too_long(fault: &Fault<'_>, kind: NameKind, most: usize) -> Report {
+pub(in crate::check::rules) fn too_long(
+    fault: &ShootError<'_>,
+    kind: NameKind,
+    most: usize,
+) -> FindingBuilder {
     report(
         fault,
         kind,
@@ -24,10 +28,10 @@ pub(in crate::check::rules) fn too_long(fault: &Fault<'_>, kind: NameKind, most:
 }
 
 pub(in crate::check::rules) fn report(
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     kind: NameKind,
     clause: impl Display,
-) -> Report {
+) -> FindingBuilder {
     let (what, why) = match kind {
         NameKind::ProviderType => (
             "the provider type",

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::{Fault, SysctlFault};
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::{ShootError, SysctlError};
 
 rule!(
     "shoot/malformed-sysctl",
@@ -10,11 +10,11 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn report(fault: &Fault<'_>, why: SysctlFault) -> Report {
+pub(in crate::check::rules) fn report(fault: &ShootError<'_>, why: SysctlError) -> FindingBuilder {
     let why = match why {
-        SysctlFault::Malformed => "contains an invalid character or an empty segment",
-        SysctlFault::TooLong => "is longer than 4086 bytes",
-        SysctlFault::PartTooLong => "has a segment longer than 255 bytes",
+        SysctlError::Malformed => "contains an invalid character or an empty segment",
+        SysctlError::TooLong => "is longer than 4086 bytes",
+        SysctlError::PartTooLong => "has a segment longer than 255 bytes",
     };
     let key: String = fault.value.chars().take(100).collect();
     let message = format!(

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/malformed-volume",
@@ -10,7 +10,7 @@ rule!(
     reads: Pool(&[])
 );
 
-pub(in crate::check::rules) fn size(fault: &Fault<'_>) -> Report {
+pub(in crate::check::rules) fn size(fault: &ShootError<'_>) -> FindingBuilder {
     let message = format!(
         "invalid volume size {}: it must be a whole number of gibibytes",
         messages::quoted(fault.value)
@@ -20,23 +20,27 @@ pub(in crate::check::rules) fn size(fault: &Fault<'_>) -> Report {
 
 pub(in crate::check::rules) fn unknown_name(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     names: &[&str],
-) -> Report {
+) -> FindingBuilder {
     let help = if names.is_empty() {
         "remove the field: the pool has no data volumes".to_owned()
     } else {
-        let near = messages::did_you_mean(messages::near(fault.value, names.iter().copied()));
-        format!("{near}available: {}", messages::all(names.iter().copied()))
+        let near =
+            messages::did_you_mean(messages::closest_match(fault.value, names.iter().copied()));
+        format!(
+            "{near}available: {}",
+            messages::quoted_list(names.iter().copied())
+        )
     };
     let report = ShootView::report(
         fault,
         format!(
             "{} has no data volume {}",
-            view.pool(fault),
+            view.describe_pool(fault),
             messages::quoted(fault.value)
         ),
     )
     .help(help);
-    view.misspelt(report, fault, names.iter().copied())
+    view.suggest_closest(report, fault, names.iter().copied())
 }

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/missing-profile",
@@ -9,7 +9,7 @@ rule!(
     "A Shoot without a profile."
 );
 
-pub(in crate::check::rules) fn report(fault: &Fault<'_>, retired: bool) -> Report {
+pub(in crate::check::rules) fn report(fault: &ShootError<'_>, retired: bool) -> FindingBuilder {
     if retired {
         let message = "the Shoot references no profile: in Kubernetes 1.34 and later, \
              `cloudProfile` is no longer defaulted from `cloudProfileName`";

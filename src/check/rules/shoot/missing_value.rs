@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::{Fault, Missing};
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::{MissingShootField, ShootError};
 
 rule!(
     "shoot/missing-value",
@@ -11,49 +11,51 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
-    what: Missing,
-) -> Report {
+    fault: &ShootError<'_>,
+    what: MissingShootField,
+) -> FindingBuilder {
     let (what, help) = match what {
-        Missing::KubernetesVersion => (
+        MissingShootField::KubernetesVersion => (
             "the Kubernetes version",
             "use a version listed in the profile, such as `version: 1.33.1`",
         ),
-        Missing::Region => ("the region", "use a region listed in the profile"),
-        Missing::ProviderType => ("the provider type", "write the `type` of the profile"),
-        Missing::MachineType => (
+        MissingShootField::Region => ("the region", "use a region listed in the profile"),
+        MissingShootField::ProviderType => ("the provider type", "write the `type` of the profile"),
+        MissingShootField::MachineType => (
             "the machine type",
             "use a machine type listed in the profile",
         ),
-        Missing::Image => ("the machine image", "use an image listed in the profile"),
-        Missing::ImageName => (
+        MissingShootField::Image => ("the machine image", "use an image listed in the profile"),
+        MissingShootField::ImageName => (
             "the machine image name",
             "set the image name; it is not defaulted when a full version is given",
         ),
-        Missing::ImageVersion => (
+        MissingShootField::ImageVersion => (
             "the machine image version",
             "write a version of the image, exactly as in the profile",
         ),
-        Missing::VolumeName => (
+        MissingShootField::VolumeName => (
             "the volume name",
             "give it a short name; a root volume needs none",
         ),
-        Missing::Volume => (
+        MissingShootField::Volume => (
             "the root volume (required with data volumes)",
             "add `volume: {size: 50Gi}` with a volume type listed in the profile",
         ),
-        Missing::TaintEffect => (
+        MissingShootField::TaintEffect => (
             "the taint effect",
             "write `NoSchedule`, `PreferNoSchedule` or `NoExecute`",
         ),
-        Missing::RuntimeType => (
+        MissingShootField::RuntimeType => (
             "the container runtime type",
             "use a container runtime that the image version supports",
         ),
-        Missing::SysctlValue => ("the sysctl value", "write a value, or remove the entry"),
+        MissingShootField::SysctlValue => {
+            ("the sysctl value", "write a value, or remove the entry")
+        }
     };
     let owner = if fault.worker.is_some() {
-        format!(" of {}", view.pool(fault))
+        format!(" of {}", view.describe_pool(fault))
     } else {
         String::new()
     };

@@ -1,7 +1,7 @@
 //! Rules that validate Shoots.
 
 mod images;
-mod maintained;
+mod planned_updates;
 pub(super) mod versions;
 pub mod view;
 pub mod violations;
@@ -80,7 +80,7 @@ pub(super) mod workerless_setting;
 pub(super) mod workers_come_or_go;
 mod zone_without_subnet;
 
-use crate::check::rules::{FieldDependencies, Role, Rule};
+use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies =
@@ -163,10 +163,10 @@ pub static RULES: &[&Rule] = &[
     &maintained_onto_deprecated::RULE,
 ];
 
-/// The group's rules by [`Role`].
-pub(super) static ROLES: &[(Role, &[&Rule])] = &[
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     (
-        Role::Update,
+        RuleRole::Update,
         &[
             &blocked_update::RULE,
             &immutable_field::RULE,
@@ -176,5 +176,5 @@ pub(super) static ROLES: &[(Role, &[&Rule])] = &[
             &forbidden_profile_move::RULE,
         ],
     ),
-    (Role::Unchecked, &[&unknown_profile::RULE]),
+    (RuleRole::Unchecked, &[&unknown_profile::RULE]),
 ];

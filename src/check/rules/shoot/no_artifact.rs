@@ -1,8 +1,8 @@
 use crate::analysis::messages::{self, artifacts};
 use crate::base::finding::{Origin, Severity};
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::provider::lookup::{Absent, NoArtifact};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::provider::lookup::{AbsentEntry, NoArtifact};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/no-artifact",
@@ -14,21 +14,21 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     why: &NoArtifact,
     refused: bool,
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let (offer, worker) = (view.offer()?, view.worker(fault)?);
     let image = worker.image?;
     let (name, version) = (*image.name, image.version.unwrap_or_default());
     let what = format!(
         "{} has no provider image for version {} of image {} with machine type {} in region {}: {}",
-        view.pool(fault),
+        view.describe_pool(fault),
         messages::quoted(version),
         messages::quoted(name),
         messages::quoted(*worker.machine_type),
         messages::quoted(*view.judged.shoot.region),
-        artifacts::reason(why),
+        artifacts::describe_lookup_failure(why),
     );
     let message = if refused {
         format!("{what}; the extension's webhook rejects the Shoot")
@@ -40,7 +40,7 @@ pub(in crate::check::rules) fn report(
         report = report.severity(Severity::Warning).origin(Origin::Selection);
     }
     if let Some(at) = offer.version(name, version) {
-        report = view.in_profile(
+        report = view.label_in_profile(
             report,
             offer.version_at(at).version.version().span,
             "the version in the profile",
@@ -54,7 +54,7 @@ pub(in crate::check::rules) fn report(
         _ => &[],
     };
     for flavor in flavors {
-        report = view.in_profile(report, *flavor, "`providerConfig` flavor");
+        report = view.label_in_profile(report, *flavor, "`providerConfig` flavor");
     }
     Some(report)
 }
@@ -64,7 +64,7 @@ fn help(why: &NoArtifact) -> &'static str {
         NoArtifact::UnknownMachineType => {
             "choose a machine type that the profile has; `cpcap match` lists them"
         }
-        NoArtifact::Absent(Absent::Region { elsewhere: true }) => {
+        NoArtifact::Absent(AbsentEntry::Region { elsewhere: true }) => {
             "choose a version available in the region (see `cpcap match --region`), or add the \
              provider image to `providerConfig`"
         }

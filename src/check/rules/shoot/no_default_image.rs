@@ -1,8 +1,8 @@
 use crate::base::model::shoot::Worker;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::capability::Demand;
-use crate::gardener::matching::{Default, DefaultFault, Wanted, default_image};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::matching::{DefaultFault, DefaultImageVersion, ImageRequest, default_image};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/no-default-image",
@@ -14,9 +14,9 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     why: &DefaultFault,
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let (worker, offer) = (view.worker(fault)?, view.offer()?);
     let written = worker
         .image
@@ -31,7 +31,7 @@ pub(in crate::check::rules) fn report(
             .iter()
             .map(|image| *image.name)
     };
-    let others = messages::some(would_do(view, worker), 3);
+    let others = messages::quoted_short_list(usable_images(view, worker), 3);
     let named = if others.is_empty() {
         format!(
             "no image in {} is compatible: choose a different machine type",
@@ -53,8 +53,8 @@ pub(in crate::check::rules) fn report(
             ),
             format!(
                 "{}available: {}",
-                messages::did_you_mean(messages::near(fault.value, names())),
-                messages::all(names())
+                messages::did_you_mean(messages::closest_match(fault.value, names())),
+                messages::quoted_list(names())
             ),
         ),
         DefaultFault::NoImageFits => (
@@ -114,25 +114,28 @@ pub(in crate::check::rules) fn report(
     };
     let message = format!(
         "cannot default the machine image of {}, so the API server rejects the Shoot: {because}",
-        view.pool(fault)
+        view.describe_pool(fault)
     );
     let machine = offer
         .machine(*worker.machine_type)
         .map(|at| offer.machine_at(at).machine_type.name.span);
     let mut report = ShootView::report(fault, message).help(help);
     if let DefaultFault::NoSuchImage = why {
-        report = view.misspelt(report, fault, names());
+        report = view.suggest_closest(report, fault, names());
     }
     if let (Some(span), DefaultFault::NoCandidate { .. } | DefaultFault::NoImageFits) =
         (machine, why)
     {
-        report = view.in_profile(report, span, "the machine type");
+        report = view.label_in_profile(report, span, "the machine type");
     }
     Some(report)
 }
 
 /// The images for which defaulting would succeed if the pool specified them.
-fn would_do<'a>(view: &ShootView<'a>, worker: &'a Worker<'a>) -> impl Iterator<Item = &'a str> {
+fn usable_images<'a>(
+    view: &ShootView<'a>,
+    worker: &'a Worker<'a>,
+) -> impl Iterator<Item = &'a str> {
     let offer = view.offer();
     let images = offer.into_iter().flat_map(|offer| {
         offer
@@ -147,11 +150,11 @@ fn would_do<'a>(view: &ShootView<'a>, worker: &'a Worker<'a>) -> impl Iterator<I
             .machine(*worker.machine_type)
             .map(|at| offer.machine_at(at));
         let architecture = worker.architecture.unwrap_or_default();
-        let demand = Some(Demand::of(
+        let demand = Some(WorkerRequirements::of(
             worker,
             *view.judged.shoot.provider.provider_type,
         ));
-        let wanted = Wanted {
+        let wanted = ImageRequest {
             image: Some(*image),
             version: None,
             architecture,
@@ -159,12 +162,12 @@ fn would_do<'a>(view: &ShootView<'a>, worker: &'a Worker<'a>) -> impl Iterator<I
             demand,
         };
         match default_image(offer.matcher, machine, wanted, offer.now) {
-            Ok(Default::Chosen { version, .. }) => version
+            Ok(DefaultImageVersion::Chosen { version, .. }) => version
                 .version
                 .expirable
                 .classification_at(offer.now)
                 .is_active(),
-            Ok(Default::Kept) | Err(_) => false,
+            Ok(DefaultImageVersion::Kept) | Err(_) => false,
         }
     })
 }

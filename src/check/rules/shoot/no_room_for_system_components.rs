@@ -1,6 +1,6 @@
 use crate::base::model::path::FieldPath;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/no-room-for-system-components",
@@ -10,7 +10,10 @@ rule!(
     "A Shoot's worker pools cannot run its system components."
 );
 
-pub(in crate::check::rules) fn nowhere(view: &ShootView<'_>, fault: &Fault<'_>) -> Option<Report> {
+pub(in crate::check::rules) fn nowhere(
+    view: &ShootView<'_>,
+    fault: &ShootError<'_>,
+) -> Option<FindingBuilder> {
     let message = "no worker pool can run system components such as cluster DNS: each pool \
          disallows them or has `maximum: 0`";
     let help = "remove `systemComponents` from a pool, or set its `allow: true` (`allow` \
@@ -20,14 +23,17 @@ pub(in crate::check::rules) fn nowhere(view: &ShootView<'_>, fault: &Fault<'_>) 
 
 pub(in crate::check::rules) fn too_few(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     zones: usize,
     pools: &[&str],
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let pools_named = if pools.len() == 1 {
-        view.pool(fault)
+        view.describe_pool(fault)
     } else {
-        format!("none of the pools {}", messages::all(pools.iter().copied()))
+        format!(
+            "none of the pools {}",
+            messages::quoted_list(pools.iter().copied())
+        )
     };
     let verb = if pools.len() == 1 { "cannot" } else { "can" };
     let message = format!(

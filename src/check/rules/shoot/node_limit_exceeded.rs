@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/node-limit-exceeded",
@@ -12,11 +12,11 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     minimum: i64,
     limit: i64,
     at: Span,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "the pool minimums add up to {minimum} nodes, but {} allows {limit} per Shoot",
         view.profile_name()
@@ -24,5 +24,5 @@ pub(in crate::check::rules) fn report(
     let help = "lower the `minimum` of pools; only the minimums count, so a `maximum` may exceed the \
          limit";
     let report = ShootView::report(fault, message).help(help);
-    view.in_profile(report, at, "the limit")
+    view.label_in_profile(report, at, "the limit")
 }

@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/other-provider-type",
@@ -12,10 +12,10 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     profile: &str,
     at: Span,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "the Shoot has provider {}, but {} has {}; cpcap did not check the worker pools",
         messages::quoted(fault.value),
@@ -25,6 +25,6 @@ pub(in crate::check::rules) fn report(
     let report = ShootView::report(fault, message).help(format!(
         "write `type: {profile}`, or refer to a profile for the other provider"
     ));
-    let report = view.meant(report, fault, Some(profile));
-    view.in_profile(report, at, "the profile's provider type")
+    let report = view.suggest_value(report, fault, Some(profile));
+    view.label_in_profile(report, at, "the profile's provider type")
 }

@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/pinned-control-plane-zones",
@@ -10,7 +10,11 @@ rule!(
     "A Shoot pins its control plane zones, but the profile does not allow it."
 );
 
-pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>, at: Span) -> Report {
+pub(in crate::check::rules) fn report(
+    view: &ShootView<'_>,
+    fault: &ShootError<'_>,
+    at: Span,
+) -> FindingBuilder {
     let message = format!(
         "{} does not allow Shoots to choose the zones of the control plane",
         view.profile_name()
@@ -23,7 +27,7 @@ pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>, a
         .filter(|offer| offer.profile().allow_zone_pinning.is_some())
         .map(|_| at);
     match at {
-        Some(at) => view.in_profile(report, at, "forbidden here"),
+        Some(at) => view.label_in_profile(report, at, "forbidden here"),
         None => report,
     }
 }

@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView, edit, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, edit, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/repeated-zone",
@@ -13,12 +13,12 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     first: Span,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "{} lists the zone {} twice",
-        view.pool(fault),
+        view.describe_pool(fault),
         messages::quoted(fault.value)
     );
     let report = ShootView::report(fault, message)

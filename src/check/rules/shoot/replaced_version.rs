@@ -1,8 +1,8 @@
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::source::Span;
-use crate::check::rules::{Report, Reporter, ShootView, messages};
-use crate::gardener::matching::Prefix;
+use crate::check::rules::{FindingBuilder, Reporter, ShootView, messages};
+use crate::gardener::matching::VersionPrefix;
 
 rule!(
     "shoot/replaced-version",
@@ -26,8 +26,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let (written, taken) = (view.written.kubernetes_version, *shoot.kubernetes_version);
     let mut say =
         |path: &Path<'_>, who: &str, written: Spanned<&str>, taken: &str, listed: Span| {
-            if *written != taken && Prefix::drops_parts(*written) {
-                reporter.report(view.in_profile(
+            if *written != taken && VersionPrefix::drops_parts(*written) {
+                reporter.report(view.label_in_profile(
                     report(view, path, who, written, taken),
                     listed,
                     "selected instead",
@@ -89,7 +89,7 @@ fn report(
     who: &str,
     written: Spanned<&str>,
     taken: &str,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "{who} resolves to version {} instead of {}, which {} does not list: if a version has \
          more than three parts, the API server uses only the major version",
@@ -101,7 +101,7 @@ fn report(
         "use an exact version from the profile, such as {}",
         messages::quoted(taken)
     );
-    Report::new(written.span, path, message)
+    FindingBuilder::new(written.span, path, message)
         .value(*written)
         .help(help)
 }

@@ -1,7 +1,7 @@
 use crate::base::finding::Edit;
-use crate::check::rules::{Report, ShootView, messages};
+use crate::check::rules::{FindingBuilder, ShootView, messages};
 use crate::edit::{rename_key, scalar_to_reference};
-use crate::gardener::shoot::Fault;
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/retired-profile-name",
@@ -11,7 +11,10 @@ rule!(
     "`cloudProfileName` on a Shoot with Kubernetes 1.34 or later."
 );
 
-pub(in crate::check::rules) fn report(view: &ShootView<'_>, fault: &Fault<'_>) -> Report {
+pub(in crate::check::rules) fn report(
+    view: &ShootView<'_>,
+    fault: &ShootError<'_>,
+) -> FindingBuilder {
     let message = format!(
         "`cloudProfileName` is forbidden in Kubernetes 1.34 and later, and this Shoot uses {}",
         messages::quoted(*view.judged.shoot.kubernetes_version)

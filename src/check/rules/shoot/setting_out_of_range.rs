@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::{Fault, Range};
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::{AllowedRange, ShootError};
 
 rule!(
     "shoot/setting-out-of-range",
@@ -11,14 +11,14 @@ rule!(
 
 pub(in crate::check::rules) fn needs_in_place(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     name: &str,
-) -> Report {
+) -> FindingBuilder {
     ShootView::report(
         fault,
         format!(
             "`{name}` requires in-place updates, which {} does not use",
-            view.pool(fault)
+            view.describe_pool(fault)
         ),
     )
     .help("remove it, or set `updateStrategy` to `AutoInPlaceUpdate` or `ManualInPlaceUpdate`")
@@ -26,28 +26,28 @@ pub(in crate::check::rules) fn needs_in_place(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     name: &str,
-    range: Range,
-) -> Report {
+    range: AllowedRange,
+) -> FindingBuilder {
     let (why, help) = match range {
-        Range::NotNegative => ("is negative", "write 0 or more".to_owned()),
-        Range::Priority => (
+        AllowedRange::NotNegative => ("is negative", "write 0 or more".to_owned()),
+        AllowedRange::Priority => (
             "is below -1",
             "use -1 or more; the pool with the highest priority is scaled up first".to_owned(),
         ),
-        Range::Share => (
+        AllowedRange::Share => (
             "is not between 0 and 1",
             "write a number such as `0.5`".to_owned(),
         ),
-        Range::AtMost {
+        AllowedRange::AtMost {
             most,
             less_one: true,
         } => (
             "would reserve all machines, but system components need one",
             format!("write at most {most}, or raise `maximum`"),
         ),
-        Range::AtMost {
+        AllowedRange::AtMost {
             most,
             less_one: false,
         } => (
@@ -55,5 +55,9 @@ pub(in crate::check::rules) fn report(
             format!("write at most {most}, or raise `maximum`"),
         ),
     };
-    ShootView::report(fault, format!("`{name}` of {} {why}", view.pool(fault))).help(help)
+    ShootView::report(
+        fault,
+        format!("`{name}` of {} {why}", view.describe_pool(fault)),
+    )
+    .help(help)
 }

@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/too-much-reserved",
@@ -12,23 +12,23 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     what: &str,
     reserved: Option<&str>,
     machine: &str,
     at: Span,
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let worker = view.worker(fault)?;
     let reserved = reserved.map_or_else(|| "nothing".to_owned(), messages::quoted);
     let message = format!(
         "{} reserves {reserved} of its {what}, but machine type {} has {}: nothing is left for pods",
-        view.pool(fault),
+        view.describe_pool(fault),
         messages::quoted(*worker.machine_type),
         messages::quoted(machine)
     );
     let help = "lower `kubelet.kubeReserved`, or choose a larger machine type; a pool without \
          kubelet settings inherits those of an earlier pool";
-    Some(view.in_profile(
+    Some(view.label_in_profile(
         ShootView::report(fault, message).help(help),
         at,
         format!("its {what}"),

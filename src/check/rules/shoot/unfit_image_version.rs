@@ -1,7 +1,7 @@
 use crate::base::model::lifecycle::Classification;
 use crate::check::rules::shoot::{images, versions};
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::{Fault, ImageCause};
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::{ImageCause, ShootError};
 
 rule!(
     "shoot/unfit-image-version",
@@ -14,14 +14,14 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     at: usize,
     causes: &[ImageCause<'_>],
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let offer = view.offer()?;
     let version = offer.version_at(at);
     let expirable = &version.version.expirable;
-    let pool = view.pool(fault);
+    let pool = view.describe_pool(fault);
     let mut clauses = Vec::new();
     let mut places = Vec::new();
     for cause in causes {
@@ -35,12 +35,12 @@ pub(in crate::check::rules) fn report(
                 };
                 clauses.push(format!(
                     "it {}{like}",
-                    versions::state(state, Some(expirable), view.settings.now)
+                    versions::describe_state(state, Some(expirable), view.settings.now)
                 ));
                 places.push((expirable.because(), "inactive because of this"));
             }
             ImageCause::Architecture { pool } => {
-                let has = messages::all(version.architectures.iter().copied());
+                let has = messages::quoted_list(version.architectures.iter().copied());
                 let has = if has.is_empty() {
                     "none".to_owned()
                 } else {
@@ -86,7 +86,7 @@ pub(in crate::check::rules) fn report(
     let written = fault.worker.and_then(|at| view.written.workers.get(at));
     let chosen = written
         .zip(view.worker(fault))
-        .is_some_and(|(written, worker)| images::is_chosen(written, worker));
+        .is_some_and(|(written, worker)| images::is_defaulted(written, worker));
     // On update, the defaulted value may come from the stored Shoot.
     let taken = match (chosen, view.old) {
         (true, None) => ", which is the default",
@@ -99,7 +99,7 @@ pub(in crate::check::rules) fn report(
         messages::quoted(*version.image.name),
         clauses.join("; ")
     );
-    let fit: Vec<String> = images::that_fit(view, fault, version.image_index)
+    let fit: Vec<String> = images::compatible_versions(view, fault, version.image_index)
         .take(6)
         .collect();
     let mut help = if fit.is_empty() {
@@ -107,7 +107,7 @@ pub(in crate::check::rules) fn report(
     } else {
         format!(
             "compatible versions: {}",
-            messages::some(fit.iter().map(String::as_str), 5)
+            messages::quoted_short_list(fit.iter().map(String::as_str), 5)
         )
     };
     if view.old.is_none()
@@ -121,7 +121,7 @@ pub(in crate::check::rules) fn report(
     }
     let mut report = ShootView::report(fault, message).help(help);
     for (at, text) in places {
-        report = view.in_profile(report, at, text);
+        report = view.label_in_profile(report, at, text);
     }
     Some(report)
 }

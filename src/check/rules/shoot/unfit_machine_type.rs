@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::{Fault, MachineTypeCause};
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::{MachineTypeCause, ShootError};
 
 rule!(
     "shoot/unfit-machine-type",
@@ -12,9 +12,9 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     causes: &[MachineTypeCause<'_>],
-) -> Report {
+) -> FindingBuilder {
     let mut clauses = Vec::new();
     let mut advice = Vec::new();
     let mut places = Vec::new();
@@ -51,7 +51,7 @@ pub(in crate::check::rules) fn report(
                 places.push((*at, "unusable".to_owned()));
             }
             MachineTypeCause::Zones(zones) => {
-                let names = messages::all(zones.iter().map(|(zone, _)| *zone));
+                let names = messages::quoted_list(zones.iter().map(|(zone, _)| *zone));
                 let plural = if zones.len() == 1 { "zone" } else { "zones" };
                 clauses.push(format!("it is unavailable in {plural} {names}"));
                 advice.push(format!(
@@ -67,13 +67,13 @@ pub(in crate::check::rules) fn report(
     }
     let message = format!(
         "{} cannot use machine type {}: {}",
-        view.pool(fault),
+        view.describe_pool(fault),
         messages::quoted(fault.value),
         clauses.join("; ")
     );
     let mut report = ShootView::report(fault, message).help(advice.join("; "));
     for (at, text) in places {
-        report = view.in_profile(report, at, text);
+        report = view.label_in_profile(report, at, text);
     }
     if let Some(worker) = view.worker(fault).filter(|worker| worker.zones.len() > 1) {
         for zone in worker.zones.iter().filter(|zone| lacks(causes, zone.value)) {

@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unfit-volume-type",
@@ -13,10 +13,10 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     unusable: Option<Span>,
     zones: &[(&str, Span)],
-) -> Report {
+) -> FindingBuilder {
     let mut clauses = Vec::new();
     if unusable.is_some() {
         clauses.push("the profile marks it as unusable".to_owned());
@@ -25,12 +25,12 @@ pub(in crate::check::rules) fn report(
         let plural = if zones.len() == 1 { "zone" } else { "zones" };
         clauses.push(format!(
             "it is unavailable in {plural} {}",
-            messages::all(zones.iter().map(|(zone, _)| *zone))
+            messages::quoted_list(zones.iter().map(|(zone, _)| *zone))
         ));
     }
     let message = format!(
         "{} cannot use volume type {}: {}",
-        view.pool(fault),
+        view.describe_pool(fault),
         messages::quoted(fault.value),
         clauses.join("; ")
     );
@@ -40,10 +40,10 @@ pub(in crate::check::rules) fn report(
         "choose another volume type, or remove the zones that lack it"
     });
     if let Some(at) = unusable {
-        report = view.in_profile(report, at, "unusable");
+        report = view.label_in_profile(report, at, "unusable");
     }
     for (zone, at) in zones {
-        report = view.in_profile(
+        report = view.label_in_profile(
             report,
             *at,
             format!("unavailable in {}", messages::quoted(zone)),

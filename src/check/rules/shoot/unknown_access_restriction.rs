@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unknown-access-restriction",
@@ -11,9 +11,9 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     names: &[&str],
-) -> Report {
+) -> FindingBuilder {
     let region = messages::quoted(*view.written.region);
     let message = format!(
         "region {region} does not offer the access restriction {}",
@@ -28,18 +28,18 @@ pub(in crate::check::rules) fn report(
     let help = if names.is_empty() {
         "remove it: the region offers no access restriction".to_owned()
     } else {
-        let near = messages::did_you_mean(messages::near_beside(
+        let near = messages::did_you_mean(messages::closest_unused_match(
             fault.value,
             names.iter().copied(),
             has,
         ));
         format!(
             "{near}the region offers {}",
-            messages::all(names.iter().copied())
+            messages::quoted_list(names.iter().copied())
         )
     };
     let report = ShootView::report(fault, message).help(help);
-    let report = view.misspelt(
+    let report = view.suggest_closest(
         report,
         fault,
         names.iter().copied().filter(|near| !has(near)),
@@ -49,7 +49,7 @@ pub(in crate::check::rules) fn report(
         .and_then(|offer| offer.region(*view.written.region))
         .map(|region| region.name.span);
     match at {
-        Some(at) => view.in_profile(report, at, "the region"),
+        Some(at) => view.label_in_profile(report, at, "the region"),
         None => report,
     }
 }

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, edit, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, edit, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unknown-image-version",
@@ -12,11 +12,11 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     image: &str,
     known: bool,
     supported: &[&str],
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let offer = view.offer()?;
     let names = || {
         offer
@@ -30,17 +30,17 @@ pub(in crate::check::rules) fn report(
         format!(
             "image {name} of {} has no version {version}, which {} asks for",
             view.profile_name(),
-            view.pool(fault)
+            view.describe_pool(fault)
         )
     } else {
         format!(
             "{} has no image {name}, which {} asks for",
             view.profile_name(),
-            view.pool(fault)
+            view.describe_pool(fault)
         )
     };
     let meant = if known {
-        messages::only_near(fault.value, supported.iter().copied())
+        messages::unique_closest_match(fault.value, supported.iter().copied())
     } else {
         None
     };
@@ -49,7 +49,7 @@ pub(in crate::check::rules) fn report(
             .iter()
             .map(|version| format!("{image}:{version}"))
             .collect();
-        let fit = messages::all(names.iter().map(String::as_str));
+        let fit = messages::quoted_list(names.iter().map(String::as_str));
         if fit.is_empty() {
             "the image currently has no version compatible with this pool".to_owned()
         } else {
@@ -61,15 +61,15 @@ pub(in crate::check::rules) fn report(
     } else {
         format!(
             "{}available: {}",
-            messages::did_you_mean(messages::near(image, names())),
-            messages::all(names())
+            messages::did_you_mean(messages::closest_match(image, names())),
+            messages::quoted_list(names())
         )
     };
-    let report = view.meant(ShootView::report(fault, message).help(help), fault, meant);
+    let report = view.suggest_value(ShootView::report(fault, message).help(help), fault, meant);
     let written = view.worker(fault).and_then(|worker| worker.image);
     let report = match written.filter(|_| !known) {
         Some(written) => {
-            let meant = messages::only_near(image, names());
+            let meant = messages::unique_closest_match(image, names());
             edit::write_instead(report, view.item.text, written.name, meant)
         }
         None => report,
@@ -78,7 +78,7 @@ pub(in crate::check::rules) fn report(
         .image(image)
         .map(|at| offer.profile().machine_images[at].name.span);
     Some(match at {
-        Some(at) => view.in_profile(report, at, "the image"),
+        Some(at) => view.label_in_profile(report, at, "the image"),
         None => report,
     })
 }

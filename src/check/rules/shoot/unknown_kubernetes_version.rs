@@ -1,6 +1,6 @@
 use crate::check::rules::shoot::versions;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unknown-kubernetes-version",
@@ -13,12 +13,12 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     supported: &[&str],
     preview: &[&str],
-) -> Report {
+) -> FindingBuilder {
     let owner = if fault.worker.is_some() {
-        format!(" of {}", view.pool(fault))
+        format!(" of {}", view.describe_pool(fault))
     } else {
         String::new()
     };
@@ -27,14 +27,14 @@ pub(in crate::check::rules) fn report(
         view.profile_name(),
         messages::quoted(fault.value)
     );
-    let meant = messages::only_near(fault.value, supported.iter().copied());
-    let help = versions::would_do(supported, preview);
+    let meant = messages::unique_closest_match(fault.value, supported.iter().copied());
+    let help = versions::describe_available(supported, preview);
     let report =
         ShootView::report(fault, message).help(format!("{}{help}", messages::did_you_mean(meant)));
-    view.meant(report, fault, meant)
+    view.suggest_value(report, fault, meant)
 }
 
-pub(in crate::check::rules) fn unreadable(fault: &Fault<'_>) -> Report {
+pub(in crate::check::rules) fn unreadable(fault: &ShootError<'_>) -> FindingBuilder {
     let message = format!(
         "{} is not a version, so cpcap did not check the worker pools",
         messages::quoted(fault.value)

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unknown-machine-type",
@@ -15,43 +15,46 @@ const SHOWN: usize = 5;
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     fit: &[&str],
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let machine_types = &view.offer()?.profile().machine_types;
     let all = || machine_types.iter().map(|machine_type| *machine_type.name);
-    let near = messages::near(fault.value, fit.iter().copied())
-        .or_else(|| messages::near(fault.value, all()));
+    let near = messages::closest_match(fault.value, fit.iter().copied())
+        .or_else(|| messages::closest_match(fault.value, all()));
     let meant = if near.is_some_and(|near| fit.contains(&near)) {
-        messages::only_near(fault.value, fit.iter().copied())
+        messages::unique_closest_match(fault.value, fit.iter().copied())
     } else {
-        messages::only_near(fault.value, all())
+        messages::unique_closest_match(fault.value, all())
     };
     let near = messages::did_you_mean(near);
     let message = format!(
         "{} has no machine type {}, which {} asks for",
         view.profile_name(),
         messages::quoted(fault.value),
-        view.pool(fault)
+        view.describe_pool(fault)
     );
     let help = if fit.is_empty() {
         format!("{near}no machine type is available for the pool's architecture and zones")
     } else {
         format!(
             "{near}available for the pool's architecture and zones: {}",
-            messages::some(fit.iter().copied(), SHOWN)
+            messages::quoted_short_list(fit.iter().copied(), SHOWN)
         )
     };
-    Some(view.meant(ShootView::report(fault, message).help(help), fault, meant))
+    Some(view.suggest_value(ShootView::report(fault, message).help(help), fault, meant))
 }
 
 /// Reports an existing pool whose machine type was removed from the profile.
-pub(in crate::check::rules) fn lost(view: &ShootView<'_>, fault: &Fault<'_>) -> Option<Report> {
+pub(in crate::check::rules) fn lost(
+    view: &ShootView<'_>,
+    fault: &ShootError<'_>,
+) -> Option<FindingBuilder> {
     let machine_type = view.worker(fault).map_or("", |worker| *worker.machine_type);
     let message = format!(
         "{} still uses machine type {}, which {} no longer lists: the API server's capability \
          check fails with an internal error, so every update of this Shoot is rejected",
-        view.pool(fault),
+        view.describe_pool(fault),
         messages::quoted(machine_type),
         view.profile_name()
     );

@@ -1,9 +1,9 @@
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::source::Place;
-use crate::check::rules::shoot::view::Profile;
-use crate::check::rules::{Report, Reporter, ShootView, edit, messages};
+use crate::check::rules::shoot::view::ProfileLookup;
+use crate::check::rules::{FindingBuilder, Reporter, ShootView, edit, messages};
 
 rule!(
     "shoot/unknown-profile",
@@ -27,7 +27,11 @@ const PARTS: &[(&str, &str)] = &[
 ];
 
 /// Reports the checks that were skipped because parts of the profile are unreadable.
-fn in_part<'a>(view: &ShootView<'a>, usable: &Usable<'a>, reporter: &mut Reporter<'_>) {
+fn report_partly_unreadable<'a>(
+    view: &ShootView<'a>,
+    usable: &EffectiveProfile<'a>,
+    reporter: &mut Reporter<'_>,
+) {
     let unread = |part: &&(&'static str, &'static str)| usable.unread(&[part.0]).is_some();
     let parts: Vec<&str> = PARTS.iter().filter(unread).map(|(_, name)| *name).collect();
     let (Some(reference), false) = (view.written.profile(), parts.is_empty()) else {
@@ -38,9 +42,10 @@ fn in_part<'a>(view: &ShootView<'a>, usable: &Usable<'a>, reporter: &mut Reporte
         "the {} {} is partly unreadable, so cpcap skipped the checks that depend on its {}",
         name.kind.as_str(),
         messages::quoted(name.name),
-        crate::analysis::messages::and(&parts)
+        crate::analysis::messages::join_with_and(&parts)
     );
-    let report = Report::new(reference.name.span, path(view), message).value(*reference.name);
+    let report =
+        FindingBuilder::new(reference.name.span, path(view), message).value(*reference.name);
     reporter.report(report.help("fix the problems reported for the profile"));
 }
 
@@ -56,13 +61,13 @@ fn path(view: &ShootView<'_>) -> FieldPath {
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let (reference, why) = match view.profile {
-        Profile::Unread {
+        ProfileLookup::Unread {
             rest: Some((usable, _)),
             ..
-        } => return in_part(view, usable, reporter),
-        Profile::Nothing | Profile::Unread { .. } | Profile::Known(..) => return,
-        Profile::Absent(reference) => (reference, "is not in the input".to_owned()),
-        Profile::NoParent(reference, no_parent) => (
+        } => return report_partly_unreadable(view, usable, reporter),
+        ProfileLookup::Nothing | ProfileLookup::Unread { .. } | ProfileLookup::Known(..) => return,
+        ProfileLookup::Absent(reference) => (reference, "is not in the input".to_owned()),
+        ProfileLookup::NoParent(reference, no_parent) => (
             reference,
             format!(
                 "is in the input, but its parent CloudProfile {} is not",
@@ -77,9 +82,10 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
          types, images, zones and limits",
         messages::quoted(*reference.name)
     );
-    let report = Report::new(reference.name.span, path(view), message).value(*reference.name);
+    let report =
+        FindingBuilder::new(reference.name.span, path(view), message).value(*reference.name);
     let pass = format!("add the {kind} to the input, or pass it as context with `--with FILE`");
-    if matches!(view.profile, Profile::NoParent(..)) {
+    if matches!(view.profile, ProfileLookup::NoParent(..)) {
         return reporter.report(report.help(pass));
     }
     // A NamespacedCloudProfile can be used only within its namespace.
@@ -102,12 +108,12 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         )));
     }
     let names = || view.referred.names(of_kind, namespace);
-    let near = messages::near(*reference.name, names());
+    let near = messages::closest_match(*reference.name, names());
     let report = edit::write_instead(
         report.help(format!("{}{pass}", messages::did_you_mean(near))),
         view.item.text,
         reference.name,
-        messages::only_near(*reference.name, names()),
+        messages::unique_closest_match(*reference.name, names()),
     );
     reporter.report(
         match near.and_then(|near| view.referred.named(of_kind, near, namespace)) {

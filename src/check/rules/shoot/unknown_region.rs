@@ -1,6 +1,6 @@
-use crate::base::model::near::is_place_slip;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::base::model::spelling::is_place_slip;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unknown-region",
@@ -13,10 +13,10 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     names: &[&str],
-) -> Report {
-    let near = messages::did_you_mean(messages::near(fault.value, names.iter().copied()));
+) -> FindingBuilder {
+    let near = messages::did_you_mean(messages::closest_match(fault.value, names.iter().copied()));
     let report = ShootView::report(
         fault,
         format!(
@@ -27,16 +27,19 @@ pub(in crate::check::rules) fn report(
     )
     .help(format!(
         "{near}available: {}",
-        messages::all(names.iter().copied())
+        messages::quoted_list(names.iter().copied())
     ));
     let slips = names
         .iter()
         .copied()
         .filter(|name| is_place_slip(fault.value, name));
-    view.misspelt(report, fault, slips)
+    view.suggest_closest(report, fault, slips)
 }
 
-pub(in crate::check::rules) fn of_restrictions(view: &ShootView<'_>, fault: &Fault<'_>) -> Report {
+pub(in crate::check::rules) fn report_unchecked_restrictions(
+    view: &ShootView<'_>,
+    fault: &ShootError<'_>,
+) -> FindingBuilder {
     let (profile, region) = (view.profile_name(), messages::quoted(fault.value));
     ShootView::report(
         fault,

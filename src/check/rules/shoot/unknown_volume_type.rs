@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unknown-volume-type",
@@ -12,25 +12,26 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     usable: &[&str],
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "{} has no volume type {}, which {} asks for",
         view.profile_name(),
         messages::quoted(fault.value),
-        view.pool(fault)
+        view.describe_pool(fault)
     );
     let help = if usable.is_empty() {
         "remove the type: no volume type of the profile is usable in all zones of the pool"
             .to_owned()
     } else {
-        let near = messages::did_you_mean(messages::near(fault.value, usable.iter().copied()));
+        let near =
+            messages::did_you_mean(messages::closest_match(fault.value, usable.iter().copied()));
         format!(
             "{near}usable in all zones of the pool: {}",
-            messages::all(usable.iter().copied())
+            messages::quoted_list(usable.iter().copied())
         )
     };
     let report = ShootView::report(fault, message).help(help);
-    view.misspelt(report, fault, usable.iter().copied())
+    view.suggest_closest(report, fault, usable.iter().copied())
 }

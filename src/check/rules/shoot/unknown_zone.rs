@@ -1,6 +1,6 @@
-use crate::base::model::near::is_place_slip;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::base::model::spelling::is_place_slip;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unknown-zone",
@@ -13,16 +13,16 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     known_region: bool,
     zones: &[&str],
-) -> Report {
+) -> FindingBuilder {
     let region = messages::quoted(*view.written.region);
     let has = |zone: &str| {
         view.worker(fault)
             .is_some_and(|worker| worker.zones.iter().any(|of_pool| of_pool.value == zone))
     };
-    let meant = messages::only_near(
+    let meant = messages::unique_closest_match(
         fault.value,
         zones
             .iter()
@@ -54,17 +54,17 @@ pub(in crate::check::rules) fn report(
             format!(
                 "{}its zones are {}",
                 messages::did_you_mean(meant),
-                messages::all(zones.iter().copied())
+                messages::quoted_list(zones.iter().copied())
             ),
         )
     };
-    let report = view.meant(ShootView::report(fault, message).help(help), fault, meant);
+    let report = view.suggest_value(ShootView::report(fault, message).help(help), fault, meant);
     let at = view
         .offer()
         .and_then(|offer| offer.region(*view.written.region))
         .map(|region| region.zones.span);
     match at {
-        Some(at) => view.in_profile(report, at, "the zones of the region"),
+        Some(at) => view.label_in_profile(report, at, "the zones of the region"),
         None => report,
     }
 }

@@ -1,7 +1,7 @@
 use crate::base::source::Span;
 use crate::check::rules::shoot::images;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unmet-kubelet-constraint",
@@ -14,11 +14,11 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     version: usize,
     kubelet: &str,
     at: Span,
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let offer = view.offer()?;
     let version = offer.version_at(version);
     let constraint = version.version.kubelet_version_constraint;
@@ -33,13 +33,13 @@ pub(in crate::check::rules) fn report(
     let message = format!(
         "{} cannot use version {} of image {}: it needs a kubelet {}, but {whose} has Kubernetes \
          {}",
-        view.pool(fault),
+        view.describe_pool(fault),
         messages::quoted(fault.value),
         messages::quoted(*version.image.name),
         messages::quoted(constraint.unwrap_or_default()),
         messages::quoted(kubelet)
     );
-    let fit: Vec<String> = images::that_fit(view, fault, version.image_index)
+    let fit: Vec<String> = images::compatible_versions(view, fault, version.image_index)
         .take(6)
         .collect();
     let help = if fit.is_empty() {
@@ -48,11 +48,11 @@ pub(in crate::check::rules) fn report(
     } else {
         format!(
             "compatible versions: {}",
-            messages::some(fit.iter().map(String::as_str), 5)
+            messages::quoted_short_list(fit.iter().map(String::as_str), 5)
         )
     };
     let report = ShootView::report(fault, message)
         .help(help)
         .also(at, "the Kubernetes version");
-    Some(view.in_profile(report, constraint.span, "the constraint"))
+    Some(view.label_in_profile(report, constraint.span, "the constraint"))
 }

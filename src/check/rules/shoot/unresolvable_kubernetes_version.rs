@@ -1,6 +1,6 @@
 use crate::base::model::lifecycle::Classification;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unresolvable-kubernetes-version",
@@ -12,9 +12,9 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     malformed: bool,
-) -> Report {
+) -> FindingBuilder {
     let written = messages::quoted(fault.value);
     let message = if malformed {
         format!("{written} is neither a Kubernetes version nor a version prefix")
@@ -33,7 +33,7 @@ pub(in crate::check::rules) fn report(
             .filter(move |version| version.classification_at(now) == Classification::Supported)
             .map(|version| *version.version)
     });
-    let supported = messages::some(supported, 5);
+    let supported = messages::quoted_short_list(supported, 5);
     let help = if supported.is_empty() {
         "write a full version, such as `1.33.1`; the profile has no supported one".to_owned()
     } else {

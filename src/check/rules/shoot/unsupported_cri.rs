@@ -1,6 +1,6 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::matching::Version;
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::matching::IndexedImageVersion;
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/unsupported-cri",
@@ -13,9 +13,9 @@ rule!(
 
 pub(in crate::check::rules) fn cri(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     version: usize,
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let version = view.offer()?.version_at(version);
     let offered = version.version.cri.iter().map(|cri| *cri.name).collect();
     Some(report(
@@ -29,10 +29,10 @@ pub(in crate::check::rules) fn cri(
 
 pub(in crate::check::rules) fn runtime(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     version: usize,
     cri: &str,
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let version = view.offer()?.version_at(version);
     let found = version
         .version
@@ -53,27 +53,27 @@ pub(in crate::check::rules) fn runtime(
 
 fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
-    version: &Version<'_, '_>,
+    fault: &ShootError<'_>,
+    version: &IndexedImageVersion<'_, '_>,
     what: &str,
     offered: Vec<&str>,
-) -> Report {
+) -> FindingBuilder {
     let message = format!(
         "version {} of image {} does not offer the {what} {}, which {} asks for",
         messages::quoted(*version.version.version()),
         messages::quoted(*version.image.name),
         messages::quoted(fault.value),
-        view.pool(fault)
+        view.describe_pool(fault)
     );
     let help = if offered.is_empty() {
         "remove it, or choose an image version that offers it; this one offers none".to_owned()
     } else {
         format!(
             "choose an image version that offers it, or use one of: {}",
-            messages::all(offered)
+            messages::quoted_list(offered)
         )
     };
-    view.in_profile(
+    view.label_in_profile(
         ShootView::report(fault, message).help(help),
         version.version.cri.span,
         "supported by this version",

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::{Fault, Word};
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::{EnumeratedField, ShootError};
 
 rule!(
     "shoot/unsupported-value",
@@ -12,15 +12,15 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
-    what: Word,
+    fault: &ShootError<'_>,
+    what: EnumeratedField,
     supported: &[&str],
-) -> Report {
+) -> FindingBuilder {
     let what = match what {
-        Word::Architecture => "an architecture",
-        Word::UpdateStrategy => "an update strategy",
-        Word::TaintEffect => "a taint effect",
-        Word::Cri => "a container runtime interface",
+        EnumeratedField::Architecture => "an architecture",
+        EnumeratedField::UpdateStrategy => "an update strategy",
+        EnumeratedField::TaintEffect => "a taint effect",
+        EnumeratedField::Cri => "a container runtime interface",
     };
     let message = format!(
         "{} is not {what} that worker pools support",
@@ -29,7 +29,7 @@ pub(in crate::check::rules) fn report(
     let meant = match fault.value {
         "x86_64" | "x86-64" | "x64" => Some("amd64"),
         "aarch64" | "arm" => Some("arm64"),
-        other => messages::near(other, supported.iter().copied()),
+        other => messages::closest_match(other, supported.iter().copied()),
     };
     let meant = meant.filter(|meant| supported.contains(meant));
     let near = messages::did_you_mean(meant);
@@ -40,14 +40,14 @@ pub(in crate::check::rules) fn report(
         ),
         _ => format!(
             "{near}supported values: {}",
-            messages::all(supported.iter().copied())
+            messages::quoted_list(supported.iter().copied())
         ),
     };
     let only = match supported {
         [only] => Some(*only),
         _ => None,
     };
-    view.meant(
+    view.suggest_value(
         ShootView::report(fault, message).help(help),
         fault,
         meant.or(only),

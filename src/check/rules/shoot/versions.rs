@@ -4,41 +4,41 @@ use std::fmt::Display;
 
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::time::Time;
-use crate::check::rules::walk::Owner;
-use crate::check::rules::{Report, messages};
+use crate::check::rules::walk::VersionOwner;
+use crate::check::rules::{FindingBuilder, messages};
 use crate::gardener::merge::DroppedVersion;
 
 /// Formats a state as `has been expired since 2026-01-31`, or as `is expired` if it has no start
 /// date.
-pub(in crate::check::rules) fn state(
+pub(in crate::check::rules) fn describe_state(
     state: impl Display,
     version: Option<&ExpirableVersion<'_>>,
     now: Time,
 ) -> String {
-    let since = version.and_then(|version| messages::maintenance::since(version, now));
+    let since = version.and_then(|version| messages::maintenance::last_transition(version, now));
     since.map_or_else(
         || format!("is {state}"),
-        |time| format!("has been {state} since {}", messages::day(time)),
+        |time| format!("has been {state} since {}", messages::format_date(time)),
     )
 }
 
 /// Reports a version that the API server drops. `how` explains when that happens.
-pub(in crate::check::rules) fn dropped(
+pub(in crate::check::rules) fn report_dropped(
     entry: &DroppedVersion<'_, '_>,
     how: &str,
     now: Time,
-) -> Report {
+) -> FindingBuilder {
     let (version, name) = (entry.version, *entry.version.version);
-    let owner = entry
-        .image
-        .map_or(Owner::Kubernetes, |(_, image)| Owner::Image(image));
+    let owner = entry.image.map_or(VersionOwner::Kubernetes, |(_, image)| {
+        VersionOwner::Image(image)
+    });
     let current = version.classification_at(now).as_str();
     let message = format!(
         "{} {}: {how}",
         owner.version(name),
-        state(current, Some(version), now)
+        describe_state(current, Some(version), now)
     );
-    Report::new(
+    FindingBuilder::new(
         version.version.span,
         entry.list().index(entry.index),
         message,
@@ -48,7 +48,7 @@ pub(in crate::check::rules) fn dropped(
 }
 
 /// Lists the available versions, marking previews.
-pub(super) fn would_do(supported: &[&str], preview: &[&str]) -> String {
+pub(super) fn describe_available(supported: &[&str], preview: &[&str]) -> String {
     if supported.is_empty() {
         return "the profile has no usable version".to_owned();
     }
@@ -64,6 +64,6 @@ pub(super) fn would_do(supported: &[&str], preview: &[&str]) -> String {
         .collect();
     format!(
         "available versions: {}",
-        messages::all(shown.iter().map(String::as_str))
+        messages::quoted_list(shown.iter().map(String::as_str))
     )
 }

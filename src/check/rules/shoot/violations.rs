@@ -8,13 +8,13 @@ use super::{
     unknown_feature, unknown_zone, unsupported_value, upgrade_blocker, workerless_setting,
     zone_without_subnet,
 };
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Finding, Origin, Severity, Stage};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Place;
 use crate::base::yaml::NodeId;
-use crate::check::rules::{Report, Rule, edit};
+use crate::check::rules::{FindingBuilder, Rule, edit};
 use crate::edit::{remove_entry, rename_key, scalar_to_reference};
 use crate::gardener::shoot::validation::{Remedy, ValidationPhase, Violation, ViolationKind};
 
@@ -65,12 +65,12 @@ pub fn error_type_name(rule: &str, error_type: Option<ErrorType>) -> Option<&'st
 /// Appends the finding for a violation. Upgrade blockers are errors if the user chose the target.
 pub(crate) fn report_violation(
     violation: &Violation,
-    item: &Item<'_>,
-    old: Option<&Item<'_>>,
+    item: &DecodedObject<'_>,
+    old: Option<&DecodedObject<'_>>,
     has_upgrade_target: bool,
     findings: &mut Vec<Finding>,
 ) {
-    let report = Report::new(violation.span, &violation.reported_path, &violation.message);
+    let report = FindingBuilder::new(violation.span, &violation.reported_path, &violation.message);
     let mut report = match violation.phase {
         ValidationPhase::Static => report.origin(Origin::Static),
         ValidationPhase::Admission => report.origin(Origin::Admission),
@@ -128,7 +128,7 @@ pub(crate) fn report_violation(
 }
 
 /// Returns the title and edits of a fix that removes or replaces a field.
-fn edit_field(violation: &Violation, item: &Item<'_>) -> Option<(String, Vec<Edit>)> {
+fn edit_field(violation: &Violation, item: &DecodedObject<'_>) -> Option<(String, Vec<Edit>)> {
     let (remedy, path) = (violation.remedy?, &violation.manifest_path);
     let (tree, text) = (&item.document.tree, item.text);
     let map = find_owner(path, item)?;
@@ -157,7 +157,7 @@ fn edit_field(violation: &Violation, item: &Item<'_>) -> Option<(String, Vec<Edi
 }
 
 /// Finds the map that holds a field. Declines aliases, whose other uses an edit would change too.
-fn find_owner(path: &FieldPath, item: &Item<'_>) -> Option<NodeId> {
+fn find_owner(path: &FieldPath, item: &DecodedObject<'_>) -> Option<NodeId> {
     let tree = &item.document.tree;
     path.parent()?
         .steps()
@@ -169,7 +169,7 @@ fn find_owner(path: &FieldPath, item: &Item<'_>) -> Option<NodeId> {
 }
 
 /// Removes a field together with the sections that would become empty.
-fn remove_field(path: &FieldPath, item: &Item<'_>) -> Option<Edit> {
+fn remove_field(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
     let (tree, map) = (&item.document.tree, find_owner(path, item)?);
     if tree.entries(map).nth(1).is_some() {
         return remove_entry(tree, item.text, map, tree.get(map, path.last_name())?.key);

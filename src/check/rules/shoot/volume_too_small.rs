@@ -1,6 +1,6 @@
 use crate::base::source::Span;
-use crate::check::rules::{Report, ShootView, messages};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/volume-too-small",
@@ -13,11 +13,11 @@ rule!(
 
 pub(in crate::check::rules) fn report(
     view: &ShootView<'_>,
-    fault: &Fault<'_>,
+    fault: &ShootError<'_>,
     minimum: &str,
     at: Span,
     by_machine_type: bool,
-) -> Option<Report> {
+) -> Option<FindingBuilder> {
     let worker = view.worker(fault)?;
     let required_by = if by_machine_type {
         format!("machine type {}", messages::quoted(*worker.machine_type))
@@ -33,6 +33,6 @@ pub(in crate::check::rules) fn report(
         messages::quoted(minimum)
     );
     let report = ShootView::report(fault, message).help(format!("write `size: {minimum}` or more"));
-    let report = view.meant(report, fault, Some(minimum));
-    Some(view.in_profile(report, at, "minimum size"))
+    let report = view.suggest_value(report, fault, Some(minimum));
+    Some(view.label_in_profile(report, at, "minimum size"))
 }

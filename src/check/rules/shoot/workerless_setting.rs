@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/workerless-setting",
@@ -9,7 +9,7 @@ rule!(
     "A workerless Shoot has a setting that requires worker pools."
 );
 
-pub(in crate::check::rules) fn report(fault: &Fault<'_>, name: &str) -> Report {
+pub(in crate::check::rules) fn report(fault: &ShootError<'_>, name: &str) -> FindingBuilder {
     let message = format!("`{name}` is not allowed in a Shoot without worker pools");
     ShootView::report(fault, message)
         .needs("spec.provider.workers")

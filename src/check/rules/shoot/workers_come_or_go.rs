@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, ShootView};
-use crate::gardener::shoot::Fault;
+use crate::check::rules::{FindingBuilder, ShootView};
+use crate::gardener::shoot::ShootError;
 
 rule!(
     "shoot/workers-come-or-go",
@@ -9,7 +9,11 @@ rule!(
     "An update adds worker pools to a workerless Shoot, or removes all worker pools."
 );
 
-pub(in crate::check::rules) fn report(fault: &Fault<'_>, now: bool, mutator: bool) -> Report {
+pub(in crate::check::rules) fn report(
+    fault: &ShootError<'_>,
+    now: bool,
+    mutator: bool,
+) -> FindingBuilder {
     let mut message = if now {
         "worker pools cannot be added to an existing workerless Shoot".to_owned()
     } else {

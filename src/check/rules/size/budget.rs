@@ -2,18 +2,18 @@
 
 use std::collections::HashMap;
 
-use super::measure::{Bytes, LIMIT};
+use super::measure::{ByteSize, LIMIT};
 use super::{near_limit, too_large};
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::Item;
-use crate::analysis::messages::count;
-use crate::analysis::uses::{Key, ProfileUses, What};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::pluralize;
+use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses};
 use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::base::yaml::{NodeId, Value};
+use crate::base::yaml::{NodeId, NodeValue};
 use crate::gardener::apply::defaults_size;
 
 /// Adds the size budget to the help of size findings. This needs all Shoots, which the rules
@@ -57,7 +57,7 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
     let mut tally = |what, image, version: &ExpirableVersion<'_>, bytes: u64| {
         let is_unused = || {
             profile
-                .listed(Key {
+                .listed(EntryKey {
                     what,
                     image,
                     name: *version.version,
@@ -76,7 +76,7 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
     };
     for version in spec.kubernetes_versions.iter() {
         tally(
-            What::KubernetesVersion,
+            EntryKind::KubernetesVersion,
             "",
             version,
             version.node.map_or(0, |node| item.size_of(node) + 1),
@@ -93,7 +93,7 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
         let bytes = |version| sizes.get(&(*image.name, version)).copied().unwrap_or(0);
         for version in image.versions.iter() {
             tally(
-                What::ImageVersion,
+                EntryKind::ImageVersion,
                 *image.name,
                 &version.expirable,
                 bytes(*version.version()),
@@ -121,23 +121,25 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
         (0, _) => "no version is both expired and unused".to_owned(),
         (_, true) => format!(
             "removing {} would free up to {} (pass the Shoots to see which are unused)",
-            count(removable, "expired version"),
-            Bytes(freed)
+            pluralize(removable, "expired version"),
+            ByteSize(freed)
         ),
         (_, false) => format!(
             "removing {} would free about {}",
-            count(removable, "expired, unused version"),
-            Bytes(freed)
+            pluralize(removable, "expired, unused version"),
+            ByteSize(freed)
         ),
     };
     Some(format!(
         "{capacity} like {image} {version} ({}) would fit; {cleanup}",
-        Bytes(each)
+        ByteSize(each)
     ))
 }
 
 /// Sums the bytes of each image version in `spec` and `providerConfig`.
-fn image_version_sizes<'a>(item: &'a Item<'a>) -> Option<HashMap<(&'a str, &'a str), u64>> {
+fn image_version_sizes<'a>(
+    item: &'a DecodedObject<'a>,
+) -> Option<HashMap<(&'a str, &'a str), u64>> {
     let tree = &item.document.tree;
     let list = |map: NodeId, name: &str| {
         tree.get(map, name)
@@ -145,7 +147,7 @@ fn image_version_sizes<'a>(item: &'a Item<'a>) -> Option<HashMap<(&'a str, &'a s
     };
     let string =
         |map: NodeId, name: &str| match tree.get(map, name).map(|entry| tree.value(entry.value)) {
-            Some(Value::String(text)) => text,
+            Some(NodeValue::String(text)) => text,
             _ => "",
         };
     let spec = tree.get(item.object.node, "spec")?.value;

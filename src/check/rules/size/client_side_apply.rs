@@ -1,7 +1,7 @@
 use crate::base::model::cursor::Cursor;
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
-use super::measure::{Bytes, LIMIT, Measured, is_small, stored_size};
+use super::measure::{ByteSize, LIMIT, SizeBreakdown, is_small, stored_size};
 
 rule!(
     "size/client-side-apply",
@@ -27,16 +27,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     if needed <= ANNOTATIONS_LIMIT || stored_size(view).is_some_and(|(size, _)| size > LIMIT) {
         return;
     }
-    let measured = Measured::new(view.item);
+    let measured = SizeBreakdown::new(view.item);
     let message = format!(
         "client-side `kubectl apply` fails: it keeps a copy of the object in an annotation, and \
          annotations would total {}, which exceeds their limit of {}{}",
-        Bytes(needed),
-        Bytes(ANNOTATIONS_LIMIT),
-        measured.most()
+        ByteSize(needed),
+        ByteSize(ANNOTATIONS_LIMIT),
+        measured.describe_largest_parts()
     );
     reporter.report(
-        Report::new(measured.at(), measured.field(), message)
+        FindingBuilder::new(measured.at(), measured.field(), message)
             .value(needed)
             .help(
                 "use `kubectl apply --server-side`, or `kubectl create` and `kubectl replace`, \

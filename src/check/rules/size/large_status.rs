@@ -1,9 +1,9 @@
 use crate::base::finding::Severity;
 use crate::base::model::path::Path;
-use crate::check::rules::{AdmissionView, Report, Reporter};
-use crate::gardener::merge::{self, Raw};
+use crate::check::rules::{AdmissionView, FindingBuilder, Reporter};
+use crate::gardener::merge::{self, RawObject};
 
-use super::measure::{Bytes, LIMIT};
+use super::measure::{ByteSize, LIMIT};
 
 rule!(
     "size/large-status",
@@ -20,14 +20,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if (own.size().saturating_mul(2) + parent.size()) * 2 < LIMIT {
         return;
     }
-    let raw = |item: &crate::analysis::landscape::Item<'_>| item.object.node;
+    let raw = |item: &crate::analysis::landscape::DecodedObject<'_>| item.object.node;
     let spec = merge::render(
         &family.new.merged,
-        Raw {
+        RawObject {
             tree: &parent.document.tree,
             node: raw(parent),
         },
-        Raw {
+        RawObject {
             tree: &own.document.tree,
             node: raw(own),
         },
@@ -43,15 +43,15 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let name = *parent.object.meta.name;
     let whole = format!(
         "including its merged status of {}, the object is {} ({size} bytes)",
-        Bytes(status),
-        Bytes(size)
+        ByteSize(status),
+        ByteSize(size)
     );
     let report = if size > LIMIT {
         let message = format!(
             "{whole}, which exceeds the etcd limit of {}: the status cannot be written, so no Shoot can use the profile",
-            Bytes(LIMIT)
+            ByteSize(LIMIT)
         );
-        Report::new(
+        FindingBuilder::new(
             own.object.meta.name.span,
             path.field("cloudProfileSpec"),
             message,
@@ -60,9 +60,9 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let message = format!(
             "{whole}, which is {}% of the etcd limit of {}",
             size * 100 / LIMIT,
-            Bytes(LIMIT)
+            ByteSize(LIMIT)
         );
-        Report::new(
+        FindingBuilder::new(
             own.object.meta.name.span,
             path.field("cloudProfileSpec"),
             message,
@@ -74,7 +74,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             .value(size)
             .also(
                 parent.object.meta.name.span.elsewhere(),
-                format!("the parent is {}", Bytes(parent.size())),
+                format!("the parent is {}", ByteSize(parent.size())),
             )
             .help(format!(
                 "remove unused entries from `{name}`, then from this object: a child is at least \
@@ -83,7 +83,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     );
 }
 
-fn provider_config_size(item: &crate::analysis::landscape::Item<'_>) -> u64 {
+fn provider_config_size(item: &crate::analysis::landscape::DecodedObject<'_>) -> u64 {
     let tree = &item.document.tree;
     let part = tree
         .get(item.object.node, "spec")

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cursor::Cursor;
 use crate::base::ordering::Order as _;
 use crate::base::source::Span;
@@ -19,7 +19,7 @@ pub(super) const HELP: &str = "remove expired versions and unused machine types 
 const NAMED: usize = 3;
 
 /// A cheap test for objects that are certainly within `limit`.
-pub(super) fn is_small(item: &Item<'_>, limit: u64) -> bool {
+pub(super) fn is_small(item: &DecodedObject<'_>, limit: u64) -> bool {
     item.document.tree.is_surely_within(item.object.node, limit)
 }
 
@@ -52,7 +52,7 @@ pub(super) fn stored_size(view: &ObjectView<'_>) -> Option<(u64, &'static str)> 
 }
 
 /// The compact JSON size of all flavors in `spec.machineImages`.
-pub(in crate::check::rules) fn flavors(item: &Item<'_>) -> u64 {
+pub(in crate::check::rules) fn flavors_size(item: &DecodedObject<'_>) -> u64 {
     let tree = &item.document.tree;
     let size_of = |cursor: Cursor<'_>| cursor.node().map_or(0, |node| item.size_of(node));
     let of_image = |image: Cursor<'_>| -> u64 {
@@ -72,30 +72,30 @@ pub(in crate::check::rules) fn flavors(item: &Item<'_>) -> u64 {
 
 /// The parts of an object, measured as compact JSON.
 #[derive(Debug)]
-pub(super) struct Measured {
+pub(super) struct SizeBreakdown {
     size: u64,
     at: Span,
     /// Sorted by decreasing size.
-    parts: Vec<Part>,
+    parts: Vec<MeasuredPart>,
 }
 
 #[derive(Debug)]
-struct Part {
+struct MeasuredPart {
     name: &'static str,
     field: &'static str,
     size: u64,
     at: Span,
 }
 
-impl Measured {
-    pub(super) fn new(item: &Item<'_>) -> Self {
+impl SizeBreakdown {
+    pub(super) fn new(item: &DecodedObject<'_>) -> Self {
         let tree = &item.document.tree;
         let object = Cursor::new(tree, item.text, item.object.node);
         let spec = object.field("spec");
         let size_of = |cursor: Cursor<'_>| cursor.node().map_or(0, |node| item.size_of(node));
         let images = spec.field("machineImages");
-        let flavors = flavors(item);
-        let part = |name, field, size, cursor: Cursor<'_>| Part {
+        let flavors = flavors_size(item);
+        let part = |name, field, size, cursor: Cursor<'_>| MeasuredPart {
             name,
             field,
             size,
@@ -126,7 +126,7 @@ impl Measured {
     }
 
     /// A clause that lists the largest parts.
-    pub(super) fn most(&self) -> String {
+    pub(super) fn describe_largest_parts(&self) -> String {
         // Parts below 5% are not worth shrinking.
         let parts = self
             .parts
@@ -134,7 +134,7 @@ impl Measured {
             .filter(|part| part.size * 20 >= self.size)
             .take(NAMED);
         let parts: Vec<String> = parts
-            .map(|part| format!("{} ({})", part.name, Bytes(part.size)))
+            .map(|part| format!("{} ({})", part.name, ByteSize(part.size)))
             .collect();
         if parts.is_empty() {
             String::new()
@@ -156,9 +156,9 @@ impl Measured {
 
 /// Formats a size with a binary unit.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::check::rules) struct Bytes(pub(in crate::check::rules) u64);
+pub(in crate::check::rules) struct ByteSize(pub(in crate::check::rules) u64);
 
-impl fmt::Display for Bytes {
+impl fmt::Display for ByteSize {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         const KIB: u64 = 1024;
         const MIB: u64 = 1024 * KIB;
@@ -173,12 +173,12 @@ impl fmt::Display for Bytes {
 
 #[cfg(test)]
 mod tests {
-    use super::Bytes;
+    use super::ByteSize;
 
     #[test]
     fn sizes_have_a_unit() {
-        assert_eq!(Bytes(12).to_string(), "12 bytes");
-        assert_eq!(Bytes(262_144).to_string(), "256 KiB");
-        assert_eq!(Bytes(1_572_864).to_string(), "1.50 MiB");
+        assert_eq!(ByteSize(12).to_string(), "12 bytes");
+        assert_eq!(ByteSize(262_144).to_string(), "256 KiB");
+        assert_eq!(ByteSize(1_572_864).to_string(), "1.50 MiB");
     }
 }

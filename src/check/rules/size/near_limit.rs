@@ -1,6 +1,6 @@
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
-use super::measure::{Bytes, LIMIT, Measured, stored_size};
+use super::measure::{ByteSize, LIMIT, SizeBreakdown, stored_size};
 
 rule!(
     "size/near-limit",
@@ -17,16 +17,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     if size > LIMIT || size * 5 < LIMIT * 4 {
         return;
     }
-    let measured = Measured::new(view.item);
+    let measured = SizeBreakdown::new(view.item);
     let message = format!(
         "the object is about {} including {included}, which is {}% of the etcd limit of {}{}",
-        Bytes(size),
+        ByteSize(size),
         size * 100 / LIMIT,
-        Bytes(LIMIT),
-        measured.most()
+        ByteSize(LIMIT),
+        measured.describe_largest_parts()
     );
     reporter.report(
-        Report::new(measured.at(), measured.field(), message)
+        FindingBuilder::new(measured.at(), measured.field(), message)
             .value(size)
             .help(super::measure::HELP),
     );

@@ -1,6 +1,6 @@
-use crate::check::rules::{ObjectView, Report, Reporter};
+use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
 
-use super::measure::{Bytes, LIMIT, Measured, REQUEST_LIMIT, stored_size};
+use super::measure::{ByteSize, LIMIT, REQUEST_LIMIT, SizeBreakdown, stored_size};
 
 rule!(
     "size/too-large",
@@ -14,19 +14,22 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some((size, included)) = stored_size(view).filter(|(size, _)| *size > LIMIT) else {
         return;
     };
-    let measured = Measured::new(view.item);
+    let measured = SizeBreakdown::new(view.item);
     let limit = if view.item.size() > REQUEST_LIMIT {
-        format!("the API server's request limit of {}", Bytes(REQUEST_LIMIT))
+        format!(
+            "the API server's request limit of {}",
+            ByteSize(REQUEST_LIMIT)
+        )
     } else {
-        format!("the etcd limit of {}", Bytes(LIMIT))
+        format!("the etcd limit of {}", ByteSize(LIMIT))
     };
     let message = format!(
         "the object is about {} including {included}, which exceeds {limit}{}",
-        Bytes(size),
-        measured.most()
+        ByteSize(size),
+        measured.describe_largest_parts()
     );
     reporter.report(
-        Report::new(measured.at(), measured.field(), message)
+        FindingBuilder::new(measured.at(), measured.field(), message)
             .value(size)
             .help(super::measure::HELP),
     );

@@ -1,5 +1,5 @@
-use crate::check::rules::{Report, Reporter, SilenceView};
-use crate::check::suppress::Reach;
+use crate::check::rules::{FindingBuilder, Reporter, SuppressionView};
+use crate::check::suppress::SuppressionScope;
 
 rule!(
     "suppression/missing-reason",
@@ -10,16 +10,17 @@ rule!(
     Part
 );
 
-fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     let silence = view.silence;
     if silence.fault.is_some()
         || !silence.reason.is_empty()
-        || matches!(silence.reach, Reach::Object { .. })
+        || matches!(silence.reach, SuppressionScope::Object { .. })
     {
         return;
     }
     let message = "the suppression has no reason, so it is unclear when it can be removed";
     reporter.report(
-        Report::new(silence.place.span, "", message).help("write the reason after the bracket"),
+        FindingBuilder::new(silence.place.span, "", message)
+            .help("write the reason after the bracket"),
     );
 }

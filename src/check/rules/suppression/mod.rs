@@ -5,7 +5,7 @@ mod missing_reason;
 mod outdated_baseline;
 mod unused;
 
-use crate::check::rules::{FieldDependencies, Role, Rule};
+use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
@@ -18,5 +18,5 @@ pub static RULES: &[&Rule] = &[
     &outdated_baseline::RULE,
 ];
 
-/// The group's rules by [`Role`].
-pub(super) static ROLES: &[(Role, &[&Rule])] = &[(Role::Unused, &[&unused::RULE])];
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(RuleRole::Unused, &[&unused::RULE])];

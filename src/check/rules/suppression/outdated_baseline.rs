@@ -1,4 +1,4 @@
-use crate::check::rules::{self, BaselineView, Report, Reporter};
+use crate::check::rules::{self, BaselineView, FindingBuilder, Reporter};
 
 rule!(
     "suppression/outdated-baseline",
@@ -25,7 +25,7 @@ fn check(view: &BaselineView<'_>, reporter: &mut Reporter<'_>) {
         entry.file
     );
     reporter.report(
-        Report::new(view.span, "", message)
+        FindingBuilder::new(view.span, "", message)
             .help("update the baseline with `--write-baseline`, or remove the entry"),
     );
 }

@@ -1,8 +1,8 @@
 use crate::base::finding::Edit;
 use crate::base::source::Span;
-use crate::check::rules::meant::{did_you_mean, selectors};
-use crate::check::rules::{Report, Reporter, SilenceView};
-use crate::check::suppress::{Reach, Selector, State};
+use crate::check::rules::suggestions::{did_you_mean, selectors};
+use crate::check::rules::{FindingBuilder, Reporter, SuppressionView};
+use crate::check::suppress::{SelectorState, SuppressionScope, SuppressionSelector};
 
 rule!(
     "suppression/unused",
@@ -13,16 +13,21 @@ rule!(
     Part
 );
 
-fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
+fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     let silence = view.silence;
-    let idle = |selector: &&Selector| matches!(selector.state, State::Unused | State::Unknown);
+    let idle = |selector: &&SuppressionSelector| {
+        matches!(
+            selector.state,
+            SelectorState::Unused | SelectorState::Unknown
+        )
+    };
     let all = silence.selectors.iter().all(|selector| idle(&selector));
     for selector in silence.selectors.iter().filter(idle) {
         let name = &selector.text;
-        let report = if selector.state == State::Unknown {
+        let report = if selector.state == SelectorState::Unknown {
             let help = did_you_mean(name, selectors())
                 .unwrap_or_else(|| "`cpcap rules` lists the rules".to_owned());
-            Report::new(
+            FindingBuilder::new(
                 selector.span,
                 "",
                 format!("there is no rule or group `{name}`, so nothing is suppressed"),
@@ -30,17 +35,17 @@ fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
             .help(help)
         } else {
             let place = match silence.reach {
-                Reach::Line(_) if silence.alone => "on the line below",
-                Reach::Line(_) => "on this line",
-                Reach::File => "in this file",
-                Reach::Object { .. } => "for this object",
+                SuppressionScope::Line(_) if silence.alone => "on the line below",
+                SuppressionScope::Line(_) => "on this line",
+                SuppressionScope::File => "in this file",
+                SuppressionScope::Object { .. } => "for this object",
             };
             let message = format!(
                 "`{name}` reports nothing {place}: the suppression is unused and would hide a \
                  future finding"
             );
-            let report = Report::new(selector.span, "", message);
-            let comment = !matches!(silence.reach, Reach::Object { .. });
+            let report = FindingBuilder::new(selector.span, "", message);
+            let comment = !matches!(silence.reach, SuppressionScope::Object { .. });
             match comment && all {
                 true => report
                     .help("remove the comment")
@@ -54,7 +59,7 @@ fn check(view: &SilenceView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Builds the edit that removes the comment with its leading whitespace, or its whole line if it is
 /// alone.
-fn removal(view: &SilenceView<'_>) -> Edit {
+fn removal(view: &SuppressionView<'_>) -> Edit {
     let (source, span) = (view.source, view.silence.place.span);
     let line = source.line_index(span.start);
     let line_start = source.line_span(line).start as usize;

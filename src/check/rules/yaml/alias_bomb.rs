@@ -1,5 +1,5 @@
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/alias-bomb",
@@ -13,7 +13,7 @@ rule!(
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in problems(view, &RULE) {
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 problem.span,
                 "",
                 "excessive alias expansion: kubectl rejects the document",

@@ -1,6 +1,6 @@
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/bad-key",
@@ -26,7 +26,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             "quote the key to make it a string"
         };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 problem.span,
                 "",
                 format!("{why}: kubectl rejects the document"),

@@ -1,5 +1,5 @@
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/bad-merge",
@@ -23,14 +23,14 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 let message = "`(( … ))` is spiff's syntax, so this is an unrendered template: \
                     `<<` has no map to merge in YAML";
                 reporter.report(
-                    Report::new(problem.span, "", message).help(
+                    FindingBuilder::new(problem.span, "", message).help(
                         "lint the rendered template, such as `spiff merge FILE | cpcap lint -`",
                     ),
                 );
             }
             continue;
         }
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             problem.span,
             "",
             "`<<` can only merge a map, an alias of one or a list of these: kubectl rejects the \

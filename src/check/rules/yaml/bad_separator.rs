@@ -1,7 +1,7 @@
 use crate::base::finding::Edit;
 use crate::base::source::Span;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 use crate::edit::layout::newline;
 
 rule!(
@@ -17,7 +17,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in problems(view, &RULE) {
         let line = view.text.get(problem.span.range()).unwrap_or_default();
         let rest = line.trim_start_matches('-');
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             problem.span,
             "",
             "only a comment may follow `---`: kubectl rejects the separator, and the documents \

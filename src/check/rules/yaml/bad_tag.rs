@@ -1,6 +1,6 @@
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/bad-tag",
@@ -27,7 +27,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             _ => "of that type",
         };
         reporter.report(
-            Report::new(
+            FindingBuilder::new(
                 problem.span,
                 "",
                 format!(

@@ -1,7 +1,7 @@
 use crate::base::finding::Edit;
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/control-character",
@@ -18,7 +18,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let code = u32::from(character);
-        let report = Report::new(
+        let report = FindingBuilder::new(
             problem.span,
             "",
             format!(

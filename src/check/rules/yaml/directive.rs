@@ -1,7 +1,7 @@
 use crate::base::finding::Edit;
 use crate::base::source::Span;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/directive",
@@ -16,7 +16,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in problems(view, &RULE) {
         let line = view.text.get(problem.span.range()).unwrap_or_default();
         let word = line.split_whitespace().next().unwrap_or("%");
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             problem.span,
             "",
             format!(

@@ -1,11 +1,11 @@
 use std::collections::BTreeSet;
 
-use crate::analysis::landscape::manifests;
+use crate::analysis::landscape::separators;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/duplicate-key",
@@ -17,7 +17,7 @@ rule!(
 );
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
-    let manifests = manifests::starts(view.document, view.text);
+    let manifests = separators::unseparated_manifests(view.document, view.text);
     let merged: BTreeSet<Span> = manifests
         .iter()
         .flat_map(|manifest| &manifest.repeats)
@@ -47,7 +47,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                  first"
             )
         };
-        let mut report = Report::new(problem.span, "", message);
+        let mut report = FindingBuilder::new(problem.span, "", message);
         report = match problem
             .related
             .filter(|first| !view.document.json && begins_entry(view.text, *first))

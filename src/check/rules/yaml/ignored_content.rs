@@ -1,6 +1,6 @@
 use crate::base::source::Span;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/ignored-content",
@@ -22,7 +22,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 .lines()
                 .all(|line| line.trim().is_empty() || line.trim().starts_with('#'))
         });
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             problem.span,
             "",
             "the document ends before this text, so kubectl silently ignores everything from \

@@ -1,7 +1,7 @@
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::messages;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/late-merge-key",
@@ -20,8 +20,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let ProblemKind::LateMerge { keys } = &problem.kind else {
             continue;
         };
-        let named = messages::some(keys.iter().map(String::as_str), NAMED);
-        let mut report = Report::new(
+        let named = messages::quoted_short_list(keys.iter().map(String::as_str), NAMED);
+        let mut report = FindingBuilder::new(
             problem.span,
             "",
             format!(

@@ -1,7 +1,7 @@
-use crate::analysis::landscape::manifests;
+use crate::analysis::landscape::separators;
 use crate::base::finding::Edit;
 use crate::base::source::Span;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 use crate::edit::layout::newline;
 
 rule!(
@@ -17,7 +17,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     if view.templated {
         return;
     }
-    let starts = manifests::starts(view.document, view.text);
+    let starts = separators::unseparated_manifests(view.document, view.text);
     let Some((first, rest)) = starts.split_first() else {
         return;
     };
@@ -29,7 +29,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             text: separator.clone(),
         })
         .collect();
-    let mut report = Report::new(
+    let mut report = FindingBuilder::new(
         first.key,
         "",
         "a second manifest begins here without a separator: kubectl reads both as one object, \

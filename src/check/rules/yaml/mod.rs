@@ -13,19 +13,19 @@ mod late_merge_key;
 mod missing_separator;
 mod not_finite_number;
 mod not_utf8;
-mod opened;
-mod reason;
+mod parser_messages;
 mod self_reference;
 mod syntax_error;
 mod too_deep;
+mod unclosed;
 mod unknown_anchor;
 mod unportable_syntax;
 mod unrendered_template;
 
 pub(crate) use ignored_content::RULE as IGNORED_CONTENT;
-pub(crate) use syntax_error::stopped;
+pub(crate) use syntax_error::parse_failure;
 
-use crate::base::yaml::{Problem, ProblemKind};
+use crate::base::yaml::{ProblemKind, SyntaxProblem};
 use crate::check::rules::{DocumentView, FieldDependencies, Rule};
 
 /// The fields that the group's rules read, unless they declare their own.
@@ -84,7 +84,7 @@ fn rule_of(kind: &ProblemKind) -> &'static Rule {
 fn problems<'a>(
     view: &'a DocumentView<'_>,
     rule: &'static Rule,
-) -> impl Iterator<Item = &'a Problem> {
+) -> impl Iterator<Item = &'a SyntaxProblem> {
     let problems = if view.templated {
         &[]
     } else {

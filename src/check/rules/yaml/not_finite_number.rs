@@ -1,6 +1,6 @@
 use crate::base::finding::Edit;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/not-finite-number",
@@ -17,7 +17,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let message = format!(
             "`{raw}` is a number that JSON cannot express, so kubectl cannot send the document"
         );
-        let mut report = Report::new(problem.span, "", message)
+        let mut report = FindingBuilder::new(problem.span, "", message)
             .value(raw)
             .help("quote it if it is a string, or use a finite number");
         if !view.document.json {

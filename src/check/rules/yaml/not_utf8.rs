@@ -1,6 +1,6 @@
 use crate::base::yaml::{ProblemKind, TextError};
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/not-utf8",
@@ -36,6 +36,6 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 "save the file as UTF-8",
             ),
         };
-        reporter.report(Report::new(problem.span, "", message).help(help));
+        reporter.report(FindingBuilder::new(problem.span, "", message).help(help));
     }
 }

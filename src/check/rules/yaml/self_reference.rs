@@ -1,6 +1,6 @@
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/self-reference",
@@ -16,7 +16,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let ProblemKind::SelfReference(name) = &problem.kind else {
             continue;
         };
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             problem.span,
             "",
             format!(

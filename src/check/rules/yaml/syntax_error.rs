@@ -1,10 +1,10 @@
 use crate::base::finding::Edit;
 use crate::base::source::Span;
-use crate::base::yaml::{Document, ProblemKind};
-use crate::check::rules::yaml::opened::{self, Opened};
+use crate::base::yaml::{ProblemKind, YamlDocument};
+use crate::check::rules::yaml::parser_messages::{self, SyntaxExplanation};
 use crate::check::rules::yaml::problems;
-use crate::check::rules::yaml::reason::{self, Reason};
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::yaml::unclosed::{self, UnclosedDelimiter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/syntax-error",
@@ -25,31 +25,31 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let rest = &view.text[before.len()..];
         let report = match &problem.kind {
             ProblemKind::Syntax(reason) => {
-                let (clause, help) = reason::yaml(reason, before, line);
+                let (clause, help) = parser_messages::explain_yaml_error(reason, before, line);
                 let tab = tab(view, reason, problem.span);
                 // Report the other tabs as the same error, even those that other parsers accept.
                 for other in tabs(view).filter(|other| tab.is_some_and(|tab| tab != *other)) {
                     let message = format!("{clause} here, too: kubectl rejects the document");
-                    reporter.report(Report::new(other, "", message).help(help));
+                    reporter.report(FindingBuilder::new(other, "", message).help(help));
                 }
-                if let Some(Opened {
+                if let Some(UnclosedDelimiter {
                     span,
                     reason: (clause, help),
                     end,
-                }) = opened::yaml(reason, view.text, at)
+                }) = unclosed::find_in_yaml(reason, view.text, at)
                 {
                     let message = format!(
                         "{clause}: kubectl rejects the document, and cpcap read only a part of it"
                     );
                     reporter.report(
-                        Report::new(span, "", message)
+                        FindingBuilder::new(span, "", message)
                             .help(help)
-                            .also(place(problem.span, before, line), end),
+                            .also(widen_to_word(problem.span, before, line), end),
                     );
                     continue;
                 }
-                let (span, (clause, help)) = culprit(view, reason, problem.span);
-                Report::new(
+                let (span, (clause, help)) = locate_error(view, reason, problem.span);
+                FindingBuilder::new(
                     span,
                     "",
                     format!(
@@ -61,17 +61,20 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             ProblemKind::GaveUp => {
                 let message = format!("{GAVE_UP}: cpcap read it only up to here");
                 let help = "use standard YAML, for example a space before the `#` of each comment";
-                Report::new(place(problem.span, before, line), "", message).help(help)
+                FindingBuilder::new(widen_to_word(problem.span, before, line), "", message)
+                    .help(help)
             }
             ProblemKind::JsonSyntax(reason) => {
-                let (clause, help) = reason::json(reason, before, rest.chars().next());
+                let (clause, help) =
+                    parser_messages::explain_json_error(reason, before, rest.chars().next());
                 let message = format!(
                     "{clause}: a file that starts with `{{` is parsed as JSON, and kubectl \
                      rejects the document"
                 );
                 let mut report =
-                    Report::new(place(problem.span, before, line), "", message).help(help);
-                if let Some(bracket) = opened::json(reason, view.text, at) {
+                    FindingBuilder::new(widen_to_word(problem.span, before, line), "", message)
+                        .help(help);
+                if let Some(bracket) = unclosed::find_in_json(reason, view.text, at) {
                     report = report.also(bracket, "this bracket is open");
                 }
                 if let Some(kept) = before
@@ -107,14 +110,19 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Returns the location and explanation of a syntax error.
-fn culprit(view: &DocumentView<'_>, parser_message: &str, stopped: Span) -> (Span, Reason) {
+fn locate_error(
+    view: &DocumentView<'_>,
+    parser_message: &str,
+    stopped: Span,
+) -> (Span, SyntaxExplanation) {
     let at = stopped.start as usize;
     let (before, line) = around(view.text, at);
-    let reason = reason::yaml(parser_message, before, line);
+    let reason = parser_messages::explain_yaml_error(parser_message, before, line);
     if let Some(tab) = tab(view, parser_message, stopped) {
         return (tab, reason);
     }
-    reason::seen(view.text, at).unwrap_or((place(stopped, before, line), reason))
+    parser_messages::find_obvious_cause(view.text, at)
+        .unwrap_or((widen_to_word(stopped, before, line), reason))
 }
 
 /// Returns the text before an offset, and the rest of its line.
@@ -124,7 +132,7 @@ fn around(text: &str, at: usize) -> (&str, &str) {
 }
 
 /// Returns where and why parsing stopped, or `None` if the document is complete.
-pub fn stopped(document: &Document<'_>, text: &str) -> Option<(Span, String)> {
+pub fn parse_failure(document: &YamlDocument<'_>, text: &str) -> Option<(Span, String)> {
     let view = DocumentView {
         document,
         text,
@@ -134,18 +142,22 @@ pub fn stopped(document: &Document<'_>, text: &str) -> Option<(Span, String)> {
     document.problems.iter().find_map(|problem| {
         let at = problem.span.start as usize;
         let (before, line) = around(text, at);
-        let here = place(problem.span, before, line);
+        let here = widen_to_word(problem.span, before, line);
         Some(match &problem.kind {
-            ProblemKind::Syntax(reason) => match opened::yaml(reason, text, at) {
+            ProblemKind::Syntax(reason) => match unclosed::find_in_yaml(reason, text, at) {
                 Some(opened) => (here, opened.reason.0),
                 None => {
-                    let (span, (clause, _)) = culprit(&view, reason, problem.span);
+                    let (span, (clause, _)) = locate_error(&view, reason, problem.span);
                     (span, clause)
                 }
             },
             ProblemKind::GaveUp => (here, GAVE_UP.to_owned()),
             ProblemKind::JsonSyntax(reason) => {
-                let (clause, _) = reason::json(reason, before, text[before.len()..].chars().next());
+                let (clause, _) = parser_messages::explain_json_error(
+                    reason,
+                    before,
+                    text[before.len()..].chars().next(),
+                );
                 (here, clause)
             }
             _ => return None,
@@ -168,7 +180,7 @@ fn tabs<'v>(view: &'v DocumentView<'_>) -> impl Iterator<Item = Span> + 'v {
 }
 
 /// Widens the parser's position to the word that starts there, or to the last word before the end.
-fn place(point: Span, before: &str, line: &str) -> Span {
+fn widen_to_word(point: Span, before: &str, line: &str) -> Span {
     let at = point.start as usize;
     let word = line.find(|c: char| c.is_whitespace()).unwrap_or(line.len());
     if word > 0 {

@@ -1,12 +1,12 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::Edit;
-use crate::base::model::near::{near, only};
+use crate::base::model::spelling::{near, unique_closest_match};
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/unknown-anchor",
@@ -32,7 +32,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let ProblemKind::UnknownAnchor(name) = &problem.kind else {
             continue;
         };
-        let mut report = Report::new(
+        let mut report = FindingBuilder::new(
             problem.span,
             "",
             format!(
@@ -55,7 +55,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     .help(format!("did you mean `*{meant}`?"));
                 let is_literal = view.text.get(problem.span.range()) == Some(&*format!("*{name}"));
                 let others = anchors.keys().copied().take(CANDIDATES);
-                match only(name, others).filter(|_| is_literal) {
+                match unique_closest_match(name, others).filter(|_| is_literal) {
                     Some(meant) => report.unsafe_fix(
                         format!("write `*{meant}`"),
                         vec![Edit {

@@ -2,7 +2,7 @@ use crate::base::finding::Edit;
 use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::problems;
 use crate::check::rules::yaml::syntax_error::tab;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/unportable-syntax",
@@ -30,7 +30,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         }
         let message =
             format!("{what}: newer YAML readers accept this, but kubectl rejects the document");
-        let mut report = Report::new(problem.span, "", message);
+        let mut report = FindingBuilder::new(problem.span, "", message);
         if raw == "\\/" {
             report = report
                 .help("a slash needs no escape in YAML: write `/`")

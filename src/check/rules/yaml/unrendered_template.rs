@@ -1,8 +1,8 @@
 use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, WITHHELD};
-use crate::analysis::messages::count;
+use crate::analysis::messages::pluralize;
 use crate::base::finding::Severity;
-use crate::base::yaml::Engine;
-use crate::check::rules::{DocumentView, Report, Reporter};
+use crate::base::yaml::TemplateEngine;
+use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule!(
     "yaml/unrendered-template",
@@ -24,22 +24,24 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         .unwrap_or_default();
     if let Some((message, help)) = explain_generated_value(marker).filter(|_| !template.broken) {
         return reporter.report(
-            Report::new(template.marker.span, "", message)
+            FindingBuilder::new(template.marker.span, "", message)
                 .severity(Severity::Warning)
                 .help(help),
         );
     }
     let render = match engine {
-        Engine::Go => "lint the rendered template, such as `helm template … | cpcap lint -`",
-        Engine::Shell => {
+        TemplateEngine::Go => {
+            "lint the rendered template, such as `helm template … | cpcap lint -`"
+        }
+        TemplateEngine::Shell => {
             "lint the result of the substitution, such as `envsubst < FILE | cpcap lint -`"
         }
-        Engine::Jinja | Engine::Erb => {
+        TemplateEngine::Jinja | TemplateEngine::Erb => {
             "lint the rendered template; cpcap reads standard input: `… | cpcap lint -`"
         }
     };
     let report = if template.broken {
-        Report::new(
+        FindingBuilder::new(
             template.marker.span,
             "",
             format!(
@@ -49,7 +51,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             ),
         )
     } else {
-        Report::new(
+        FindingBuilder::new(
             template.marker.span,
             "",
             format!(
@@ -76,7 +78,7 @@ fn more(number: usize, what: &str) -> String {
         0 => String::new(),
         number => format!(
             ", nor {} with markers",
-            count(number, format!("more {what}"))
+            pluralize(number, format!("more {what}"))
         ),
     }
 }

@@ -9,13 +9,13 @@ use crate::cli::flags::{
     ProviderArgs,
 };
 use crate::cli::settings::args::GateArgs;
-use crate::cli::values::{self, When};
+use crate::cli::values::{self, TimeArg};
 
 /// Add a Kubernetes or image version to a profile.
 ///
 /// Copies an existing version with its flavors, architectures and regions, including its
 /// `providerConfig` entry. The expiration date and image references such as AMIs are not copied;
-/// pass them with `--artifacts`, or fill in the blanks afterwards.
+/// pass the references with `--artifacts`, or fill them in afterwards.
 ///
 /// Shows the flavor selected for each machine type, changed defaults, and the Shoots that
 /// maintenance will upgrade.
@@ -47,8 +47,8 @@ pub(in crate::cli) struct AddArgs {
     /// Expire the previous version after this period (90d).
     ///
     /// Also takes a date. Without this option, the expiration date is not changed.
-    #[arg(long, value_name = "TIME", value_parser = values::time, requires = "deprecate_previous")]
-    pub notice: Option<When>,
+    #[arg(long, value_name = "TIME", value_parser = values::parse_time, requires = "deprecate_previous")]
+    pub notice: Option<TimeArg>,
     /// Classification of the new version.
     ///
     /// Defaults to preview if the copied version is in preview, and to supported otherwise.
@@ -130,7 +130,7 @@ pub(in crate::cli) enum AddFormat {
 const EXAMPLES: &str = "\
 Exit codes:
   0  Success
-  1  The edited profile would be rejected or has new errors, apart from blank image references
+  1  The edited profile would be rejected or has new errors (blank image references are allowed)
   2  The version cannot be added, or the input is unreadable
 
 Examples:

@@ -5,7 +5,7 @@ pub(in crate::cli) mod args;
 use std::path::{Path, PathBuf};
 
 use crate::analysis::messages;
-use crate::analysis::uses::{Key, What};
+use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::model::lifecycle::Classification;
 use crate::base::source::Sources;
 use crate::cli::edits::{PendingEdits, expiration_date, focus_inputs};
@@ -14,11 +14,13 @@ use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::values;
 use crate::cli::{CliError, CliResult, Io};
 use crate::cli::{inputs, shoots};
-use crate::ops::add::{AddError, AddOptions, Addition, ArtifactTable, Request, Texts, add_version};
+use crate::ops::add::{
+    AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, add_version,
+};
 use crate::ops::editing::{EditTarget, edit_targets};
 use crate::output::json;
 use crate::output::views::add::AddReport;
-use crate::output::views::diff::Changes;
+use crate::output::views::diff::EditEffects;
 
 use args::{AddArgs, AddFormat, AddWhat, NewClassification};
 
@@ -38,7 +40,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
 
 fn execute(
     args: &AddArgs,
-    entry: Key<'_>,
+    entry: EntryKey<'_>,
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
@@ -62,12 +64,12 @@ fn execute(
     let mut is_rejected = false;
     for target in select_targets(args, entry, options, loaded, io)? {
         let (inputs, asked) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
-        let texts = Texts {
+        let texts = EditInputs {
             sources: &edits.sources.clone(),
             inputs: &inputs,
             asked,
         };
-        let request = Request {
+        let request = AddRequest {
             entry,
             like: args.like.as_deref().unwrap_or_default(),
             classification: args.classification.map(|choice| match choice {
@@ -86,11 +88,13 @@ fn execute(
             options,
             &loaded.settings,
             |addition, related| {
-                let changes = Changes::new(addition.diff, addition.sources);
+                let changes = EditEffects::new(addition.diff, addition.sources);
                 let report = AddReport::new(addition, &changes).with_related(related);
                 let document = || report.document(addition, &changes);
                 edits.reports.push(match args.format {
-                    AddFormat::Table => io.page(document(), args.display.quiet, args.display.color),
+                    AddFormat::Table => {
+                        io.render(document(), args.display.quiet, args.display.color)
+                    }
                     AddFormat::Markdown => document().quiet(args.display.quiet).markdown(),
                     AddFormat::Json => json::text(&report)?,
                 });
@@ -115,13 +119,13 @@ fn execute(
     }
     edits.is_blocked |= args.all_profiles && is_rejected;
     edits.finish(&args.edit, &args.display, io)?;
-    Ok(shoots::exit(!is_incomplete, is_rejected))
+    Ok(shoots::exit_code(!is_incomplete, is_rejected))
 }
 
 /// Returns the profiles to edit. `None` leaves the choice, or the error, to [`add_version`].
 fn select_targets(
     args: &AddArgs,
-    entry: Key<'_>,
+    entry: EntryKey<'_>,
     options: AddOptions<'_>,
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
@@ -175,12 +179,12 @@ fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<Artifac
 }
 
 /// Parses the positional arguments into a version and paths.
-fn entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(Key<'a>, Vec<PathBuf>)> {
+fn entry<'a>(args: &'a AddArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
     let what = match args.what {
-        AddWhat::Kubernetes => What::KubernetesVersion,
-        AddWhat::Image => What::ImageVersion,
+        AddWhat::Kubernetes => EntryKind::KubernetesVersion,
+        AddWhat::Image => EntryKind::ImageVersion,
     };
-    values::entry(what, &args.names, "cpcap add image NAME VERSION ", cwd)
+    values::parse_entry(what, &args.names, "cpcap add image NAME VERSION ", cwd)
 }
 
 fn record_edit(
@@ -189,7 +193,7 @@ fn record_edit(
     report: &AddReport<'_>,
     edits: &mut PendingEdits<'_>,
 ) {
-    let profile = messages::object(addition.profile);
+    let profile = messages::describe_object(addition.profile);
     edits.record(
         addition.profile.file,
         addition.text,

@@ -5,17 +5,17 @@ mod output;
 
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::file::NAME;
 use crate::base::config::{Gates, Settings};
 use crate::base::source::Sources;
-use crate::cli::destination::destinations;
+use crate::cli::destination::resolve_destinations;
 use crate::cli::landscapes::{LandscapeManifests, Workspace, require_one_landscape};
-use crate::cli::paths::normal;
-use crate::cli::reader::Reader;
+use crate::cli::paths::normalize_path;
+use crate::cli::reader::InputReader;
 use crate::cli::repository::{Commit, FileTree, Repository};
 use crate::cli::settings::server::configure_server;
-use crate::cli::values::When;
+use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, baseline, input_errors, settings};
 use crate::ops::check::policy::{LandscapePolicy, describe_config_changes};
 use crate::ops::check::{CheckRequest, check_change};
@@ -24,8 +24,8 @@ use crate::output::views::check::CheckReport;
 use args::{CheckArgs, CheckFormat};
 
 pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
-    let destinations = destinations(&args.format, args.output.clone(), io)?;
-    let (reader, cwd) = (Reader::new(&args.input, io)?, io.cwd.clone());
+    let destinations = resolve_destinations(&args.format, args.output.clone(), io)?;
+    let (reader, cwd) = (InputReader::new(&args.input, io)?, io.cwd.clone());
     let repository = Repository::discover(&cwd)?;
     reject_external_paths(&reader, &repository.root)?;
     let base = find_merge_base(&repository, args.base.as_deref(), io)?;
@@ -33,7 +33,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let new = FileTree::from_work_tree(&repository, args.input.max_file_size)?;
 
     let mut sources = Sources::default();
-    let mut with = reader.with_of_file(&cwd);
+    let mut with = reader.configured_context_paths(&cwd);
     let mut workspace = Workspace::new((Some(&old), &new), &cwd, &reader, &mut sources, io);
     let mut context = workspace.take_context(&mut with, &cwd)?;
     let outputs = destinations.iter().flat_map(|output| &output.file);
@@ -46,7 +46,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     }
     output::reject_overwriting_inputs(&destinations, &old, &cwd)?;
     context.extend(read_context(args, with, &reader, &mut sources, io)?);
-    let manifests: Vec<Input> = landscapes
+    let manifests: Vec<InputFile> = landscapes
         .iter()
         .flat_map(|landscape| &landscape.new)
         .copied()
@@ -58,10 +58,10 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         .any(|destination| matches!(destination.format, CheckFormat::Json | CheckFormat::Html));
     let mut report = CheckReport::new(&base.label, args.expand, has_json);
     let policy = reader
-        .found()
+        .config()
         .map(|config| config.file.policy.clone())
         .unwrap_or_default();
-    let deny = settings::deny(&args.settings, reader.found());
+    let deny = settings::failing_severity(&args.settings, reader.config());
     for landscape in &landscapes {
         let context = landscape.additional_context(&context, &sources);
         let base_reader = base_config
@@ -104,9 +104,9 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     if let Some((_, old_text)) = &base_config {
         report_config_changes(old_text, &reader, &mut report, &mut sources);
     }
-    if let Some(path) = baseline::path(&args.settings, reader.found(), &cwd)
+    if let Some(path) = baseline::configured_path(&args.settings, reader.config(), &cwd)
         && new
-            .relative_path(&normal(&cwd.join(&path)))
+            .relative_path(&normalize_path(&cwd.join(&path)))
             .is_some_and(|path| !old.is_unchanged(&new, &path))
     {
         report.add_policy_change(
@@ -126,8 +126,8 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
 /// Selects a landscape's release in `sources`. Returns the gates of the base and the new settings.
 fn configure_landscape(
     args: &CheckArgs,
-    readers: [&Reader<'_>; 2],
-    (landscape, context): (&LandscapeManifests, &[Input]),
+    readers: [&InputReader<'_>; 2],
+    (landscape, context): (&LandscapeManifests, &[InputFile]),
     rules: &Settings,
     sources: &mut Sources,
     io: &mut Io<'_>,
@@ -136,13 +136,13 @@ fn configure_landscape(
     let flags = &args.settings.gates;
     let base = configure_server(
         flags,
-        old.found(),
+        old.config(),
         &[&landscape.old[..], context].concat(),
         sources,
     )
     .ok();
-    let base_release = settings::server::selected_release(flags, old.found());
-    let server = new.server(
+    let base_release = settings::server::selected_release(flags, old.config());
+    let server = new.server_settings(
         flags,
         &args.settings.provider,
         rules.now,
@@ -163,12 +163,12 @@ fn configure_landscape(
 fn read_context(
     args: &CheckArgs,
     mut with: Vec<PathBuf>,
-    reader: &Reader<'_>,
+    reader: &InputReader<'_>,
     sources: &mut Sources,
     io: &mut Io<'_>,
-) -> CliResult<Vec<Input>> {
+) -> CliResult<Vec<InputFile>> {
     with.extend_from_slice(&args.settings.context.with);
-    let (mut context, failures) = reader.context(&with, sources, io);
+    let (mut context, failures) = reader.read_context(&with, sources, io);
     if let Some(failure) = failures.first() {
         return Err(CliError::input(input_errors::of_failure(failure)));
     }
@@ -188,17 +188,17 @@ fn nothing_to_check(landscape: Option<&str>) -> CliError {
 
 fn report_config_changes(
     old_text: &str,
-    reader: &Reader<'_>,
+    reader: &InputReader<'_>,
     report: &mut CheckReport,
     sources: &mut Sources,
 ) {
     let new_text = reader
-        .found()
+        .config()
         .and_then(|config| config.sources.iter().next())
         .map_or("", |(_, source)| source.text());
     for change in describe_config_changes(old_text, new_text) {
         report.add_policy_change(
-            reader.found().map_or(NAME, |config| config.name()),
+            reader.config().map_or(NAME, |config| config.name()),
             change,
             sources,
         );
@@ -236,10 +236,10 @@ fn find_merge_base(repository: &Repository, base: Option<&str>, io: &Io<'_>) -> 
 }
 
 /// A pull request controls the configuration file, so it must not pull outside files into a report.
-fn reject_external_paths(reader: &Reader<'_>, root: &Path) -> CliResult<()> {
+fn reject_external_paths(reader: &InputReader<'_>, root: &Path) -> CliResult<()> {
     let Some(config) = reader
-        .found()
-        .filter(|config| normal(&config.dir).starts_with(root))
+        .config()
+        .filter(|config| normalize_path(&config.dir).starts_with(root))
     else {
         return Ok(());
     };
@@ -251,7 +251,7 @@ fn reject_external_paths(reader: &Reader<'_>, root: &Path) -> CliResult<()> {
             .flatten()
             .flatten()
             .chain([absolute.clone()]);
-        if !normal(&absolute).starts_with(root)
+        if !normalize_path(&absolute).starts_with(root)
             || matches.any(|path| {
                 path.canonicalize()
                     .is_ok_and(|real| !real.starts_with(&real_root))
@@ -270,20 +270,20 @@ fn reject_external_paths(reader: &Reader<'_>, root: &Path) -> CliResult<()> {
 /// Returns the settings that all landscapes share: the time, rule selection and the baseline.
 fn rule_settings(
     args: &CheckArgs,
-    reader: &Reader<'_>,
-    manifests: &[Input],
+    reader: &InputReader<'_>,
+    manifests: &[InputFile],
     sources: &mut Sources,
     io: &mut Io<'_>,
 ) -> CliResult<Settings> {
-    let (rules, config) = (&args.settings, reader.found());
-    let path = baseline::path(rules, config, &io.cwd);
+    let (rules, config) = (&args.settings, reader.config());
+    let path = baseline::configured_path(rules, config, &io.cwd);
     Ok(Settings {
-        choice: settings::choice(rules, config, manifests, sources, &io.cwd),
-        level: settings::level(rules, config),
+        choice: settings::build_rule_selection(rules, config, manifests, sources, &io.cwd),
+        level: settings::minimum_severity(rules, config),
         silences: true,
         baseline: path
             .map(|path| baseline::load(&path, manifests, args.input.max_file_size, sources, io))
             .transpose()?,
-        ..Settings::at(When::or_now(args.clock.now, io.now))
+        ..Settings::at(TimeArg::or_now(args.clock.now, io.now))
     })
 }

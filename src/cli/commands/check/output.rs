@@ -7,14 +7,14 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::commands::check::args::{CheckArgs, CheckFormat};
 use crate::cli::destination::{Destination, find_checkout};
-use crate::cli::paths::normal;
+use crate::cli::paths::normalize_path;
 use crate::cli::repository::{FileTree, is_manifest_name};
 use crate::cli::{CliError, CliResult, Io, disk};
-use crate::output::findings::{self, Format, Look};
+use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
 use crate::output::json;
-use crate::output::pages::{self, Compared, Sides};
+use crate::output::pages::{self, ComparedInputs, ComparisonInfo};
 use crate::output::views::check::CheckReport;
-use crate::output::views::diff::Extent;
+use crate::output::views::diff::ReportExtent;
 
 /// Fails if an output file is a YAML file, or a JSON file of the base revision.
 pub(super) fn reject_overwriting_inputs(
@@ -26,7 +26,7 @@ pub(super) fn reject_overwriting_inputs(
         .iter()
         .filter_map(|destination| destination.file.as_ref())
     {
-        let absolute = normal(&cwd.join(file));
+        let absolute = normalize_path(&cwd.join(file));
         let is_input = |path: String| {
             is_manifest_name(&path) && (base.contains(&path) || !path.ends_with(".json"))
         };
@@ -58,7 +58,7 @@ pub(super) fn write_report(
             io,
         )?;
         match file {
-            Some(file) => disk::write(&io.cwd.join(file), &bytes)
+            Some(file) => disk::write_output(&io.cwd.join(file), &bytes)
                 .map_err(|error| CliError::write(file.display(), error))?,
             None => stdout = bytes,
         }
@@ -92,7 +92,7 @@ fn format_report(
     let format = match format {
         CheckFormat::Human => {
             let is_unlimited = args.expand || args.max_impacts == 0;
-            let extent = Extent {
+            let extent = ReportExtent {
                 expand: args.expand,
                 max_impacts: if is_unlimited {
                     usize::MAX
@@ -101,7 +101,7 @@ fn format_report(
                 },
                 only_impacts: false,
             };
-            let look = io.look(io.color(is_terminal, args.display.color));
+            let look = io.render_options(io.color(is_terminal, args.display.color));
             return Ok(report
                 .change_report()
                 .document(extent)
@@ -112,8 +112,8 @@ fn format_report(
         CheckFormat::Markdown => return Ok(report.change_report().markdown().into_bytes()),
         CheckFormat::Json => return Ok(json::text(&report.json(sources))?.into_bytes()),
         CheckFormat::Html => {
-            let compared = Compared {
-                sides: Sides::Git(report.base.clone(), Vec::new()),
+            let compared = ComparisonInfo {
+                sides: ComparedInputs::Git(report.base.clone(), Vec::new()),
                 now,
                 is_named: args.clock.now.is_some(),
             };
@@ -126,17 +126,17 @@ fn format_report(
             )
             .into_bytes());
         }
-        CheckFormat::Compact => Format::Compact,
-        CheckFormat::Sarif => Format::Sarif,
-        CheckFormat::Github => Format::Github,
-        CheckFormat::Gitlab => Format::Gitlab,
-        CheckFormat::Junit => Format::Junit,
+        CheckFormat::Compact => FindingFormat::Compact,
+        CheckFormat::Sarif => FindingFormat::Sarif,
+        CheckFormat::Github => FindingFormat::Github,
+        CheckFormat::Gitlab => FindingFormat::Gitlab,
+        CheckFormat::Junit => FindingFormat::Junit,
     };
     let (checkout, mut bytes) = (find_checkout(&io.cwd), Vec::new());
-    let look = Look {
+    let look = FindingDisplayOptions {
         checkout: checkout.as_ref(),
         quiet,
-        ..Look::default()
+        ..FindingDisplayOptions::default()
     };
     findings::write(
         format,

@@ -2,7 +2,7 @@
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::SilentArgs;
+use crate::cli::flags::IgnoredQuietArgs;
 
 /// Print a shell completion script.
 ///
@@ -16,7 +16,7 @@ pub(in crate::cli) struct CompletionsArgs {
     #[arg(value_enum)]
     pub shell: Shell,
     #[command(flatten)]
-    pub silent: SilentArgs,
+    pub silent: IgnoredQuietArgs,
 }
 
 const EXAMPLES: &str = "\

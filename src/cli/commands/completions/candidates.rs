@@ -11,7 +11,7 @@ use clap_complete::engine::{
     possible_value_candidates,
 };
 
-use crate::analysis::impact::Kind;
+use crate::analysis::impact::ImpactKind;
 use crate::base::config::{GATES, NEWEST_MINOR};
 use crate::base::finding::Severity;
 use crate::base::model::lifecycle::Classification;
@@ -21,7 +21,7 @@ use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::profile_names;
 use crate::cli::repository::ref_names;
 use crate::gardener::provider;
-use crate::output::findings::Format;
+use crate::output::findings::FindingFormat;
 
 /// Attaches candidates to the arguments of `cli`. An option means the same in every subcommand.
 pub(super) fn attach(cli: Command, words: &[OsString], cursor: usize, io: &Io<'_>) -> Command {
@@ -67,7 +67,7 @@ pub(super) fn attach(cli: Command, words: &[OsString], cursor: usize, io: &Io<'_
                 arg.add(ArgValueCompleter::new(revision_completer(io.cwd.clone())))
             }
             Some("deny-impact") => arg.add(fixed_candidates(without_help(
-                ["any"].iter().chain(Kind::CODES).copied(),
+                ["any"].iter().chain(ImpactKind::CODES).copied(),
             ))),
             Some("gardener-version" | "target-gardener") => {
                 arg.add(ArgValueCandidates::new(complete_gardener_versions))
@@ -181,9 +181,9 @@ fn destination_completer(cwd: PathBuf) -> impl Fn(&OsStr) -> Vec<CompletionCandi
             }
             None => filter_by_prefix(
                 possible_value_candidates(
-                    Format::value_variants()
+                    FindingFormat::value_variants()
                         .iter()
-                        .filter_map(Format::to_possible_value),
+                        .filter_map(FindingFormat::to_possible_value),
                 ),
                 &current,
             ),

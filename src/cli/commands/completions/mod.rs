@@ -77,7 +77,7 @@ pub(in crate::cli) fn run(args: &CompletionsArgs, plugin: bool, io: &mut Io<'_>)
 }
 
 /// Prints the candidates if this run is a completion request from a shell or from kubectl.
-pub(in crate::cli) fn answer(
+pub(in crate::cli) fn handle_completion_request(
     args: &[OsString],
     cli: fn() -> Command,
     io: &mut Io<'_>,

@@ -7,14 +7,14 @@ use std::io;
 use clap::{Args, Command, FromArgMatches};
 use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
 
-use crate::analysis::landscape::{Body, Item, Landscape, read};
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, parse_files};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::Sources;
 use crate::cli::Io;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::quoting::is_plain;
 use crate::cli::flags::InputArgs;
-use crate::cli::reader::Reader;
+use crate::cli::reader::InputReader;
 use crate::gardener::matching::NamePattern;
 
 /// Larger files are skipped, because the user is waiting.
@@ -169,15 +169,16 @@ fn load_candidates(
         stderr_terminal: false,
         width: None,
     };
-    let Ok(reader) = Reader::new(&options, &mut io) else {
+    let Ok(reader) = InputReader::new(&options, &mut io) else {
         return Vec::new();
     };
     let mut sources = Sources::default();
     let (inputs, _) = reader.read(&line.profile_paths(paths), &mut sources, &mut io);
-    let files = read(&sources, &inputs);
+    let files = parse_files(&sources, &inputs);
     let landscape = Landscape::new(&files);
     let selected = line.values("profile");
-    let is_selected = |item: &Item<'_>| selected.iter().any(|name| *name == *item.object.meta.name);
+    let is_selected =
+        |item: &DecodedObject<'_>| selected.iter().any(|name| *name == *item.object.meta.name);
     let by_name = landscape.items.iter().any(is_selected);
     let (mut seen, mut candidates) = (HashSet::new(), Vec::new());
     for item in landscape
@@ -186,9 +187,9 @@ fn load_candidates(
         .filter(|item| !by_name || is_selected(item))
     {
         let names = match &item.body {
-            Body::CloudProfile(profile) => list.names(profile),
-            Body::NamespacedCloudProfile(child) => list.names(&child.spec),
-            Body::Shoot(_) => continue,
+            ObjectSpec::CloudProfile(profile) => list.names(profile),
+            ObjectSpec::NamespacedCloudProfile(child) => list.names(&child.spec),
+            ObjectSpec::Shoot(_) => continue,
         };
         for (name, description) in names {
             // Control characters separate candidates in the completion protocols.

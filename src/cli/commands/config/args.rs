@@ -2,7 +2,7 @@
 
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::FileArgs;
+use crate::cli::flags::ConfigFileArgs;
 use crate::cli::settings::args::SettingsArgs;
 
 /// Show the effective configuration.
@@ -27,7 +27,7 @@ pub(in crate::cli) struct ConfigArgs {
     #[command(flatten)]
     pub settings: SettingsArgs,
     #[command(flatten)]
-    pub file: FileArgs,
+    pub file: ConfigFileArgs,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]

@@ -10,10 +10,10 @@ use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::sanitize;
 use crate::base::source::Span;
-use crate::base::yaml::{self, Step};
+use crate::base::yaml::{self, AnnotationStep};
 use crate::cli::settings::args::SettingsArgs;
 use crate::cli::settings::server::{configure_server, selected_release};
-use crate::cli::settings::{self, Found};
+use crate::cli::settings::{self, LoadedConfig};
 use crate::cli::{CliResult, Exit, Io};
 use crate::output::views::config::{self as view, Origin};
 
@@ -21,7 +21,7 @@ use args::{ConfigArgs, ConfigFormat};
 
 pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     let (args, file, format, quiet) = (&args.settings, &args.file, args.format, args.quiet);
-    let config = settings::find(file, io)?;
+    let config = settings::load_config(file, io)?;
     let config = config.as_ref();
     let (gates, warnings) = configure_server(
         &args.gates,
@@ -49,14 +49,14 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
         !args.select.is_empty(),
     );
     effective.add_severities(&rules.severity, &args.severity);
-    let deny = settings::deny(args, config);
+    let deny = settings::failing_severity(args, config);
     effective.add_value(
         "deny",
         json!(deny.as_str()),
         args.deny.map(|_| "--deny"),
         file.and_then(|file| file.deny.map(|deny| deny.span)),
     );
-    let level = settings::level(args, config);
+    let level = settings::minimum_severity(args, config);
     effective.add_value(
         "level",
         json!(level.as_str()),
@@ -70,8 +70,8 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     match format {
         ConfigFormat::Yaml => print(&effective, quiet, io),
         ConfigFormat::Json => {
-            let file = effective.config.map(Found::name);
-            io.json(&view::json(file, &effective.map, &effective.origins))?;
+            let file = effective.config.map(LoadedConfig::name);
+            io.print_json(&view::json(file, &effective.map, &effective.origins))?;
             Ok(Exit::Success)
         }
     }
@@ -88,7 +88,7 @@ fn print(effective: &EffectiveSettings<'_>, quiet: bool, io: &mut Io<'_>) -> Cli
             writeln!(
                 io.stdout,
                 "# Effective settings from {} and flags. Paths are relative to that file.",
-                sanitize::line(config.name())
+                sanitize::escape_line(config.name())
             )?;
         }
         None => writeln!(
@@ -96,7 +96,7 @@ fn print(effective: &EffectiveSettings<'_>, quiet: bool, io: &mut Io<'_>) -> Cli
             "# No configuration file is in use. Run `cpcap init` to create one."
         )?,
     }
-    let comments: Vec<(Vec<Step>, String)> = effective
+    let comments: Vec<(Vec<AnnotationStep>, String)> = effective
         .origins
         .iter()
         .map(|(path, origin)| (path.clone(), effective.comment(path, origin)))
@@ -106,15 +106,15 @@ fn print(effective: &EffectiveSettings<'_>, quiet: bool, io: &mut Io<'_>) -> Cli
     Ok(Exit::Success)
 }
 
-fn key(name: &str) -> Step {
-    Step::Key(name.to_owned())
+fn key(name: &str) -> AnnotationStep {
+    AnnotationStep::Key(name.to_owned())
 }
 
 /// Collects the effective settings and their sources.
 struct EffectiveSettings<'f> {
-    config: Option<&'f Found>,
+    config: Option<&'f LoadedConfig>,
     map: Map<String, Json>,
-    origins: Vec<(Vec<Step>, Origin)>,
+    origins: Vec<(Vec<AnnotationStep>, Origin)>,
     /// The Gardener minor version that provides the defaults.
     minor: u64,
 }
@@ -179,7 +179,7 @@ impl EffectiveSettings<'_> {
                 );
             }
         }
-        let flag = args.provider.chosen().map(|_| "--provider-rules");
+        let flag = args.provider.rules().map(|_| "--provider-rules");
         let span = file.and_then(|file| file.provider_rules.as_ref().map(|rules| rules.span));
         self.add_value(
             "provider-rules",
@@ -245,12 +245,12 @@ impl EffectiveSettings<'_> {
         }
     }
 
-    fn comment(&self, path: &[Step], origin: &Origin) -> String {
+    fn comment(&self, path: &[AnnotationStep], origin: &Origin) -> String {
         match origin {
             Origin::Flag { flag } => flag.clone(),
             Origin::File { line, column } => format!(
                 "{}:{line}:{column}",
-                sanitize::line(self.config.map_or(NAME, Found::name))
+                sanitize::escape_line(self.config.map_or(NAME, LoadedConfig::name))
             ),
             Origin::Default if path.first() == Some(&key("feature-gates")) => {
                 format!("default in Gardener 1.{}", self.minor)
@@ -259,7 +259,7 @@ impl EffectiveSettings<'_> {
         }
     }
 
-    fn record_origin(&mut self, path: Vec<Step>, origin: Origin) {
+    fn record_origin(&mut self, path: Vec<AnnotationStep>, origin: Origin) {
         self.origins.push((path, origin));
     }
 
@@ -320,7 +320,7 @@ impl EffectiveSettings<'_> {
             return;
         }
         for (index, (_, origin)) in all.iter().enumerate() {
-            self.record_origin(vec![key(name), Step::Item(index)], origin.clone());
+            self.record_origin(vec![key(name), AnnotationStep::Item(index)], origin.clone());
         }
         self.map.insert(
             name.to_owned(),
@@ -417,7 +417,7 @@ impl EffectiveSettings<'_> {
             }
             if let Some(first) = path_override.paths.first() {
                 self.record_origin(
-                    vec![key("overrides"), Step::Item(index)],
+                    vec![key("overrides"), AnnotationStep::Item(index)],
                     self.origin(None, Some(first.span)),
                 );
             }

@@ -4,13 +4,13 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 
-use crate::analysis::impact::{Impact, Kind};
+use crate::analysis::impact::{Impact, ImpactKind};
 use crate::base::model::time::Time;
 use crate::cli::flags::{ApplyArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
 use crate::cli::settings::args::GateArgs;
-use crate::cli::values::{self, When};
-use crate::output::pages::{Compared, Sides};
-use crate::output::views::diff::Extent;
+use crate::cli::values::{self, TimeArg};
+use crate::output::pages::{ComparedInputs, ComparisonInfo};
+use crate::output::views::diff::ReportExtent;
 
 /// The default for `--max-impacts`.
 const MAX_IMPACTS: usize = 100;
@@ -72,7 +72,7 @@ pub(in crate::cli) struct DiffArgs {
 
     /// Also fail on this kind of impact, or `any`.
     #[arg(long, value_name = "KIND", value_delimiter = ',', value_parser = parse_impact_kind, help_heading = "Rules")]
-    pub deny_impact: Vec<Denied>,
+    pub deny_impact: Vec<DeniedImpact>,
     /// Also fail if the verdict is unknown.
     ///
     /// This happens, for example, when a profile or its Shoots are missing from the input.
@@ -83,8 +83,8 @@ pub(in crate::cli) struct DiffArgs {
     ///
     /// Takes a date (2027-01-31), an RFC 3339 timestamp, or a duration from now (90d). [default:
     /// now]
-    #[arg(long, visible_alias = "now", value_name = "TIME", value_parser = values::time, help_heading = "Server")]
-    pub against_now: Option<When>,
+    #[arg(long, visible_alias = "now", value_name = "TIME", value_parser = values::parse_time, help_heading = "Server")]
+    pub against_now: Option<TimeArg>,
     #[command(flatten)]
     pub gates: GateArgs,
     #[command(flatten)]
@@ -93,12 +93,12 @@ pub(in crate::cli) struct DiffArgs {
 
 impl DiffArgs {
     /// Whether each side is a file, and not a directory or a revision.
-    pub fn of_files(&self, cwd: &Path) -> bool {
+    pub fn compares_files(&self, cwd: &Path) -> bool {
         self.git.is_none() && self.paths.iter().all(|path| !cwd.join(path).is_dir())
     }
 
     /// Describes the two sides and the reference time for the HTML report.
-    pub fn compared(&self, now: Time) -> Compared {
+    pub fn compared(&self, now: Time) -> ComparisonInfo {
         let names = |paths: &[PathBuf]| -> Vec<String> {
             paths
                 .iter()
@@ -106,10 +106,10 @@ impl DiffArgs {
                 .collect()
         };
         let paths = names(&self.paths);
-        Compared {
+        ComparisonInfo {
             sides: match &self.git {
-                Some(range) => Sides::Git(range.clone(), paths),
-                None => Sides::Paths(paths),
+                Some(range) => ComparedInputs::Git(range.clone(), paths),
+                None => ComparedInputs::Paths(paths),
             },
             now,
             is_named: self.against_now.is_some(),
@@ -117,9 +117,9 @@ impl DiffArgs {
     }
 
     /// Returns the truncation limits of the human format.
-    pub fn extent(&self) -> Extent {
+    pub fn extent(&self) -> ReportExtent {
         let default = if self.expand { 0 } else { MAX_IMPACTS };
-        Extent {
+        ReportExtent {
             expand: self.expand,
             max_impacts: match self.max_impacts.unwrap_or(default) {
                 0 => usize::MAX,
@@ -154,31 +154,31 @@ Examples:
 
 /// Kinds of impact that fail a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::cli) enum Denied {
+pub(in crate::cli) enum DeniedImpact {
     Any,
-    One(Kind),
+    One(ImpactKind),
 }
 
-impl Denied {
+impl DeniedImpact {
     /// Whether `impact` is denied. One impact can count as several kinds: a removal that
     /// invalidates worker pools is both `impossible` and `removed`.
     pub fn covers(self, impact: &Impact<'_>) -> bool {
         self == Self::Any
             || self == Self::One(impact.kind())
-            || self == Self::One(Kind::Removed) && impact.is_gone()
-            || self == Self::One(Kind::NoArtifact) && impact.missing().is_some()
+            || self == Self::One(ImpactKind::Removed) && impact.is_gone()
+            || self == Self::One(ImpactKind::NoArtifact) && impact.missing().is_some()
     }
 }
 
-fn parse_impact_kind(text: &str) -> Result<Denied, values::ValueError> {
+fn parse_impact_kind(text: &str) -> Result<DeniedImpact, values::ValueError> {
     if text == "any" {
-        return Ok(Denied::Any);
+        return Ok(DeniedImpact::Any);
     }
-    let known = || Kind::ALL.iter().map(Kind::code);
-    Kind::ALL
+    let known = || ImpactKind::ALL.iter().map(ImpactKind::code);
+    ImpactKind::ALL
         .into_iter()
         .find(|kind| kind.code() == text)
-        .map(Denied::One)
+        .map(DeniedImpact::One)
         .ok_or_else(|| values::ValueError::unknown("kind of impact", text, known().chain(["any"])))
 }
 

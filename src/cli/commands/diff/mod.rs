@@ -6,26 +6,26 @@ mod revisions;
 use std::collections::BTreeSet;
 use std::io;
 
-use crate::analysis::impact::Kind;
-use crate::analysis::landscape::read;
+use crate::analysis::impact::ImpactKind;
+use crate::analysis::landscape::parse_files;
 use crate::base::model::time::Time;
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::Sources;
 use crate::cli::landscapes::{LandscapeManifests, for_each_landscape, require_one_landscape};
-use crate::cli::reader::Reader;
-use crate::cli::values::When;
+use crate::cli::reader::InputReader;
+use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
-use crate::ops::diff::{Diff, Revisions, State, Verdict, Why, diff};
+use crate::ops::diff::{ChangeState, ChangeVerdict, Diff, OpenReason, Revisions, diff};
 use crate::ops::maintain;
 use crate::output::pages;
-use crate::output::views::diff::{ChangeReport, End, View, json, markdown};
+use crate::output::views::diff::{ChangeReport, DiffOutcome, DiffView, json, markdown};
 
 use args::{DiffArgs, DiffFormat};
 use revisions::DiffInputs;
 
 pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
-    let reader = Reader::new(&args.input, io)?;
-    let now = When::or_now(args.against_now, io.now);
+    let reader = InputReader::new(&args.input, io)?;
+    let now = TimeArg::or_now(args.against_now, io.now);
     let mut inputs = DiffInputs::load(args, &reader, io)?;
     let names = inputs.landscapes.iter().map(LandscapeManifests::name);
     if matches!(args.format, DiffFormat::Json | DiffFormat::Html) {
@@ -48,7 +48,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
                 true => landscape.additional_context(&inputs.context, &sources),
                 false => inputs.context.clone(),
             };
-            let settings = reader.for_landscape(landscape.name()).server(
+            let settings = reader.for_landscape(landscape.name()).server_settings(
                 &args.gates,
                 &args.provider,
                 now,
@@ -57,10 +57,10 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
             )?;
             let revisions = Revisions {
                 sources: &sources,
-                old: read(&sources, &landscape.old),
-                new: read(&sources, &landscape.new),
-                context: read(&sources, &context),
-                are_files: args.of_files(&io.cwd),
+                old: parse_files(&sources, &landscape.old),
+                new: parse_files(&sources, &landscape.new),
+                context: parse_files(&sources, &context),
+                are_files: args.compares_files(&io.cwd),
                 asked: inputs.selected.clone(),
             };
             let lacks_separator =
@@ -88,56 +88,59 @@ fn report(
         ));
     }
     let impacts = diff.objects.iter().flat_map(|object| &object.impacts);
-    let denied: BTreeSet<Kind> = impacts
+    let denied: BTreeSet<ImpactKind> = impacts
         .filter(|impact| args.deny_impact.iter().any(|denied| denied.covers(impact)))
         .map(|impact| match impact.missing() {
             // A maintenance update to a version without an artifact also matches `noArtifact`.
             Some(_)
                 if args
                     .deny_impact
-                    .contains(&args::Denied::One(Kind::NoArtifact)) =>
+                    .contains(&args::DeniedImpact::One(ImpactKind::NoArtifact)) =>
             {
-                Kind::NoArtifact
+                ImpactKind::NoArtifact
             }
             _ => impact.kind(),
         })
         .collect_ordered();
     let verdict = diff.verdict();
     let (end, exit) = if !is_complete || !diff.unreadable.is_empty() {
-        (End::Failed, Exit::Failure)
+        (DiffOutcome::Failed, Exit::Failure)
     } else if diff
         .open
         .iter()
-        .any(|open| matches!(open.why, Why::Pairing(_)))
+        .any(|open| matches!(open.why, OpenReason::Pairing(_)))
     {
-        (End::Unpaired, Exit::Failure)
-    } else if verdict == Verdict::Refused
+        (DiffOutcome::Unpaired, Exit::Failure)
+    } else if verdict == ChangeVerdict::Refused
         || !denied.is_empty()
-        || verdict == Verdict::NotKnown && args.deny_unchecked
+        || verdict == ChangeVerdict::NotKnown && args.deny_unchecked
     {
-        (End::Denied, Exit::Findings)
+        (DiffOutcome::Denied, Exit::Findings)
     } else {
-        (End::Fine, Exit::Success)
+        (DiffOutcome::Fine, Exit::Success)
     };
-    View::with(diff, &denied, end, sources, |view| {
+    DiffView::with(diff, &denied, end, sources, |view| {
         print(args, view, now, io)
     })?;
     Ok(exit)
 }
 
-fn print(args: &DiffArgs, view: View<'_>, now: Time, io: &mut Io<'_>) -> io::Result<()> {
+fn print(args: &DiffArgs, view: DiffView<'_>, now: Time, io: &mut Io<'_>) -> io::Result<()> {
     let quiet = args.display.quiet;
     let text = match args.format {
-        DiffFormat::Human => io.page(view.text(args.extent()), quiet, args.display.color),
+        DiffFormat::Human => io.render(view.text(args.extent()), quiet, args.display.color),
         DiffFormat::Markdown => markdown(view),
         DiffFormat::Html => {
             let report = ChangeReport::new(view, args.expand);
-            let calendar =
-                |profile| maintain::calendar(profile, now, (Time::MIN, Time::MAX), view.sources);
+            let calendar = |profile| {
+                maintain::build_calendar(profile, now, (Time::MIN, Time::MAX), view.sources)
+            };
             let calendars = view.objects.iter().filter_map(|object| {
                 // Inherited changes are already in the parent's calendar.
-                let [old, new] = object.profiles.filter(|_| object.state != State::Same)?;
-                maintain::compare(calendar(old), calendar(new))
+                let [old, new] = object
+                    .profiles
+                    .filter(|_| object.state != ChangeState::Same)?;
+                maintain::compare_calendars(calendar(old), calendar(new))
             });
             pages::diff(
                 &report,
@@ -147,7 +150,7 @@ fn print(args: &DiffArgs, view: View<'_>, now: Time, io: &mut Io<'_>) -> io::Res
                 quiet,
             )
         }
-        DiffFormat::Json => return io.json(&json(view)),
+        DiffFormat::Json => return io.print_json(&json(view)),
     };
     io.stdout.write_all(text.as_bytes())
 }

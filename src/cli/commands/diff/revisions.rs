@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::base::source::{FileId, Sources};
 use crate::cli::commands::diff::args::DiffArgs;
-use crate::cli::inputs::Failure;
+use crate::cli::inputs::UnreadablePath;
 use crate::cli::landscapes::{LandscapeManifests, Workspace};
-use crate::cli::paths::normal;
-use crate::cli::reader::Reader;
+use crate::cli::paths::normalize_path;
+use crate::cli::reader::InputReader;
 use crate::cli::repository::{Commit, FileTree, Repository};
 use crate::cli::{CliError, CliResult, Io, input_errors};
 
@@ -17,24 +17,24 @@ use crate::cli::{CliError, CliResult, Io, input_errors};
 pub(super) struct DiffInputs {
     pub sources: Sources,
     pub landscapes: Vec<LandscapeManifests>,
-    pub context: Vec<Input>,
+    pub context: Vec<InputFile>,
     /// The files to compare. `None` means all.
     pub selected: Option<BTreeSet<FileId>>,
     /// The context paths that could not be read.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<UnreadablePath>,
 }
 
 impl DiffInputs {
-    pub fn load(args: &DiffArgs, reader: &Reader<'_>, io: &mut Io<'_>) -> CliResult<Self> {
+    pub fn load(args: &DiffArgs, reader: &InputReader<'_>, io: &mut Io<'_>) -> CliResult<Self> {
         let mut inputs = Self::default();
         // Configured context is read from the revision if it exists there; `--with` always from disk.
-        let mut with = reader.with_of_file(&io.cwd);
+        let mut with = reader.configured_context_paths(&io.cwd);
         match &args.git {
             Some(range) => inputs.load_git(range, &args.paths, &mut with, reader, io)?,
             None => inputs.load_paths(&args.paths, reader, io)?,
         }
         with.extend_from_slice(&args.context.with);
-        let (context, failures) = reader.context(&with, &mut inputs.sources, io);
+        let (context, failures) = reader.read_context(&with, &mut inputs.sources, io);
         inputs.context.extend(context);
         Ok(Self { failures, ..inputs })
     }
@@ -44,7 +44,7 @@ impl DiffInputs {
         range: &str,
         paths: &[PathBuf],
         with: &mut Vec<PathBuf>,
-        reader: &Reader<'_>,
+        reader: &InputReader<'_>,
         io: &Io<'_>,
     ) -> CliResult<()> {
         let repository = Repository::discover(&io.cwd)?;
@@ -63,7 +63,7 @@ impl DiffInputs {
         let mut selected = Vec::new();
         for path in paths {
             let shown = path.display().to_string();
-            let Some(path) = new.relative_path(&normal(&io.cwd.join(path))) else {
+            let Some(path) = new.relative_path(&normalize_path(&io.cwd.join(path))) else {
                 return Err(CliError::usage(format!(
                     "{shown} is outside the repository"
                 )));
@@ -104,7 +104,7 @@ impl DiffInputs {
             }
         }
         if let Some(files) = self.selected.as_ref().filter(|files| !files.is_empty()) {
-            let is_selected = |input: &Input| files.contains(&input.file);
+            let is_selected = |input: &InputFile| files.contains(&input.file);
             self.landscapes.retain(|landscape| {
                 !landscape.gaps.is_empty()
                     || landscape.old.iter().chain(&landscape.new).any(is_selected)
@@ -116,7 +116,7 @@ impl DiffInputs {
     fn load_paths(
         &mut self,
         paths: &[PathBuf],
-        reader: &Reader<'_>,
+        reader: &InputReader<'_>,
         io: &mut Io<'_>,
     ) -> CliResult<()> {
         let [old, new] = paths else {
@@ -125,7 +125,7 @@ impl DiffInputs {
             ));
         };
         let (options, cwd) = (reader.options(), io.cwd.clone());
-        let roots = [old, new].map(|path| normal(&cwd.join(path)));
+        let roots = [old, new].map(|path| normalize_path(&cwd.join(path)));
         let trees = roots
             .iter()
             .all(|root| root.is_dir())

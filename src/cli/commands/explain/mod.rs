@@ -4,11 +4,11 @@
 pub(in crate::cli) mod args;
 
 use crate::check::rules;
-use crate::check::rules::meant::did_you_mean;
-use crate::cli::commands::rules::args::{RulesArgs, TableFormat};
+use crate::check::rules::suggestions::did_you_mean;
+use crate::cli::commands::rules::args::{RulesArgs, RulesFormat};
 use crate::cli::{CliError, CliResult, Exit, Io};
-use crate::output::wrap::{Long, wrap};
-use crate::output::{Color, Document, Look, Span, Style};
+use crate::output::wrap::{LongWordPolicy, wrap};
+use crate::output::{Color, Document, StyledText, TerminalOptions, TextStyle};
 
 use args::ExplainArgs;
 
@@ -22,7 +22,7 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
             // Groups have no documentation, so list their rules instead.
             let group = RulesArgs {
                 rules: vec![name.to_owned()],
-                format: TableFormat::default(),
+                format: RulesFormat::default(),
                 display: args.display,
             };
             return super::rules::run(&group, io);
@@ -36,7 +36,7 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
     };
     let color = io.color(io.stdout_terminal, args.display.color);
     if args.display.quiet {
-        let summary = Document::of_line([rule.summary]).text(io.look(color));
+        let summary = Document::from_line([rule.summary]).text(io.render_options(color));
         io.stdout.write_all(summary.as_bytes())?;
         return Ok(Exit::Success);
     }
@@ -44,7 +44,7 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
         io.stdout.write_all(rule.docs.as_bytes())?;
         return Ok(Exit::Success);
     }
-    let width = io.look(color).width.min(MAX_WIDTH);
+    let width = io.render_options(color).width.min(MAX_WIDTH);
     for block in parse_blocks(rule.docs) {
         match block {
             MarkdownBlock::Code(lines) => io.stdout.write_all(lines.as_bytes())?,
@@ -52,7 +52,7 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
             MarkdownBlock::Fence(_) => {}
             MarkdownBlock::Text(text) if color => {
                 let text = strip_link_targets(&text);
-                let look = Look { width, color };
+                let look = TerminalOptions { width, color };
                 io.stdout
                     .write_all(format_block(&text).text(look).as_bytes())?;
             }
@@ -60,7 +60,10 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
                 let text = strip_link_targets(&text);
                 let item = text.starts_with("- ");
                 let rest = width - if item { LIST_INDENT.len() } else { 0 };
-                for (index, line) in wrap(&text, width, rest, Long::RunsOver).iter().enumerate() {
+                for (index, line) in wrap(&text, width, rest, LongWordPolicy::RunsOver)
+                    .iter()
+                    .enumerate()
+                {
                     let indent = if item && index > 0 { LIST_INDENT } else { "" };
                     writeln!(io.stdout, "{indent}{line}")?;
                 }
@@ -112,7 +115,7 @@ fn strip_link_targets(text: &str) -> String {
 }
 
 /// Converts code spans and bold text into styled spans.
-fn parse_inline(text: &str) -> Vec<Span> {
+fn parse_inline(text: &str) -> Vec<StyledText> {
     let mut spans = Vec::new();
     let mut rest = text;
     while let Some(start) = rest.find(['`', '*']) {
@@ -121,20 +124,23 @@ fn parse_inline(text: &str) -> Vec<Span> {
         let mark = &marked[..marked.len() - marked.trim_start_matches(sign).len()];
         let inside = &marked[mark.len()..];
         let style = match mark {
-            "**" => Style::BOLD,
-            _ => Style::new(Color::Cyan),
+            "**" => TextStyle::BOLD,
+            _ => TextStyle::new(Color::Cyan),
         };
         let end = inside.find(mark).filter(|_| mark != "*");
         let (shown, style, next) = match end {
             Some(end) if sign == "`" && mark.len() > 1 => (inside[..end].trim(), style, end),
             Some(end) => (&inside[..end], style, end),
             // An unmatched marker is literal text.
-            None => (mark, Style::PLAIN, 0),
+            None => (mark, TextStyle::PLAIN, 0),
         };
-        spans.extend([Span::new(before, Style::PLAIN), Span::new(shown, style)]);
+        spans.extend([
+            StyledText::new(before, TextStyle::PLAIN),
+            StyledText::new(shown, style),
+        ]);
         rest = &inside[next + end.map_or(0, |_| mark.len())..];
     }
-    spans.push(Span::new(rest, Style::PLAIN));
+    spans.push(StyledText::new(rest, TextStyle::PLAIN));
     spans
 }
 
@@ -171,11 +177,11 @@ fn parse_blocks(page: &str) -> Vec<MarkdownBlock<'_>> {
 #[cfg(test)]
 mod tests {
     use super::format_block;
-    use crate::output::Look;
+    use crate::output::TerminalOptions;
 
     fn render(text: &str) -> String {
         let (width, color) = (30, true);
-        format_block(text).text(Look { width, color })
+        format_block(text).text(TerminalOptions { width, color })
     }
 
     #[test]

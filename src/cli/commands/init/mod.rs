@@ -19,7 +19,7 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
     text.extend(proposal.iter().map(|section| {
         format!("\n# Proposed from the charts and overlays in this directory.\n{section}")
     }));
-    match disk::create(&io.cwd.join(NAME), text.as_bytes()) {
+    match disk::create_new(&io.cwd.join(NAME), text.as_bytes()) {
         Ok(()) => {}
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             return Err(CliError::usage(format!(
@@ -29,7 +29,7 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         Err(error) => {
             return Err(CliError::usage(format!(
                 "cannot write {NAME}: {}",
-                disk::reason(&error)
+                disk::describe_io_error(&error)
             )));
         }
     }

@@ -91,7 +91,8 @@ pub(in crate::cli) struct LintArgs {
     /// API operation to simulate.
     ///
     /// `create` first drops inactive versions. `update` assumes that every object exists already. By
-    /// default, profiles and exported Shoots exist, and other Shoots are new.
+    /// default, profiles and Shoots exported from a cluster are treated as existing, and other
+    /// Shoots as new.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.
@@ -102,7 +103,7 @@ pub(in crate::cli) struct LintArgs {
     pub target_kubernetes: Option<u64>,
     /// Report what a Gardener upgrade would break.
     ///
-    /// Adds the findings that this release has and the current one (--gardener-version) does not.
+    /// Also reports the findings that would appear after upgrading from --gardener-version.
     #[arg(
         long,
         value_name = "VERSION",

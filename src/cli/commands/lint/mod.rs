@@ -6,16 +6,16 @@ mod upgrade;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::Input;
+use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
 use crate::base::source::Sources;
 use crate::base::yaml;
 use crate::check::apply::lint_applied;
-use crate::check::fix::Job;
-use crate::check::lint::Outcome;
-use crate::cli::destination::{Destination, destinations, find_checkout};
+use crate::check::fix::FixJob;
+use crate::check::lint::LintOutcome;
+use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
 use crate::cli::flags::OperationArg;
 
 use crate::cli::landscapes::require_one_landscape;
@@ -24,12 +24,12 @@ use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{
     CliError, CliResult, Exit, Io, baseline, disk, fixes, input_errors, memory, settings,
 };
-use crate::output::findings::{self, Format, Look};
+use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
 
 use args::LintArgs;
 
 pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
-    let destinations = destinations(&args.format, args.output.clone(), io)?;
+    let destinations = resolve_destinations(&args.format, args.output.clone(), io)?;
     validate_statistics_format(args, &destinations)?;
     let request = InputRequest {
         profiles: &args.profile.profiles,
@@ -59,14 +59,14 @@ fn execute(
     }
     let loaded = &landscapes[0];
     let sources = &loaded.sources;
-    let (rule_args, found) = (&args.settings, loaded.reader.found());
+    let (rule_args, found) = (&args.settings, loaded.reader.config());
     reject_overwriting_inputs(args, loaded, destinations, &io.cwd)?;
     if args.fix {
         loaded.selection.require_whole_files()?;
     }
     loaded.selection.warn_about_shared_file(io);
 
-    let deny = settings::deny(rule_args, found);
+    let deny = settings::failing_severity(rule_args, found);
     let mut outcome = lint_landscapes(args, landscapes, io)?;
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
@@ -93,7 +93,7 @@ fn execute(
     Ok(if is_ambiguous { Exit::Failure } else { exit })
 }
 
-fn exit_code(outcome: &Outcome, deny: Severity) -> Exit {
+fn exit_code(outcome: &LintOutcome, deny: Severity) -> Exit {
     if outcome
         .findings
         .iter()
@@ -110,16 +110,16 @@ fn apply_fixes(
     args: &LintArgs,
     destinations: &[Destination],
     loaded: &LoadedInputs<'_>,
-    outcome: Outcome,
+    outcome: LintOutcome,
     io: &mut Io<'_>,
 ) -> CliResult {
     let sources = &loaded.sources;
-    let deny = settings::deny(&args.settings, loaded.reader.found());
-    let job = Job {
+    let deny = settings::failing_severity(&args.settings, loaded.reader.config());
+    let job = FixJob {
         judged: &loaded.primary,
         context: &loaded.context,
         old: &loaded.old,
-        files: &fixes::changeable(&loaded.primary, &loaded.old, sources),
+        files: &fixes::fixable_files(&loaded.primary, &loaded.old, sources),
         settings: &lint_settings(args, loaded),
         with_unsafe: args.unsafe_fixes,
     };
@@ -127,7 +127,7 @@ fn apply_fixes(
     let mut fixed = fixes::run(sources, outcome, job);
     if args.diff {
         let color = io.color(io.stdout_terminal, args.display.color);
-        let has_changes = fixes::diff(sources, &fixed, color, io)?;
+        let has_changes = fixes::print_fix_diffs(sources, &fixed, color, io)?;
         if !args.display.quiet {
             drop(writeln!(
                 io.stderr,
@@ -141,7 +141,7 @@ fn apply_fixes(
             exit_without_fixes
         });
     }
-    let written = fixes::write(sources, &mut fixed, loaded.stdin, job, io)?;
+    let written = fixes::write_fixed_files(sources, &mut fixed, loaded.stdin, job, io)?;
     fixed.outcome.trace_rendered(&fixed.sources);
     // When fixing stdin, stdout carries the fixed manifest.
     let stream = if loaded.stdin.is_some() {
@@ -167,7 +167,7 @@ fn apply_fixes(
 fn lint_settings(args: &LintArgs, loaded: &LoadedInputs<'_>) -> Settings {
     Settings {
         operation: args.operation.unwrap_or_default().into(),
-        preview: args.preview.chosen(),
+        preview: args.preview.enabled(),
         ..loaded.settings.clone()
     }
 }
@@ -177,7 +177,7 @@ fn lint_landscapes(
     args: &LintArgs,
     landscapes: &[LoadedInputs<'_>],
     io: &mut Io<'_>,
-) -> CliResult<Outcome> {
+) -> CliResult<LintOutcome> {
     let mut outcomes = landscapes.iter().map(|loaded| {
         let settings = lint_settings(args, loaded);
         let outcome = lint_applied(
@@ -208,23 +208,32 @@ enum FindingsStream {
 fn write_baseline(
     args: &LintArgs,
     landscapes: &[LoadedInputs<'_>],
-    outcome: &Outcome,
+    outcome: &LintOutcome,
     io: &mut Io<'_>,
 ) -> CliResult {
     let loaded = &landscapes[0];
-    let path = baseline::path(&args.settings, loaded.reader.found(), &io.cwd).ok_or_else(|| {
-        CliError::usage("--write-baseline requires --baseline FILE, or `baseline` in .cpcap.yaml")
-    })?;
+    let path = baseline::configured_path(&args.settings, loaded.reader.config(), &io.cwd)
+        .ok_or_else(|| {
+            CliError::usage(
+                "--write-baseline requires --baseline FILE, or `baseline` in .cpcap.yaml",
+            )
+        })?;
     if !loaded.failures.is_empty() {
         return Ok(Exit::Failure);
     }
     let name = path.display().to_string();
-    let inputs: Vec<Input> = landscapes.iter().flat_map(LoadedInputs::all).collect();
+    let inputs: Vec<InputFile> = landscapes.iter().flat_map(LoadedInputs::all).collect();
     baseline::save(&path, &outcome.findings, &inputs, &loaded.sources, &io.cwd).map_err(
-        |error| CliError::operation(disk::unwritable(&name, &io.cwd.join(&path), &error)),
+        |error| {
+            CliError::operation(disk::describe_write_error(
+                &name,
+                &io.cwd.join(&path),
+                &error,
+            ))
+        },
     )?;
     if !args.display.quiet {
-        let count = messages::count(outcome.findings.len(), "finding");
+        let count = messages::pluralize(outcome.findings.len(), "finding");
         drop(writeln!(io.stderr, "wrote {count} to {name}"));
     }
     Ok(Exit::Success)
@@ -232,8 +241,12 @@ fn write_baseline(
 
 /// Only the human and JSON formats can show `--statistics`.
 fn validate_statistics_format(args: &LintArgs, destinations: &[Destination]) -> CliResult<()> {
-    let supports_statistics =
-        |destination: &Destination| matches!(destination.format, Format::Human | Format::Json);
+    let supports_statistics = |destination: &Destination| {
+        matches!(
+            destination.format,
+            FindingFormat::Human | FindingFormat::Json
+        )
+    };
     if args.statistics && !destinations.iter().all(supports_statistics) {
         return Err(CliError::Usage(
             "--statistics requires the human or json format".to_owned(),
@@ -249,8 +262,8 @@ fn reject_overwriting_inputs(
     destinations: &[Destination],
     cwd: &Path,
 ) -> CliResult<()> {
-    let (rule_args, found) = (&args.settings, loaded.reader.found());
-    let baseline = baseline::path(rule_args, found, cwd);
+    let (rule_args, found) = (&args.settings, loaded.reader.config());
+    let baseline = baseline::configured_path(rule_args, found, cwd);
     let config = found.map(|found| PathBuf::from(found.name()));
     let read: Vec<&PathBuf> = args
         .paths
@@ -322,7 +335,7 @@ fn write_findings(
     args: &LintArgs,
     deny: Severity,
     destinations: &[Destination],
-    (outcome, sources): (&Outcome, &Sources),
+    (outcome, sources): (&LintOutcome, &Sources),
     stream: FindingsStream,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
@@ -337,7 +350,7 @@ fn write_findings(
     );
     let width = io.columns();
     let checkout = find_checkout(&io.cwd);
-    let look = |terminal: bool, color: bool| Look {
+    let look = |terminal: bool, color: bool| FindingDisplayOptions {
         color,
         width,
         max_findings: if args.max_findings == 0 {
@@ -354,7 +367,7 @@ fn write_findings(
     };
     if destinations
         .iter()
-        .any(|destination| destination.format == Format::Sarif)
+        .any(|destination| destination.format == FindingFormat::Sarif)
         && let Some(warning) = findings::sarif_truncation_warning(outcome)
     {
         io.complain(&warning);
@@ -373,7 +386,11 @@ fn write_findings(
             &io.cwd.join(path),
         ) {
             let name = path.display().to_string();
-            io.complain(&disk::unwritable(&name, &io.cwd.join(path), &error));
+            io.complain(&disk::describe_write_error(
+                &name,
+                &io.cwd.join(path),
+                &error,
+            ));
             written = false;
         }
     }
@@ -399,7 +416,7 @@ fn write_findings(
         && (io.env)("GITHUB_ACTIONS").is_some_and(|value| !value.is_empty() && value != "false")
     {
         findings::write(
-            Format::Github,
+            FindingFormat::Github,
             outcome,
             sources,
             look(false, color_in_files),
@@ -407,13 +424,13 @@ fn write_findings(
         )?;
     }
     if args.verbose {
-        drop(findings::details(outcome, sources, io.stderr));
+        drop(findings::write_details(outcome, sources, io.stderr));
     }
     // Only the human format includes the summary on stdout.
     if !args.display.quiet
-        && destinations
-            .iter()
-            .all(|destination| destination.format != Format::Human || destination.file.is_some())
+        && destinations.iter().all(|destination| {
+            destination.format != FindingFormat::Human || destination.file.is_some()
+        })
     {
         drop(writeln!(
             io.stderr,
@@ -425,13 +442,13 @@ fn write_findings(
 }
 
 fn write_file(
-    format: Format,
-    outcome: &Outcome,
+    format: FindingFormat,
+    outcome: &LintOutcome,
     sources: &Sources,
-    look: Look<'_>,
+    look: FindingDisplayOptions<'_>,
     path: &Path,
 ) -> io::Result<()> {
     let mut bytes = Vec::new();
     findings::write(format, outcome, sources, look, &mut bytes)?;
-    disk::write(path, &bytes)
+    disk::write_output(path, &bytes)
 }

@@ -3,18 +3,18 @@
 use super::args::LintArgs;
 use crate::base::config::Settings;
 use crate::check::apply::lint_applied;
-use crate::check::lint::{Outcome, sort_findings, take_upgrade_findings};
+use crate::check::lint::{LintOutcome, sort_findings, take_upgrade_findings};
 use crate::cli::runner::LoadedInputs;
 use crate::cli::{CliError, CliResult, Io, progress};
 
 /// Lints a landscape again for the target release, if any, and adds the new findings to `outcome`.
 pub(super) fn add_upgrade_findings(
-    mut outcome: Outcome,
+    mut outcome: LintOutcome,
     args: &LintArgs,
     loaded: &LoadedInputs<'_>,
     mut settings: Settings,
     io: &mut Io<'_>,
-) -> CliResult<Outcome> {
+) -> CliResult<LintOutcome> {
     let Some(target) = args.target_gardener else {
         return Ok(outcome);
     };
@@ -30,7 +30,7 @@ pub(super) fn add_upgrade_findings(
     let inputs = [&loaded.primary[..], &loaded.context[..]].concat();
     settings.gates = loaded
         .reader
-        .server(
+        .server_settings(
             &flags,
             &args.settings.provider,
             settings.now,

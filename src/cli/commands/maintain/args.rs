@@ -6,7 +6,7 @@ use clap::{Args, ValueEnum};
 
 use crate::cli::flags::{ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs};
 use crate::cli::settings::args::ReleaseArgs;
-use crate::cli::values::{self, When};
+use crate::cli::values::{self, TimeArg};
 
 /// Simulate automatic and forced Shoot upgrades.
 ///
@@ -31,18 +31,18 @@ pub(in crate::cli) struct MaintainArgs {
     ///
     /// Takes a date (2027-01-31), an RFC 3339 timestamp, or a duration from now (90d). [default:
     /// now]
-    #[arg(long, visible_alias = "now", value_name = "TIME", value_parser = values::time, help_heading = "Time")]
-    pub at: Option<When>,
+    #[arg(long, visible_alias = "now", value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
+    pub at: Option<TimeArg>,
     /// Show a timeline that starts at TIME.
     ///
     /// The timeline lists every date on which the result changes.
-    #[arg(long, value_name = "TIME", value_parser = values::time, conflicts_with = "at", help_heading = "Time")]
-    pub from: Option<When>,
+    #[arg(long, value_name = "TIME", value_parser = values::parse_time, conflicts_with = "at", help_heading = "Time")]
+    pub from: Option<TimeArg>,
     /// Show a timeline that ends at TIME.
     ///
     /// The timeline starts now unless `--from` is given.
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Time")]
-    pub until: Option<When>,
+    #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
+    pub until: Option<TimeArg>,
     /// Simulate consecutive windows until no updates remain.
     ///
     /// In a timeline, each date continues from the versions reached on the previous date.
@@ -121,7 +121,7 @@ pub(in crate::cli) enum MaintainFormat {
 
 impl MaintainArgs {
     /// Whether only profiles were specified.
-    pub fn of_profiles(&self) -> bool {
+    pub fn has_only_profiles(&self) -> bool {
         self.paths.is_empty() && !self.profile.profiles.is_empty()
     }
 

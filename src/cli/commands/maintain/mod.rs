@@ -7,17 +7,19 @@ use std::io;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::Landscape;
 use crate::analysis::messages;
-use crate::analysis::resolution::prepared::Unanswered;
+use crate::analysis::resolution::prepared::UnresolvedShoot;
 use crate::analysis::uses::collect_in_full;
 use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::values::When;
+use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, shoots};
-use crate::ops::maintain::{self, Asked, Maintained, ShootAnswer, calendar};
-use crate::output::pages::{self, Extent};
+use crate::ops::maintain::{
+    self, ForecastOptions, MaintenanceForecast, ShootForecast, build_calendar,
+};
+use crate::output::pages::{self, MaintainPageOptions};
 use crate::output::views::maintain as table;
 
 use args::{MaintainArgs, MaintainFormat};
@@ -28,8 +30,8 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
             "--summary supports the table, markdown and json formats",
         ));
     }
-    let start = When::or_now(args.from.or(args.at), io.now);
-    let resolved = |when: Option<When>| when.map(|when| when.from(io.now));
+    let start = TimeArg::or_now(args.from.or(args.at), io.now);
+    let resolved = |when: Option<TimeArg>| when.map(|when| when.resolve(io.now));
     if let Some(until) = resolved(args.until).filter(|until| *until < start) {
         let start = match (resolved(args.from), resolved(args.at)) {
             (Some(from), _) => format!("--from {from}"),
@@ -46,7 +48,7 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         profiles: &args.profile.profiles,
         with: &args.context.with,
         provider: Some(&args.provider),
-        profiles_are_context: !args.of_profiles(),
+        profiles_are_context: !args.has_only_profiles(),
         per_landscape: args.format == Default::default(),
         ..InputRequest::new(&args.input, &args.paths)
     };
@@ -87,31 +89,31 @@ fn execute(
             .iter()
             .all(|item| item.body.profile().is_some())
         && input_errors::files_with_syntax_problems(&[landscape]).is_empty();
-    if args.of_profiles() || only_profiles {
+    if args.has_only_profiles() || only_profiles {
         if args.summary {
             return Err(CliError::input(
                 "--summary requires Shoots; pass their files",
             ));
         }
         let asked = (start, run.range());
-        maintain::profiles(landscape, context, sources, rules, asked, |answer| {
+        maintain::forecast_profiles(landscape, context, sources, rules, asked, |answer| {
             for reason in &answer.unanswered {
                 match reason {
                     // The other profiles are still shown in full.
-                    Unanswered::Unread(..) => problems.warn(&reason.clone().into()),
+                    UnresolvedShoot::Unread(..) => problems.warn(&reason.clone().into()),
                     _ => problems.report(&reason.clone().into()),
                 }
             }
             run.profiles(answer, io)
         })
     } else {
-        let asked = Asked {
+        let asked = ForecastOptions {
             start,
             until: run.until(),
             settle: args.settle || (args.summary && args.is_timeline()),
             explain: !args.summary && (args.explain || args.format == MaintainFormat::Json),
         };
-        maintain::shoots(landscape, context, sources, rules, asked, |answer| {
+        maintain::forecast_shoots(landscape, context, sources, rules, asked, |answer| {
             for reason in &answer.unanswered {
                 problems.report(&reason.clone().into());
             }
@@ -121,7 +123,7 @@ fn execute(
 }
 
 /// `kubectl apply` keeps a defaulted `kubernetesVersion: true` that no manifest ever mentioned.
-fn warn_about_retained_auto_update(answer: &Maintained<'_>, io: &mut Io<'_>) {
+fn warn_about_retained_auto_update(answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) {
     let uncertain = answer.shoots.iter().filter(|(item, _)| {
         item.shoot().is_some_and(|shoot| {
             shoot
@@ -130,12 +132,14 @@ fn warn_about_retained_auto_update(answer: &Maintained<'_>, io: &mut Io<'_>) {
                 .is_some_and(|settings| settings.kubernetes_version.is_none())
         })
     });
-    let names: Vec<String> = uncertain.map(|(item, _)| messages::object(item)).collect();
+    let names: Vec<String> = uncertain
+        .map(|(item, _)| messages::describe_object(item))
+        .collect();
     if !names.is_empty() {
         io.complain(&format!(
             "note: `autoUpdate` omits `kubernetesVersion` in {}; assuming false, but the stored \
              value is true if the Shoot was created without `autoUpdate`",
-            messages::first(&names, 3, 3)
+            messages::join_truncated(&names, 3, 3)
         ));
     }
 }
@@ -150,17 +154,17 @@ struct MaintainCommand<'r> {
 }
 
 impl MaintainCommand<'_> {
-    fn shoots(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> CliResult {
+    fn shoots(&self, answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
         if answer.shoots.is_empty() && answer.unanswered.is_empty() {
             return Err(CliError::input(
                 "no Shoot found in the input; pass a Shoot, or only a profile",
             ));
         }
-        shoots::complain_of_shapes(&answer.profiles, self.sources, io);
+        shoots::print_profile_decoding_errors(&answer.profiles, self.sources, io);
         for (item, faults) in &answer.shoots {
             input_errors::of_shape(item, self.sources, io);
             for fault in faults {
-                shoots::complain_of_fault(item, fault, self.sources, io);
+                shoots::warn_about_defaulting_error(item, fault, self.sources, io);
             }
         }
 
@@ -169,18 +173,18 @@ impl MaintainCommand<'_> {
         }
         self.print(answer, io)?;
         warn_about_retained_auto_update(answer, io);
-        let fails = answer.report.shoots.iter().any(ShootAnswer::fails);
+        let fails = answer.report.shoots.iter().any(ShootForecast::fails);
         Ok(if fails { Exit::Findings } else { Exit::Success })
     }
 
-    fn profiles(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> CliResult {
+    fn profiles(&self, answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
         if answer.profiles.is_empty() && answer.unanswered.is_empty() {
             return Err(CliError::input(
                 "no CloudProfile or NamespacedCloudProfile found in the input",
             ));
         }
 
-        shoots::complain_of_shapes(&answer.profiles, self.sources, io);
+        shoots::print_profile_decoding_errors(&answer.profiles, self.sources, io);
         if answer.profiles.is_empty() {
             return Ok(Exit::Failure);
         }
@@ -193,7 +197,7 @@ impl MaintainCommand<'_> {
     fn until(&self) -> Option<Time> {
         self.args
             .until
-            .map(|until| until.from(self.now))
+            .map(|until| until.resolve(self.now))
             .or(self.args.is_timeline().then_some(Time::MAX))
     }
 
@@ -208,7 +212,7 @@ impl MaintainCommand<'_> {
     }
 
     /// Renders the HTML report, with a calendar for each profile.
-    fn page(&self, answer: &Maintained<'_>) -> String {
+    fn page(&self, answer: &MaintenanceForecast<'_>) -> String {
         let [asked, around] = self.landscapes;
         let mut uses = collect_in_full(asked, around, self.sources, self.now);
         uses.mark_strays(self.sources);
@@ -220,9 +224,9 @@ impl MaintainCommand<'_> {
         }
         let calendars = profiles
             .iter()
-            .map(|usable| calendar(usable, self.start, self.range(), self.sources));
+            .map(|usable| build_calendar(usable, self.start, self.range(), self.sources));
         let calendars: Vec<_> = calendars.collect();
-        let extent = Extent {
+        let extent = MaintainPageOptions {
             explain: self.args.explain,
             quiet: self.args.display.quiet,
         };
@@ -230,11 +234,11 @@ impl MaintainCommand<'_> {
         pages::maintain(report, &calendars, &uses, self.sources, self.start, extent)
     }
 
-    fn print(&self, answer: &Maintained<'_>, io: &mut Io<'_>) -> io::Result<()> {
+    fn print(&self, answer: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> io::Result<()> {
         let (args, report) = (self.args, &answer.report);
         let summary = || table::MaintenanceSummary::new(&report.shoots, answer.unanswered.len());
         let text = match args.format {
-            MaintainFormat::Table if args.summary => io.page(
+            MaintainFormat::Table if args.summary => io.render(
                 summary().document(!args.explain),
                 args.display.quiet,
                 args.display.color,
@@ -243,8 +247,8 @@ impl MaintainCommand<'_> {
                 .document(false)
                 .quiet(args.display.quiet)
                 .markdown(),
-            MaintainFormat::Json if args.summary => return io.json(&summary()),
-            MaintainFormat::Table => io.page(
+            MaintainFormat::Json if args.summary => return io.print_json(&summary()),
+            MaintainFormat::Table => io.render(
                 report.text(args.explain),
                 args.display.quiet,
                 args.display.color,
@@ -255,7 +259,7 @@ impl MaintainCommand<'_> {
                 table::profiles_csv(&report.profiles)
             }
             MaintainFormat::Csv => table::shoots_csv(&report.shoots),
-            MaintainFormat::Json => return io.json(report),
+            MaintainFormat::Json => return io.print_json(report),
         };
         io.stdout.write_all(text.as_bytes())
     }

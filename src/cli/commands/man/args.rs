@@ -2,7 +2,7 @@
 
 use clap::Args;
 
-use crate::cli::flags::SilentArgs;
+use crate::cli::flags::IgnoredQuietArgs;
 
 /// Print a man page.
 #[derive(Debug, Args)]
@@ -15,5 +15,5 @@ pub(in crate::cli) struct ManArgs {
     #[arg(value_name = "COMMAND")]
     pub command: Option<String>,
     #[command(flatten)]
-    pub silent: SilentArgs,
+    pub silent: IgnoredQuietArgs,
 }

@@ -18,7 +18,7 @@ pub(in crate::cli) fn run(args: &ManArgs, mut command: Command, io: &mut Io<'_>)
     let Some(page) = page else {
         let name = args.command.as_deref().unwrap_or_default();
         let names = command.get_subcommands().map(Command::get_name);
-        let hint = values::near(name, names).map_or_else(
+        let hint = values::closest_name(name, names).map_or_else(
             || "run `cpcap --help` for a list".to_owned(),
             |near| format!("did you mean `{near}`?"),
         );

@@ -6,11 +6,13 @@ mod profiles;
 use std::collections::BTreeSet;
 use std::io;
 
-use crate::analysis::landscape::{Body, Item, Landscape};
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::messages::artifacts;
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::provided;
-use crate::analysis::resolution::usable::{ARTIFACTS, Usable, unsettled};
+use crate::analysis::resolution::effective_profile::{
+    EffectiveProfile, IMAGE_REFERENCE_FIELDS, first_incomplete_field,
+};
+use crate::analysis::resolution::extension;
+use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
@@ -18,12 +20,14 @@ use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::values::When;
+use crate::cli::values::TimeArg;
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
-use crate::gardener::capability::Demand;
-use crate::gardener::matching::{Matcher, Missing, Named, Query, Thing};
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::matching::{Matcher, QueriedKind, Query, ResolvedQuery, UnmatchedName};
 use crate::gardener::provider::lookup::Catalog;
-use crate::output::views::match_::{self as view, Asking, Columns, Look, ProfileView};
+use crate::output::views::match_::{
+    self as view, MatchDisplayOptions, MatchQuery, MatchView, QuietColumns,
+};
 
 use args::{MatchArgs, MatchFormat};
 
@@ -51,7 +55,7 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
         with_snapshot(
             AnalysisCommand::Match,
             loaded,
-            args.preview.chosen(),
+            args.preview.enabled(),
             io,
             |snapshot, problems, io| execute(args, &source, demand, loaded, snapshot, problems, io),
         )
@@ -61,19 +65,20 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
 fn execute(
     args: &MatchArgs,
     source: &profiles::ProfileSource,
-    demand: Option<Demand>,
+    demand: Option<WorkerRequirements>,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let (sources, parents, preview) = (snapshot.sources, snapshot.parents(), args.preview.chosen());
+    let (sources, parents, preview) =
+        (snapshot.sources, snapshot.parents(), args.preview.enabled());
     let mut selected = select_profiles(args, source, loaded, snapshot, problems, io)?;
     if selected.is_empty() {
         return Ok(Exit::Failure);
     }
     for profile in &selected {
-        if let Some(path) = artifacts::unread(profile) {
+        if let Some(path) = artifacts::unreadable_lookup_field(profile) {
             io.complain(&format!(
                 "{}: cannot read {path}; image references are omitted",
                 profile.name()
@@ -88,12 +93,12 @@ fn execute(
     let query = args.query();
     let look_up = |matcher| {
         if args.bastion {
-            Named::default()
+            ResolvedQuery::default()
         } else {
             query.look_up(matcher)
         }
     };
-    let named: Vec<Named> = matchers.iter().map(look_up).collect();
+    let named: Vec<ResolvedQuery> = matchers.iter().map(look_up).collect();
     let missing = missing_everywhere(&named);
     if !missing.is_empty() {
         for missing in &missing {
@@ -132,7 +137,7 @@ fn execute(
         if !named.missing.is_empty() {
             continue;
         }
-        let asking = Asking {
+        let asking = MatchQuery {
             asked: query.asked(),
             version: query.version(),
             regions,
@@ -143,7 +148,7 @@ fn execute(
         let about = (matcher, catalog.as_ref());
         let file = sources.get(profile.item.file).name();
         let profile = (profile, written);
-        views.push(ProfileView::new(profile, about, named, asking, file));
+        views.push(MatchView::new(profile, about, named, asking, file));
     }
     if views.is_empty() {
         io.complain(
@@ -154,7 +159,7 @@ fn execute(
         }
     }
     print(args, &query, &views, selected.len() > 1, io)?;
-    Ok(if views.iter().any(ProfileView::any_fits) {
+    Ok(if views.iter().any(MatchView::any_fits) {
         Exit::Success
     } else {
         Exit::Findings
@@ -163,8 +168,8 @@ fn execute(
 
 /// Returns the provider's image references as a bastion or a worker pool sees them.
 fn image_catalog<'p, 'a>(
-    profile: &'p Usable<'a>,
-    demand: Option<Demand>,
+    profile: &'p EffectiveProfile<'a>,
+    demand: Option<WorkerRequirements>,
     bastion: bool,
 ) -> Option<Catalog<'p, 'a>> {
     let catalog = profile.catalog()?;
@@ -177,21 +182,24 @@ fn image_catalog<'p, 'a>(
 
 /// Finds the first unreadable field that the result depends on.
 fn find_unreadable_field<'a>(
-    profile: &Usable<'a>,
+    profile: &EffectiveProfile<'a>,
     args: &MatchArgs,
-    parents: &Parents<'a>,
+    parents: &ParentIndex<'a>,
     sources: &Sources,
-) -> Option<(&'a Item<'a>, FieldPath)> {
-    let unreadable_in = |item: &'a Item<'a>| {
+) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
+    let unreadable_in = |item: &'a DecodedObject<'a>| {
         let provided = parents.provided(item, sources);
-        let unread = provided::unread(item, provided.as_ref());
-        Some((item, unsettled(item, &unread, COMPATIBILITY_FIELDS)?))
+        let unread = extension::unreadable_profile_fields(item, provided.as_ref());
+        Some((
+            item,
+            first_incomplete_field(item, &unread, COMPATIBILITY_FIELDS)?,
+        ))
     };
     // Even without image references, `spec.regions` determines machine type availability.
     let in_regions = || {
-        let by_artifact = artifacts::unread(profile).is_some();
+        let by_artifact = artifacts::unreadable_lookup_field(profile).is_some();
         profile.unsettled(if by_artifact {
-            ARTIFACTS
+            IMAGE_REFERENCE_FIELDS
         } else {
             &["spec.regions"]
         })
@@ -212,15 +220,15 @@ fn find_unreadable_field<'a>(
 }
 
 /// Returns the worker pool requirements, or `None` if the preview is disabled.
-fn worker_demand(args: &MatchArgs) -> CliResult<Option<Demand>> {
+fn worker_demand(args: &MatchArgs) -> CliResult<Option<WorkerRequirements>> {
     let requirements = [
         (args.secure_boot, "--secure-boot"),
         (args.in_place, "--in-place"),
         (args.gpu.is_some(), "--gpu"),
     ];
-    if args.preview.chosen().worker_capabilities {
-        let gpu = args.gpu.as_deref().map(Demand::gpu);
-        return Ok(Some(Demand {
+    if args.preview.enabled().worker_capabilities {
+        let gpu = args.gpu.as_deref().map(WorkerRequirements::gpu);
+        return Ok(Some(WorkerRequirements {
             secure_boot: args.secure_boot,
             in_place: args.in_place,
             gpu,
@@ -235,11 +243,11 @@ fn worker_demand(args: &MatchArgs) -> CliResult<Option<Demand>> {
 fn print(
     args: &MatchArgs,
     query: &Query,
-    views: &[ProfileView<'_, '_, '_>],
+    views: &[MatchView<'_, '_, '_>],
     multiple_profiles: bool,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    let look = Look {
+    let look = MatchDisplayOptions {
         color: io.color(io.stdout_terminal, args.display.color),
         width: io.columns(),
         expand: args.expand,
@@ -248,28 +256,28 @@ fn print(
     let text = match args.format {
         MatchFormat::Human if args.display.quiet => view::quiet(
             views,
-            Columns {
+            QuietColumns {
                 profile: multiple_profiles,
                 machine_type: !query.names_one_machine_type(),
             },
         ),
-        MatchFormat::Human => io.page(view::text(views, look), false, args.display.color),
+        MatchFormat::Human => io.render(view::text(views, look), false, args.display.color),
         MatchFormat::Json => {
-            let now = When::or_now(args.clock.now, io.now);
-            return io.json(&view::json(views, now, look));
+            let now = TimeArg::or_now(args.clock.now, io.now);
+            return io.print_json(&view::json(views, now, look));
         }
     };
     io.stdout.write_all(text.as_bytes())
 }
 
 /// Returns the profile's regions that match `--region`.
-fn requested_regions<'p>(requested: &[String], profile: &'p Usable<'_>) -> Vec<&'p str> {
+fn requested_regions<'p>(requested: &[String], profile: &'p EffectiveProfile<'_>) -> Vec<&'p str> {
     let mut regions = profile.regions();
     regions.retain(|region| requested.is_empty() || requested.iter().any(|name| name == region));
     regions
 }
 
-fn describe_unknown_region(region: &str, profiles: &[Usable<'_>]) -> String {
+fn describe_unknown_region(region: &str, profiles: &[EffectiveProfile<'_>]) -> String {
     let mut names: Vec<&str> = profiles
         .iter()
         .flat_map(|profile| profile.profile.regions.iter().map(|region| *region.name))
@@ -278,12 +286,12 @@ fn describe_unknown_region(region: &str, profiles: &[Usable<'_>]) -> String {
 
     format!(
         "unknown region `{region}`{}",
-        values::suggestion(region, names.into_iter())
+        values::format_suggestion(region, names.into_iter())
     )
 }
 
 /// Returns the requested names that none of the profiles has.
-fn missing_everywhere(named: &[Named]) -> BTreeSet<Missing> {
+fn missing_everywhere(named: &[ResolvedQuery]) -> BTreeSet<UnmatchedName> {
     let mut sets = named.iter().map(|named| named.missing.clone());
     let first = sets.next().unwrap_or_default();
     sets.fold(first, |all, next| {
@@ -291,16 +299,20 @@ fn missing_everywhere(named: &[Named]) -> BTreeSet<Missing> {
     })
 }
 
-fn describe_unknown_name(missing: &Missing, query: &Query, matchers: &[Matcher<'_, '_>]) -> String {
-    let Missing { what, text } = missing;
+fn describe_unknown_name(
+    missing: &UnmatchedName,
+    query: &Query,
+    matchers: &[Matcher<'_, '_>],
+) -> String {
+    let UnmatchedName { what, text } = missing;
     let kind = match what {
-        Thing::MachineType => "machine type",
-        Thing::Image => "image",
-        Thing::Version => "version",
+        QueriedKind::MachineType => "machine type",
+        QueriedKind::Image => "image",
+        QueriedKind::Version => "version",
     };
     let mut names: Vec<&str> = Vec::new();
     for matcher in matchers {
-        if *what != Thing::Version {
+        if *what != QueriedKind::Version {
             names.extend(matcher.names(*what));
             continue;
         }
@@ -331,7 +343,7 @@ fn describe_unknown_name(missing: &Missing, query: &Query, matchers: &[Matcher<'
     } else {
         format!("unknown {kind} `{text}`")
     };
-    lead + &values::suggestion(text, names.into_iter())
+    lead + &values::format_suggestion(text, names.into_iter())
 }
 
 /// Selects the profiles to query, and reports those that cannot be queried.
@@ -342,15 +354,16 @@ fn select_profiles<'a>(
     snapshot: &Snapshot<'a>,
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
-) -> CliResult<Vec<Usable<'a>>> {
+) -> CliResult<Vec<EffectiveProfile<'a>>> {
     let (sources, parents) = (snapshot.sources, snapshot.parents());
     let settings = Settings {
-        preview: args.preview.chosen(),
+        preview: args.preview.enabled(),
         ..Settings::at(io.now)
     };
     let decoded = (snapshot, Landscape::empty());
     let picked = source.select(snapshot.input, parents, sources, &loaded.selection);
-    let is_cloud_profile = |item: &Item<'_>| matches!(item.body, Body::CloudProfile(_));
+    let is_cloud_profile =
+        |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::CloudProfile(_));
     if picked.is_err() && !snapshot.input.items.iter().any(is_cloud_profile) {
         problems.explained_files =
             input_errors::print_decoding_errors(decoded, &settings, None, false, io);
@@ -362,7 +375,7 @@ fn select_profiles<'a>(
     for orphan in orphans {
         problems.report(&Uncertainty::MissingProfile(orphan.item));
     }
-    let objects: Vec<&Item<'_>> = selected
+    let objects: Vec<&DecodedObject<'_>> = selected
         .iter()
         .flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
         .collect();

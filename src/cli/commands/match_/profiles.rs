@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use crate::analysis::landscape::{Item, Landscape};
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::usable::{NoParent, Usable};
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingParent};
+use crate::analysis::resolution::parents::ParentIndex;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::ordering::Order as _;
@@ -52,20 +52,21 @@ impl ProfileSource {
     pub fn select<'l>(
         &self,
         landscape: &'l Landscape<'l>,
-        parents: &Parents<'l>,
+        parents: &ParentIndex<'l>,
         sources: &Sources,
         selection: &ProfileSelection,
-    ) -> CliResult<(Vec<Usable<'l>>, Vec<NoParent<'l>>)> {
+    ) -> CliResult<(Vec<EffectiveProfile<'l>>, Vec<MissingParent<'l>>)> {
         // An implicit search skips templates and unnamed objects.
-        let is_complete = |item: &&Item<'_>| {
+        let is_complete = |item: &&DecodedObject<'_>| {
             !item.object.meta.name.is_empty()
                 && !item.unread.hides(&"metadata.name".into())
                 && !item
                     .unread
                     .hides_any(COMPATIBILITY_FIELDS.iter().copied().map(FieldPath::from))
         };
-        let is_candidate =
-            |item: &Item<'_>| item.object.kind == ObjectKind::CloudProfile && is_complete(&item);
+        let is_candidate = |item: &DecodedObject<'_>| {
+            item.object.kind == ObjectKind::CloudProfile && is_complete(&item)
+        };
         let skip_incomplete = self.is_implicit() && landscape.items.iter().any(is_candidate);
         let of_kind = |kind: ObjectKind| {
             landscape.items.iter().filter(move |item| {
@@ -79,7 +80,7 @@ impl ProfileSource {
             .then(|| of_kind(ObjectKind::NamespacedCloudProfile));
         let (mut found, mut orphans) = (Vec::new(), Vec::new());
         for item in of_kind(ObjectKind::CloudProfile).chain(children.into_iter().flatten()) {
-            match Usable::new(item, parents, sources) {
+            match EffectiveProfile::new(item, parents, sources) {
                 Some(Ok(profile)) => found.push(profile),
                 Some(Err(orphan)) => orphans.push(orphan),
                 None => {}
@@ -119,10 +120,10 @@ impl ProfileSource {
 /// Chooses among the profiles below the current directory by the requested names. If no profile
 /// has all of them, returns every profile, so that the unknown names can be reported.
 pub(super) fn narrow_by_query<'a>(
-    profiles: Vec<Usable<'a>>,
+    profiles: Vec<EffectiveProfile<'a>>,
     args: &MatchArgs,
     io: &mut Io<'_>,
-) -> CliResult<Vec<Usable<'a>>> {
+) -> CliResult<Vec<EffectiveProfile<'a>>> {
     let (query, total) = (args.query(), profiles.len());
     let (matching, others): (Vec<_>, Vec<_>) = profiles.into_iter().partition(|profile| {
         query
@@ -131,7 +132,7 @@ pub(super) fn narrow_by_query<'a>(
             .is_empty()
     });
     if matching.len() > 1 {
-        let candidate = |profile: &Usable<'_>| {
+        let candidate = |profile: &EffectiveProfile<'_>| {
             format!(
                 "{} ({})",
                 profile.name().qualified(),

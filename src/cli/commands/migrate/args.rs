@@ -9,7 +9,7 @@ use crate::cli::flags::{
     ProviderArgs,
 };
 use crate::cli::settings::args::GateArgs;
-use crate::ops::migrate::{Axis, Given, Step};
+use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
 
 /// Migrate legacy profiles to machine capabilities.
 ///
@@ -37,13 +37,13 @@ pub(in crate::cli) struct MigrateArgs {
     /// Define a capability, preferred value first.
     ///
     /// Can be repeated.
-    #[arg(long, value_name = "NAME=VALUE,VALUE", value_parser = Axis::parse, help_heading = "Migration")]
-    pub capability: Vec<Axis>,
+    #[arg(long, value_name = "NAME=VALUE,VALUE", value_parser = CapabilitySpec::parse, help_heading = "Migration")]
+    pub capability: Vec<CapabilitySpec>,
     /// Assign a capability value to machine types.
     ///
     /// Machine types that match no glob support all values. Can be repeated.
-    #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = Given::parse, help_heading = "Migration")]
-    pub set: Vec<Given>,
+    #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
+    pub set: Vec<CapabilityAssignment>,
     /// Add all suggested capabilities, or only NAME.
     ///
     /// Can be repeated.
@@ -118,7 +118,7 @@ pub(in crate::cli) enum StageArg {
     Finish,
 }
 
-impl From<StageArg> for Step {
+impl From<StageArg> for MigrationStep {
     fn from(stage: StageArg) -> Self {
         match stage {
             StageArg::Vocabulary => Self::Vocabulary,

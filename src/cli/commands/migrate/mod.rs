@@ -8,7 +8,10 @@ use crate::cli::edits::PendingEdits;
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io};
-use crate::ops::migrate::{Plan, Request, Step, Suggested, Texts, plan};
+use crate::ops::migrate::{
+    MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep, SuggestionSelection,
+    plan_migration,
+};
 use crate::output::views::migrate as view;
 
 use args::{MigrateArgs, MigrateFormat};
@@ -33,24 +36,24 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
 
     // An unreadable NamespacedCloudProfile may need further capability values.
     let is_incomplete = check_before_editing(AnalysisCommand::Migrate, loaded, io);
-    let texts = Texts {
+    let texts = MigrationInputs {
         sources,
         inputs,
         context,
     };
-    let request = Request {
+    let request = MigrationRequest {
         axes: &args.capability,
         given: &args.set,
         suggested: match &args.suggested {
-            None => Suggested::Nothing,
-            Some(names) if names.is_empty() => Suggested::All,
-            Some(names) => Suggested::Named(names),
+            None => SuggestionSelection::Nothing,
+            Some(names) if names.is_empty() => SuggestionSelection::All,
+            Some(names) => SuggestionSelection::Named(names),
         },
         drop_legacy: args.drop_legacy,
-        stage: args.stage.map(Step::from),
+        stage: args.stage.map(MigrationStep::from),
         force: args.force,
     };
-    let plan = plan(texts, request, settings).map_err(CliError::operation)?;
+    let plan = plan_migration(texts, request, settings).map_err(CliError::operation)?;
     let name = |input: usize| {
         inputs
             .get(input)
@@ -91,7 +94,7 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
         lines.iter().for_each(|line| io.complain(line));
     }
     if args.format == MigrateFormat::Json {
-        io.json(&view::json(&plan, name))?;
+        io.print_json(&view::json(&plan, name))?;
     } else if !holds && !args.force {
         io.complain("verification failed, so nothing was written; use --force to migrate anyway");
     } else {
@@ -107,7 +110,7 @@ fn execute(args: &MigrateArgs, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> Cl
 /// Prints or writes the migrated files.
 fn emit_migration(
     args: &MigrateArgs,
-    plan: &Plan,
+    plan: &MigrationPlan,
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
 ) -> CliResult<()> {

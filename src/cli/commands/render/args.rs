@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
-use crate::analysis::resolution::rendered::Shape;
+use crate::analysis::resolution::rendered::RenderShape;
 use crate::cli::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, ProfileArgs};
 use crate::cli::flags::{InputArgs, ProviderArgs};
 use crate::cli::settings::args::GateArgs;
@@ -104,7 +104,7 @@ pub(in crate::cli) enum ShapeArg {
     Cloudprofile,
 }
 
-impl From<ShapeArg> for Shape {
+impl From<ShapeArg> for RenderShape {
     fn from(shape: ShapeArg) -> Self {
         match shape {
             ShapeArg::Object => Self::Object,

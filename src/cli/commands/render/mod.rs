@@ -4,11 +4,13 @@ pub(in crate::cli) mod args;
 
 use std::collections::BTreeMap;
 
-use crate::analysis::landscape::pairing::Stored;
-use crate::analysis::landscape::{Item, Landscape, read};
+use crate::analysis::landscape::pairing::StoredObjects;
+use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
 use crate::analysis::messages;
-use crate::analysis::resolution::parents::{Parents, namespaced};
-use crate::analysis::resolution::rendered::{Failure, ProviderPart, Rendered, render};
+use crate::analysis::resolution::parents::{ParentIndex, as_namespaced};
+use crate::analysis::resolution::rendered::{
+    ProviderConfigMerge, RenderError, RenderedProfile, render,
+};
 use crate::analysis::{Manifests, Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::config::Settings;
@@ -16,13 +18,13 @@ use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::{Outcome, describe_uncertainty, lint_read};
+use crate::check::lint::{LintOutcome, describe_uncertainty, lint_parsed};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, values};
-use crate::gardener::merge::Dropped;
-use crate::output::findings::rendered::{self as report, Printed};
-use crate::output::views::changes;
+use crate::gardener::merge::DroppedVersions;
+use crate::output::findings::rendered::{self as report, RenderOutput};
+use crate::output::views::render;
 
 use args::{RenderArgs, RenderFormat};
 
@@ -61,7 +63,7 @@ fn execute(
 ) -> CliResult {
     let sources = &loaded.sources;
 
-    let old_files = read(sources, &loaded.old);
+    let old_files = parse_files(sources, &loaded.old);
     let (landscape, stored) = (snapshot.input, Manifests::new(&old_files, &[]).input);
     problems.input.append(&mut stored.input_problems());
     // A broken context file matters only if it hides a parent, which is reported separately.
@@ -78,8 +80,8 @@ fn execute(
         operation: args.operation.into(),
         ..loaded.settings.clone()
     };
-    let pairs = Stored::new(landscape, &stored);
-    let outcome = lint_read(
+    let pairs = StoredObjects::new(landscape, &stored);
+    let outcome = lint_parsed(
         sources,
         [landscape.files(), snapshot.context.files(), stored.files()],
         &settings,
@@ -103,7 +105,7 @@ fn execute(
         .items
         .iter()
         .filter(|item| loaded.selection.includes(item))
-        .filter_map(|item| Some((item, namespaced(item)?)))
+        .filter_map(|item| Some((item, as_namespaced(item)?)))
     {
         if let Err(reason) = snapshot.require_unambiguous(item) {
             problems.report(&reason);
@@ -112,9 +114,9 @@ fn execute(
         }
         match context.render(item, child) {
             Ok(object) => rendered.push(object),
-            Err(Failure::BreaksOff(file)) => unreadable.push(file),
-            Err(Failure::NoParent) => {
-                missing_parents.push(context.describe_missing_parent(item, child))
+            Err(RenderError::BreaksOff(file)) => unreadable.push(file),
+            Err(RenderError::NoParent) => {
+                missing_parents.push(context.describe_missing_parent(item, child));
             }
         }
     }
@@ -149,7 +151,7 @@ fn execute(
 }
 
 /// Counts the API server errors of each object.
-fn rejection_counts(outcome: &Outcome) -> BTreeMap<(FileId, Subject), usize> {
+fn rejection_counts(outcome: &LintOutcome) -> BTreeMap<(FileId, Subject), usize> {
     let mut rejection_counts = BTreeMap::new();
     // cpcap's own rules do not cause a rejection, and the API server stops at the first failing
     // validation stage.
@@ -177,15 +179,15 @@ fn rejection_counts(outcome: &Outcome) -> BTreeMap<(FileId, Subject), usize> {
 struct RenderContext<'a> {
     landscape: &'a Landscape<'a>,
     context: &'a Landscape<'a>,
-    pairs: &'a Stored<'a>,
-    parents: &'a Parents<'a>,
+    pairs: &'a StoredObjects<'a>,
+    parents: &'a ParentIndex<'a>,
     sources: &'a Sources,
     rejection_counts: BTreeMap<(FileId, Subject), usize>,
     settings: Settings,
 }
 
 struct RenderedObject<'a> {
-    rendered: Rendered<'a, 'a>,
+    rendered: RenderedProfile<'a, 'a>,
     /// The number of errors that the API server would report.
     errors: usize,
 }
@@ -193,10 +195,10 @@ struct RenderedObject<'a> {
 impl<'a> RenderContext<'a> {
     fn render(
         &'a self,
-        item: &'a Item<'a>,
+        item: &'a DecodedObject<'a>,
         child: &'a NamespacedCloudProfile<'a>,
-    ) -> Result<RenderedObject<'a>, Failure> {
-        let stored = self.pairs.of(item).and_then(namespaced);
+    ) -> Result<RenderedObject<'a>, RenderError> {
+        let stored = self.pairs.of(item).and_then(as_namespaced);
         let rendered = render(
             item,
             child,
@@ -215,13 +217,13 @@ impl<'a> RenderContext<'a> {
         })
     }
 
-    fn name(&self, item: &Item<'_>) -> String {
+    fn name(&self, item: &DecodedObject<'_>) -> String {
         report::name(item, self.sources)
     }
 
     fn describe_missing_parent(
         &self,
-        item: &Item<'_>,
+        item: &DecodedObject<'_>,
         child: &NamespacedCloudProfile<'_>,
     ) -> String {
         let wanted = *child.parent.name;
@@ -232,7 +234,7 @@ impl<'a> RenderContext<'a> {
             .iter()
             .chain(&self.context.items)
             .filter(|item| item.object.kind == ObjectKind::CloudProfile);
-        let near = values::near(wanted, profiles.map(|item| *item.object.meta.name));
+        let near = values::closest_name(wanted, profiles.map(|item| *item.object.meta.name));
         let hint = near.map_or_else(String::new, |near| format!("; did you mean `{near}`?"));
         describe_uncertainty(&Uncertainty::MissingProfile(item), self.sources) + &hint
     }
@@ -246,15 +248,15 @@ fn print(
 ) -> CliResult {
     let mut exit = Exit::Success;
     for (index, object) in all.iter().enumerate() {
-        let printed = Printed {
+        let printed = RenderOutput {
             rendered: &object.rendered,
             sources: context.sources,
             shape: args.shape.into(),
             provenance: args.provenance,
         };
         let text = match args.format {
-            _ if args.diff => changes::document(&object.rendered, context.sources)
-                .text(io.look(io.color(io.stdout_terminal, args.display.color))),
+            _ if args.diff => render::document(&object.rendered, context.sources)
+                .text(io.render_options(io.color(io.stdout_terminal, args.display.color))),
             RenderFormat::Yaml => report::yaml(&printed)?,
             RenderFormat::Json => report::json(&printed)?,
         };
@@ -293,7 +295,7 @@ fn print_diagnostics(
         .into_iter()
         .for_each(|item| input_errors::of_shape(item, context.sources, io));
     if object.errors > 0 {
-        let errors = messages::count(object.errors, "error");
+        let errors = messages::pluralize(object.errors, "error");
         io.complain(&format!(
             "{name}: the API server would reject the object with {errors}; run `cpcap lint` for \
              details"
@@ -303,7 +305,7 @@ fn print_diagnostics(
 
 /// Reports the chosen parent, an omitted `providerConfig` and dropped versions.
 fn print_notes(
-    rendered: &Rendered<'_, '_>,
+    rendered: &RenderedProfile<'_, '_>,
     name: &str,
     context: &RenderContext<'_>,
     diff: bool,
@@ -319,7 +321,7 @@ fn print_notes(
             rendered.namesakes + 1
         ));
     }
-    if rendered.provider_part == ProviderPart::Unknown && !diff {
+    if rendered.provider_part == ProviderConfigMerge::Unknown && !diff {
         io.complain(&format!(
             "{name}: `providerConfig` is omitted, because cpcap cannot merge it for this provider"
         ));
@@ -332,8 +334,8 @@ fn print_notes(
     }
 }
 
-fn describe_dropped(dropped: &Dropped) -> Option<String> {
-    let count = |number: usize, what: &str| (number > 0).then(|| messages::count(number, what));
+fn describe_dropped(dropped: &DroppedVersions) -> Option<String> {
+    let count = |number: usize, what: &str| (number > 0).then(|| messages::pluralize(number, what));
     let parts = [
         count(dropped.kubernetes.len(), "Kubernetes version"),
         count(dropped.versions.len(), "image version"),

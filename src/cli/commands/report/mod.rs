@@ -4,11 +4,11 @@ pub(in crate::cli) mod args;
 mod site;
 mod validation_gaps;
 
-use crate::analysis::landscape::pairing::Stored;
-use crate::analysis::landscape::{Item, Landscape};
-use crate::analysis::messages::count;
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::usable::{ProfileName, Usable};
+use crate::analysis::landscape::pairing::StoredObjects;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::messages::pluralize;
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
+use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::config::Settings;
@@ -18,10 +18,10 @@ use crate::check::lint::{describe_uncertainty, lint_snapshot};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors, progress, settings};
-use crate::ops::maintain::calendar;
-use crate::ops::table::{self, Filters, Kind, Subject};
+use crate::ops::maintain::build_calendar;
+use crate::ops::table::{self, TableFilters, TableKind, TableSubject};
 use crate::output::findings::summary;
-use crate::output::pages::{self, Entry, Options, ProfilePage, Told};
+use crate::output::pages::{self, ProfilePage, ProfilePageOptions, ReportedProfile, SiteContents};
 
 use args::ReportArgs;
 use validation_gaps::find_gaps;
@@ -66,13 +66,13 @@ fn execute(
     let outcome = lint_snapshot(
         snapshot,
         Landscape::empty(),
-        &Stored::default(),
+        &StoredObjects::default(),
         &settings,
         &mut progress::set_count,
     );
-    let filters = Filters::default();
-    let options = Options {
-        kind: Kind::Versions,
+    let filters = TableFilters::default();
+    let options = ProfilePageOptions {
+        kind: TableKind::Versions,
         filters: &filters,
         now,
         quiet: args.quiet,
@@ -115,7 +115,7 @@ fn execute(
         return Ok(Exit::Failure);
     }
     unread.splice(0..0, loaded.failures.iter().map(input_errors::of_failure));
-    let contents = Told {
+    let contents = SiteContents {
         entries,
         outcome: &outcome,
         uses: &uses,
@@ -126,14 +126,14 @@ fn execute(
     let name = name.trim_end_matches('/');
     site::write(&io.cwd.join(&args.output), name, &files)?;
     if !args.quiet {
-        let pages = count(pages, "profile");
+        let pages = pluralize(pages, "profile");
         drop(writeln!(io.stderr, "{}", summary(&outcome.summary)));
         drop(writeln!(
             io.stderr,
             "wrote a report for {pages}: {name}/index.html"
         ));
     }
-    let deny = settings::deny(&args.settings, loaded.reader.found());
+    let deny = settings::failing_severity(&args.settings, loaded.reader.config());
     Ok(
         if outcome
             .findings
@@ -149,14 +149,14 @@ fn execute(
 
 /// Builds the page of a profile. If the profile is unusable, the page explains why.
 fn build_entry<'a>(
-    item: &'a Item<'a>,
-    profile: Result<&'a Usable<'a>, &Uncertainty<'_>>,
-    parents: &'a Parents<'a>,
+    item: &'a DecodedObject<'a>,
+    profile: Result<&'a EffectiveProfile<'a>, &Uncertainty<'_>>,
+    parents: &'a ParentIndex<'a>,
     sources: &'a Sources,
-    options: Options<'_>,
-) -> Entry<'a, 'a> {
+    options: ProfilePageOptions<'_>,
+) -> ReportedProfile<'a, 'a> {
     let gaps = find_gaps(item, profile, parents, sources);
-    let subject = |name| Subject {
+    let subject = |name| TableSubject {
         file: sources.get(item.file).name(),
         document: item.document.index,
         name,
@@ -165,16 +165,16 @@ fn build_entry<'a>(
         (None, Ok(profile)) => {
             let subject = subject(profile.name());
             let written = profile.written(parents, sources);
-            let table_options = table::Options {
+            let table_options = table::TableOptions {
                 kind: options.kind,
                 expand: false,
                 now: options.now,
             };
-            let matrix = table::of_profile(profile, subject, options.filters, table_options);
+            let matrix = table::build_table(profile, subject, options.filters, table_options);
             let page = ProfilePage::new(profile, &written, subject, matrix, options);
             (
                 page,
-                Some(calendar(
+                Some(build_calendar(
                     profile,
                     options.now,
                     (Time::MIN, Time::MAX),
@@ -190,12 +190,12 @@ fn build_entry<'a>(
                 parent: None,
             };
             (
-                ProfilePage::untold(subject(name), reason.unwrap_or_default().to_owned()),
+                ProfilePage::without_tables(subject(name), reason.unwrap_or_default().to_owned()),
                 None,
             )
         }
     };
-    Entry {
+    ReportedProfile {
         item,
         page,
         calendar,

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::base::ordering::CollectOrdered as _;
-use crate::cli::disk::{self, is_half, reason};
+use crate::cli::disk::{self, describe_io_error, is_temporary_file};
 use crate::cli::{CliError, CliResult};
 
 const MANIFEST_FILE: &str = ".cpcap-report";
@@ -58,7 +58,7 @@ pub(super) fn write(dir: &Path, name: &str, files: &BTreeMap<String, String>) ->
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
                 return Err(CliError::usage(format!(
                     "cannot remove the obsolete page {name}/{old}: {}",
-                    reason(&error)
+                    describe_io_error(&error)
                 )));
             }
             _ => {}
@@ -83,7 +83,7 @@ fn remove_stale_temporary_files(dir: &Path) -> io::Result<()> {
     let now = fs::metadata(dir.join(MANIFEST_FILE))?.modified()?;
     for entry in fs::read_dir(dir)? {
         let entry = entry?;
-        if !is_half(&entry.file_name()) {
+        if !is_temporary_file(&entry.file_name()) {
             continue;
         }
         // A concurrent run may have renamed the file.
@@ -111,7 +111,7 @@ fn generated_files(dir: &Path) -> io::Result<Option<BTreeSet<String>>> {
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
             // A run that was killed before writing the manifest leaves only temporary files.
             for entry in fs::read_dir(dir)? {
-                if !is_half(&entry?.file_name()) {
+                if !is_temporary_file(&entry?.file_name()) {
                     return Ok(None);
                 }
             }
@@ -132,5 +132,5 @@ fn format_manifest(files: &BTreeSet<&String>) -> String {
 }
 
 fn write_file(dir: &Path, name: &str, text: &str) -> io::Result<()> {
-    disk::put(&dir.join(name), text.as_bytes(), None)
+    disk::write_atomically(&dir.join(name), text.as_bytes(), None)
 }

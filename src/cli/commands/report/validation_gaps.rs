@@ -1,11 +1,11 @@
 //! Determines which parts of a profile could not be validated.
 
 use crate::analysis::Uncertainty;
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{self, artifacts};
-use crate::analysis::resolution::parents::Parents;
-use crate::analysis::resolution::provided;
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::extension;
+use crate::analysis::resolution::parents::ParentIndex;
 use crate::base::source::{Place, Sources};
 use crate::check::lint::describe_uncertainty;
 use crate::cli::input_errors;
@@ -34,9 +34,9 @@ impl ValidationGaps {
 
 /// Finds the reasons why a profile without findings could still be rejected.
 pub(super) fn find_gaps(
-    item: &Item<'_>,
-    profile: Result<&Usable<'_>, &Uncertainty<'_>>,
-    parents: &Parents<'_>,
+    item: &DecodedObject<'_>,
+    profile: Result<&EffectiveProfile<'_>, &Uncertainty<'_>>,
+    parents: &ParentIndex<'_>,
     sources: &Sources,
 ) -> ValidationGaps {
     let unusable = |reason: String| ValidationGaps {
@@ -65,22 +65,22 @@ pub(super) fn find_gaps(
     let unusable_reason = input_errors::explain_unusable(profile, sources);
     let mut others = Vec::new();
     let mut profile_and_parent = std::iter::once(profile.item).chain(profile.parent);
-    let is_unread = |item: &&Item<'_>| {
+    let is_unread = |item: &&DecodedObject<'_>| {
         let provided = parents.provided(item, sources);
-        !provided::unread(item, provided.as_ref()).is_empty()
+        !extension::unreadable_profile_fields(item, provided.as_ref()).is_empty()
     };
     if unusable_reason.is_none()
         && let Some(item) = profile_and_parent.find(is_unread)
     {
         others.push(format!(
             "{}: some fields are unreadable; run `cpcap lint` for details",
-            messages::object(item)
+            messages::describe_object(item)
         ));
     }
     let provider_type = *profile.profile.provider_type;
     let extension = parents.rules.of(provider_type);
     if !provider_type.is_empty() && extension.and_then(provider::find).is_none() {
-        others.push(artifacts::unknown(provider_type));
+        others.push(artifacts::describe_unknown_provider(provider_type));
     }
     ValidationGaps {
         unusable_reason,

@@ -11,7 +11,7 @@ use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, shoots};
-use crate::ops::resolve::{Admitted, Resolved, ShootView, resolve_snapshot};
+use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedShoots, resolve_snapshot};
 use crate::output::views::resolve as table;
 
 use args::{ResolveArgs, ResolveFormat};
@@ -31,7 +31,7 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         with_snapshot(
             AnalysisCommand::Resolve,
             loaded,
-            args.preview.chosen(),
+            args.preview.enabled(),
             io,
             |snapshot, problems, io| execute(args, loaded, snapshot, problems, io),
         )
@@ -48,7 +48,7 @@ fn execute(
     let sources = &loaded.sources;
     let settings = Settings {
         operation: args.operation.into(),
-        preview: args.preview.chosen(),
+        preview: args.preview.enabled(),
         ..loaded.settings.clone()
     };
     resolve_snapshot(snapshot, &settings, |resolved| {
@@ -64,7 +64,7 @@ fn execute(
 }
 
 fn report_results(
-    resolved: &Resolved<'_>,
+    resolved: &ResolvedShoots<'_>,
     args: &ResolveArgs,
     (sources, now): (&Sources, Time),
 
@@ -73,9 +73,9 @@ fn report_results(
     if resolved.shoots.is_empty() && resolved.unanswered.is_empty() {
         return Err(CliError::input("the input has no Shoot"));
     }
-    shoots::complain_of_shapes(&resolved.profiles, sources, io);
+    shoots::print_profile_decoding_errors(&resolved.profiles, sources, io);
     // Only fully defaulted Shoots are printed as manifests.
-    let views: Vec<&ShootView<'_>> = resolved
+    let views: Vec<&ResolvedShoot<'_>> = resolved
         .shoots
         .iter()
         .filter(|view| !args.write || view.unread.is_none())
@@ -111,8 +111,8 @@ fn report_results(
     }
     is_complete &= !views
         .iter()
-        .any(|view| matches!(view.admitted, Admitted::Unknown(_)));
-    Ok(shoots::exit(
+        .any(|view| matches!(view.admitted, AdmissionResult::Unknown(_)));
+    Ok(shoots::exit_code(
         is_complete,
         views.iter().any(|view| !view.refusals.is_empty()),
     ))
@@ -120,15 +120,17 @@ fn report_results(
 
 fn print(
     args: &ResolveArgs,
-    views: &[ShootView<'_>],
+    views: &[ResolvedShoot<'_>],
     now: Time,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     let text = match args.format {
-        ResolveFormat::Table => io.page(table::text(views), args.display.quiet, args.display.color),
+        ResolveFormat::Table => {
+            io.render(table::text(views), args.display.quiet, args.display.color)
+        }
         ResolveFormat::Markdown => table::markdown(views).quiet(args.display.quiet).markdown(),
         ResolveFormat::Csv => table::csv(views),
-        ResolveFormat::Json => return io.json(&table::json(views, now)),
+        ResolveFormat::Json => return io.print_json(&table::json(views, now)),
     };
     io.stdout.write_all(text.as_bytes())
 }

@@ -7,7 +7,7 @@ use crate::cli::flags::{
     ProviderArgs,
 };
 use crate::cli::settings::args::GateArgs;
-use crate::cli::values::{self, When};
+use crate::cli::values::{self, TimeArg};
 
 /// Deprecate and remove a version or machine type.
 ///
@@ -52,10 +52,10 @@ pub(in crate::cli) struct RetireArgs {
 
     /// Notice period (90d) or expiration date.
     ///
-    /// With this option, the entry is never removed, even if it is unused. Without it, an existing
+    /// With this option, this run keeps the entry, even if it is unused. Without it, an existing
     /// expiration date is kept. [default: 90d]
-    #[arg(long, value_name = "TIME", value_parser = values::time, help_heading = "Time")]
-    pub notice: Option<When>,
+    #[arg(long, value_name = "TIME", value_parser = values::parse_time, help_heading = "Time")]
+    pub notice: Option<TimeArg>,
     #[command(flatten)]
     pub clock: ClockArgs,
 

@@ -5,25 +5,30 @@ pub(in crate::cli) mod args;
 use std::path::{Path, PathBuf};
 
 use crate::analysis::messages;
-use crate::analysis::uses::{Key, What, title};
+use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::time::Time;
 use crate::cli::edits::{PendingEdits, expiration_date, focus_inputs};
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
-use crate::cli::values::{self, When};
+use crate::cli::values::{self, TimeArg};
 use crate::cli::{CliError, CliResult, Io, shoots};
 use crate::ops::editing::{EditTarget, edit_targets};
-use crate::ops::retire::{NOTICE, Request, Retirement, State, Texts, plan_retirement};
+use crate::ops::retire::{
+    DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, RetirementState, plan_retirement,
+};
 use crate::output::json;
-use crate::output::views::diff::Changes;
-use crate::output::views::retire::{ADD_VERSION, RetireReport, refused_already};
+use crate::output::views::diff::EditEffects;
+use crate::output::views::retire::{ADD_VERSION, RetireReport, describe_existing_errors};
 
 use args::{RetireArgs, RetireFormat, WhatArg};
 
 pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
     let (entry, paths) = entry(args, &io.cwd)?;
-    let now = When::or_now(args.clock.now, io.now);
-    let notice = expiration_date(args.notice.unwrap_or(When::In(NOTICE)), now)?;
+    let now = TimeArg::or_now(args.clock.now, io.now);
+    let notice = expiration_date(
+        args.notice.unwrap_or(TimeArg::In(DEFAULT_NOTICE_SECONDS)),
+        now,
+    )?;
     let request = InputRequest {
         profiles: &args.profile.profiles,
         with: &args.context.with,
@@ -40,7 +45,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
 
 fn execute(
     args: &RetireArgs,
-    entry: Key<'_>,
+    entry: EntryKey<'_>,
     notice: Time,
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
@@ -64,8 +69,8 @@ fn execute(
             .map_or_else(|| vec![entry.name], |target| target.matching(entry));
         let requests: Vec<_> = names
             .into_iter()
-            .map(|name| Request {
-                entry: Key { name, ..entry },
+            .map(|name| RetireRequest {
+                entry: EntryKey { name, ..entry },
                 profile: target
                     .as_ref()
                     .map(|target| target.name.as_str())
@@ -74,22 +79,25 @@ fn execute(
                 replaces: args.notice.is_some(),
             })
             .collect();
-        let original = Texts {
+        let original = EditInputs {
             sources: &loaded.sources,
             inputs: &inputs,
             asked,
         };
         // While one patch version is in its notice period, the others remain as upgrade targets.
-        let needs_notice = |request: &Request<'_>| {
+        let needs_notice = |request: &RetireRequest<'_>| {
             let state = plan_retirement(original, *request, true, &loaded.settings, |plan, _| {
                 plan.state
             });
-            matches!(state, Ok(State::Announce | State::Wait(_)))
+            matches!(
+                state,
+                Ok(RetirementState::Announce | RetirementState::Wait(_))
+            )
         };
         let allow_removal =
             args.notice.is_none() && (requests.len() == 1 || !requests.iter().any(needs_notice));
         for request in requests {
-            let texts = Texts {
+            let texts = EditInputs {
                 sources: &edits.sources.clone(),
                 inputs: &inputs,
                 asked,
@@ -100,13 +108,13 @@ fn execute(
                 allow_removal,
                 &loaded.settings,
                 |plan, stranded| {
-                    let changes = plan.diff.map(|diff| Changes::new(diff, plan.sources));
+                    let changes = plan.diff.map(|diff| EditEffects::new(diff, plan.sources));
                     let mut report = RetireReport::new(plan, changes.as_ref(), loaded.settings.now);
                     report.lost_upgrade_paths = stranded;
                     let document = || report.document(plan, changes.as_ref());
                     edits.reports.push(match args.format {
                         RetireFormat::Table => {
-                            io.page(document(), args.display.quiet, args.display.color)
+                            io.render(document(), args.display.quiet, args.display.color)
                         }
                         RetireFormat::Markdown => document().quiet(args.display.quiet).markdown(),
                         RetireFormat::Json => json::text(&report)?,
@@ -129,14 +137,14 @@ fn execute(
         edits.combine_json_reports();
     }
     edits.finish(&args.edit, &args.display, io)?;
-    Ok(shoots::exit(is_complete, fails || edits.is_blocked))
+    Ok(shoots::exit_code(is_complete, fails || edits.is_blocked))
 }
 
 /// Returns the profiles for `--all-profiles` or a version prefix. `None` leaves the choice, or the
 /// error, to [`plan_retirement`].
 fn select_targets(
     args: &RetireArgs,
-    entry: Key<'_>,
+    entry: EntryKey<'_>,
     profile: Option<&str>,
     loaded: &LoadedInputs<'_>,
 ) -> CliResult<Vec<Option<EditTarget>>> {
@@ -157,7 +165,7 @@ fn select_targets(
             message: format!(
                 "{} profiles list {}; use --all-profiles, or select one:",
                 targets.len(),
-                title(entry)
+                entry_title(entry)
             ),
             candidates: targets
                 .iter()
@@ -175,13 +183,13 @@ fn select_targets(
 }
 
 /// Parses the positional arguments into an entry and paths.
-fn entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(Key<'a>, Vec<PathBuf>)> {
+fn entry<'a>(args: &'a RetireArgs, cwd: &Path) -> CliResult<(EntryKey<'a>, Vec<PathBuf>)> {
     let what = match args.what {
-        WhatArg::Kubernetes => What::KubernetesVersion,
-        WhatArg::Image => What::ImageVersion,
-        WhatArg::MachineType => What::MachineType,
+        WhatArg::Kubernetes => EntryKind::KubernetesVersion,
+        WhatArg::Image => EntryKind::ImageVersion,
+        WhatArg::MachineType => EntryKind::MachineType,
     };
-    values::entry(what, &args.names, "cpcap retire image NAME VERSION", cwd)
+    values::parse_entry(what, &args.names, "cpcap retire image NAME VERSION", cwd)
 }
 
 fn new_errors<'a>(plan: &'a Retirement<'_>) -> &'a [String] {
@@ -196,7 +204,7 @@ fn record_edit(
     report: &RetireReport<'_>,
     edits: &mut PendingEdits<'_>,
 ) {
-    let (name, profile) = (plan.entry.name, messages::object(plan.profile));
+    let (name, profile) = (plan.entry.name, messages::describe_object(plan.profile));
     if !plan.is_editable {
         edits.is_blocked = true;
         return edits.warnings.push(format!(
@@ -209,7 +217,12 @@ fn record_edit(
             "{name} in {profile} is unchanged: {}",
             report.why_nothing()
         ));
-        if args.notice.is_some() && matches!(plan.state, State::Removable | State::InUse) {
+        if args.notice.is_some()
+            && matches!(
+                plan.state,
+                RetirementState::Removable | RetirementState::InUse
+            )
+        {
             edits
                 .warnings
                 .push("  help: omit --notice to remove an unused entry".to_owned());
@@ -231,7 +244,7 @@ fn record_edit(
     let errors = new_errors(plan);
     edits.reject(&profile, errors);
     let warnings = &mut edits.warnings;
-    warnings.extend(refused_already(
+    warnings.extend(describe_existing_errors(
         plan.remaining,
         report.children_removal.is_some(),
     ));
@@ -241,7 +254,7 @@ fn record_edit(
             .map(|comment| format!("the edit deletes the comment `{comment}`")),
     );
     warnings.extend(report.upgrade_path_warning());
-    if let Some(reason) = report.held() {
+    if let Some(reason) = report.removal_blocker() {
         edits.is_blocked = true;
         warnings.push(format!("{name} is still needed in {profile}: {reason}"));
         warnings.push(format!(

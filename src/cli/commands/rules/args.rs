@@ -11,11 +11,11 @@ use crate::cli::values;
 #[command(mut_arg("quiet", |arg| arg.help("Print only rule names")))]
 pub(in crate::cli) struct RulesArgs {
     /// Rules or groups to list.
-    #[arg(value_name = "RULE", value_parser = values::selector)]
+    #[arg(value_name = "RULE", value_parser = values::parse_rule_selector)]
     pub rules: Vec<String>,
     /// Output format.
     #[arg(long, short = 'f', value_enum, default_value_t)]
-    pub format: TableFormat,
+    pub format: RulesFormat,
     #[command(flatten)]
     pub display: DisplayArgs,
 }
@@ -26,7 +26,7 @@ Examples:
   cpcap rules capability lifecycle  # List two groups";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
-pub(in crate::cli) enum TableFormat {
+pub(in crate::cli) enum RulesFormat {
     /// A human-readable table.
     #[default]
     #[value(alias = "human")]

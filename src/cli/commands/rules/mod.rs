@@ -4,30 +4,29 @@ pub(in crate::cli) mod args;
 
 use crate::check::rules::{self, Rule};
 use crate::cli::{CliResult, Exit, Io};
-use crate::output::Look;
+use crate::output::TerminalOptions;
 use crate::output::views;
 
-use args::{RulesArgs, TableFormat};
+use args::{RulesArgs, RulesFormat};
 
 pub(in crate::cli) fn run(args: &RulesArgs, io: &mut Io<'_>) -> CliResult {
     let wanted = |rule: &&'static Rule| {
         args.rules.is_empty()
-            || args
-                .rules
-                .iter()
-                .any(|selector| crate::base::config::matches(selector, rule.name).is_some())
+            || args.rules.iter().any(|selector| {
+                crate::base::config::selector_specificity(selector, rule.name).is_some()
+            })
     };
     let rules: Vec<&'static Rule> = rules::all().filter(wanted).collect();
     let color = io.color(io.stdout_terminal, args.display.color);
     let text = match args.format {
-        TableFormat::Table if args.display.quiet => views::rules::names(&rules),
-        TableFormat::Table => views::rules::document(&rules).text(Look {
+        RulesFormat::Table if args.display.quiet => views::rules::names(&rules),
+        RulesFormat::Table => views::rules::document(&rules).text(TerminalOptions {
             width: io.width.unwrap_or(140),
             color,
         }),
-        TableFormat::Markdown => views::rules::markdown(&rules),
-        TableFormat::Json => {
-            io.json(&views::rules::json(&rules))?;
+        RulesFormat::Markdown => views::rules::markdown(&rules),
+        RulesFormat::Json => {
+            io.print_json(&views::rules::json(&rules))?;
             return Ok(Exit::Success);
         }
     };

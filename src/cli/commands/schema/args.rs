@@ -3,7 +3,7 @@
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, ValueEnum};
 
-use crate::cli::flags::SilentArgs;
+use crate::cli::flags::IgnoredQuietArgs;
 use crate::output::schemas;
 
 /// Print a JSON Schema for manifests, output or configuration.
@@ -14,10 +14,10 @@ use crate::output::schemas;
 #[command(after_help = EXAMPLES)]
 pub(in crate::cli) struct SchemaArgs {
     /// Schema to print.
-    #[arg(value_name = "NAME", value_parser = schemas(), ignore_case = true)]
+    #[arg(value_name = "NAME", value_parser = schema_name_parser(), ignore_case = true)]
     pub of: String,
     #[command(flatten)]
-    pub silent: SilentArgs,
+    pub silent: IgnoredQuietArgs,
 }
 
 const EXAMPLES: &str = "\
@@ -31,8 +31,8 @@ To use a schema with the YAML language server, start the manifest with:
   # yaml-language-server: $schema=cloudprofile.schema.json";
 
 /// Builds the parser for schema names.
-fn schemas() -> PossibleValuesParser {
-    let outputs = SchemaOf::value_variants()
+fn schema_name_parser() -> PossibleValuesParser {
+    let outputs = OutputSchema::value_variants()
         .iter()
         .filter_map(ValueEnum::to_possible_value);
     let editors = schemas::names()
@@ -42,7 +42,7 @@ fn schemas() -> PossibleValuesParser {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(in crate::cli) enum SchemaOf {
+pub(in crate::cli) enum OutputSchema {
     /// Output of `cpcap lint --format json`
     Lint,
     /// Output of `cpcap match --format json`

@@ -6,7 +6,7 @@ use clap::ValueEnum;
 use schemars::generate::SchemaSettings;
 use schemars::transform::{RecursiveTransform, Transform};
 
-use crate::base::config::baseline::Written;
+use crate::base::config::baseline::BaselineFile;
 use crate::base::config::file::Schema;
 use crate::check::rules;
 use crate::cli::{CliResult, Exit, Io};
@@ -15,11 +15,11 @@ use crate::output::findings::JsonReport;
 use crate::output::schemas;
 use crate::output::views;
 
-use args::{SchemaArgs, SchemaOf};
+use args::{OutputSchema, SchemaArgs};
 
 pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
     let name = args.of.to_lowercase();
-    let Ok(output) = SchemaOf::from_str(&name, true) else {
+    let Ok(output) = OutputSchema::from_str(&name, true) else {
         serde_json::to_writer_pretty(&mut *io.stdout, &schemas::find(&name))?;
         writeln!(io.stdout)?;
         return Ok(Exit::Success);
@@ -29,35 +29,39 @@ pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
         .for_serialize()
         .into_generator();
     let mut schema = match output {
-        SchemaOf::Lint => generator.into_root_schema_for::<JsonReport<'static>>(),
-        SchemaOf::Match => generator.into_root_schema_for::<views::match_::MatchReport<'static>>(),
-        SchemaOf::Verbs => generator.into_root_schema_for::<views::verbs::VerbsReport<'static>>(),
-        SchemaOf::Uses => generator.into_root_schema_for::<views::uses::UsesReport<'static>>(),
-        SchemaOf::Check => generator.into_root_schema_for::<views::check::CheckJson<'static>>(),
-        SchemaOf::Diff => generator.into_root_schema_for::<views::diff::DiffReport<'static>>(),
-        SchemaOf::Maintain => generator.into_root_schema_for::<MaintainReport<'static>>(),
-        SchemaOf::MaintainSummary => {
+        OutputSchema::Lint => generator.into_root_schema_for::<JsonReport<'static>>(),
+        OutputSchema::Match => {
+            generator.into_root_schema_for::<views::match_::MatchReport<'static>>()
+        }
+        OutputSchema::Verbs => {
+            generator.into_root_schema_for::<views::verbs::VerbsReport<'static>>()
+        }
+        OutputSchema::Uses => generator.into_root_schema_for::<views::uses::UsesReport<'static>>(),
+        OutputSchema::Check => generator.into_root_schema_for::<views::check::CheckJson<'static>>(),
+        OutputSchema::Diff => generator.into_root_schema_for::<views::diff::DiffReport<'static>>(),
+        OutputSchema::Maintain => generator.into_root_schema_for::<MaintainReport<'static>>(),
+        OutputSchema::MaintainSummary => {
             generator.into_root_schema_for::<views::maintain::MaintenanceSummary<'static>>()
         }
-        SchemaOf::Migrate => {
+        OutputSchema::Migrate => {
             generator.into_root_schema_for::<views::migrate::MigrateReport<'static>>()
         }
-        SchemaOf::Retire => {
+        OutputSchema::Retire => {
             generator.into_root_schema_for::<views::retire::RetireReport<'static>>()
         }
-        SchemaOf::Add => generator.into_root_schema_for::<views::add::AddReport<'static>>(),
-        SchemaOf::Resolve => {
+        OutputSchema::Add => generator.into_root_schema_for::<views::add::AddReport<'static>>(),
+        OutputSchema::Resolve => {
             generator.into_root_schema_for::<views::resolve::ResolveReport<'static>>()
         }
-        SchemaOf::Rules => generator.into_root_schema_for::<views::rules::RuleList<'static>>(),
-        SchemaOf::Baseline => generator.into_root_schema_for::<Written>(),
-        SchemaOf::Config => config_schema(),
+        OutputSchema::Rules => generator.into_root_schema_for::<views::rules::RuleList<'static>>(),
+        OutputSchema::Baseline => generator.into_root_schema_for::<BaselineFile>(),
+        OutputSchema::Config => config_schema(),
         // The settings use the configuration file's schema, in which most keys are optional.
-        SchemaOf::Settings => {
+        OutputSchema::Settings => {
             let generator = SchemaSettings::draft2020_12().into_generator();
             generator.into_root_schema_for::<views::config::SettingsReport<'static>>()
         }
-        SchemaOf::Table => generator.into_root_schema_for::<views::table::Tables<'static>>(),
+        OutputSchema::Table => generator.into_root_schema_for::<views::table::Tables<'static>>(),
     };
     RecursiveTransform(unwrap_description).transform(&mut schema);
     serde_json::to_writer_pretty(&mut *io.stdout, &schema)?;

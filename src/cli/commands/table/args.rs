@@ -13,7 +13,7 @@ use crate::cli::settings::args::ReleaseArgs;
 use crate::cli::values::{self, ImageSelector};
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::matching::{NamePattern, VersionPattern};
-use crate::ops::table::{Filters, Kind};
+use crate::ops::table::{TableFilters, TableKind};
 
 /// Show a compatibility or availability matrix.
 ///
@@ -35,7 +35,7 @@ pub(in crate::cli) struct TableArgs {
 
     /// What each column represents.
     #[arg(long, value_enum, default_value_t, help_heading = "Table")]
-    pub by: By,
+    pub by: ColumnsArg,
     /// Show availability by zone.
     #[arg(
         long,
@@ -47,7 +47,7 @@ pub(in crate::cli) struct TableArgs {
         conflicts_with = "by",
         help_heading = "Table"
     )]
-    pub availability: Option<Availability>,
+    pub availability: Option<AvailabilityArg>,
     /// Show the regions that provide each image version.
     ///
     /// Based on the flavors or architectures in `providerConfig`.
@@ -79,7 +79,7 @@ pub(in crate::cli) struct TableArgs {
     /// Filter image versions by current classification.
     ///
     /// Takes a comma-separated list of unavailable, preview, supported, deprecated and expired.
-    #[arg(long, value_name = "LIST", value_delimiter = ',', value_parser = values::classification, help_heading = "Filters")]
+    #[arg(long, value_name = "LIST", value_delimiter = ',', value_parser = values::parse_classification, help_heading = "Filters")]
     pub classification: Vec<Classification>,
     /// Filter by architecture.
     #[arg(long, value_name = "ARCH", value_parser = PossibleValuesParser::new(ARCHITECTURES), help_heading = "Filters")]
@@ -129,19 +129,19 @@ Examples:
 
 /// What each column represents.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
-pub(in crate::cli) enum By {
+pub(in crate::cli) enum ColumnsArg {
     /// Image versions.
     #[default]
     Version,
     /// Flavors of image versions.
     Flavor,
-    /// Images, at their default version.
+    /// The default version of each image.
     Image,
 }
 
 /// The subject of an availability table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(in crate::cli) enum Availability {
+pub(in crate::cli) enum AvailabilityArg {
     /// Machine types.
     Machines,
     /// Volume types.
@@ -166,19 +166,19 @@ pub(in crate::cli) enum MatrixFormat {
 }
 
 impl TableArgs {
-    pub fn kind(&self) -> Kind {
+    pub fn kind(&self) -> TableKind {
         match (self.availability, self.by) {
-            _ if self.regions => Kind::Regions,
-            (Some(Availability::Machines), _) => Kind::MachineTypes,
-            (Some(Availability::Volumes), _) => Kind::VolumeTypes,
-            (None, By::Version) => Kind::Versions,
-            (None, By::Flavor) => Kind::Flavors,
-            (None, By::Image) => Kind::Images,
+            _ if self.regions => TableKind::Regions,
+            (Some(AvailabilityArg::Machines), _) => TableKind::MachineTypes,
+            (Some(AvailabilityArg::Volumes), _) => TableKind::VolumeTypes,
+            (None, ColumnsArg::Version) => TableKind::Versions,
+            (None, ColumnsArg::Flavor) => TableKind::Flavors,
+            (None, ColumnsArg::Image) => TableKind::Images,
         }
     }
 
-    pub fn filters(&self) -> Filters {
-        Filters {
+    pub fn filters(&self) -> TableFilters {
+        TableFilters {
             machine_types: self.machine_type.clone(),
             images: ImageSelector::names(&self.image),
             versions: ImageSelector::versions(&self.image, &self.version),

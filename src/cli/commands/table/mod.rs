@@ -5,15 +5,15 @@ pub(crate) mod args;
 use std::io;
 
 use crate::analysis::Snapshot;
-use crate::analysis::resolution::usable::Usable;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliError, CliResult, Exit, Io, input_errors};
-use crate::ops::table::{self, Filters, Sheet, Subject};
-use crate::output::pages::{self, ProfilePage, Start};
-use crate::output::views::table::{self as view, Look};
+use crate::ops::table::{self, ProfileTable, TableFilters, TableSubject};
+use crate::output::pages::{self, PageFrame, ProfilePage};
+use crate::output::views::table::{self as view, TableDisplayOptions};
 
 use args::{MatrixFormat, TableArgs};
 
@@ -104,9 +104,9 @@ fn execute(
         .map(|profile| profile.written(snapshot.parents(), sources))
         .collect();
     let written: Vec<&CloudProfile<'_>> = written.iter().collect();
-    let unmatched = table::unmatched(&filters, &written);
+    let unmatched = table::unmatched_patterns(&filters, &written);
     let mut empty = Vec::new();
-    let options = table::Options {
+    let options = table::TableOptions {
         kind: args.kind(),
         // Spreadsheets and the HTML report have their own grouping controls.
         expand: match args.format {
@@ -119,12 +119,12 @@ fn execute(
     let mut sheets = Vec::new();
     for (profile, written) in profiles.iter().copied().zip(&written) {
         let (item, name) = (profile.item, profile.name());
-        let subject = Subject {
+        let subject = TableSubject {
             file: sources.get(item.file).name(),
             document: item.document.index,
             name,
         };
-        match table::of_profile(profile, subject, &filters, options) {
+        match table::build_table(profile, subject, &filters, options) {
             Ok(sheet) => sheets.push((profile, *written, sheet)),
             Err(reason) => empty.push(format!(
                 "nothing to show for {} `{}` in {}: {reason}",
@@ -152,44 +152,52 @@ fn execute(
 }
 
 /// Each profile after and before defaulting, with its table.
-type ProfileTables<'p, 't> = Vec<(&'p Usable<'t>, &'p CloudProfile<'t>, Sheet<'t>)>;
+type ProfileTables<'p, 't> = Vec<(
+    &'p EffectiveProfile<'t>,
+    &'p CloudProfile<'t>,
+    ProfileTable<'t>,
+)>;
 
 fn print<'t>(
     args: &TableArgs,
     tables: ProfileTables<'_, 't>,
-    filters: &Filters,
-    options: table::Options,
+    filters: &TableFilters,
+    options: table::TableOptions,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     let ascii = args.ascii;
-    let sheets = |tables: ProfileTables<'_, 't>| -> Vec<Sheet<'t>> {
+    let sheets = |tables: ProfileTables<'_, 't>| -> Vec<ProfileTable<'t>> {
         tables.into_iter().map(|(_, _, sheet)| sheet).collect()
     };
     let text = match args.format {
         MatrixFormat::Table => {
-            let width = io.look(false).width;
-            let document = view::text(&sheets(tables), Look { width, ascii });
-            io.page(document, args.display.quiet, args.display.color)
+            let width = io.render_options(false).width;
+            let document = view::text(&sheets(tables), TableDisplayOptions { width, ascii });
+            io.render(document, args.display.quiet, args.display.color)
         }
         MatrixFormat::Markdown => {
             let document = view::markdown(&sheets(tables), ascii);
             document.quiet(args.display.quiet).markdown()
         }
         MatrixFormat::Csv => return view::write_csv(&sheets(tables), io.stdout),
-        MatrixFormat::Json => return io.json(&view::json(&sheets(tables), options.now)),
+        MatrixFormat::Json => return io.print_json(&view::json(&sheets(tables), options.now)),
         MatrixFormat::Html => {
-            let options = pages::Options {
+            let options = pages::ProfilePageOptions {
                 kind: options.kind,
                 filters,
                 now: options.now,
                 quiet: args.display.quiet,
             };
-            let page = |(profile, written, first): (&Usable<'t>, &CloudProfile<'t>, Sheet<'t>)| {
+            let page = |(profile, written, first): (
+                &EffectiveProfile<'t>,
+                &CloudProfile<'t>,
+                ProfileTable<'t>,
+            )| {
                 let subject = first.subject;
                 ProfilePage::new(profile, written, subject, Ok(first), options)
             };
             let pages = tables.into_iter().map(page).collect();
-            pages::profiles(pages, Start::default(), options)
+            pages::profiles(pages, PageFrame::default(), options)
         }
     };
     io.stdout.write_all(text.as_bytes())

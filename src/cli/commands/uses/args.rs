@@ -6,7 +6,7 @@ use clap::{Args, ValueEnum};
 
 use crate::cli::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
 use crate::cli::settings::args::ReleaseArgs;
-use crate::output::views::uses::Filter;
+use crate::output::views::uses::UsageFilter;
 
 /// Show which Shoots use each version and machine type.
 ///
@@ -87,11 +87,11 @@ pub(in crate::cli) enum UsesFormat {
 }
 
 impl UsesArgs {
-    pub fn filter(&self) -> Filter {
+    pub fn filter(&self) -> UsageFilter {
         match (self.used, self.unused) {
-            (true, _) => Filter::Used,
-            (false, true) => Filter::Unused,
-            (false, false) => Filter::All,
+            (true, _) => UsageFilter::Used,
+            (false, true) => UsageFilter::Unused,
+            (false, false) => UsageFilter::All,
         }
     }
 }

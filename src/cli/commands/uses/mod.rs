@@ -4,18 +4,18 @@ pub(crate) mod args;
 
 use std::io;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
+use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::resolution::references::shoots_near;
-use crate::analysis::resolution::usable::first_unread;
-use crate::analysis::uses::{ProfileUses, Uses};
+use crate::analysis::uses::{ProfileUses, UsageIndex};
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::model::path::FieldPath;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliResult, Exit, Io, memory};
-use crate::output::views::uses::{self, View};
+use crate::output::views::uses::{self, UsesView};
 
 use args::{UsesArgs, UsesFormat};
 
@@ -62,19 +62,22 @@ fn execute(
         .iter()
         .filter(|item| item.document.readable() || item.body.profile().is_some())
     {
-        if let Some(path) = first_unread(item) {
+        if let Some(path) = first_unreadable_field(item) {
             problems.report(&Uncertainty::UnreadableField(item, path));
         }
     }
     let selected = uses.profiles.iter().any(|profile| profile.asked);
-    if items.iter().any(|item| first_unread(item).is_some()) {
+    if items
+        .iter()
+        .any(|item| first_unreadable_field(item).is_some())
+    {
         drop_incomplete_results(&mut uses, snapshot);
     }
     let found = uses.profiles.iter().any(|profile| profile.asked);
     if found {
         print(
             args,
-            View {
+            UsesView {
                 uses: &uses,
                 sources,
                 filter: args.filter(),
@@ -95,13 +98,13 @@ fn execute(
 /// Reports users that may belong to a different profile with the same name. Returns `false` if all
 /// Shoots of a selected profile are nearer to such a profile.
 fn report_ambiguities(
-    uses: &Uses<'_>,
+    uses: &UsageIndex<'_>,
     snapshot: &Snapshot<'_>,
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> bool {
     let selected = || uses.profiles.iter().filter(|profile| profile.asked);
-    let is_shown = |item: &Item<'_>| {
+    let is_shown = |item: &DecodedObject<'_>| {
         selected().any(|profile| {
             let mut all = std::iter::once(profile.item).chain(profile.children.iter().copied());
             all.any(|known| known.standing() == item.standing())
@@ -131,21 +134,21 @@ fn report_ambiguities(
     };
     let warnings: Vec<String> = selected()
         .filter(is_shadowed)
-        .map(|profile| messages::elsewhere(profile.item))
+        .map(|profile| messages::describe_shadowed_profile(profile.item))
         .collect();
     warnings.iter().for_each(|warning| io.complain(warning));
     warnings.is_empty()
 }
 
 /// Removes the results that depend on unreadable fields.
-fn drop_incomplete_results<'a>(uses: &mut Uses<'a>, snapshot: &Snapshot<'a>) {
+fn drop_incomplete_results<'a>(uses: &mut UsageIndex<'a>, snapshot: &Snapshot<'a>) {
     for profile in &mut uses.profiles {
         let item = profile.item;
         let parent = snapshot.candidates(item);
         // Missing and unused entries can only be determined from the complete profile.
         profile.asked &= std::iter::once(item)
             .chain(parent)
-            .all(|item| first_unread(item).is_none());
+            .all(|item| first_unreadable_field(item).is_none());
     }
     // An unreadable reference is not necessarily dangling.
     uses.dangling.retain(|user| {
@@ -154,12 +157,12 @@ fn drop_incomplete_results<'a>(uses: &mut Uses<'a>, snapshot: &Snapshot<'a>) {
     });
 }
 
-fn print(args: &UsesArgs, view: View<'_>, io: &mut Io<'_>) -> io::Result<()> {
+fn print(args: &UsesArgs, view: UsesView<'_>, io: &mut Io<'_>) -> io::Result<()> {
     let text = match args.format {
-        UsesFormat::Table => io.page(view.text(), args.display.quiet, args.display.color),
+        UsesFormat::Table => io.render(view.text(), args.display.quiet, args.display.color),
         UsesFormat::Markdown => view.markdown().quiet(args.display.quiet).markdown(),
         UsesFormat::Csv => uses::csv(view),
-        UsesFormat::Json => return io.json(&uses::json(view)),
+        UsesFormat::Json => return io.print_json(&uses::json(view)),
     };
     io.stdout.write_all(text.as_bytes())
 }

@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 use crate::cli::flags::{DisplayArgs, InputArgs, ProfileArgs};
 use crate::cli::settings::args::ReleaseArgs;
 use crate::cli::values;
-use crate::output::views::verbs::Subject;
+use crate::output::views::verbs::RbacSubject;
 
 /// Show the RBAC verbs required for NamespacedCloudProfiles.
 ///
@@ -15,7 +15,7 @@ use crate::output::views::verbs::Subject;
 /// custom verb on `namespacedcloudprofiles`, in addition to `create` or `update`.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
-#[command(mut_arg("quiet", |arg| arg.help("Omit the note about spelling")))]
+#[command(mut_arg("quiet", |arg| arg.help("Omit the note that verbs are case-sensitive")))]
 pub(in crate::cli) struct VerbsArgs {
     /// Files, directories, globs, or `-` for stdin.
     #[arg(value_name = "PATH", required_unless_present = "profiles")]
@@ -61,20 +61,20 @@ pub(in crate::cli) struct VerbsArgs {
     )]
     pub role_name: String,
     /// Bind the Role to a user (repeatable).
-    #[arg(long = "user", value_name = "NAME", value_parser = values::user, requires = "rbac", help_heading = "RBAC")]
-    pub users: Vec<Subject>,
+    #[arg(long = "user", value_name = "NAME", value_parser = values::parse_user, requires = "rbac", help_heading = "RBAC")]
+    pub users: Vec<RbacSubject>,
     /// Bind the Role to a group (repeatable).
-    #[arg(long = "group", value_name = "NAME", value_parser = values::group, requires = "rbac", help_heading = "RBAC")]
-    pub groups: Vec<Subject>,
+    #[arg(long = "group", value_name = "NAME", value_parser = values::parse_group, requires = "rbac", help_heading = "RBAC")]
+    pub groups: Vec<RbacSubject>,
     /// Bind the Role to a service account (repeatable).
     #[arg(
         long = "service-account",
         value_name = "NAMESPACE:NAME",
-        value_parser = values::service_account,
+        value_parser = values::parse_service_account,
         requires = "rbac",
         help_heading = "RBAC"
     )]
-    pub service_accounts: Vec<Subject>,
+    pub service_accounts: Vec<RbacSubject>,
 }
 
 /// The output format.

@@ -2,9 +2,9 @@
 
 pub(in crate::cli) mod args;
 
-use crate::analysis::landscape::pairing::{Rivals, Stored};
-use crate::analysis::landscape::read;
-use crate::analysis::resolution::parents::namespaced;
+use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
+use crate::analysis::landscape::parse_files;
+use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
@@ -12,7 +12,7 @@ use crate::cli::runner::{self, InputRequest, LoadedInputs};
 use crate::cli::{CliResult, Exit, Io, input_errors, memory};
 use crate::gardener::merge;
 use crate::output::json;
-use crate::output::views::verbs::{self as table, Needs, Subject};
+use crate::output::views::verbs::{self as table, RbacSubject, RequiredVerbs};
 
 use args::{VerbsArgs, VerbsFormat};
 
@@ -46,7 +46,7 @@ fn execute(
 ) -> CliResult {
     let sources = &loaded.sources;
 
-    let old_files = read(sources, &loaded.old);
+    let old_files = parse_files(sources, &loaded.old);
     let (landscape, stored) = (snapshot.input, Manifests::new(&old_files, &[]).input);
     problems.input.append(&mut stored.input_problems());
     // The verbs do not depend on the context.
@@ -59,12 +59,12 @@ fn execute(
             .collect(),
     );
 
-    let pairs = Stored::new(landscape, &stored);
+    let pairs = StoredObjects::new(landscape, &stored);
     let broken = input_errors::files_with_syntax_problems(&[landscape, &stored]);
     let objects = landscape.items.iter().filter(|item| {
-        namespaced(item).is_some() && item.document.readable() && loaded.selection.includes(item)
+        as_namespaced(item).is_some() && item.document.readable() && loaded.selection.includes(item)
     });
-    let needs: Vec<Needs<'_>> = objects
+    let needs: Vec<RequiredVerbs<'_>> = objects
         .map(|item| {
             if let Err(reason) = snapshot.require_unambiguous(item) {
                 problems.report(&reason);
@@ -78,7 +78,7 @@ fn execute(
                     .profile()
                     .and_then(|new| merge::Verb::for_limits(item.release(), new, stored, parent)),
             );
-            Needs {
+            RequiredVerbs {
                 item,
                 file: sources.get(item.file).name(),
                 update: old.is_some(),
@@ -87,7 +87,7 @@ fn execute(
         })
         .collect();
     let text = if args.rbac {
-        let subjects: Vec<&Subject> = args
+        let subjects: Vec<&RbacSubject> = args
             .users
             .iter()
             .chain(&args.groups)
@@ -96,7 +96,7 @@ fn execute(
         table::rbac(&needs, &args.role_name, &subjects)?
     } else {
         match args.format {
-            VerbsFormat::Table => io.page(
+            VerbsFormat::Table => io.render(
                 table::document(&needs),
                 args.display.quiet,
                 args.display.color,
@@ -113,7 +113,7 @@ fn execute(
         false,
         io,
     );
-    let rivals: Vec<Rivals> = pairs.ambiguous.iter().map(Rivals::new).collect();
+    let rivals: Vec<AmbiguousPairing> = pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
     let ambiguous = input_errors::of_rivals(&rivals, sources, io);
     if needs.is_empty() && loaded.failures.is_empty() && broken.is_empty() {
         input_errors::of_nothing(landscape, io);

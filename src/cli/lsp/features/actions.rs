@@ -5,28 +5,28 @@ use std::collections::{BTreeMap, BTreeSet};
 use lsp_types::{CodeAction, CodeActionKind, Command, Diagnostic, Range, TextEdit};
 use serde_json::json;
 
-use super::names::{Names, edit};
-use super::{Positions, View};
-use crate::analysis::landscape::{Body, Item, ReadFile};
+use super::workspace_edit::{DocumentUris, build_workspace_edit};
+use super::{DocumentAnalysis, PositionConverter};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile};
 use crate::analysis::messages;
-use crate::analysis::uses::{self, Key, What};
+use crate::analysis::uses::{self, EntryKey, EntryKind};
 use crate::base::finding::{Edit, Finding};
 use crate::base::model::time::Time;
-use crate::base::sanitize::line;
+use crate::base::sanitize::escape_line;
 use crate::base::source::Span;
 use crate::check::fix::{Patch, is_kept};
 use crate::edit::layout::newline;
-use crate::ops::retire::{NOTICE, announced, next_midnight};
+use crate::ops::retire::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 
 /// A code action request.
 #[derive(Clone, Copy)]
-pub struct Asked<'a> {
+pub struct ActionRequest<'a> {
     /// The selected range.
     pub range: Range,
     /// The requested action kinds, or `None` for all.
     pub only: Option<&'a [CodeActionKind]>,
     /// Maps files to URIs.
-    pub names: &'a dyn Names,
+    pub names: &'a dyn DocumentUris,
     /// The diagnostics that the client shows in the range.
     pub shown: &'a [Diagnostic],
     /// Whether the user invoked the request, rather than the editor on a cursor move.
@@ -39,7 +39,7 @@ pub struct Asked<'a> {
 pub const SHOW_PAGE: &str = "cpcap.showRulePage";
 
 /// Expensive rewrites that need the whole workspace folder, computed on demand.
-pub struct Ask<'a> {
+pub struct FileRewrites<'a> {
     /// Returns the file with all safe fixes applied.
     pub fixed: &'a dyn Fn() -> Option<String>,
     /// Returns the file with its profiles migrated.
@@ -47,7 +47,7 @@ pub struct Ask<'a> {
 }
 
 /// Limits the findings per response, to keep the menu usable.
-const MOST: usize = 50;
+const MAX_FINDINGS: usize = 50;
 
 /// The action kind that applies all safe fixes in a file.
 pub const FIX_ALL: CodeActionKind = CodeActionKind::new("source.fixAll.cpcap");
@@ -55,30 +55,30 @@ pub const FIX_ALL: CodeActionKind = CodeActionKind::new("source.fixAll.cpcap");
 /// The code actions for a range. `findings` pairs each finding in the file with its diagnostic.
 #[must_use]
 pub fn actions(
-    asked: &Asked<'_>,
+    asked: &ActionRequest<'_>,
     findings: &[(&Finding, Diagnostic)],
-    view: &View<'_>,
-    ask: &Ask<'_>,
+    view: &DocumentAnalysis<'_>,
+    ask: &FileRewrites<'_>,
 ) -> Vec<CodeAction> {
     let (file, positions) = (view.file, view.positions);
-    let whole = |edits| edit(asked.names, vec![(file.file, edits)]);
+    let whole = |edits| build_workspace_edit(asked.names, vec![(file.file, edits)]);
     let span = positions.span(asked.range);
     let is_here = |(finding, diagnostic): &&(&Finding, Diagnostic)| {
         let own = finding.place.span;
         own.start <= span.end && span.start <= own.end && asked.is_about(diagnostic)
     };
     let here: Vec<&(&Finding, Diagnostic)> = match asked.wants(&CodeActionKind::QUICKFIX) {
-        true => findings.iter().filter(is_here).take(MOST).collect(),
+        true => findings.iter().filter(is_here).take(MAX_FINDINGS).collect(),
         false => Vec::new(),
     };
     let mut all = Vec::new();
-    for ((finding, diagnostic), comment) in here.iter().zip(comments(&here, file)) {
+    for ((finding, diagnostic), comment) in here.iter().zip(suppression_edits(&here, file)) {
         if let Some(fix) = &finding.fix {
             all.push(CodeAction {
                 title: if fix.safe {
-                    line(&fix.title).into_owned()
+                    escape_line(&fix.title).into_owned()
                 } else {
-                    format!("{} (unsafe: review the result)", line(&fix.title))
+                    format!("{} (unsafe: review the result)", escape_line(&fix.title))
                 },
                 kind: Some(CodeActionKind::QUICKFIX),
                 diagnostics: Some(vec![diagnostic.clone()]),
@@ -98,8 +98,8 @@ pub fn actions(
             });
         }
     }
-    let mut all = once(all);
-    all.extend(pages(asked, &here));
+    let mut all = merge_duplicates(all);
+    all.extend(documentation_actions(asked, &here));
     let has_safe = findings
         .iter()
         .any(|(finding, _)| finding.fix.as_ref().is_some_and(|fix| fix.safe));
@@ -112,7 +112,7 @@ pub fn actions(
         all.push(CodeAction {
             title: "apply all safe cpcap fixes".to_owned(),
             kind: Some(FIX_ALL),
-            edit: Some(whole(difference(positions, &text))),
+            edit: Some(whole(minimal_edit(positions, &text))),
             ..CodeAction::default()
         });
     }
@@ -124,9 +124,9 @@ pub fn actions(
                 .into_iter()
                 .chain(migration)
                 .map(|(title, text)| CodeAction {
-                    title: line(&title).into_owned(),
+                    title: escape_line(&title).into_owned(),
                     kind: Some(CodeActionKind::REFACTOR_REWRITE),
-                    edit: Some(whole(difference(positions, &text))),
+                    edit: Some(whole(minimal_edit(positions, &text))),
                     ..CodeAction::default()
                 }),
         );
@@ -135,7 +135,7 @@ pub fn actions(
 }
 
 /// Merges identical actions, which occur when a parent and its children share a finding.
-fn once(all: Vec<CodeAction>) -> Vec<CodeAction> {
+fn merge_duplicates(all: Vec<CodeAction>) -> Vec<CodeAction> {
     let mut found: Vec<CodeAction> = Vec::new();
     for action in all {
         let same =
@@ -156,7 +156,10 @@ fn once(all: Vec<CodeAction>) -> Vec<CodeAction> {
 }
 
 /// One action per rule that opens its documentation.
-fn pages(asked: &Asked<'_>, findings: &[&(&Finding, Diagnostic)]) -> Vec<CodeAction> {
+fn documentation_actions(
+    asked: &ActionRequest<'_>,
+    findings: &[&(&Finding, Diagnostic)],
+) -> Vec<CodeAction> {
     if !asked.shows_pages {
         return Vec::new();
     }
@@ -185,21 +188,23 @@ fn pages(asked: &Asked<'_>, findings: &[&(&Finding, Diagnostic)]) -> Vec<CodeAct
 
 /// Offers the first step of `cpcap retire` for a version without an expiration date. Returns titles
 /// and new file contents.
-fn expirations(view: &View<'_>, span: Span) -> Vec<(String, String)> {
+fn expirations(view: &DocumentAnalysis<'_>, span: Span) -> Vec<(String, String)> {
     let now = view.settings.now;
-    let date = next_midnight(Time::from_unix(now.unix().saturating_add(NOTICE)));
+    let date = next_midnight(Time::from_unix(
+        now.unix().saturating_add(DEFAULT_NOTICE_SECONDS),
+    ));
     let texts = (view.sources, view.files);
     let mut found = Vec::new();
     for item in &view.items {
-        let Body::CloudProfile(profile) = &item.body else {
+        let ObjectSpec::CloudProfile(profile) = &item.body else {
             continue;
         };
         let kubernetes = profile.kubernetes_versions.iter().map(|version| {
-            let key = (What::KubernetesVersion, "");
+            let key = (EntryKind::KubernetesVersion, "");
             (key, version)
         });
         let images = profile.machine_images.iter().flat_map(|image| {
-            let key = (What::ImageVersion, *image.name);
+            let key = (EntryKind::ImageVersion, *image.name);
             image
                 .versions
                 .iter()
@@ -208,17 +213,17 @@ fn expirations(view: &View<'_>, span: Span) -> Vec<(String, String)> {
         for ((what, image), version) in kubernetes.chain(images) {
             let own = version.node.map(|node| item.document.tree.span(node));
             let is_here = |own: &Span| own.start <= span.start && span.start <= own.end;
-            let key = Key {
+            let key = EntryKey {
                 what,
                 image,
                 name: *version.version,
             };
             if own.filter(is_here).is_some()
-                && let Some(text) = announced(item, key, date, texts, view.settings)
+                && let Some(text) = with_expiration_date(item, key, date, texts, view.settings)
             {
                 let title = format!(
                     "deprecate {} and set it to expire on {}",
-                    uses::title(key),
+                    uses::entry_title(key),
                     date.date()
                 );
                 found.push((title, text));
@@ -229,32 +234,35 @@ fn expirations(view: &View<'_>, span: Span) -> Vec<(String, String)> {
 }
 
 /// The title of the migration action, if the cursor is in a legacy profile.
-fn migration(view: &View<'_>, span: Span) -> Option<String> {
+fn migration(view: &DocumentAnalysis<'_>, span: Span) -> Option<String> {
     let profiles = view
         .items
         .iter()
         .filter(|item| item.body.profile().is_some());
-    let is_legacy = |item: &&&Item<'_>| match &item.body {
-        Body::CloudProfile(profile) => profile.machine_capabilities.is_empty(),
-        Body::NamespacedCloudProfile(child) => {
+    let is_legacy = |item: &&&DecodedObject<'_>| match &item.body {
+        ObjectSpec::CloudProfile(profile) => profile.machine_capabilities.is_empty(),
+        ObjectSpec::NamespacedCloudProfile(child) => {
             let images = child.spec.machine_images.iter();
             let mut versions = images.flat_map(|image| image.versions.iter());
             versions.all(|version| version.capability_flavors.is_empty())
         }
-        Body::Shoot(_) => false,
+        ObjectSpec::Shoot(_) => false,
     };
-    let is_here = |item: &&&Item<'_>| {
+    let is_here = |item: &&&DecodedObject<'_>| {
         let own = item.document.tree.span(item.object.node);
         own.start <= span.start && span.start <= own.end
     };
     let here = profiles.clone().filter(is_legacy).find(is_here)?;
     Some(match profiles.count() {
-        1 => format!("migrate {} to capabilities", messages::object(here)),
+        1 => format!(
+            "migrate {} to capabilities",
+            messages::describe_object(here)
+        ),
         _ => "migrate all profiles in this file to capabilities".to_owned(),
     })
 }
 
-impl Asked<'_> {
+impl ActionRequest<'_> {
     /// Whether the client requested this kind or one of its dotted prefixes.
     fn wants(&self, kind: &CodeActionKind) -> bool {
         self.only.is_none_or(|only| {
@@ -277,13 +285,13 @@ impl Asked<'_> {
     }
 }
 
-fn edits(edits: &[Edit], positions: Positions<'_>) -> Vec<TextEdit> {
+fn edits(edits: &[Edit], positions: PositionConverter<'_>) -> Vec<TextEdit> {
     let one = |edit: &Edit| TextEdit::new(positions.range(edit.span), edit.text.clone());
     edits.iter().map(one).collect()
 }
 
 /// A single edit that replaces everything between the common prefix and suffix.
-fn difference(positions: Positions<'_>, new: &str) -> Vec<TextEdit> {
+fn minimal_edit(positions: PositionConverter<'_>, new: &str) -> Vec<TextEdit> {
     let old = positions.source().text();
     let same = |(a, b): &(char, char)| a == b;
     let size = |(a, _): (char, char)| a.len_utf8();
@@ -308,7 +316,10 @@ fn difference(positions: Positions<'_>, new: &str) -> Vec<TextEdit> {
 
 /// For each finding, an edit that inserts a suppression comment above it. `None` in JSON, or if the
 /// comment would change the document's meaning.
-fn comments(findings: &[&(&Finding, Diagnostic)], file: &ReadFile<'_>) -> Vec<Option<Edit>> {
+fn suppression_edits(
+    findings: &[&(&Finding, Diagnostic)],
+    file: &ParsedFile<'_>,
+) -> Vec<Option<Edit>> {
     let comment = |(finding, _): &&(&Finding, Diagnostic)| comment(finding, file);
     let all: Vec<Option<Edit>> = findings.iter().map(comment).collect();
     // Only a comment's position affects parsing, so verify each position once.
@@ -318,12 +329,12 @@ fn comments(findings: &[&(&Finding, Diagnostic)], file: &ReadFile<'_>) -> Vec<Op
         .map(|comment| (comment.span, comment))
         .collect();
     let places: Vec<&Edit> = places.into_values().collect();
-    let kept = kept(&places, file);
+    let kept = safe_positions(&places, file);
     let is_kept = |edit: &Edit| kept.contains(&edit.span);
     all.into_iter().map(|edit| edit.filter(is_kept)).collect()
 }
 
-fn comment(finding: &Finding, file: &ReadFile<'_>) -> Option<Edit> {
+fn comment(finding: &Finding, file: &ParsedFile<'_>) -> Option<Edit> {
     let (source, at) = (file.source, finding.place.span.start);
     let is_around = |span: Span| span.start <= at && at <= span.end;
     let mut documents = file.documents.iter();
@@ -342,7 +353,7 @@ fn comment(finding: &Finding, file: &ReadFile<'_>) -> Option<Edit> {
 
 /// The positions at which a comment is harmless. Tries all at once, which usually succeeds, and
 /// bisects otherwise.
-fn kept(lines: &[&Edit], file: &ReadFile<'_>) -> BTreeSet<Span> {
+fn safe_positions(lines: &[&Edit], file: &ParsedFile<'_>) -> BTreeSet<Span> {
     if lines.is_empty() {
         return BTreeSet::new();
     }
@@ -353,12 +364,12 @@ fn kept(lines: &[&Edit], file: &ReadFile<'_>) -> BTreeSet<Span> {
     if first.is_empty() {
         return BTreeSet::new();
     }
-    let mut all = kept(first, file);
-    all.extend(kept(rest, file));
+    let mut all = safe_positions(first, file);
+    all.extend(safe_positions(rest, file));
     all
 }
 
-fn reads_as_before(lines: &[&Edit], file: &ReadFile<'_>) -> bool {
+fn reads_as_before(lines: &[&Edit], file: &ParsedFile<'_>) -> bool {
     #[cfg(test)]
     READINGS.set(READINGS.get() + 1);
     let Some(patch) = Patch::new(lines.iter().copied()) else {

@@ -1,13 +1,13 @@
 //! Embeds command output in Markdown code blocks.
 
-use crate::output::views::match_::Look;
+use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::{self, Document};
 
 /// The number of columns that fit in a hover window.
 const WIDTH: usize = 80;
 
 /// The display options for hovers.
-pub(super) const LOOK: Look = Look {
+pub(super) const LOOK: MatchDisplayOptions = MatchDisplayOptions {
     color: false,
     width: WIDTH,
     expand: false,
@@ -16,7 +16,7 @@ pub(super) const LOOK: Look = Look {
 
 /// Renders a document as a fenced code block.
 pub(super) fn block(document: &Document) -> String {
-    let text = document.text(output::Look {
+    let text = document.text(output::TerminalOptions {
         width: WIDTH,
         color: false,
     });

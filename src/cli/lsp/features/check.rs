@@ -1,16 +1,16 @@
 //! The report of `cpcap lsp --check`.
 
-use super::Encoding;
+use super::PositionEncoding;
 use crate::analysis::messages;
 use crate::base::model::object::ObjectKind;
-use crate::output::{Document, Entry, Table, Widths};
+use crate::output::{ColumnWidths, DefinitionEntry, Document, DocumentTable};
 
 /// The maximum number of file names to list.
 const SHOWN: usize = 8;
 
 /// A number of successes out of a total.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Share {
+pub struct SuccessCount {
     /// The successes.
     pub with: usize,
     /// The total.
@@ -19,7 +19,7 @@ pub struct Share {
 
 /// What the language server found in a folder.
 #[derive(Debug)]
-pub struct Checked {
+pub struct FolderReport {
     /// The folder.
     pub folder: String,
     /// The configuration file, if there is one.
@@ -39,22 +39,22 @@ pub struct Checked {
     /// The number of objects of each kind in the folder.
     pub objects: Vec<(ObjectKind, usize)>,
     /// The Shoots whose profile was found.
-    pub shoots: Share,
+    pub shoots: SuccessCount,
     /// The NamespacedCloudProfiles whose parent was found.
-    pub children: Share,
+    pub children: SuccessCount,
     /// The sample files for which diagnostics were published.
-    pub opened: Share,
+    pub opened: SuccessCount,
     /// Whether any problem was reported on stderr.
     pub misses: bool,
 }
 
-impl Checked {
+impl FolderReport {
     /// The report.
     pub(crate) fn document(&self) -> Document {
         let mut document = Document::default();
         document.list(self.facts());
         document.blank();
-        document.push(crate::output::Block::Table(self.needs()));
+        document.push(crate::output::DocumentBlock::Table(self.feature_table()));
         document.remark(|document| {
             document.blank();
             document.paragraph(0, self.verdict());
@@ -62,7 +62,7 @@ impl Checked {
         document
     }
 
-    fn facts(&self) -> Vec<Entry> {
+    fn facts(&self) -> Vec<DefinitionEntry> {
         let configuration = match &self.configuration {
             Some(name) => name.as_str(),
             None if self.faulty => "invalid and ignored (see the errors on stderr)",
@@ -79,45 +79,48 @@ impl Checked {
         }
         let context = match self.context {
             0 => "none (add files with `with` or --with)".to_owned(),
-            number => format!("{} from `with` and --with", messages::count(number, "file")),
+            number => format!(
+                "{} from `with` and --with",
+                messages::pluralize(number, "file")
+            ),
         };
         let passed = (!self.passed.is_empty()).then(|| {
-            let names = messages::first(&self.passed, SHOWN, SHOWN);
+            let names = messages::join_truncated(&self.passed, SHOWN, SHOWN);
             let why = "unparsable documents that are not Gardener manifests";
-            Entry::name("skipped", format!("{why}, in {names}"))
+            DefinitionEntry::name("skipped", format!("{why}, in {names}"))
         });
         [
-            Entry::name("folder", &self.folder),
-            Entry::name("configuration", configuration),
-            Entry::name("files", files),
-            Entry::name("context", context),
+            DefinitionEntry::name("folder", &self.folder),
+            DefinitionEntry::name("configuration", configuration),
+            DefinitionEntry::name("files", files),
+            DefinitionEntry::name("context", context),
         ]
         .into_iter()
         .chain(passed)
         .chain([
-            Entry::name(
+            DefinitionEntry::name(
                 "positions",
-                Encoding::ALL
+                PositionEncoding::ALL
                     .map(|encoding| encoding.kind().as_str().to_owned())
                     .join(" or "),
             ),
-            Entry::name("schemas", "built in; `cpcap schema` prints them"),
+            DefinitionEntry::name("schemas", "built in; `cpcap schema` prints them"),
         ])
         .collect()
     }
 
-    fn needs(&self) -> Table {
+    fn feature_table(&self) -> DocumentTable {
         let of_kind = |kind: ObjectKind| {
             let found = self.objects.iter().find(|(counted, _)| *counted == kind);
-            messages::count(found.map_or(0, |(_, number)| *number), kind.as_str())
+            messages::pluralize(found.map_or(0, |(_, number)| *number), kind.as_str())
         };
-        let share = |share: Share| format!("{} of {}", share.with, share.all);
+        let share = |share: SuccessCount| format!("{} of {}", share.with, share.all);
         let answered = format!(
             "{} of {}",
             self.opened.with,
-            messages::count(self.opened.all, "sample file")
+            messages::pluralize(self.opened.all, "sample file")
         );
-        let mut table = Table::new(["Feature", "Requires", "Found"], Widths::Within);
+        let mut table = DocumentTable::new(["Feature", "Requires", "Found"], ColumnWidths::Within);
         for [feature, needs, here] in [
             [
                 "diagnostics and quick fixes",
@@ -165,3 +168,7 @@ impl Checked {
         .to_owned()
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{FolderReport as Checked, SuccessCount as Share};

@@ -5,27 +5,31 @@ use lsp_types::{
     InsertTextMode, MarkupContent, MarkupKind, TextEdit,
 };
 
-use super::View;
-use super::hover::{described, shape_of};
-use super::line::{in_brackets, line, place};
-use super::snippets::{Snippet, snippet};
+use super::DocumentAnalysis;
+use super::completion_context::{block_context, flow_context, parse_line};
+use super::hover::{describe_field, shape_of};
+use super::snippets::{EntrySnippet, snippet};
 use super::values::{keys, values};
 use crate::base::model::schema::{Field, Shape};
-use crate::base::sanitize::line as clean;
+use crate::base::sanitize::escape_line as clean;
 use crate::base::source::Span;
-use crate::edit::in_quotes_of;
+use crate::edit::quote_like;
 use crate::output::schemas;
 
 /// The completions at an offset. Set `with_placeholders` if the client supports snippets.
 #[must_use]
-pub fn completions(view: &View<'_>, byte: u32, with_placeholders: bool) -> Vec<CompletionItem> {
+pub fn completions(
+    view: &DocumentAnalysis<'_>,
+    byte: u32,
+    with_placeholders: bool,
+) -> Vec<CompletionItem> {
     let (file, positions) = (view.file, view.positions);
-    let Some(line) = line(file, byte) else {
+    let Some(line) = parse_line(file, byte) else {
         return Vec::new();
     };
     let context_in = |item| {
-        let block = || Some((line, place(item, file, &line)?));
-        let (line, place) = in_brackets(item, file, byte).or_else(block)?;
+        let block = || Some((line, block_context(item, file, &line)?));
+        let (line, place) = flow_context(item, file, byte).or_else(block)?;
         Some((item, line, place))
     };
     let Some((item, line, place)) = view.items.iter().copied().find_map(context_in) else {
@@ -49,7 +53,7 @@ pub fn completions(view: &View<'_>, byte: u32, with_placeholders: bool) -> Vec<C
     // Do not add quotes inside quotes.
     let written = |value: &str| match is_quoted {
         true => value.to_owned(),
-        false => in_quotes_of("", item.document.json, value),
+        false => quote_like("", item.document.json, value),
     };
     let with_colon = |key: String| if line.is_key { key } else { key + ": " };
     let opening = |field: &Field| match line.is_key || line.in_brackets {
@@ -102,7 +106,7 @@ pub fn completions(view: &View<'_>, byte: u32, with_placeholders: bool) -> Vec<C
                     detail: Some(shape_of(field)),
                     documentation: Some(Documentation::MarkupContent(MarkupContent {
                         kind: MarkupKind::Markdown,
-                        value: described(owner, field),
+                        value: describe_field(owner, field),
                     })),
                     // The text is already indented.
                     insert_text_mode: Some(InsertTextMode::AS_IS),
@@ -136,7 +140,7 @@ fn opening(field: &Field, column: usize) -> String {
 }
 
 fn snippet_item(
-    Snippet { label, text, plain }: Snippet,
+    EntrySnippet { label, text, plain }: EntrySnippet,
     with_placeholders: bool,
     complete: impl Fn(&str, String) -> CompletionItem,
 ) -> CompletionItem {

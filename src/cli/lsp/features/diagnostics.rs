@@ -5,12 +5,12 @@ use lsp_types::{
     Location, NumberOrString, Uri,
 };
 
-use super::names::Names;
-use super::{Encoding, Positions};
+use super::workspace_edit::DocumentUris;
+use super::{PositionConverter, PositionEncoding};
 use crate::base::finding::{Finding, Severity};
-use crate::base::sanitize::prose;
+use crate::base::sanitize::escape_prose;
 use crate::base::source::{FileId, Source, Sources, Span};
-use crate::check::rules::{self, Role};
+use crate::check::rules::{self, RuleRole};
 
 /// The diagnostics of one file. Secondary locations become related information.
 #[must_use]
@@ -18,8 +18,8 @@ pub fn diagnostics(
     findings: &[Finding],
     file: FileId,
     sources: &Sources,
-    names: &dyn Names,
-    encoding: Encoding,
+    names: &dyn DocumentUris,
+    encoding: PositionEncoding,
 ) -> Vec<Diagnostic> {
     findings
         .iter()
@@ -31,17 +31,17 @@ pub fn diagnostics(
 fn diagnostic(
     finding: &Finding,
     sources: &Sources,
-    names: &dyn Names,
-    encoding: Encoding,
+    names: &dyn DocumentUris,
+    encoding: PositionEncoding,
 ) -> Diagnostic {
-    let positions = |file| Positions::new(sources.get(file), encoding);
+    let positions = |file| PositionConverter::new(sources.get(file), encoding);
     let related = finding.related.iter().filter_map(|label| {
         Some(DiagnosticRelatedInformation {
             location: Location::new(
                 names.uri(label.place.file)?,
                 positions(label.place.file).range(label.place.span),
             ),
-            message: prose(&label.text).into_owned(),
+            message: escape_prose(&label.text).into_owned(),
         })
     });
     let related: Vec<DiagnosticRelatedInformation> = related.collect();
@@ -62,7 +62,7 @@ fn diagnostic(
 
 /// An error in a configuration file.
 #[derive(Debug)]
-pub struct Fault {
+pub struct ConfigDiagnostic {
     /// The error message.
     pub message: String,
     /// How to fix it.
@@ -73,13 +73,13 @@ pub struct Fault {
 
 /// Converts configuration errors to diagnostics.
 #[must_use]
-pub fn faults(
-    all: impl Iterator<Item = Fault>,
+pub fn config_diagnostics(
+    all: impl Iterator<Item = ConfigDiagnostic>,
     source: &Source,
-    encoding: Encoding,
+    encoding: PositionEncoding,
 ) -> Vec<Diagnostic> {
-    let positions = Positions::new(source, encoding);
-    let one = |fault: Fault| Diagnostic {
+    let positions = PositionConverter::new(source, encoding);
+    let one = |fault: ConfigDiagnostic| Diagnostic {
         range: positions.range(fault.span),
         severity: Some(DiagnosticSeverity::ERROR),
         source: Some("cpcap".to_owned()),
@@ -91,10 +91,10 @@ pub fn faults(
 
 /// Appends the help text to a message.
 fn with_help(text: &str, help: Option<&str>) -> String {
-    let mut message = prose(text).into_owned();
+    let mut message = escape_prose(text).into_owned();
     if let Some(help) = help {
         message.push_str("\nhelp: ");
-        message.push_str(&prose(help));
+        message.push_str(&escape_prose(help));
     }
     message
 }
@@ -114,8 +114,8 @@ fn page(rule: &str) -> Option<Uri> {
 
 fn tag(rule: &str) -> Option<DiagnosticTag> {
     match rules::role(rule) {
-        Some(Role::Unused) => Some(DiagnosticTag::UNNECESSARY),
-        Some(Role::Outdated) => Some(DiagnosticTag::DEPRECATED),
+        Some(RuleRole::Unused) => Some(DiagnosticTag::UNNECESSARY),
+        Some(RuleRole::Outdated) => Some(DiagnosticTag::DEPRECATED),
         _ => None,
     }
 }

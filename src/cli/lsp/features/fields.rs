@@ -1,26 +1,26 @@
 //! Finds the YAML nodes that enclose an offset, with their schema types.
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::model::schema::{Field, Shape, Type, root};
 use crate::base::source::Span;
-use crate::base::yaml::{Kind, NodeId, Tree, Turn};
+use crate::base::yaml::{NodeId, NodeKind, Tree, TreeStep};
 use crate::output::schemas;
 
 /// A node on the path from an object's root to an offset.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Level {
+pub(super) struct EnclosingNode {
     pub node: NodeId,
     /// Its schema type, if known.
     pub shape: Option<Shape>,
     /// The schema field whose value it is.
-    pub field: Option<Known>,
+    pub field: Option<SchemaField>,
     /// Its key, if it is a map value.
     pub key: Option<NodeId>,
 }
 
 /// A field of a known type.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Known {
+pub(super) struct SchemaField {
     pub owner: &'static Type,
     pub field: &'static Field,
     /// The location of its key.
@@ -28,12 +28,12 @@ pub(super) struct Known {
 }
 
 /// The nodes that enclose an offset, outermost first. Empty if it is outside the object.
-pub(super) fn levels(item: &Item<'_>, byte: u32) -> Vec<Level> {
+pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<EnclosingNode> {
     let tree = &item.document.tree;
     let Some(outermost) = tree.root() else {
         return Vec::new();
     };
-    let start = |node: NodeId| Level {
+    let start = |node: NodeId| EnclosingNode {
         node,
         shape: root(item.object.kind.as_str()).map(Shape::Object),
         field: None,
@@ -45,16 +45,16 @@ pub(super) fn levels(item: &Item<'_>, byte: u32) -> Vec<Level> {
         levels.push(start(node));
     }
     for turn in tree.way_to(byte) {
-        let shape = levels.last().and_then(|level: &Level| level.shape);
+        let shape = levels.last().and_then(|level: &EnclosingNode| level.shape);
         let (next, shape, field, key) = match turn {
-            Turn::Key(key) => {
+            TreeStep::Key(key) => {
                 let Some(value) = value_of(tree, node, key) else {
                     break;
                 };
-                let (shape, field) = below(tree, shape, key, value);
+                let (shape, field) = child_schema(tree, shape, key, value);
                 (value, shape, field, Some(key))
             }
-            Turn::Item(_, element) => match shape {
+            TreeStep::Item(_, element) => match shape {
                 Some(Shape::List(inner)) => (element, Some(*inner), None, None),
                 _ => (element, None, None, None),
             },
@@ -63,7 +63,7 @@ pub(super) fn levels(item: &Item<'_>, byte: u32) -> Vec<Level> {
         if node == item.object.node {
             levels = vec![start(node)];
         } else if !levels.is_empty() {
-            levels.push(Level {
+            levels.push(EnclosingNode {
                 node,
                 shape,
                 field,
@@ -75,23 +75,23 @@ pub(super) fn levels(item: &Item<'_>, byte: u32) -> Vec<Level> {
 }
 
 /// The schema type of a map value and, if the map is a struct, its field.
-fn below(
+fn child_schema(
     tree: &Tree<'_>,
     shape: Option<Shape>,
     key: NodeId,
     value: NodeId,
-) -> (Option<Shape>, Option<Known>) {
+) -> (Option<Shape>, Option<SchemaField>) {
     match shape {
         Some(Shape::Object(owner)) => {
             let Some(field) = owner.field(tree.key(key)) else {
                 return (None, None);
             };
             let shape = match field.shape {
-                Shape::Raw => schemas::part(tree, value).map(Shape::Object),
+                Shape::Raw => schemas::provider_config_type(tree, value).map(Shape::Object),
                 shape => Some(shape),
             };
             let key = tree.span(key);
-            (shape, Some(Known { owner, field, key }))
+            (shape, Some(SchemaField { owner, field, key }))
         }
         Some(Shape::Map(inner)) => (Some(*inner), None),
         _ => (None, None),
@@ -101,7 +101,7 @@ fn below(
 /// The value of a key node, without resolving merges.
 fn value_of(tree: &Tree<'_>, map: NodeId, key: NodeId) -> Option<NodeId> {
     match tree.node(map).kind {
-        Kind::Mapping(pairs) => pairs
+        NodeKind::Mapping(pairs) => pairs
             .iter()
             .find(|(candidate, _)| *candidate == key)
             .map(|(_, value)| *value),

@@ -1,12 +1,12 @@
 //! Hover text for flavors, in `spec.machineImages` or `providerConfig`.
 
-use super::View;
+use super::DocumentAnalysis;
 use super::blocks::{LOOK, block};
-use super::fields::Level;
-use crate::analysis::landscape::Item;
+use super::fields::EnclosingNode;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cloudprofile::capabilities;
 use crate::base::model::cursor::Cursor;
-use crate::base::yaml::{NodeId, Value};
+use crate::base::yaml::{NodeId, NodeValue};
 use crate::gardener::matching::Matcher;
 use crate::output::views::match_ as table;
 
@@ -15,10 +15,15 @@ const SHOWN: usize = 4;
 
 /// Shows which machine types select the flavor under the cursor, or each flavor if it is on the
 /// list's key.
-pub(super) fn told<'v>(view: &View<'v>, item: &'v Item<'v>, levels: &[Level]) -> Option<String> {
+pub(super) fn describe_flavors<'v>(
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    levels: &[EnclosingNode],
+) -> Option<String> {
     let tree = &item.document.tree;
-    let named =
-        |level: &Level, name: &str| level.field.is_some_and(|known| known.field.name == name);
+    let named = |level: &EnclosingNode, name: &str| {
+        level.field.is_some_and(|known| known.field.name == name)
+    };
     let list = levels
         .iter()
         .rposition(|level| named(level, "capabilityFlavors"))?;
@@ -29,7 +34,7 @@ pub(super) fn told<'v>(view: &View<'v>, item: &'v Item<'v>, levels: &[Level]) ->
         Some(levels.get(at + 1)?.node)
     };
     let text = |map: NodeId, name: &str| match tree.value(tree.get(map, name)?.value) {
-        Value::String(text) => Some(text),
+        NodeValue::String(text) => Some(text),
         _ => None,
     };
     let image = text(map_in("machineImages")?, "name")?;

@@ -2,22 +2,22 @@
 
 use lsp_types::{InlayHint, InlayHintLabel, InlayHintTooltip, Range};
 
-use super::{Options, View, pools};
-use crate::analysis::landscape::{Body, Item};
-use crate::analysis::messages::{self, artifacts, count};
-use crate::analysis::resolution::usable::Usable;
+use super::{DocumentAnalysis, HintOptions, pools};
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::messages::{self, artifacts, pluralize};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::ordering::Order as _;
-use crate::base::sanitize::line as clean;
+use crate::base::sanitize::escape_line as clean;
 use crate::base::source::Span;
-use crate::gardener::capability::Selected;
-use crate::ops::resolve::{PoolView, ShootView, Value};
-use crate::output::views::resolve::filled;
+use crate::gardener::capability::SelectionOutcome;
+use crate::ops::resolve::{ResolvedPool, ResolvedShoot, ResolvedValue};
+use crate::output::views::resolve::describe_default;
 
 /// A hint to show after an offset.
-struct Remark {
+struct PendingHint {
     at: u32,
     label: String,
     tooltip: Option<String>,
@@ -25,13 +25,13 @@ struct Remark {
 
 /// The inlay hints in a range.
 #[must_use]
-pub fn hints(view: &View<'_>, range: Range, options: Options) -> Vec<InlayHint> {
+pub fn hints(view: &DocumentAnalysis<'_>, range: Range, options: HintOptions) -> Vec<InlayHint> {
     let span = view.positions.span(range);
     let mut found = Vec::new();
     for item in &view.items {
         match (&item.body, item.body.profile()) {
-            (Body::Shoot(_), _) if options.defaults || options.flavors => {
-                found.extend(of_shoot(view, item, options));
+            (ObjectSpec::Shoot(_), _) if options.defaults || options.flavors => {
+                found.extend(shoot_hints(view, item, options));
             }
             (_, Some(profile)) if options.dates => dates(profile, view.settings.now, &mut found),
             _ => {}
@@ -39,7 +39,7 @@ pub fn hints(view: &View<'_>, range: Range, options: Options) -> Vec<InlayHint> 
     }
     found.retain(|hint| span.start <= hint.at && hint.at <= span.end);
     found.order_by_key(|hint| hint.at);
-    let hint = |hint: Remark| InlayHint {
+    let hint = |hint: PendingHint| InlayHint {
         position: view.positions.position(hint.at),
         label: InlayHintLabel::String(clean(&hint.label).into_owned()),
         kind: None,
@@ -55,15 +55,15 @@ pub fn hints(view: &View<'_>, range: Range, options: Options) -> Vec<InlayHint> 
 }
 
 /// Adds a relative date to each expiration date and lifecycle stage.
-fn dates(profile: &CloudProfile<'_>, now: Time, found: &mut Vec<Remark>) {
+fn dates(profile: &CloudProfile<'_>, now: Time, found: &mut Vec<PendingHint>) {
     let images = profile.machine_images.iter();
     let of_images = images.flat_map(|image| image.versions.iter().map(|entry| &entry.expirable));
     for version in profile.kubernetes_versions.iter().chain(of_images) {
         let stages = version.stages().iter().map(|stage| &stage.start_time);
         for date in std::iter::once(&version.expiration_date).chain(stages) {
-            found.extend(date.time().map(|time| Remark {
+            found.extend(date.time().map(|time| PendingHint {
                 at: date.span.end,
-                label: distance(time, now),
+                label: relative_date(time, now),
                 tooltip: None,
             }));
         }
@@ -71,9 +71,9 @@ fn dates(profile: &CloudProfile<'_>, now: Time, found: &mut Vec<Remark>) {
 }
 
 /// `in 34 days`
-fn distance(to: Time, now: Time) -> String {
+fn relative_date(to: Time, now: Time) -> String {
     let days = to.day() - now.day();
-    let number = |days: i64| count(usize::try_from(days).unwrap_or(usize::MAX), "day");
+    let number = |days: i64| pluralize(usize::try_from(days).unwrap_or(usize::MAX), "day");
     match days {
         0 => "today".to_owned(),
         1.. => format!("in {}", number(days)),
@@ -81,28 +81,32 @@ fn distance(to: Time, now: Time) -> String {
     }
 }
 
-fn of_shoot<'v>(view: &View<'v>, item: &'v Item<'v>, options: Options) -> Vec<Remark> {
+fn shoot_hints<'v>(
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    options: HintOptions,
+) -> Vec<PendingHint> {
     let Some(shoot) = item.shoot() else {
         return Vec::new();
     };
     let hints = view.with_profile(item, |profile| {
         pools::resolved(view, item, profile, false, |resolved| {
-            remarks(&shoot, profile, resolved, options)
+            default_hints(&shoot, profile, resolved, options)
         })
     });
     hints.flatten().unwrap_or_default()
 }
 
-fn remarks(
+fn default_hints(
     shoot: &Shoot<'_>,
-    profile: &Usable<'_>,
-    resolved: &ShootView<'_>,
-    options: Options,
-) -> Vec<Remark> {
+    profile: &EffectiveProfile<'_>,
+    resolved: &ResolvedShoot<'_>,
+    options: HintOptions,
+) -> Vec<PendingHint> {
     let mut found = Vec::new();
-    let mut fill = |written: &str, span: Span, what: &str, value: Value<'_>| {
-        let filled = filled(value).filter(|_| options.defaults);
-        found.extend(filled.map(|filled| Remark {
+    let mut fill = |written: &str, span: Span, what: &str, value: ResolvedValue<'_>| {
+        let filled = describe_default(value).filter(|_| options.defaults);
+        found.extend(filled.map(|filled| PendingHint {
             at: span.end,
             label: match written {
                 "" => format!("{what} {}", value.value),
@@ -156,28 +160,28 @@ fn span_of_image(worker: &Worker<'_>) -> Span {
 
 /// The selected flavor, with its capabilities as the tooltip.
 fn flavor(
-    profile: &Usable<'_>,
+    profile: &EffectiveProfile<'_>,
     worker: &Worker<'_>,
-    pool: &PoolView<'_>,
-    used: &Selected,
-) -> Option<Remark> {
+    pool: &ResolvedPool<'_>,
+    used: &SelectionOutcome,
+) -> Option<PendingHint> {
     let (label, tooltip) = match used {
-        Selected::Nothing => return None,
-        Selected::One(one) => {
+        SelectionOutcome::Nothing => return None,
+        SelectionOutcome::One(one) => {
             let mut images = profile.profile.machine_images.iter();
             let versions = images.find(|image| *image.name == pool.image.value)?;
             let mut versions = versions.versions.iter();
             let version = versions.find(|entry| *entry.version() == pool.version.value)?;
             let flavor = version.capability_flavors.get(*one)?;
-            let capabilities = messages::capabilities(&flavor.capabilities);
-            (artifacts::flavors(&[*one]), capabilities)
+            let capabilities = messages::format_capabilities(&flavor.capabilities);
+            (artifacts::format_flavor_indices(&[*one]), capabilities)
         }
-        Selected::Ambiguous(tied) => {
-            let label = format!("{} (ambiguous)", artifacts::flavors(tied));
-            (label, artifacts::tie(tied))
+        SelectionOutcome::Ambiguous(tied) => {
+            let label = format!("{} (ambiguous)", artifacts::format_flavor_indices(tied));
+            (label, artifacts::describe_ambiguity(tied))
         }
     };
-    Some(Remark {
+    Some(PendingHint {
         at: span_of_image(worker).end,
         label,
         tooltip: Some(tooltip),

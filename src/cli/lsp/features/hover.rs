@@ -4,13 +4,13 @@
 use lsp_types::{Hover, HoverContents, MarkupContent, MarkupKind};
 
 use super::blocks::{LOOK, block};
-use super::fields::levels;
-use super::mentions::{Mention, Thing, key, mentions};
-use super::{View, flavors, pools};
-use crate::analysis::landscape::Item;
+use super::fields::enclosing_nodes;
+use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences, key};
+use super::{DocumentAnalysis, flavors, pools};
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
-use crate::analysis::resolution::usable::Usable;
-use crate::analysis::uses::Uses;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::uses::UsageIndex;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::schema::{Field, Shape, Type};
 use crate::base::model::shoot::Shoot;
@@ -19,17 +19,17 @@ use crate::check::lint::describe_uncertainty;
 use crate::gardener::matching::{Matcher, NamePattern, Query, VersionPattern};
 use crate::output::markdown::escape;
 use crate::output::schemas;
-use crate::output::views::match_::{self as table, Asking, ProfileView};
+use crate::output::views::match_::{self as table, MatchQuery, MatchView};
 use crate::output::views::resolve as resolve_view;
 use crate::output::views::uses as uses_view;
 
 /// The hover at an offset, as Markdown.
 #[must_use]
-pub fn hover(view: &View<'_>, byte: u32) -> Option<Hover> {
+pub fn hover(view: &DocumentAnalysis<'_>, byte: u32) -> Option<Hover> {
     let (value, span) = view
         .items
         .iter()
-        .find_map(|item| told_at(view, item, byte))?;
+        .find_map(|item| hover_in_object(view, item, byte))?;
     Some(Hover {
         contents: HoverContents::Markup(MarkupContent {
             kind: MarkupKind::Markdown,
@@ -39,18 +39,22 @@ pub fn hover(view: &View<'_>, byte: u32) -> Option<Hover> {
     })
 }
 
-fn told_at<'v>(view: &View<'v>, item: &'v Item<'v>, byte: u32) -> Option<(String, Span)> {
+fn hover_in_object<'v>(
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    byte: u32,
+) -> Option<(String, Span)> {
     let is_here = |span: &Span| span.start <= byte && byte <= span.end;
-    let levels = levels(item, byte);
-    let flavor = || flavors::told(view, item, &levels);
+    let levels = enclosing_nodes(item, byte);
+    let flavor = || flavors::describe_flavors(view, item, &levels);
     let field = levels.last().and_then(|level| level.field);
     if let Some(known) = field.filter(|known| is_here(&known.key)) {
-        let described = described(known.owner, known.field);
+        let described = describe_field(known.owner, known.field);
         let all: Vec<String> = std::iter::once(described).chain(flavor()).collect();
         return Some((all.join("\n\n"), known.key));
     }
     let pool = pools::pool(item, &levels);
-    let mention = mentions(item)
+    let mention = find_occurrences(item)
         .into_iter()
         .find(|mention| is_here(&mention.span));
     let span = mention.as_ref().map(|mention| mention.span).or_else(|| {
@@ -62,11 +66,11 @@ fn told_at<'v>(view: &View<'v>, item: &'v Item<'v>, byte: u32) -> Option<(String
     }
     let thing = mention.as_ref().map(|mention| mention.thing);
     let of_pool = || {
-        let (at, _) = pool.filter(|_| thing.is_none_or(is_of_pool))?;
-        of_pool(view, item, at, thing.is_none())
+        let (at, _) = pool.filter(|_| thing.is_none_or(belongs_to_pool))?;
+        describe_pool(view, item, at, thing.is_none())
     };
     let symbol_text = || {
-        let told: Vec<String> = told(view, item, mention.as_ref()?);
+        let told: Vec<String> = describe_symbol(view, item, mention.as_ref()?);
         (!told.is_empty()).then(|| told.join("\n\n"))
     };
     let all = [of_pool(), symbol_text(), flavor()];
@@ -75,19 +79,24 @@ fn told_at<'v>(view: &View<'v>, item: &'v Item<'v>, byte: u32) -> Option<(String
 }
 
 /// Whether hovering over this symbol should also show its worker pool.
-fn is_of_pool(thing: Thing<'_>) -> bool {
+fn belongs_to_pool(thing: ProfileSymbol<'_>) -> bool {
     matches!(
         thing,
-        Thing::MachineType(_)
-            | Thing::Image(_)
-            | Thing::ImageVersion(..)
-            | Thing::KubernetesVersion(_)
+        ProfileSymbol::MachineType(_)
+            | ProfileSymbol::Image(_)
+            | ProfileSymbol::ImageVersion(..)
+            | ProfileSymbol::KubernetesVersion(_)
     )
 }
 
 /// The `cpcap resolve` output for a pool. `reasons` adds `cpcap match` for its machine type and
 /// image.
-fn of_pool<'v>(view: &View<'v>, item: &'v Item<'v>, at: usize, reasons: bool) -> Option<String> {
+fn describe_pool<'v>(
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    at: usize,
+    reasons: bool,
+) -> Option<String> {
     let region = Some(Shoot::region_of(item.cursor()));
     view.with_profile(item, |profile| {
         pools::resolved(view, item, profile, true, |shoot| {
@@ -96,7 +105,7 @@ fn of_pool<'v>(view: &View<'v>, item: &'v Item<'v>, at: usize, reasons: bool) ->
                 let (machine, image) = (pool.machine_type, pool.image.value);
                 let versions = [pool.version.value];
                 let names = [&[machine][..], &[image], &versions];
-                let reasons = matched(view, profile, names, region, fits);
+                let reasons = run_match(view, profile, names, region, render_match);
                 text.extend(reasons.map(|fits| format!("\n\n{fits}")));
             }
             text
@@ -105,7 +114,7 @@ fn of_pool<'v>(view: &View<'v>, item: &'v Item<'v>, at: usize, reasons: bool) ->
 }
 
 /// A field with its type, its description and its values, as Markdown.
-pub(super) fn described(owner: &Type, field: &Field) -> String {
+pub(super) fn describe_field(owner: &Type, field: &Field) -> String {
     let name = field.name;
     let mut text = format!("`{name}`: {}", shape_of(field));
     if let Some(description) = schemas::description(owner, name) {
@@ -114,7 +123,7 @@ pub(super) fn described(owner: &Type, field: &Field) -> String {
     let values = schemas::values(owner, name);
     if !values.is_empty() {
         let values: Vec<String> = values.iter().map(|value| format!("`{value}`")).collect();
-        text += &format!("\n\nValues: {}", messages::and(&values));
+        text += &format!("\n\nValues: {}", messages::join_with_and(&values));
     }
     text
 }
@@ -145,92 +154,107 @@ fn shape(value_type: &Shape) -> String {
 }
 
 /// Describes a profile entry as Markdown paragraphs.
-fn told<'v>(view: &View<'v>, item: &'v Item<'v>, mention: &Mention<'v>) -> Vec<String> {
+fn describe_symbol<'v>(
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    mention: &SymbolOccurrence<'v>,
+) -> Vec<String> {
     let uses = view.uses();
-    let thing = mention.meant(item, &uses);
+    let thing = mention.resolved_symbol(item, &uses);
     let told = view.with_profile(item, |profile| {
-        let vocabulary = |name, value| vocabulary(&profile.profile, name, value);
+        let vocabulary = |name, value| describe_capability(&profile.profile, name, value);
         let mut all: Vec<String> = match thing {
-            Thing::MachineType(name) => matched(view, profile, [&[name], &[], &[]], None, fits)
-                .into_iter()
-                .collect(),
-            Thing::Image(name) => matched(view, profile, [&[], &[name], &[]], None, fits)
-                .into_iter()
-                .collect(),
-            Thing::ImageVersion(image, version) => {
-                let names = [&[][..], &[image], &[version]];
-                let both = |answer: ProfileView<'_, '_, '_>| {
-                    let artifacts = table::artifacts(&answer, LOOK).as_ref().map(block);
-                    std::iter::once(fits(answer)).chain(artifacts).collect()
-                };
-                matched(view, profile, names, None, both).unwrap_or_default()
+            ProfileSymbol::MachineType(name) => {
+                run_match(view, profile, [&[name], &[], &[]], None, render_match)
+                    .into_iter()
+                    .collect()
             }
-            Thing::KubernetesVersion(version) => {
+            ProfileSymbol::Image(name) => {
+                run_match(view, profile, [&[], &[name], &[]], None, render_match)
+                    .into_iter()
+                    .collect()
+            }
+            ProfileSymbol::ImageVersion(image, version) => {
+                let names = [&[][..], &[image], &[version]];
+                let both = |answer: MatchView<'_, '_, '_>| {
+                    let artifacts = table::artifacts(&answer, LOOK).as_ref().map(block);
+                    std::iter::once(render_match(answer))
+                        .chain(artifacts)
+                        .collect()
+                };
+                run_match(view, profile, names, None, both).unwrap_or_default()
+            }
+            ProfileSymbol::KubernetesVersion(version) => {
                 let mut all = profile.profile.kubernetes_versions.iter();
                 let listed = all.find(|entry| *entry.version == version);
-                let life = listed.map(|listed| table::life(listed, view.settings.now));
+                let life =
+                    listed.map(|listed| table::describe_lifecycle(listed, view.settings.now));
                 let written = mention.thing.name();
                 let is_filled = life.is_none() || written != version;
-                let filled = is_filled.then(|| kubernetes_of(view, item, profile, written));
+                let filled = is_filled.then(|| describe_prefix(view, item, profile, written));
                 let all = filled.flatten().into_iter().chain(life);
                 all.map(|text| escape(&text)).collect()
             }
-            Thing::Capability(name) => vocabulary(name, None).into_iter().collect(),
-            Thing::Value(name, value) => vocabulary(name, Some(value)).into_iter().collect(),
-            Thing::VolumeType(_) | Thing::Region(_) | Thing::Profile(_) => Vec::new(),
+            ProfileSymbol::Capability(name) => vocabulary(name, None).into_iter().collect(),
+            ProfileSymbol::Value(name, value) => {
+                vocabulary(name, Some(value)).into_iter().collect()
+            }
+            ProfileSymbol::VolumeType(_) | ProfileSymbol::Region(_) | ProfileSymbol::Profile(_) => {
+                Vec::new()
+            }
         };
-        all.extend(used(view, profile, thing, &uses));
+        all.extend(describe_users(view, profile, thing, &uses));
         all
     });
     told.unwrap_or_default()
 }
 
 /// Explains which Kubernetes version a prefix resolves to.
-fn kubernetes_of<'v>(
-    view: &View<'v>,
-    item: &'v Item<'v>,
-    profile: &Usable<'v>,
+fn describe_prefix<'v>(
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    profile: &EffectiveProfile<'v>,
     written: &str,
 ) -> Option<String> {
     pools::resolved(view, item, profile, false, |shoot| {
         let pools = shoot.pools.iter().map(|pool| pool.kubernetes);
         let mut all = std::iter::once(shoot.kubernetes).chain(pools);
         all.find(|version| version.rule.is_some() && version.value.starts_with(written))
-            .and_then(resolve_view::filled)
+            .and_then(resolve_view::describe_default)
     })?
 }
 
 /// Lists the users of an entry in a profile or its parent.
-fn used<'u>(
-    view: &View<'_>,
-    profile: &Usable<'_>,
-    thing: Thing<'u>,
-    uses: &'u Uses<'u>,
+fn describe_users<'u>(
+    view: &DocumentAnalysis<'_>,
+    profile: &EffectiveProfile<'_>,
+    thing: ProfileSymbol<'u>,
+    uses: &'u UsageIndex<'u>,
 ) -> Option<String> {
     let key = key(thing)?;
     let mut items = std::iter::once(profile.item).chain(profile.parent);
     let entry = items.find_map(|item| uses.of(item)?.listed(key))?;
-    let table = uses_view::View {
+    let table = uses_view::UsesView {
         uses,
         sources: view.sources,
-        filter: uses_view::Filter::All,
+        filter: uses_view::UsageFilter::All,
         expand: false,
     };
     Some(escape(&table.sentence(entry)))
 }
 
 /// Renders the output of `cpcap match`.
-fn fits(answer: ProfileView<'_, '_, '_>) -> String {
+fn render_match(answer: MatchView<'_, '_, '_>) -> String {
     block(&table::text(&[answer], LOOK).quiet(true))
 }
 
 /// Runs a `cpcap match` query, limited to `region` if the profile has it.
-fn matched<T>(
-    view: &View<'_>,
-    profile: &Usable<'_>,
+fn run_match<T>(
+    view: &DocumentAnalysis<'_>,
+    profile: &EffectiveProfile<'_>,
     [machine_types, images, versions]: [&[&str]; 3],
     region: Option<&str>,
-    render: impl FnOnce(ProfileView<'_, '_, '_>) -> T,
+    render: impl FnOnce(MatchView<'_, '_, '_>) -> T,
 ) -> Option<T> {
     let names = |names: &[&str]| {
         names
@@ -252,7 +276,7 @@ fn matched<T>(
     let mut regions = profile.regions();
     let region = region.filter(|region| regions.contains(region));
     regions.retain(|known| region.is_none_or(|region| region == *known));
-    let asking = Asking {
+    let asking = MatchQuery {
         asked: query.asked(),
         version: query.version(),
         regions: &regions,
@@ -264,13 +288,15 @@ fn matched<T>(
     let about = (&matcher, catalog.as_ref());
     let file = view.sources.get(profile.item.file).name();
     let profile = (profile, &written);
-    Some(render(ProfileView::new(
-        profile, about, named, asking, file,
-    )))
+    Some(render(MatchView::new(profile, about, named, asking, file)))
 }
 
 /// Describes a capability and, given a value, the machine types that support it.
-fn vocabulary(profile: &CloudProfile<'_>, name: &str, value: Option<&str>) -> Option<String> {
+fn describe_capability(
+    profile: &CloudProfile<'_>,
+    name: &str,
+    value: Option<&str>,
+) -> Option<String> {
     let mut all = profile.machine_capabilities.iter();
     let definition = all.find(|capability| *capability.name == name)?;
     let values = definition
@@ -301,7 +327,7 @@ fn vocabulary(profile: &CloudProfile<'_>, name: &str, value: Option<&str>) -> Op
     text += &format!(
         "\n\nMachine types that support {}: {}",
         escape(&messages::quoted(value)),
-        escape(&messages::some(types.iter().copied(), 8))
+        escape(&messages::quoted_short_list(types.iter().copied(), 8))
     );
     Some(text)
 }

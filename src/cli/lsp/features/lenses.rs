@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 
 use lsp_types::{CodeLens, Command};
 
-use super::View;
-use super::mentions::{Thing, mentions};
-use crate::analysis::landscape::Body;
-use crate::analysis::messages::count;
+use super::DocumentAnalysis;
+use super::occurrences::{ProfileSymbol, find_occurrences};
+use crate::analysis::landscape::ObjectSpec;
+use crate::analysis::messages::pluralize;
 use crate::base::ordering::CollectOrdered as _;
 
 /// One lens for each entry that at least one Shoot uses.
 #[must_use]
-pub fn lenses(view: &View<'_>) -> Vec<CodeLens> {
+pub fn lenses(view: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
     let uses = view.uses();
     let mut found = Vec::new();
     for item in &view.items {
@@ -27,7 +27,7 @@ pub fn lenses(view: &View<'_>) -> Vec<CodeLens> {
             .entries
             .iter()
             .map(|entry| {
-                let is_shoot = |body: &Body<'_>| matches!(body, Body::Shoot(_));
+                let is_shoot = |body: &ObjectSpec<'_>| matches!(body, ObjectSpec::Shoot(_));
                 let mut shoots: Vec<*const _> = entry
                     .users
                     .iter()
@@ -36,10 +36,13 @@ pub fn lenses(view: &View<'_>) -> Vec<CodeLens> {
                     .collect();
                 shoots.sort_unstable();
                 shoots.dedup();
-                (Thing::of(entry.key), shoots.len())
+                (ProfileSymbol::of(entry.key), shoots.len())
             })
             .collect_ordered();
-        for mention in mentions(item).into_iter().filter(|mention| mention.defines) {
+        for mention in find_occurrences(item)
+            .into_iter()
+            .filter(|mention| mention.defines)
+        {
             let Some(shoots) = counts.get(&mention.thing).filter(|shoots| **shoots > 0) else {
                 continue;
             };
@@ -47,7 +50,7 @@ pub fn lenses(view: &View<'_>) -> Vec<CodeLens> {
                 range: view.positions.range(mention.span),
                 // An empty command makes the lens a plain label.
                 command: Some(Command {
-                    title: format!("used by {}", count(*shoots, "Shoot")),
+                    title: format!("used by {}", pluralize(*shoots, "Shoot")),
                     command: String::new(),
                     arguments: None,
                 }),

@@ -4,22 +4,22 @@
 use lsp_types::{DocumentLink, Uri};
 use serde_json::json;
 
-use super::View;
-use super::mentions::{Mention, Thing, mentions};
-use super::names::Names;
-use crate::analysis::landscape::Item;
+use super::DocumentAnalysis;
+use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences};
+use super::workspace_edit::DocumentUris;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::ordering::Order as _;
 use crate::base::source::Span;
 use crate::check::rules;
-use crate::check::suppress::Silences;
+use crate::check::suppress::SuppressionIndex;
 
 /// The links in a file. Without a documentation URL, a rule link carries the rule name in `data`
 /// and is resolved later.
 #[must_use]
-pub fn links(view: &View<'_>, names: &dyn Names) -> Vec<DocumentLink> {
+pub fn links(view: &DocumentAnalysis<'_>, names: &dyn DocumentUris) -> Vec<DocumentLink> {
     let mut found: Vec<(Span, DocumentLink)> = Vec::new();
     for item in &view.items {
-        for mention in mentions(item)
+        for mention in find_occurrences(item)
             .into_iter()
             .filter(|mention| !mention.defines)
         {
@@ -28,7 +28,7 @@ pub fn links(view: &View<'_>, names: &dyn Names) -> Vec<DocumentLink> {
         }
     }
     let items = view.items.iter().copied();
-    let silences = Silences::new(std::iter::once(view.file), items, view.sources);
+    let silences = SuppressionIndex::new(std::iter::once(view.file), items, view.sources);
     let own = silences
         .all
         .iter()
@@ -53,7 +53,7 @@ pub fn links(view: &View<'_>, names: &dyn Names) -> Vec<DocumentLink> {
     found.into_iter().map(|(_, link)| link).collect()
 }
 
-fn link(view: &View<'_>, span: Span, target: Uri) -> DocumentLink {
+fn link(view: &DocumentAnalysis<'_>, span: Span, target: Uri) -> DocumentLink {
     DocumentLink {
         range: view.positions.range(span),
         target: Some(target),
@@ -64,12 +64,12 @@ fn link(view: &View<'_>, span: Span, target: Uri) -> DocumentLink {
 
 /// The URI of the referenced profile, with the line number as a fragment.
 fn target<'v>(
-    view: &View<'v>,
-    item: &'v Item<'v>,
-    mention: &Mention<'_>,
-    names: &dyn Names,
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    mention: &SymbolOccurrence<'_>,
+    names: &dyn DocumentUris,
 ) -> Option<Uri> {
-    let Thing::Profile(name) = mention.thing else {
+    let ProfileSymbol::Profile(name) = mention.thing else {
         return None;
     };
     let mut definers = view.definers(item).into_iter();

@@ -7,7 +7,7 @@ pub const SECTION: &str = "cpcap";
 
 /// The enabled hints and lenses. All are on by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Options {
+pub struct HintOptions {
     /// Show relative dates.
     pub dates: bool,
     /// Show the defaults that the API server sets on a Shoot.
@@ -18,7 +18,7 @@ pub struct Options {
     pub uses: bool,
 }
 
-impl Default for Options {
+impl Default for HintOptions {
     fn default() -> Self {
         Self {
             dates: true,
@@ -29,7 +29,7 @@ impl Default for Options {
     }
 }
 
-impl Options {
+impl HintOptions {
     /// Applies client settings, which may be nested under `cpcap`. Invalid values are ignored and
     /// returned as warnings.
     #[must_use]

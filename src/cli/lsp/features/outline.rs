@@ -4,19 +4,19 @@ use lsp_types::{
     DocumentSymbol, FoldingRange, FoldingRangeKind, Position, SelectionRange, SymbolKind,
 };
 
-use super::{Positions, View};
-use crate::analysis::landscape::ReadFile;
+use super::{DocumentAnalysis, PositionConverter};
+use crate::analysis::landscape::ParsedFile;
 use crate::base::ordering::Order as _;
-use crate::base::sanitize::named;
+use crate::base::sanitize::escape_name;
 use crate::base::source::Span;
-use crate::base::yaml::{Kind, NodeId, Tree, Value};
+use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
 /// The keys whose value labels a list item.
 const NAMES: [&str; 3] = ["name", "version", "key"];
 
 /// The outline: each object, the lists in its `spec`, and their named entries.
 #[must_use]
-pub fn symbols(view: &View<'_>) -> Vec<DocumentSymbol> {
+pub fn symbols(view: &DocumentAnalysis<'_>) -> Vec<DocumentSymbol> {
     let positions = view.positions;
     view.items
         .iter()
@@ -29,7 +29,9 @@ pub fn symbols(view: &View<'_>) -> Vec<DocumentSymbol> {
             };
             let children = tree
                 .get(item.object.node, "spec")
-                .map_or_else(Vec::new, |spec| below(tree, spec.value, positions, 3));
+                .map_or_else(Vec::new, |spec| {
+                    child_symbols(tree, spec.value, positions, 3)
+                });
             symbol(
                 name,
                 Some(item.object.kind.as_str()),
@@ -43,21 +45,21 @@ pub fn symbols(view: &View<'_>) -> Vec<DocumentSymbol> {
 }
 
 /// The named children of a map or list, up to `depth` levels deep.
-fn below(
+fn child_symbols(
     tree: &Tree<'_>,
     node: NodeId,
-    positions: Positions<'_>,
+    positions: PositionConverter<'_>,
     depth: usize,
 ) -> Vec<DocumentSymbol> {
     if depth == 0 {
         return Vec::new();
     }
     match &tree.node(node).kind {
-        Kind::Mapping(pairs) => pairs
+        NodeKind::Mapping(pairs) => pairs
             .iter()
-            .filter(|(_, value)| !matches!(tree.node(*value).kind, Kind::Scalar { .. }))
+            .filter(|(_, value)| !matches!(tree.node(*value).kind, NodeKind::Scalar { .. }))
             .map(|(key, value)| {
-                let children = below(tree, *value, positions, depth - 1);
+                let children = child_symbols(tree, *value, positions, depth - 1);
                 let span = tree.span(*key).to(tree.span(*value));
                 symbol(
                     tree.key(*key),
@@ -69,20 +71,20 @@ fn below(
                 )
             })
             .collect(),
-        Kind::Sequence(items) => items
+        NodeKind::Sequence(items) => items
             .iter()
             .filter_map(|item| {
                 let entry = NAMES.iter().find_map(|name| tree.get(*item, name))?;
-                let Value::String(name) = tree.value(entry.value) else {
+                let NodeValue::String(name) = tree.value(entry.value) else {
                     return None;
                 };
-                let children = below(tree, *item, positions, depth - 1);
+                let children = child_symbols(tree, *item, positions, depth - 1);
                 let spans = (tree.span(*item), tree.span(entry.value));
                 let kind = SymbolKind::OBJECT;
                 Some(symbol(name, None, kind, spans, children, positions))
             })
             .collect(),
-        Kind::Scalar { .. } | Kind::Alias(_) => Vec::new(),
+        NodeKind::Scalar { .. } | NodeKind::Alias(_) => Vec::new(),
     }
 }
 
@@ -92,7 +94,7 @@ fn symbol(
     kind: SymbolKind,
     (whole, own): (Span, Span),
     children: Vec<DocumentSymbol>,
-    positions: Positions<'_>,
+    positions: PositionConverter<'_>,
 ) -> DocumentSymbol {
     // With an alias, the name can be outside the entry's range, which the protocol forbids.
     let own = if whole.start <= own.start && own.end <= whole.end {
@@ -102,7 +104,7 @@ fn symbol(
     };
     #[allow(deprecated, reason = "the type has this field still")]
     DocumentSymbol {
-        name: named(name).into_owned(),
+        name: escape_name(name).into_owned(),
         detail: detail.map(str::to_owned),
         kind,
         tags: None,
@@ -114,7 +116,7 @@ fn symbol(
 }
 
 /// The part of a span on its first line.
-fn first_line(span: Span, positions: Positions<'_>) -> Span {
+fn first_line(span: Span, positions: PositionConverter<'_>) -> Span {
     let source = positions.source();
     let end = source.line_span(source.line_index(span.start)).end;
     Span {
@@ -125,7 +127,7 @@ fn first_line(span: Span, positions: Positions<'_>) -> Span {
 
 /// One folding range for each multi-line map value.
 #[must_use]
-pub fn folds(view: &View<'_>) -> Vec<FoldingRange> {
+pub fn folds(view: &DocumentAnalysis<'_>) -> Vec<FoldingRange> {
     let file = view.file;
     let line = |byte: u32| Span::at(file.source.line_index(byte)).start;
     let fold = |start: u32, end: u32, kind| FoldingRange {
@@ -138,7 +140,7 @@ pub fn folds(view: &View<'_>) -> Vec<FoldingRange> {
     for document in &file.documents {
         let tree = &document.tree;
         for id in tree.ids() {
-            let Kind::Mapping(pairs) = tree.node(id).kind else {
+            let NodeKind::Mapping(pairs) = tree.node(id).kind else {
                 continue;
             };
             for (key, value) in pairs {
@@ -156,7 +158,7 @@ pub fn folds(view: &View<'_>) -> Vec<FoldingRange> {
 }
 
 /// The line of the last non-whitespace character in a span.
-fn last_line(file: &ReadFile<'_>, span: Span) -> u32 {
+fn last_line(file: &ParsedFile<'_>, span: Span) -> u32 {
     let text = file.text.get(span.range()).unwrap_or_default();
     let end = span.start as usize + text.trim_end().len();
     Span::at(
@@ -168,7 +170,7 @@ fn last_line(file: &ReadFile<'_>, span: Span) -> u32 {
 
 /// The enclosing nodes of each position, innermost first.
 #[must_use]
-pub fn selections(view: &View<'_>, at: &[Position]) -> Vec<SelectionRange> {
+pub fn selections(view: &DocumentAnalysis<'_>, at: &[Position]) -> Vec<SelectionRange> {
     let (file, positions) = (view.file, view.positions);
     at.iter()
         .map(|at| {

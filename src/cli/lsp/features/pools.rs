@@ -1,16 +1,16 @@
 //! Locates and resolves the worker pool under the cursor.
 
-use super::View;
-use super::fields::Level;
-use crate::analysis::landscape::{Item, ReadFile};
-use crate::analysis::resolution::usable::Usable;
+use super::DocumentAnalysis;
+use super::fields::EnclosingNode;
+use crate::analysis::landscape::{DecodedObject, ParsedFile};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, Value};
-use crate::ops::resolve::{ShootView, resolve_one};
+use crate::base::yaml::{NodeId, NodeValue};
+use crate::ops::resolve::{ResolvedShoot, resolve_one};
 
 /// The index and node of the enclosing worker pool.
-pub(super) fn pool(item: &Item<'_>, levels: &[Level]) -> Option<(usize, NodeId)> {
-    let is_list = |level: &Level| {
+pub(super) fn pool(item: &DecodedObject<'_>, levels: &[EnclosingNode]) -> Option<(usize, NodeId)> {
+    let is_list = |level: &EnclosingNode| {
         level
             .field
             .is_some_and(|known| known.field.name == "workers")
@@ -22,26 +22,26 @@ pub(super) fn pool(item: &Item<'_>, levels: &[Level]) -> Option<(usize, NodeId)>
 }
 
 /// The location of a worker pool's name.
-pub(super) fn name(item: &Item<'_>, pool: NodeId) -> Option<Span> {
+pub(super) fn name(item: &DecodedObject<'_>, pool: NodeId) -> Option<Span> {
     let tree = &item.document.tree;
     let name = tree.get(pool, "name")?.value;
-    matches!(tree.value(name), Value::String(_)).then(|| tree.span(name))
+    matches!(tree.value(name), NodeValue::String(_)).then(|| tree.span(name))
 }
 
 /// Resolves a Shoot's defaults and, if `validate` is set, its admission errors.
 pub(super) fn resolved<'v, T>(
-    view: &View<'v>,
-    item: &'v Item<'v>,
-    profile: &Usable<'v>,
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    profile: &EffectiveProfile<'v>,
     validate: bool,
-    consume: impl FnOnce(&ShootView<'_>) -> T,
+    consume: impl FnOnce(&ResolvedShoot<'_>) -> T,
 ) -> Option<T> {
-    let others: Vec<&ReadFile<'_>> = view
+    let others: Vec<&ParsedFile<'_>> = view
         .files
         .iter()
         .filter(|file| file.file != view.file.file)
         .collect();
-    let files: [&[&ReadFile<'_>]; 2] = [&[view.file], &others];
+    let files: [&[&ParsedFile<'_>]; 2] = [&[view.file], &others];
     let files = validate.then_some(files);
     resolve_one(item, profile, view.sources, files, view.settings, consume)
 }

@@ -6,7 +6,7 @@ use crate::base::source::{Source, Span};
 
 /// The unit of columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Encoding {
+pub enum PositionEncoding {
     /// Bytes.
     Utf8,
     /// UTF-16 code units, which every client supports.
@@ -14,7 +14,7 @@ pub enum Encoding {
     Utf16,
 }
 
-impl Encoding {
+impl PositionEncoding {
     /// The supported encodings, in order of preference.
     pub const ALL: [Self; 2] = [Self::Utf8, Self::Utf16];
 
@@ -40,15 +40,15 @@ impl Encoding {
 
 /// Converts positions within one file.
 #[derive(Clone, Copy, Debug)]
-pub struct Positions<'s> {
+pub struct PositionConverter<'s> {
     source: &'s Source,
-    encoding: Encoding,
+    encoding: PositionEncoding,
 }
 
-impl<'s> Positions<'s> {
+impl<'s> PositionConverter<'s> {
     /// Creates a converter for a file.
     #[must_use]
-    pub fn new(source: &'s Source, encoding: Encoding) -> Self {
+    pub fn new(source: &'s Source, encoding: PositionEncoding) -> Self {
         Self { source, encoding }
     }
 
@@ -69,8 +69,8 @@ impl<'s> Positions<'s> {
             end -= 1;
         }
         let character = match self.encoding {
-            Encoding::Utf8 => end,
-            Encoding::Utf16 => text[..end].encode_utf16().count(),
+            PositionEncoding::Utf8 => end,
+            PositionEncoding::Utf16 => text[..end].encode_utf16().count(),
         };
         Position::new(Span::at(line).start, Span::at(character).start)
     }
@@ -94,8 +94,8 @@ impl<'s> Positions<'s> {
         let mut at = span.start;
         for character in self.source.slice(span).chars() {
             let units = match self.encoding {
-                Encoding::Utf8 => character.len_utf8(),
-                Encoding::Utf16 => character.len_utf16(),
+                PositionEncoding::Utf8 => character.len_utf8(),
+                PositionEncoding::Utf16 => character.len_utf16(),
             };
             if units > left {
                 break;

@@ -5,18 +5,18 @@ use std::fmt;
 
 use lsp_types::{Range, TextEdit, WorkspaceEdit};
 
-use super::mentions::{Mention, Thing, mentions};
-use super::names::{Names, edit};
-use super::{Positions, View};
+use super::occurrences::{ProfileSymbol, SymbolOccurrence, find_occurrences};
+use super::workspace_edit::{DocumentUris, build_workspace_edit};
+use super::{DocumentAnalysis, PositionConverter};
 use crate::analysis::Manifests;
-use crate::analysis::landscape::{Input, Item, ReadFile, read};
+use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use crate::analysis::messages;
 use crate::base::finding::{Edit, Finding, Severity};
 use crate::base::ordering::CollectOrdered as _;
 use crate::base::source::{FileId, Sources};
 use crate::check::fix::Patch;
-use crate::check::lint::judged_as_update;
-use crate::edit::in_quotes_of;
+use crate::check::lint::lint_as_update;
+use crate::edit::quote_like;
 
 /// Why a symbol cannot be renamed.
 #[derive(Debug)]
@@ -55,8 +55,8 @@ impl std::error::Error for RenameError {}
 
 /// The range and current name of the symbol at an offset.
 #[must_use]
-pub fn renamable(view: &View<'_>, byte: u32) -> Option<(Range, String)> {
-    let all = view.items.iter().flat_map(|item| mentions(item));
+pub fn renamable(view: &DocumentAnalysis<'_>, byte: u32) -> Option<(Range, String)> {
+    let all = view.items.iter().flat_map(|item| find_occurrences(item));
     let mut here = all.filter(|mention| mention.span.start <= byte && byte <= mention.span.end);
     let mention = here.next()?;
     Some((
@@ -70,14 +70,14 @@ pub fn renamable(view: &View<'_>, byte: u32) -> Option<(Range, String)> {
 /// # Errors
 /// Fails if the rename would be incomplete or the API server would reject it.
 pub fn rename(
-    view: &View<'_>,
+    view: &DocumentAnalysis<'_>,
     byte: u32,
     new: &str,
-    names: &dyn Names,
+    names: &dyn DocumentUris,
 ) -> Result<WorkspaceEdit, RenameError> {
     let (mention, item) = view.mention_at(byte).ok_or(RenameError::NoSymbol)?;
     let (thing, definers) = (mention.thing, view.definers(item));
-    if matches!(thing, Thing::Profile(_)) {
+    if matches!(thing, ProfileSymbol::Profile(_)) {
         return Err(RenameError::ObjectName);
     }
     if new.trim().is_empty() {
@@ -88,34 +88,33 @@ pub fn rename(
         .of_user(item)
         .or_else(|| definers.iter().find_map(|profile| ties.of(profile)))
     {
-        return Err(RenameError::AmbiguousProfile(messages::tied(
-            tie,
-            view.sources,
-        )));
+        return Err(RenameError::AmbiguousProfile(
+            messages::describe_ambiguous_profile(tie, view.sources),
+        ));
     }
     if new == thing.name() {
         return Ok(WorkspaceEdit::default());
     }
     let wanted = thing.renamed(thing, new);
-    let mut edits = Edits::new();
+    let mut edits = RenameEdits::new();
     // The edits in the defining profiles, which are applied to the cluster first.
-    let mut first = Edits::new();
+    let mut first = RenameEdits::new();
     for item in view.all() {
         let is_definer =
-            |object: &Item<'_>| definers.iter().any(|known| std::ptr::eq(*known, object));
+            |object: &DecodedObject<'_>| definers.iter().any(|known| std::ptr::eq(*known, object));
         if !view.definers(item).into_iter().any(is_definer) {
             continue;
         }
-        for mention in mentions(item) {
+        for mention in find_occurrences(item) {
             if mention.thing == wanted && mention.defines {
                 return Err(RenameError::Duplicate {
-                    profile: messages::object(item),
+                    profile: messages::describe_object(item),
                     name: messages::quoted(new),
                 });
             }
             if mention.thing == thing {
                 let written = item.text.get(mention.span.range()).unwrap_or_default();
-                let text = in_quotes_of(written, item.document.json, new);
+                let text = quote_like(written, item.document.json, new);
                 let span = mention.span;
                 let edit = Edit { span, text };
                 if is_definer(item) {
@@ -132,32 +131,35 @@ pub fn rename(
     let documents = definers
         .iter()
         .map(|definer| (definer.file, definer.document.index));
-    check(view, [&first, &edits], (thing, new), &documents.collect())?;
+    verify_rename(view, [&first, &edits], (thing, new), &documents.collect())?;
     let text_edits = |(file, edits): (&FileId, &Vec<Edit>)| {
-        let positions = Positions::new(view.sources.get(*file), view.encoding);
+        let positions = PositionConverter::new(view.sources.get(*file), view.encoding);
         let one = |edit: &Edit| TextEdit::new(positions.range(edit.span), edit.text.clone());
         (*file, edits.iter().map(one).collect())
     };
-    Ok(edit(names, edits.iter().map(text_edits).collect()))
+    Ok(build_workspace_edit(
+        names,
+        edits.iter().map(text_edits).collect(),
+    ))
 }
 
 /// Edits by file.
-type Edits = BTreeMap<FileId, Vec<Edit>>;
+type RenameEdits = BTreeMap<FileId, Vec<Edit>>;
 
 /// A file and a document index.
-type Document = (FileId, usize);
+type DocumentId = (FileId, usize);
 
 /// Verifies that the edits change only this symbol, and that the API server accepts both steps:
 /// first the profile while its users still have the old name, then the users. They may share a
 /// file.
-fn check(
-    view: &View<'_>,
-    [first, all]: [&Edits; 2],
-    (thing, new_name): (Thing<'_>, &str),
-    definers: &BTreeSet<Document>,
+fn verify_rename(
+    view: &DocumentAnalysis<'_>,
+    [first, all]: [&RenameEdits; 2],
+    (thing, new_name): (ProfileSymbol<'_>, &str),
+    definers: &BTreeSet<DocumentId>,
 ) -> Result<(), RenameError> {
     let mut after: Sources = view.sources.clone();
-    let mut step = |edits: &Edits| {
+    let mut step = |edits: &RenameEdits| {
         let mut changed: BTreeMap<FileId, FileId> = BTreeMap::new();
         for (file, edits) in edits {
             let source = view.sources.get(*file);
@@ -171,16 +173,16 @@ fn check(
     let all = step(all).ok_or(RenameError::Alias)?;
     let old_file = |file: &FileId| view.files.iter().find(|parsed| parsed.file == *file);
     let files_of = |changed: &BTreeMap<FileId, FileId>| {
-        let file = |file: &FileId| Input {
+        let file = |file: &FileId| InputFile {
             file: *file,
             fault: None,
         };
-        let inputs: Vec<Input> = changed.keys().map(file).collect();
-        read(&after, &inputs)
+        let inputs: Vec<InputFile> = changed.keys().map(file).collect();
+        parse_files(&after, &inputs)
     };
     let [first_files, all_files] = [&first, &all].map(files_of);
-    let pairs = |new, changed: &BTreeMap<FileId, FileId>| -> Vec<Pair<'_, '_>> {
-        let new: &Vec<ReadFile<'_>> = new;
+    let pairs = |new, changed: &BTreeMap<FileId, FileId>| -> Vec<RenamedFile<'_, '_>> {
+        let new: &Vec<ParsedFile<'_>> = new;
         let old = changed.values().filter_map(old_file);
         new.iter().zip(old).collect()
     };
@@ -193,7 +195,7 @@ fn check(
         }
     }
     let first_pairs = pairs(&first_files, &first);
-    let is_definer = |document: Document| definers.contains(&document);
+    let is_definer = |document: DocumentId| definers.contains(&document);
     let brought = new_errors(view, &after, &first_pairs, is_definer);
     match brought.or_else(|| new_errors(view, &after, &all_pairs, |_| true)) {
         None => Ok(()),
@@ -202,18 +204,18 @@ fn check(
 }
 
 /// A file after and before the rename.
-type Pair<'p, 's> = (&'p ReadFile<'s>, &'p ReadFile<'s>);
+type RenamedFile<'p, 's> = (&'p ParsedFile<'s>, &'p ParsedFile<'s>);
 
 /// The first new error when the edited documents are validated as updates.
 fn new_errors(
-    view: &View<'_>,
+    view: &DocumentAnalysis<'_>,
     after: &Sources,
-    pairs: &[Pair<'_, '_>],
-    is_asked: impl Fn(Document) -> bool,
+    pairs: &[RenamedFile<'_, '_>],
+    is_asked: impl Fn(DocumentId) -> bool,
 ) -> Option<String> {
     let is_replaced = |file| pairs.iter().any(|(_, old)| old.file == file);
-    let lint = |sources: &Sources, new: &[&ReadFile<'_>]| {
-        let outcome = judged_as_update(sources, view.files, new, is_replaced, view.settings);
+    let lint = |sources: &Sources, new: &[&ParsedFile<'_>]| {
+        let outcome = lint_as_update(sources, view.files, new, is_replaced, view.settings);
         let mut findings = outcome.findings;
         findings.retain(|finding| finding.severity == Severity::Error && finding.stage.is_some());
         findings
@@ -240,17 +242,17 @@ fn new_errors(
 
 /// Lists the symbols of each object in a file for comparison, optionally after a simulated rename.
 fn describe(
-    file: &ReadFile<'_>,
-    view: &View<'_>,
-    renamed: Option<(Thing<'_>, &str)>,
+    file: &ParsedFile<'_>,
+    view: &DocumentAnalysis<'_>,
+    renamed: Option<(ProfileSymbol<'_>, &str)>,
 ) -> Vec<Vec<(String, bool)>> {
     let landscape = Manifests::with_preview([file], [], view.settings.preview).input;
     let symbols = |item| {
-        let describe = |mention: Mention<'_>| {
+        let describe = |mention: SymbolOccurrence<'_>| {
             let thing = renamed.map_or(mention.thing, |(old, new)| mention.thing.renamed(old, new));
             (format!("{thing:?}"), mention.defines)
         };
-        mentions(item).into_iter().map(describe).collect()
+        find_occurrences(item).into_iter().map(describe).collect()
     };
     landscape.all().into_iter().map(symbols).collect()
 }

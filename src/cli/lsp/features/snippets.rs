@@ -1,15 +1,15 @@
 //! Snippets for new versions, flavors and machine types, modelled on neighbouring entries.
 
-use super::View;
-use super::fields::Level;
-use super::line::{Line, Place};
-use crate::analysis::landscape::Item;
+use super::DocumentAnalysis;
+use super::completion_context::{CompletionContext, CursorLine};
+use super::fields::EnclosingNode;
+use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cloudprofile::{CapabilityDefinition, CloudProfile};
-use crate::base::yaml::{Kind, NodeId, Tree};
-use crate::edit::{Fragment, FragmentEntry, SourceLayout, in_quotes_of, list};
+use crate::base::yaml::{NodeId, NodeKind, Tree};
+use crate::edit::{Fragment, FragmentEntry, SourceLayout, block_list, quote_like};
 
 /// A new entry.
-pub(super) struct Snippet {
+pub(super) struct EntrySnippet {
     pub label: &'static str,
     /// The text in snippet syntax.
     pub text: String,
@@ -18,7 +18,7 @@ pub(super) struct Snippet {
 }
 
 /// A node of a snippet.
-enum Part {
+enum SnippetNode {
     /// Literal text.
     Text(String),
     /// A placeholder, with its default value and quote character.
@@ -32,14 +32,14 @@ type Flow = bool;
 
 /// A list whose entries have snippets.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum What {
+enum SnippetKind {
     KubernetesVersion,
     ImageVersion,
     Flavor,
     MachineType,
 }
 
-impl What {
+impl SnippetKind {
     /// Recognises a list by its field path.
     fn of(path: &[&str]) -> Option<Self> {
         Some(match path {
@@ -63,28 +63,28 @@ impl What {
 
 /// The snippet for a line that starts a new list item.
 pub(super) fn snippet<'v>(
-    view: &View<'v>,
-    item: &'v Item<'v>,
-    line: &Line<'_>,
-    place: &Place<'_>,
-) -> Option<Snippet> {
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    line: &CursorLine<'_>,
+    place: &CompletionContext<'_>,
+) -> Option<EntrySnippet> {
     if !line.is_element || line.key.is_some() || place.list.is_some() || item.document.json {
         return None;
     }
-    let names = |level: &Level| level.field.map(|known| known.field.name);
+    let names = |level: &EnclosingNode| level.field.map(|known| known.field.name);
     let path: Vec<&str> = place.around.iter().filter_map(names).collect();
-    let what = What::of(&path)?;
+    let what = SnippetKind::of(&path)?;
     let list = place.around.iter().rfind(|level| level.field.is_some())?;
     let tree = &item.document.tree;
-    let is_map = |node: &&NodeId| matches!(tree.node(**node).kind, Kind::Mapping(pairs) if !pairs.is_empty());
+    let is_map = |node: &&NodeId| matches!(tree.node(**node).kind, NodeKind::Mapping(pairs) if !pairs.is_empty());
     let own = tree.items(list.node).iter().filter(is_map);
     let before = |node: &&NodeId| tree.span(**node).start < line.start;
     let near = own.clone().rfind(before).or_else(|| own.clone().next());
     let mut elsewhere = Vec::new();
-    below(tree, item.object.node, &path, &mut elsewhere);
+    collect_entries(tree, item.object.node, &path, &mut elsewhere);
     let like = near.copied().or_else(|| elsewhere.first().copied());
     let part = view.with_profile(item, |profile| {
-        let copy = Copy {
+        let copy = SnippetBuilder {
             item,
             profile: &profile.profile,
             what,
@@ -96,7 +96,7 @@ pub(super) fn snippet<'v>(
     // Editors add the current line's indentation to the following lines of a snippet.
     let text = layout.block(&part.to_fragment(&mut Some(0)), line.column - line.dash);
     let plain = layout.block(&part.to_fragment(&mut None), line.column);
-    Some(Snippet {
+    Some(EntrySnippet {
         label: what.label(),
         text,
         plain,
@@ -104,20 +104,21 @@ pub(super) fn snippet<'v>(
 }
 
 /// Collects the maps in all lists at a field path.
-fn below(tree: &Tree<'_>, node: NodeId, path: &[&str], found: &mut Vec<NodeId>) {
+fn collect_entries(tree: &Tree<'_>, node: NodeId, path: &[&str], found: &mut Vec<NodeId>) {
     match (&tree.node(node).kind, path) {
-        (Kind::Sequence(items), []) => {
-            let is_map = |element: &&NodeId| matches!(tree.node(**element).kind, Kind::Mapping(_));
+        (NodeKind::Sequence(items), []) => {
+            let is_map =
+                |element: &&NodeId| matches!(tree.node(**element).kind, NodeKind::Mapping(_));
             found.extend(items.iter().filter(is_map));
         }
-        (Kind::Sequence(items), path) => {
+        (NodeKind::Sequence(items), path) => {
             for element in *items {
-                below(tree, *element, path, found);
+                collect_entries(tree, *element, path, found);
             }
         }
-        (Kind::Mapping(_), [name, rest @ ..]) => {
+        (NodeKind::Mapping(_), [name, rest @ ..]) => {
             if let Some(entry) = tree.get(node, name) {
-                below(tree, entry.value, rest, found);
+                collect_entries(tree, entry.value, rest, found);
             }
         }
         _ => {}
@@ -125,23 +126,23 @@ fn below(tree: &Tree<'_>, node: NodeId, path: &[&str], found: &mut Vec<NodeId>) 
 }
 
 /// Builds a snippet from an existing entry.
-struct Copy<'c, 'v> {
-    item: &'v Item<'v>,
+struct SnippetBuilder<'c, 'v> {
+    item: &'v DecodedObject<'v>,
     profile: &'c CloudProfile<'v>,
-    what: What,
+    what: SnippetKind,
     in_config: bool,
 }
 
-impl Copy<'_, '_> {
+impl SnippetBuilder<'_, '_> {
     fn tree(&self) -> &Tree<'_> {
         &self.item.document.tree
     }
 
-    fn entry(&self, like: NodeId) -> Option<Part> {
-        if self.what == What::Flavor && !self.in_config {
+    fn entry(&self, like: NodeId) -> Option<SnippetNode> {
+        if self.what == SnippetKind::Flavor && !self.in_config {
             return Some(self.flavor(self.is_flow(like)));
         }
-        let Kind::Mapping(pairs) = self.tree().node(like).kind else {
+        let NodeKind::Mapping(pairs) = self.tree().node(like).kind else {
             return None;
         };
         // A new entry should not inherit the end of life of an old one.
@@ -156,50 +157,50 @@ impl Copy<'_, '_> {
         &self,
         node: NodeId,
         pairs: impl Iterator<Item = (NodeId, NodeId)>,
-        value: impl Fn(&str, NodeId) -> Option<Part>,
-    ) -> Option<Part> {
+        value: impl Fn(&str, NodeId) -> Option<SnippetNode>,
+    ) -> Option<SnippetNode> {
         let entry = |(key, child): (NodeId, NodeId)| {
             Some((self.written(key)?, value(self.tree().key(key), child)?))
         };
         let entries: Option<Vec<_>> = pairs.map(entry).collect();
-        Some(Part::Map(entries?, self.is_flow(node)))
+        Some(SnippetNode::Map(entries?, self.is_flow(node)))
     }
 
     /// Copies a field's value, replacing scalars with placeholders where appropriate.
-    fn value(&self, name: &str, node: NodeId) -> Option<Part> {
+    fn value(&self, name: &str, node: NodeId) -> Option<SnippetNode> {
         match &self.tree().node(node).kind {
-            Kind::Mapping(_) if self.what == What::Flavor && name == "capabilities" => {
+            NodeKind::Mapping(_) if self.what == SnippetKind::Flavor && name == "capabilities" => {
                 Some(self.flavor(self.is_flow(node)))
             }
             _ if self.is_kept(name) => self.kept(node),
-            Kind::Scalar { .. } => Some(self.hole(name, node)),
-            Kind::Mapping(pairs) => {
+            NodeKind::Scalar { .. } => Some(self.hole(name, node)),
+            NodeKind::Mapping(pairs) => {
                 let pairs = pairs.iter().copied();
                 self.map(node, pairs, |name, value| self.value(name, value))
             }
-            Kind::Sequence(items) if name == "regions" && self.in_config => {
+            NodeKind::Sequence(items) if name == "regions" && self.in_config => {
                 let first = items.first()?;
                 let regions = self.profile.regions.iter();
                 let regions = regions.map(|region| self.in_region(*region.name, *first));
-                let regions: Option<Vec<Part>> = regions.collect();
+                let regions: Option<Vec<SnippetNode>> = regions.collect();
                 let regions = regions.filter(|regions| !regions.is_empty());
-                Some(Part::List(regions?, self.is_flow(node)))
+                Some(SnippetNode::List(regions?, self.is_flow(node)))
             }
-            Kind::Sequence(items) => {
-                let all: Option<Vec<Part>> = items
+            NodeKind::Sequence(items) => {
+                let all: Option<Vec<SnippetNode>> = items
                     .iter()
                     .map(|element| self.value(name, *element))
                     .collect();
-                Some(Part::List(all?, self.is_flow(node)))
+                Some(SnippetNode::List(all?, self.is_flow(node)))
             }
-            Kind::Alias(_) => None,
+            NodeKind::Alias(_) => None,
         }
     }
 
     /// Whether a field is copied verbatim.
     fn is_kept(&self, name: &str) -> bool {
         match self.what {
-            What::MachineType => false,
+            SnippetKind::MachineType => false,
             _ if self.in_config => {
                 matches!(name, "capabilities" | "architecture" | "architectures")
             }
@@ -208,17 +209,17 @@ impl Copy<'_, '_> {
     }
 
     /// Copies a region entry for a different region.
-    fn in_region(&self, region: &str, like: NodeId) -> Option<Part> {
-        let Kind::Mapping(pairs) = self.tree().node(like).kind else {
+    fn in_region(&self, region: &str, like: NodeId) -> Option<SnippetNode> {
+        let NodeKind::Mapping(pairs) = self.tree().node(like).kind else {
             return None;
         };
         self.map(like, pairs.iter().copied(), |name, value| match name {
-            "name" => Some(Part::Text(in_quotes_of("", false, region))),
+            "name" => Some(SnippetNode::Text(quote_like("", false, region))),
             name => self.value(name, value),
         })
     }
 
-    fn hole(&self, name: &str, node: NodeId) -> Part {
+    fn hole(&self, name: &str, node: NodeId) -> SnippetNode {
         let text = self.slice(node);
         let (inner, quote) = match text.as_bytes() {
             [b'"', .., b'"'] => (&text[1..text.len() - 1], "\""),
@@ -233,22 +234,22 @@ impl Copy<'_, '_> {
             _ if inner.contains('\n') => "",
             _ => inner,
         };
-        Part::Hole(default.to_owned(), quote)
+        SnippetNode::Hole(default.to_owned(), quote)
     }
 
     /// Copies a value verbatim.
-    fn kept(&self, node: NodeId) -> Option<Part> {
+    fn kept(&self, node: NodeId) -> Option<SnippetNode> {
         match &self.tree().node(node).kind {
-            Kind::Mapping(pairs) => {
+            NodeKind::Mapping(pairs) => {
                 self.map(node, pairs.iter().copied(), |_, value| self.kept(value))
             }
-            Kind::Sequence(items) => {
-                let all: Option<Vec<Part>> =
+            NodeKind::Sequence(items) => {
+                let all: Option<Vec<SnippetNode>> =
                     items.iter().map(|element| self.kept(*element)).collect();
-                Some(Part::List(all?, self.is_flow(node)))
+                Some(SnippetNode::List(all?, self.is_flow(node)))
             }
-            Kind::Scalar { .. } => self.written(node).map(Part::Text),
-            Kind::Alias(_) => None,
+            NodeKind::Scalar { .. } => self.written(node).map(SnippetNode::Text),
+            NodeKind::Alias(_) => None,
         }
     }
 
@@ -268,7 +269,7 @@ impl Copy<'_, '_> {
     }
 
     /// A flavor that lists every capability with all its values.
-    fn flavor(&self, flow: Flow) -> Part {
+    fn flavor(&self, flow: Flow) -> SnippetNode {
         let capability = |definition: &CapabilityDefinition<'_>| {
             let values: Vec<&str> = definition.values.iter().map(|value| value.value).collect();
             let values = match *definition.name {
@@ -276,16 +277,16 @@ impl Copy<'_, '_> {
                 "architecture" => values.first().copied().unwrap_or_default().to_owned(),
                 _ => values.join(", "),
             };
-            let name = in_quotes_of("", false, *definition.name);
-            let values = vec![Part::Hole(values, "")];
-            (name, Part::List(values, true))
+            let name = quote_like("", false, *definition.name);
+            let values = vec![SnippetNode::Hole(values, "")];
+            (name, SnippetNode::List(values, true))
         };
         let all = self.profile.machine_capabilities.iter();
-        Part::Map(all.map(capability).collect(), flow)
+        SnippetNode::Map(all.map(capability).collect(), flow)
     }
 
     /// A default entry, for lists with nothing to copy.
-    fn fresh(&self) -> Option<Part> {
+    fn fresh(&self) -> Option<SnippetNode> {
         if self.in_config {
             return None;
         }
@@ -295,13 +296,16 @@ impl Copy<'_, '_> {
             } else {
                 ""
             };
-            (name.to_owned(), Part::Hole(default.to_owned(), quote))
+            (
+                name.to_owned(),
+                SnippetNode::Hole(default.to_owned(), quote),
+            )
         };
         let has_vocabulary = !self.profile.machine_capabilities.is_empty();
         let mut entries = match self.what {
-            What::KubernetesVersion | What::ImageVersion => vec![hole("version", "")],
-            What::Flavor => return has_vocabulary.then(|| self.flavor(false)),
-            What::MachineType => vec![
+            SnippetKind::KubernetesVersion | SnippetKind::ImageVersion => vec![hole("version", "")],
+            SnippetKind::Flavor => return has_vocabulary.then(|| self.flavor(false)),
+            SnippetKind::MachineType => vec![
                 hole("name", ""),
                 hole("cpu", "2"),
                 hole("gpu", "0"),
@@ -309,20 +313,20 @@ impl Copy<'_, '_> {
             ],
         };
         match self.what {
-            What::ImageVersion if has_vocabulary => {
-                let flavors = Part::List(vec![self.flavor(false)], false);
+            SnippetKind::ImageVersion if has_vocabulary => {
+                let flavors = SnippetNode::List(vec![self.flavor(false)], false);
                 entries.push(("capabilityFlavors".to_owned(), flavors));
             }
-            What::MachineType if has_vocabulary => {
+            SnippetKind::MachineType if has_vocabulary => {
                 entries.push(("capabilities".to_owned(), self.flavor(false)));
             }
             _ => {}
         }
-        Some(Part::Map(entries, false))
+        Some(SnippetNode::Map(entries, false))
     }
 }
 
-impl Part {
+impl SnippetNode {
     /// Converts to snippet syntax, counting the `placeholders`, or to plain text if that is `None`.
     fn to_fragment(&self, placeholders: &mut Option<usize>) -> Fragment {
         let is_snippet = placeholders.is_some();
@@ -350,7 +354,7 @@ impl Part {
                 Fragment::Map(entries.collect()).flow_if(*flow)
             }
             Self::List(items, flow) => {
-                list(items.iter().map(|item| item.to_fragment(placeholders))).flow_if(*flow)
+                block_list(items.iter().map(|item| item.to_fragment(placeholders))).flow_if(*flow)
             }
         }
     }

@@ -1,27 +1,31 @@
 //! Completion candidates that come from a profile: capabilities, machine types, versions and so on.
 
-use super::View;
-use super::line::Place;
-use crate::analysis::landscape::{Body, Item};
-use crate::analysis::resolution::prepared::Prepared;
-use crate::analysis::resolution::usable::Usable;
+use super::DocumentAnalysis;
+use super::completion_context::CompletionContext;
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::schema::Shape;
 use crate::base::model::shoot::Worker;
 use crate::base::ordering::Order as _;
-use crate::base::yaml::Value;
+use crate::base::yaml::NodeValue;
 use crate::gardener::matching::Matcher;
 
 /// A candidate and its optional detail text.
-pub(super) type Named = (String, Option<String>);
+pub(super) type CompletionCandidate = (String, Option<String>);
 
 /// The capability names, if the cursor is in a capabilities map.
-pub(super) fn keys<'v>(view: &View<'v>, item: &'v Item<'v>, place: &Place<'_>) -> Vec<Named> {
+pub(super) fn keys<'v>(
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    place: &CompletionContext<'_>,
+) -> Vec<CompletionCandidate> {
     if !is_capabilities(place) {
         return Vec::new();
     }
-    let all = |profile: &Usable<'v>| {
+    let all = |profile: &EffectiveProfile<'v>| {
         let all = profile.profile.machine_capabilities.iter();
         all.map(|capability| {
             let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
@@ -34,11 +38,11 @@ pub(super) fn keys<'v>(view: &View<'v>, item: &'v Item<'v>, place: &Place<'_>) -
 
 /// The candidate values for a key.
 pub(super) fn values<'v>(
-    view: &View<'v>,
-    item: &'v Item<'v>,
-    place: &Place<'_>,
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    place: &CompletionContext<'_>,
     key: &str,
-) -> Vec<Named> {
+) -> Vec<CompletionCandidate> {
     let mut path: Vec<&str> = place
         .around
         .iter()
@@ -58,7 +62,7 @@ pub(super) fn values<'v>(
                 .map(|value| (value.value.to_owned(), None))
                 .collect();
         }
-        if !matches!(item.body, Body::Shoot(_)) {
+        if !matches!(item.body, ObjectSpec::Shoot(_)) {
             return Vec::new();
         }
         match &path[..] {
@@ -68,7 +72,7 @@ pub(super) fn values<'v>(
             }
             [.., "machine", "image", "version"] => versions(view, item, place, profile),
             ["spec", "kubernetes", "version"] | [.., "workers", "kubernetes", "version"] => {
-                by_stage(view, spec.kubernetes_versions.iter().collect())
+                rank_versions(view, spec.kubernetes_versions.iter().collect())
             }
             ["spec", "region"] => names(spec.regions.iter().map(|region| *region.name)),
             [.., "workers", "zones"] => {
@@ -91,29 +95,33 @@ pub(super) fn values<'v>(
     .unwrap_or_default()
 }
 
-fn names<'a>(all: impl Iterator<Item = &'a str>) -> Vec<Named> {
+fn names<'a>(all: impl Iterator<Item = &'a str>) -> Vec<CompletionCandidate> {
     all.map(|name| (name.to_owned(), None)).collect()
 }
 
 /// The profiles that a Shoot can refer to.
-fn profiles(view: &View<'_>, item: &Item<'_>, place: &Place<'_>) -> Vec<Named> {
+fn profiles(
+    view: &DocumentAnalysis<'_>,
+    item: &DecodedObject<'_>,
+    place: &CompletionContext<'_>,
+) -> Vec<CompletionCandidate> {
     let kind = place
         .around
         .last()
         .and_then(|level| match item.document.tree.get(level.node, "kind") {
             Some(entry) => match item.document.tree.value(entry.value) {
-                Value::String(kind) => Some(kind),
+                NodeValue::String(kind) => Some(kind),
                 _ => None,
             },
             None => None,
         })
         .unwrap_or("CloudProfile");
-    let fits = |profile: &&Item<'_>| {
+    let fits = |profile: &&DecodedObject<'_>| {
         profile.object.kind.as_str() == kind
             && (!profile.object.kind.namespaced()
                 || *profile.object.meta.namespace == *item.object.meta.namespace)
     };
-    let mut all: Vec<Named> = Vec::new();
+    let mut all: Vec<CompletionCandidate> = Vec::new();
     for profile in view.all().filter(fits) {
         let (name, file) = (*profile.object.meta.name, profile.source.name().to_owned());
         match all.iter_mut().find(|(known, _)| known == name) {
@@ -124,7 +132,7 @@ fn profiles(view: &View<'_>, item: &Item<'_>, place: &Place<'_>) -> Vec<Named> {
     all
 }
 
-fn machine_types(spec: &CloudProfile<'_>) -> Vec<Named> {
+fn machine_types(spec: &CloudProfile<'_>) -> Vec<CompletionCandidate> {
     let usable = spec
         .machine_types
         .iter()
@@ -145,7 +153,10 @@ fn machine_types(spec: &CloudProfile<'_>) -> Vec<Named> {
 }
 
 /// The unexpired versions, with supported ones first.
-fn by_stage(view: &View<'_>, versions: Vec<&ExpirableVersion<'_>>) -> Vec<Named> {
+fn rank_versions(
+    view: &DocumentAnalysis<'_>,
+    versions: Vec<&ExpirableVersion<'_>>,
+) -> Vec<CompletionCandidate> {
     let now = view.settings.now;
     let mut all: Vec<&ExpirableVersion<'_>> = versions;
     all.retain(|version| version.classification_at(now) != Classification::Expired);
@@ -159,11 +170,11 @@ fn by_stage(view: &View<'_>, versions: Vec<&ExpirableVersion<'_>>) -> Vec<Named>
 
 /// The image versions that are compatible with a pool, best first.
 fn versions<'v>(
-    view: &View<'v>,
-    item: &'v Item<'v>,
-    place: &Place<'_>,
-    profile: &Usable<'v>,
-) -> Vec<Named> {
+    view: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    place: &CompletionContext<'_>,
+    profile: &EffectiveProfile<'v>,
+) -> Vec<CompletionCandidate> {
     let Some(shoot) = item.shoot() else {
         return Vec::new();
     };
@@ -183,7 +194,7 @@ fn versions<'v>(
     };
     let image = text(item, machine, &["image", "name"]).unwrap_or_default();
     let matcher = Matcher::new(&profile.profile);
-    let prepared = Prepared::new(profile, &matcher, view.settings.now);
+    let prepared = PreparedProfile::new(profile, &matcher, view.settings.now);
     let stored = prepared.stored(&shoot).shoot;
     let Some(image) = prepared.offer.image(image) else {
         return Vec::new();
@@ -204,22 +215,26 @@ fn versions<'v>(
         Some(worker) => prepared.offer.fitting(&stored, worker, image),
         None => Vec::new(),
     };
-    by_stage(view, fitting.into_iter().filter_map(listed).collect())
+    rank_versions(view, fitting.into_iter().filter_map(listed).collect())
 }
 
 /// The string at a path below a map.
-fn text<'t>(item: &'t Item<'_>, map: crate::base::yaml::NodeId, path: &[&str]) -> Option<&'t str> {
+fn text<'t>(
+    item: &'t DecodedObject<'_>,
+    map: crate::base::yaml::NodeId,
+    path: &[&str],
+) -> Option<&'t str> {
     let tree = &item.document.tree;
     let mut steps = path.iter();
     let node = steps.try_fold(map, |node, name| Some(tree.get(node, name)?.value))?;
     match tree.value(node) {
-        Value::String(text) => Some(text),
+        NodeValue::String(text) => Some(text),
         _ => None,
     }
 }
 
 /// Whether the cursor is in `capabilities` or in a flavor under `spec.machineImages`.
-fn is_capabilities(place: &Place<'_>) -> bool {
+fn is_capabilities(place: &CompletionContext<'_>) -> bool {
     matches!(place.shape, Some(Shape::Map(_)))
         && place.around.iter().rev().take(2).any(|level| {
             level.field.is_some_and(|known| {

@@ -1,53 +1,55 @@
 //! The analysis of an open document and its workspace folder, built for each request.
 
-use super::{Encoding, Positions};
-use crate::analysis::landscape::{Body, Input, Item, Landscape, ReadFile, read};
-use crate::analysis::resolution::usable::Usable;
-use crate::analysis::uses::Uses;
+use super::{PositionConverter, PositionEncoding};
+use crate::analysis::landscape::{
+    DecodedObject, InputFile, Landscape, ObjectSpec, ParsedFile, parse_files,
+};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::uses::UsageIndex;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::{FileId, Sources};
 
 /// An open document with its references resolved.
-pub struct View<'v> {
+pub struct DocumentAnalysis<'v> {
     /// The open document.
-    pub file: &'v ReadFile<'v>,
+    pub file: &'v ParsedFile<'v>,
     /// The folder's files, followed by the context files.
-    pub(super) files: &'v [ReadFile<'v>],
+    pub(super) files: &'v [ParsedFile<'v>],
     /// The number of files that belong to the folder.
     pub(super) own: usize,
     /// Converts positions in the document.
-    pub positions: Positions<'v>,
+    pub positions: PositionConverter<'v>,
     /// The objects in the document.
-    pub items: Vec<&'v Item<'v>>,
+    pub items: Vec<&'v DecodedObject<'v>>,
     /// All source files.
     pub sources: &'v Sources,
     /// The settings of the folder.
     pub settings: &'v Settings,
     /// The unit of columns.
-    pub encoding: Encoding,
+    pub encoding: PositionEncoding,
     pub(super) snapshot: &'v Snapshot<'v>,
 }
 
 /// Analyses a document and passes the result to a callback. `inputs` is `[folder, context]`.
-pub fn view<T>(
+pub fn analyze_document<T>(
     sources: &Sources,
-    inputs: [&[Input]; 2],
+    inputs: [&[InputFile]; 2],
     file: FileId,
-    encoding: Encoding,
+    encoding: PositionEncoding,
     settings: &Settings,
-    answer: impl FnOnce(&View<'_>) -> T,
+    answer: impl FnOnce(&DocumentAnalysis<'_>) -> T,
 ) -> Option<T> {
-    let files = read(sources, &inputs.concat());
+    let files = parse_files(sources, &inputs.concat());
     let (own, context) = files.split_at(inputs[0].len());
     let manifests = Manifests::with_preview(own, context, settings.preview);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-    let view = View {
+    let view = DocumentAnalysis {
         file: files.iter().find(|read| read.file == file)?,
         files: &files,
         own: inputs[0].len(),
-        positions: Positions::new(sources.get(file), encoding),
+        positions: PositionConverter::new(sources.get(file), encoding),
         items: snapshot
             .input
             .all()
@@ -64,39 +66,39 @@ pub fn view<T>(
 
 /// Whether the document contains a Shoot.
 #[must_use]
-pub fn has_shoots(view: &View<'_>) -> bool {
+pub fn has_shoots(view: &DocumentAnalysis<'_>) -> bool {
     let mut all = view.items.iter();
-    all.any(|item| matches!(item.body, Body::Shoot(_)))
+    all.any(|item| matches!(item.body, ObjectSpec::Shoot(_)))
 }
 
-impl<'v> View<'v> {
+impl<'v> DocumentAnalysis<'v> {
     /// Calls a function with an object's effective profile, unless that is missing or ambiguous.
     pub(super) fn with_profile<T>(
         &self,
-        item: &'v Item<'v>,
-        query: impl FnOnce(&Usable<'v>) -> T,
+        item: &'v DecodedObject<'v>,
+        query: impl FnOnce(&EffectiveProfile<'v>) -> T,
     ) -> Option<T> {
-        if matches!(item.body, Body::Shoot(_)) {
+        if matches!(item.body, ObjectSpec::Shoot(_)) {
             return self.snapshot.profile_for(item).ok().map(query);
         }
         self.snapshot.require_unambiguous(item).ok()?;
         // The snapshot's copy has preview capabilities, which must not be suggested in a profile.
-        let usable = Usable::new(item, self.snapshot.parents(), self.sources)?.ok()?;
+        let usable = EffectiveProfile::new(item, self.snapshot.parents(), self.sources)?.ok()?;
         Some(query(&usable))
     }
 
     /// The users of all profile entries, as in `cpcap uses`.
-    pub(super) fn uses(&self) -> Uses<'v> {
+    pub(super) fn uses(&self) -> UsageIndex<'v> {
         self.snapshot.uses(self.settings.now)
     }
 
     /// A profile's merged spec before defaulting.
-    pub(super) fn written<'p>(&'p self, profile: &Usable<'p>) -> CloudProfile<'p> {
+    pub(super) fn written<'p>(&'p self, profile: &EffectiveProfile<'p>) -> CloudProfile<'p> {
         profile.written(self.snapshot.parents(), self.sources)
     }
 
     /// All objects of the folder and its context.
-    pub(super) fn all(&self) -> impl Iterator<Item = &'v Item<'v>> {
+    pub(super) fn all(&self) -> impl Iterator<Item = &'v DecodedObject<'v>> {
         [self.snapshot.input, self.snapshot.context]
             .into_iter()
             .flat_map(Landscape::all)

@@ -24,7 +24,7 @@ pub enum NoArtifact {
     /// The profile has no such machine type.
     UnknownMachineType,
     /// `providerConfig` has nothing for the image, version or region.
-    Absent(Absent),
+    Absent(AbsentEntry),
     /// No flavor fits the machine type. None at all where the version that decides has nothing in
     /// the region; `Catalog::absent` says where it has something.
     Incompatible {
@@ -61,9 +61,9 @@ impl NoArtifact {
     pub fn code(&self) -> &'static str {
         match self {
             Self::UnknownMachineType => "unknownMachineType",
-            Self::Absent(Absent::Image) => "noImage",
-            Self::Absent(Absent::Version) => "noVersion",
-            Self::Absent(Absent::Region { .. }) => "notInRegion",
+            Self::Absent(AbsentEntry::Image) => "noImage",
+            Self::Absent(AbsentEntry::Version) => "noVersion",
+            Self::Absent(AbsentEntry::Region { .. }) => "notInRegion",
             Self::Incompatible { .. } => "incompatible",
             Self::Ambiguous(_) => "ambiguous",
             Self::NoArchitecture(_) => "noArchitecture",
@@ -86,13 +86,13 @@ impl NoArtifact {
 
 /// Why a worker pool gets no artifact, and what that means.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Missing {
+pub struct MissingArtifact {
     pub why: NoArtifact,
     /// The provider whose extension refuses such Shoots by a webhook.
     pub webhook: Option<&'static str>,
 }
 
-impl Missing {
+impl MissingArtifact {
     #[must_use]
     pub fn new(why: NoArtifact, provider: &'static Provider) -> Self {
         let webhook = provider.lookup.refuses(&why).then_some(provider.name);
@@ -108,7 +108,7 @@ impl Missing {
 
 /// The entry that `providerConfig` lacks.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Absent {
+pub enum AbsentEntry {
     Image,
     Version,
     /// An artifact of the version for the region.
@@ -145,7 +145,7 @@ impl<'t> Artifact<'t> {
 }
 
 /// Whether two answers say the same.
-pub(super) fn same(
+pub(super) fn same_result(
     a: &Result<Artifact<'_>, NoArtifact>,
     b: &Result<Artifact<'_>, NoArtifact>,
 ) -> bool {

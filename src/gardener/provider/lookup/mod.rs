@@ -4,24 +4,28 @@
 
 mod artifact;
 mod offers;
-mod way;
+mod strategy;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::{
-    ARCHITECTURE, Demand, Layout, Row, Rows, Selected, Vocabulary, choose,
+    ARCHITECTURE, BitLayout, CapabilityRow, RowCache, SelectionOutcome, Vocabulary,
+    WorkerRequirements, choose_flavor,
 };
 use crate::gardener::provider::Provider;
 pub use crate::gardener::provider::candidate::{
-    Candidate, by_architecture, flavors, legacy_format,
+    FlavorCandidate, by_architecture, flavors, legacy_format,
 };
-use crate::gardener::provider::config::{Config, Version};
+use crate::gardener::provider::config::{ProviderImages, ProviderVersion};
 
-pub use artifact::{Absent, Artifact, Missing, NoArtifact};
-pub use offers::{Alike, Offers};
-pub use way::{ARCHITECTURE_ONLY, Choose, Direct, Entries, Lookup, Way};
+pub use artifact::{AbsentEntry, Artifact, MissingArtifact, NoArtifact};
+pub use offers::{EquivalentRegions, RegionalArtifacts};
+pub use strategy::{
+    ARCHITECTURE_ONLY, ArtifactLookup, EntrySelection, FindAmongEntries, FindInEntry,
+    LookupStrategy,
+};
 
 /// `providerConfig` of a profile, prepared for look-ups.
 #[derive(Debug)]
@@ -31,13 +35,13 @@ pub struct Catalog<'a, 't> {
     vocabulary: Vocabulary<'t>,
     /// Whether the profile has no vocabulary of its own.
     legacy: bool,
-    layout: Layout<'t>,
+    layout: BitLayout<'t>,
     /// By image name, for each image of that name, in the order of the text: the entries of each
     /// version.
-    images: BTreeMap<&'t str, Vec<BTreeMap<&'t str, Vec<&'a Version<'t>>>>>,
+    images: BTreeMap<&'t str, Vec<BTreeMap<&'t str, Vec<&'a ProviderVersion<'t>>>>>,
     machine_types: BTreeMap<&'t str, &'a MachineType<'t>>,
     /// The demand of the worker pool, where it is known.
-    demand: Option<Demand>,
+    demand: Option<WorkerRequirements>,
     /// Whether a bastion asks, and not a worker pool.
     is_for_bastion: bool,
 }
@@ -48,19 +52,20 @@ impl<'a, 't> Catalog<'a, 't> {
     pub fn new(
         provider: &'static Provider,
         core: &'a CloudProfile<'t>,
-        config: &'a Config<'t>,
+        config: &'a ProviderImages<'t>,
     ) -> Self {
         let own = Vocabulary::new(&core.machine_capabilities);
         let legacy = own.is_empty();
         let vocabulary = if legacy {
-            way::fixed(provider.lookup.vocabulary)
+            strategy::builtin_vocabulary(provider.lookup.vocabulary)
         } else {
             own
         };
-        let mut images: BTreeMap<&str, Vec<BTreeMap<&str, Vec<&Version<'t>>>>> = BTreeMap::new();
+        let mut images: BTreeMap<&str, Vec<BTreeMap<&str, Vec<&ProviderVersion<'t>>>>> =
+            BTreeMap::new();
         // The entries of a region's own list come first.
         for image in config.of_regions.iter().chain(config.images.iter()) {
-            let mut versions: BTreeMap<&str, Vec<&Version<'t>>> = BTreeMap::new();
+            let mut versions: BTreeMap<&str, Vec<&ProviderVersion<'t>>> = BTreeMap::new();
             for version in image.versions.iter() {
                 versions.entry(*version.version).or_default().push(version);
             }
@@ -72,7 +77,7 @@ impl<'a, 't> Catalog<'a, 't> {
                 .entry(*machine_type.name)
                 .or_insert(machine_type);
         }
-        let layout = Layout::new(&vocabulary);
+        let layout = BitLayout::new(&vocabulary);
         Self {
             provider,
             core,
@@ -98,7 +103,7 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 
     #[must_use]
-    pub fn row(&self, candidate: &Candidate<'_, 't>) -> Row<'t> {
+    pub fn row(&self, candidate: &FlavorCandidate<'_, 't>) -> CapabilityRow<'t> {
         self.layout.row(&candidate.capabilities)
     }
 
@@ -140,8 +145,8 @@ impl<'a, 't> Catalog<'a, 't> {
         region: &str,
         machine_type: &str,
         architecture: &'t str,
-        demand: Demand,
-    ) -> Result<Artifact<'t>, Missing> {
+        demand: WorkerRequirements,
+    ) -> Result<Artifact<'t>, MissingArtifact> {
         let found = self.answer(
             (image, version),
             region,
@@ -149,12 +154,12 @@ impl<'a, 't> Catalog<'a, 't> {
             architecture,
             Some(demand),
         );
-        found.map_err(|why| Missing::new(why, self.provider))
+        found.map_err(|why| MissingArtifact::new(why, self.provider))
     }
 
     /// Asks for a worker pool from now on.
     #[must_use]
-    pub fn for_worker(mut self, demand: Demand) -> Self {
+    pub fn for_worker(mut self, demand: WorkerRequirements) -> Self {
         self.demand = Some(demand);
         self
     }
@@ -194,7 +199,7 @@ impl<'a, 't> Catalog<'a, 't> {
         region: &str,
         machine_type: Option<&MachineType<'t>>,
         architecture: &'t str,
-        demand: Option<Demand>,
+        demand: Option<WorkerRequirements>,
     ) -> Result<Artifact<'t>, NoArtifact> {
         if let Some(found) = self.unchosen(image, version, region, architecture) {
             return found.map(|found| self.unchosen_artifact(&found));
@@ -225,11 +230,13 @@ impl<'a, 't> Catalog<'a, 't> {
         version: &str,
         region: &str,
         architecture: &str,
-    ) -> Option<Result<Candidate<'a, 't>, NoArtifact>> {
+    ) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>> {
         let found = match self.provider.lookup.way {
-            Way::Elsewhere => Some(Err(NoArtifact::Elsewhere)),
-            Way::Entries(choose) => choose(&self.all_entries(image, version), region, architecture),
-            Way::Flavors => {
+            LookupStrategy::Elsewhere => Some(Err(NoArtifact::Elsewhere)),
+            LookupStrategy::Entries(choose) => {
+                choose(&self.all_entries(image, version), region, architecture)
+            }
+            LookupStrategy::Flavors => {
                 let direct = self.direct()?;
                 let mut entries = self.entries(image, version).flatten();
                 entries.find_map(|entry| direct(entry, region)).map(Ok)
@@ -241,7 +248,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// The artifact of what `unchosen` finds: its capabilities do not count.
     #[must_use]
-    pub fn unchosen_artifact(&self, found: &Candidate<'_, 't>) -> Artifact<'t> {
+    pub fn unchosen_artifact(&self, found: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
         Artifact {
             capabilities: Vec::new(),
             ..self.artifact(found)
@@ -260,7 +267,7 @@ impl<'a, 't> Catalog<'a, 't> {
         self.direct().is_some()
     }
 
-    fn direct(&self) -> Option<Direct> {
+    fn direct(&self) -> Option<FindInEntry> {
         self.provider.lookup.direct.filter(|_| self.legacy)
     }
 
@@ -273,18 +280,18 @@ impl<'a, 't> Catalog<'a, 't> {
         image: &str,
         version: &str,
         region: &str,
-    ) -> Result<Vec<Candidate<'a, 't>>, Absent> {
+    ) -> Result<Vec<FlavorCandidate<'a, 't>>, AbsentEntry> {
         let lookup = &self.provider.lookup;
         let mut found = Vec::new();
         for entries in self.entries(image, version) {
             let mut entries = entries.iter().copied();
             let decides = match lookup.entries {
-                Entries::Merged => {
+                EntrySelection::Merged => {
                     entries.for_each(|entry| (lookup.candidates)(entry, region, &mut found));
                     None
                 }
-                Entries::First => entries.next(),
-                Entries::FirstInAFormat => {
+                EntrySelection::First => entries.next(),
+                EntrySelection::FirstInAFormat => {
                     entries.find(|entry| !entry.flavors.is_empty() || !entry.regions.is_empty())
                 }
             };
@@ -303,7 +310,7 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Whether no two flavors of an image version say the same, whatever the region. Where the
     /// legacy format has a part in it, that is not known.
     #[must_use]
-    pub fn all_differ(&self, image: &str, version: &str, rows: &mut Rows<'_, 'a, 't>) -> bool {
+    pub fn all_differ(&self, image: &str, version: &str, rows: &mut RowCache<'_, 'a, 't>) -> bool {
         let mut known: Vec<usize> = Vec::new();
         self.entries(image, version).flatten().all(|entry| {
             !entry.flavors.is_empty()
@@ -318,21 +325,25 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// The entry that `providerConfig` lacks, after a look-up that finds nothing.
     #[must_use]
-    pub fn absent(&self, image: &str, version: &str) -> Absent {
+    pub fn absent(&self, image: &str, version: &str) -> AbsentEntry {
         if !self.images.contains_key(image) {
-            return Absent::Image;
+            return AbsentEntry::Image;
         }
         let mut entries = self.entries(image, version).flatten().peekable();
         if entries.peek().is_none() {
-            return Absent::Version;
+            return AbsentEntry::Version;
         }
-        Absent::Region {
+        AbsentEntry::Region {
             elsewhere: entries.any(|entry| entry.mappings().next().is_some()),
         }
     }
 
     /// The entries of a version, for each image of that name.
-    fn entries(&self, image: &str, version: &str) -> impl Iterator<Item = &[&'a Version<'t>]> {
+    fn entries(
+        &self,
+        image: &str,
+        version: &str,
+    ) -> impl Iterator<Item = &[&'a ProviderVersion<'t>]> {
         let images = self.images.get(image).map_or(&[][..], Vec::as_slice);
         images
             .iter()
@@ -348,7 +359,7 @@ impl<'a, 't> Catalog<'a, 't> {
             .sum()
     }
 
-    fn all_entries(&self, image: &str, version: &str) -> Vec<&'a Version<'t>> {
+    fn all_entries(&self, image: &str, version: &str) -> Vec<&'a ProviderVersion<'t>> {
         self.entries(image, version).flatten().copied().collect()
     }
 
@@ -361,7 +372,11 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// The capabilities of a machine type, completed by the architecture of the pool.
     #[must_use]
-    pub fn machine_row(&self, machine_type: &MachineType<'t>, architecture: &'t str) -> Row<'t> {
+    pub fn machine_row(
+        &self,
+        machine_type: &MachineType<'t>,
+        architecture: &'t str,
+    ) -> CapabilityRow<'t> {
         self.asked_row(machine_type, architecture, self.demand)
     }
 
@@ -369,8 +384,8 @@ impl<'a, 't> Catalog<'a, 't> {
         &self,
         machine_type: &MachineType<'t>,
         architecture: &'t str,
-        demand: Option<Demand>,
-    ) -> Row<'t> {
+        demand: Option<WorkerRequirements>,
+    ) -> CapabilityRow<'t> {
         let row = self.own_row(machine_type, architecture);
         match demand {
             Some(demand) => row.common(&self.layout.machine_row(&demand.capabilities())),
@@ -378,7 +393,7 @@ impl<'a, 't> Catalog<'a, 't> {
         }
     }
 
-    fn own_row(&self, machine_type: &MachineType<'t>, architecture: &'t str) -> Row<'t> {
+    fn own_row(&self, machine_type: &MachineType<'t>, architecture: &'t str) -> CapabilityRow<'t> {
         let written = &machine_type.capabilities;
         if !self.provider.lookup.completes_machine_types
             || written
@@ -402,10 +417,10 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Why it gets none.
     fn select(
         &self,
-        candidates: &[Candidate<'a, 't>],
-        machine: &Row<'t>,
+        candidates: &[FlavorCandidate<'a, 't>],
+        machine: &CapabilityRow<'t>,
     ) -> Result<Artifact<'t>, NoArtifact> {
-        let rows: Vec<Row<'t>> = candidates
+        let rows: Vec<CapabilityRow<'t>> = candidates
             .iter()
             .map(|candidate| self.row(candidate))
             .collect();
@@ -413,7 +428,7 @@ impl<'a, 't> Catalog<'a, 't> {
             candidates,
             &rows,
             machine,
-            &choose(&self.layout, machine, &rows),
+            &choose_flavor(&self.layout, machine, &rows),
         )
         .map(|chosen| self.artifact(chosen))
     }
@@ -421,14 +436,14 @@ impl<'a, 't> Catalog<'a, 't> {
     /// The candidate that a selection chooses, or why it chooses none.
     fn settle<'c>(
         &self,
-        candidates: &'c [Candidate<'a, 't>],
-        rows: &[Row<'t>],
-        machine: &Row<'t>,
-        selected: &Selected,
-    ) -> Result<&'c Candidate<'a, 't>, NoArtifact> {
+        candidates: &'c [FlavorCandidate<'a, 't>],
+        rows: &[CapabilityRow<'t>],
+        machine: &CapabilityRow<'t>,
+        selected: &SelectionOutcome,
+    ) -> Result<&'c FlavorCandidate<'a, 't>, NoArtifact> {
         let chosen = match selected {
-            Selected::Nothing => {
-                let fails = |(candidate, row): (&Candidate<'_, '_>, &Row<'t>)| {
+            SelectionOutcome::Nothing => {
+                let fails = |(candidate, row): (&FlavorCandidate<'_, '_>, &CapabilityRow<'t>)| {
                     let clashes = self.layout.clashes(&[machine, row]);
                     (
                         candidate.at,
@@ -442,12 +457,12 @@ impl<'a, 't> Catalog<'a, 't> {
                     flavors: candidates.iter().zip(rows).map(fails).collect(),
                 });
             }
-            Selected::Ambiguous(indices) => {
+            SelectionOutcome::Ambiguous(indices) => {
                 return Err(NoArtifact::Ambiguous(
                     indices.iter().map(|index| candidates[*index].at).collect(),
                 ));
             }
-            Selected::One(index) => &candidates[*index],
+            SelectionOutcome::One(index) => &candidates[*index],
         };
         let says = chosen
             .capabilities
@@ -466,7 +481,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// The fields that name the artifact of a flavor, with what they say.
     #[must_use]
-    pub fn names(&self, chosen: &Candidate<'_, 't>) -> Vec<(&'static str, Spanned<&'t str>)> {
+    pub fn names(&self, chosen: &FlavorCandidate<'_, 't>) -> Vec<(&'static str, Spanned<&'t str>)> {
         let fields = &self.provider.fields;
         let named = || {
             chosen
@@ -491,7 +506,7 @@ impl<'a, 't> Catalog<'a, 't> {
 
     /// The artifact of a flavor.
     #[must_use]
-    pub fn artifact(&self, chosen: &Candidate<'_, 't>) -> Artifact<'t> {
+    pub fn artifact(&self, chosen: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
         Artifact {
             fields: self.names(chosen),
             skip_marketplace_agreement: chosen.skip_marketplace_agreement,
@@ -510,7 +525,7 @@ pub struct InRegions<'r, 't> {
 }
 
 /// The regions that entries name, each once.
-fn regions_of<'t>(entries: &[&Version<'t>]) -> Vec<&'t str> {
+fn regions_of<'t>(entries: &[&ProviderVersion<'t>]) -> Vec<&'t str> {
     let mut known = BTreeSet::new();
     entries
         .iter()
@@ -519,3 +534,12 @@ fn regions_of<'t>(entries: &[&Version<'t>]) -> Vec<&'t str> {
         .filter(|name| known.insert(*name))
         .collect()
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AbsentEntry as Absent, ArtifactLookup as Lookup, EntrySelection as Entries,
+    EquivalentRegions as Alike, FindAmongEntries as Choose, FindInEntry as Direct,
+    FlavorCandidate as Candidate, LookupStrategy as Way, MissingArtifact as Missing,
+    RegionalArtifacts as Offers,
+};

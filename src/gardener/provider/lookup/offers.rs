@@ -4,31 +4,31 @@
 use std::collections::BTreeMap;
 
 use crate::base::model::cloudprofile::MachineType;
-use crate::gardener::capability::{Row, Rows, Selected, choose};
-use crate::gardener::provider::lookup::artifact::same;
-use crate::gardener::provider::lookup::{Candidate, Catalog, InRegions, NoArtifact};
+use crate::gardener::capability::{CapabilityRow, RowCache, SelectionOutcome, choose_flavor};
+use crate::gardener::provider::lookup::artifact::same_result;
+use crate::gardener::provider::lookup::{Catalog, FlavorCandidate, InRegions, NoArtifact};
 
 /// The artifacts that a version offers in several regions.
 #[derive(Debug)]
-pub struct Offers<'c, 'a, 't, 'r> {
+pub struct RegionalArtifacts<'c, 'a, 't, 'r> {
     catalog: &'c Catalog<'a, 't>,
     image: &'c str,
     version: &'c str,
     regions: Vec<&'r str>,
     /// Empty where flavors do not decide.
-    alike: Vec<Alike<'a, 't, 'r>>,
+    alike: Vec<EquivalentRegions<'a, 't, 'r>>,
 }
 
 /// Regions with flavors that say the same: every machine type gets the same one of them.
 #[derive(Debug)]
-pub struct Alike<'a, 't, 'r> {
+pub struct EquivalentRegions<'a, 't, 'r> {
     pub regions: Vec<&'r str>,
     /// The positions of these regions among all that were asked about.
     positions: Vec<usize>,
-    rows: Vec<Row<'t>>,
+    rows: Vec<CapabilityRow<'t>>,
     /// The flavors of each region; where the artifact does not depend on the machine type, the one
     /// that is taken.
-    flavors: Vec<Result<Vec<Candidate<'a, 't>>, NoArtifact>>,
+    flavors: Vec<Result<Vec<FlavorCandidate<'a, 't>>, NoArtifact>>,
 }
 
 impl<'a, 't> Catalog<'a, 't> {
@@ -39,10 +39,10 @@ impl<'a, 't> Catalog<'a, 't> {
         image: &'c str,
         version: &'c str,
         regions: &[&'r str],
-    ) -> Offers<'c, 'a, 't, 'r> {
-        let mut alike: Vec<Alike<'a, 't, 'r>> = Vec::new();
+    ) -> RegionalArtifacts<'c, 'a, 't, 'r> {
+        let mut alike: Vec<EquivalentRegions<'a, 't, 'r>> = Vec::new();
         let mut by_rows: BTreeMap<(bool, Vec<usize>), usize> = BTreeMap::new();
-        let mut known = Rows::new(&self.layout);
+        let mut known = RowCache::new(&self.layout);
         for (position, region) in if self.is_by_flavor() { regions } else { &[] }
             .iter()
             .enumerate()
@@ -61,7 +61,7 @@ impl<'a, 't> Catalog<'a, 't> {
             let at = *by_rows
                 .entry((flavors.is_ok(), rows))
                 .or_insert_with_key(|(_, rows)| {
-                    alike.push(Alike {
+                    alike.push(EquivalentRegions {
                         regions: Vec::new(),
                         positions: Vec::new(),
                         rows: known.of(rows),
@@ -75,7 +75,7 @@ impl<'a, 't> Catalog<'a, 't> {
                 group.flavors.push(flavors);
             }
         }
-        Offers {
+        RegionalArtifacts {
             catalog: self,
             image,
             version,
@@ -107,7 +107,7 @@ impl<'a, 't> Catalog<'a, 't> {
             let found = self.of_machine_type(image, version, region, machine_type, architecture);
             match answers
                 .iter_mut()
-                .find(|answer| same(&answer.found, &found))
+                .find(|answer| same_result(&answer.found, &found))
             {
                 Some(answer) => answer.regions.push(region),
                 None => answers.push(InRegions {
@@ -120,14 +120,14 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 }
 
-impl<'a, 't, 'r> Offers<'_, 'a, 't, 'r> {
+impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
     /// The artifact that a machine type gets in each region, by the position of the region, in no
     /// particular order.
     pub fn of(
         &self,
         machine_type: &MachineType<'t>,
         architecture: &'t str,
-        mut take: impl FnMut(usize, Result<&Candidate<'a, 't>, NoArtifact>),
+        mut take: impl FnMut(usize, Result<&FlavorCandidate<'a, 't>, NoArtifact>),
     ) {
         if !self.catalog.is_by_flavor() {
             for (position, region) in self.regions.iter().enumerate() {
@@ -151,7 +151,7 @@ impl<'a, 't, 'r> Offers<'_, 'a, 't, 'r> {
 
     /// The regions in which flavors differ; none where flavors do not decide.
     #[must_use]
-    pub fn alike(&self) -> &[Alike<'a, 't, 'r>] {
+    pub fn alike(&self) -> &[EquivalentRegions<'a, 't, 'r>] {
         &self.alike
     }
 
@@ -159,7 +159,11 @@ impl<'a, 't, 'r> Offers<'_, 'a, 't, 'r> {
     ///
     /// # Errors
     /// Why it gets nothing.
-    pub fn in_alike(&self, alike: &Alike<'a, 't, 'r>, machine: &Row<'t>) -> Result<(), NoArtifact> {
+    pub fn in_alike(
+        &self,
+        alike: &EquivalentRegions<'a, 't, 'r>,
+        machine: &CapabilityRow<'t>,
+    ) -> Result<(), NoArtifact> {
         let Some(flavors) = alike.flavors.first() else {
             return Ok(());
         };
@@ -167,21 +171,25 @@ impl<'a, 't, 'r> Offers<'_, 'a, 't, 'r> {
             .map(|_| ())
     }
 
-    fn choose(&self, alike: &Alike<'a, 't, 'r>, machine: &Row<'t>) -> Selected {
+    fn choose(
+        &self,
+        alike: &EquivalentRegions<'a, 't, 'r>,
+        machine: &CapabilityRow<'t>,
+    ) -> SelectionOutcome {
         if self.catalog.is_direct() {
-            Selected::One(0)
+            SelectionOutcome::One(0)
         } else {
-            choose(&self.catalog.layout, machine, &alike.rows)
+            choose_flavor(&self.catalog.layout, machine, &alike.rows)
         }
     }
 
     fn settle<'o>(
         &self,
-        alike: &Alike<'a, 't, 'r>,
-        flavors: &'o Result<Vec<Candidate<'a, 't>>, NoArtifact>,
-        machine: &Row<'t>,
-        chosen: &Selected,
-    ) -> Result<&'o Candidate<'a, 't>, NoArtifact> {
+        alike: &EquivalentRegions<'a, 't, 'r>,
+        flavors: &'o Result<Vec<FlavorCandidate<'a, 't>>, NoArtifact>,
+        machine: &CapabilityRow<'t>,
+        chosen: &SelectionOutcome,
+    ) -> Result<&'o FlavorCandidate<'a, 't>, NoArtifact> {
         match flavors {
             Ok(flavors) if self.catalog.is_direct() => flavors.first().ok_or(NoArtifact::Elsewhere),
             Ok(flavors) => self.catalog.settle(flavors, &alike.rows, machine, chosen),

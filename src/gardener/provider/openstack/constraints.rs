@@ -8,7 +8,9 @@ use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
 use crate::base::source::Span;
 use crate::gardener::provider::PROVIDER_CONFIG;
-use crate::gardener::provider::fault::{Faults, Form, Missing, What};
+use crate::gardener::provider::fault::{
+    MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
+};
 
 static CONSTRAINTS: Path<'static> = PROVIDER_CONFIG.field("constraints");
 static POOLS: Path<'static> = CONSTRAINTS.field("floatingPools");
@@ -21,7 +23,7 @@ const DEFAULTS: [&str; 2] = ["default", "private"];
 /// The most characters of a text of a class.
 const LIMIT: usize = 255;
 
-pub fn validate<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
+pub fn validate<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let constraints = part.field("constraints");
     let listed = constraints
         .field("floatingPools")
@@ -30,7 +32,7 @@ pub fn validate<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
         faults.add(
             &POOLS,
             listed.span,
-            What::Missing(Missing::Value("floatingPools")),
+            WebhookErrorKind::Missing(MissingProviderField::Value("floatingPools")),
         );
     }
     pools(part, faults);
@@ -45,7 +47,7 @@ pub fn validate<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
 }
 
 /// The floating pools without their load balancer classes; there may be none.
-pub fn pools<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
+pub fn pools<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let mut seen = BTreeMap::new();
     for (index, pool) in part
         .field("constraints")
@@ -60,7 +62,7 @@ pub fn pools<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
             faults.add(
                 &path.field("name"),
                 name.span,
-                What::Missing(Missing::Name("floating pool")),
+                WebhookErrorKind::Missing(MissingProviderField::Name("floating pool")),
             );
         }
         let (region, domain) = (
@@ -69,7 +71,7 @@ pub fn pools<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
         );
         let limited = region.is_some() || domain.is_some();
         if limited {
-            once(
+            require_unique(
                 &mut seen,
                 (*name, domain.unwrap_or("*"), region.unwrap_or("*")),
                 name,
@@ -80,7 +82,7 @@ pub fn pools<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
     }
 }
 
-fn providers<'t>(constraints: Cursor<'t>, faults: &mut Faults<'t>) {
+fn providers<'t>(constraints: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let providers = constraints
         .field("loadBalancerProviders")
         .list(|provider| provider);
@@ -88,7 +90,7 @@ fn providers<'t>(constraints: Cursor<'t>, faults: &mut Faults<'t>) {
         faults.add(
             &PROVIDERS,
             providers.span,
-            What::Missing(Missing::Value("loadBalancerProviders")),
+            WebhookErrorKind::Missing(MissingProviderField::Value("loadBalancerProviders")),
         );
     }
     let mut seen = BTreeMap::new();
@@ -99,11 +101,11 @@ fn providers<'t>(constraints: Cursor<'t>, faults: &mut Faults<'t>) {
             faults.add(
                 &path.field("name"),
                 name.span,
-                What::Missing(Missing::Name("load balancer provider")),
+                WebhookErrorKind::Missing(MissingProviderField::Name("load balancer provider")),
             );
         }
         if let Some(region) = filled(*provider, "region", &path, faults) {
-            once(&mut seen, (*name, region), name, &path, faults);
+            require_unique(&mut seen, (*name, region), name, &path, faults);
         }
     }
 }
@@ -113,26 +115,26 @@ fn filled<'t>(
     of: Cursor<'t>,
     field: &'static str,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) -> Option<&'t str> {
     let text = of.field(field).optional_string();
     if text.value == Some("") {
         faults.add(
             &path.field(field),
             text.span,
-            What::Missing(Missing::Filled(field)),
+            WebhookErrorKind::Missing(MissingProviderField::Filled(field)),
         );
     }
     text.value
 }
 
 /// Reports a value that occurs a second time.
-pub(super) fn once<'t, K: Ord>(
+pub(super) fn require_unique<'t, K: Ord>(
     seen: &mut BTreeMap<K, Span>,
     key: K,
     name: Spanned<&'t str>,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     match seen.entry(key) {
         Entry::Vacant(new) => {
@@ -141,7 +143,7 @@ pub(super) fn once<'t, K: Ord>(
         Entry::Occupied(known) => faults.add(
             path,
             name.span,
-            What::Repeated {
+            WebhookErrorKind::Repeated {
                 value: *name,
                 first: *known.get(),
             },
@@ -149,14 +151,14 @@ pub(super) fn once<'t, K: Ord>(
     }
 }
 
-fn classes<'t>(list: Cursor<'t>, at: &Path<'_>, faults: &mut Faults<'t>) {
+fn classes<'t>(list: Cursor<'t>, at: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     let mut names = BTreeMap::new();
     let mut defaults = [None; DEFAULTS.len()];
     for (index, entry) in list.list(|entry| entry).iter().enumerate() {
         let path = at.index(index);
         let name = entry.field("name").string();
         class(*entry, name, &path, faults);
-        once(&mut names, *name, name, &path.field("name"), faults);
+        require_unique(&mut names, *name, name, &path.field("name"), faults);
         let purpose = entry.field("purpose").string();
         for (of, known) in DEFAULTS.into_iter().zip(&mut defaults) {
             let Some(text) = [purpose, name].into_iter().find(|text| text.value == of) else {
@@ -164,13 +166,22 @@ fn classes<'t>(list: Cursor<'t>, at: &Path<'_>, faults: &mut Faults<'t>) {
             };
             match *known {
                 None => *known = Some(text.span),
-                Some(first) => faults.add(at, text.span, What::SeveralDefaults { of, first }),
+                Some(first) => faults.add(
+                    at,
+                    text.span,
+                    WebhookErrorKind::SeveralDefaults { of, first },
+                ),
             }
         }
     }
 }
 
-fn class<'t>(class: Cursor<'t>, name: Spanned<&'t str>, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn class<'t>(
+    class: Cursor<'t>,
+    name: Spanned<&'t str>,
+    path: &Path<'_>,
+    faults: &mut WebhookErrors<'t>,
+) {
     let present = |field: &'static str| {
         let text = class.field(field).optional_string();
         Some((field, Spanned::new(text.value?, text.span)))
@@ -178,7 +189,7 @@ fn class<'t>(class: Cursor<'t>, name: Spanned<&'t str>, path: &Path<'_>, faults:
     if let Some((_, purpose)) =
         present("purpose").filter(|(_, purpose)| !PURPOSES.contains(&purpose.value))
     {
-        let what = What::NotAllowed {
+        let what = WebhookErrorKind::NotAllowed {
             what: "purpose",
             value: *purpose,
             allowed: PURPOSES,
@@ -195,8 +206,8 @@ fn class<'t>(class: Cursor<'t>, name: Spanned<&'t str>, path: &Path<'_>, faults:
             faults.add(
                 &path.field(field),
                 id.span,
-                What::Malformed {
-                    what: Form::Uuid,
+                WebhookErrorKind::Malformed {
+                    what: ValueFormat::Uuid,
                     value: *id,
                 },
             );
@@ -217,7 +228,7 @@ fn class<'t>(class: Cursor<'t>, name: Spanned<&'t str>, path: &Path<'_>, faults:
         _ => return,
     };
     if let Some((_, last)) = by_tags.or(by_name) {
-        faults.add(path, last.span, What::Exclusive { fields });
+        faults.add(path, last.span, WebhookErrorKind::Exclusive { fields });
     }
 }
 
@@ -225,28 +236,28 @@ fn class_text<'t>(
     field: &'static str,
     text: Spanned<&'t str>,
     path: &Path<'_>,
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     if text.is_empty() {
         let missing = if field == "name" {
-            Missing::Name("load balancer class")
+            MissingProviderField::Name("load balancer class")
         } else {
-            Missing::Filled(field)
+            MissingProviderField::Filled(field)
         };
-        return faults.add(path, text.span, What::Missing(missing));
+        return faults.add(path, text.span, WebhookErrorKind::Missing(missing));
     }
     if text.contains(['{', '}', '[', ']', '\n']) {
         faults.add(
             path,
             text.span,
-            What::Malformed {
-                what: Form::ClassText,
+            WebhookErrorKind::Malformed {
+                what: ValueFormat::ClassText,
                 value: *text,
             },
         );
     }
     if text.chars().count() > LIMIT {
-        faults.add(path, text.span, What::TooLong { limit: LIMIT });
+        faults.add(path, text.span, WebhookErrorKind::TooLong { limit: LIMIT });
     }
 }
 

@@ -17,16 +17,18 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::schema::Type;
 use crate::gardener::merge::{DEFAULT_ARCHITECTURE, architecture_only};
-use crate::gardener::provider::checks::Checks;
-use crate::gardener::provider::child::Child;
-use crate::gardener::provider::config::{ArchitectureAt, Fields, Version};
-use crate::gardener::provider::fault::{Faults, What};
-use crate::gardener::provider::lookup::{self, Candidate, Entries, Lookup, Way};
-use crate::gardener::provider::mapping::{self, CoreVersion, EmptyImages, Mapping};
-use crate::gardener::provider::merge::Merge;
+use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::provider::child::NamespacedProfileConfig;
+use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
+use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::{
+    self, ArtifactLookup, EntrySelection, FlavorCandidate, LookupStrategy,
+};
+use crate::gardener::provider::mapping::{self, CoreVersion, EmptyImages, ImageMapping};
+use crate::gardener::provider::merge::VersionMergeStrategy;
 use crate::gardener::provider::part::OTHER_KIND;
-use crate::gardener::provider::regional::{self, Regional};
-use crate::gardener::provider::settings::{OfRegions, Settings};
+use crate::gardener::provider::regional::{self, RegionalProvider};
+use crate::gardener::provider::settings::{OfRegions, ProviderSettings};
 use crate::gardener::provider::{
     CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, schema, worker_status,
 };
@@ -36,7 +38,7 @@ use settings::keystone_in_text;
 pub use settings::settings;
 
 /// The settings that stackit has too.
-pub const SETTINGS: Settings = Settings {
+pub const SETTINGS: ProviderSettings = ProviderSettings {
     of_regions: &[],
     patterns: Some(&["constraints", "floatingPools"]),
     in_text: keystone_in_text,
@@ -57,20 +59,20 @@ pub static PROVIDER: Provider = Provider {
     tolerates_missing_header: false,
     fields: FIELDS,
     adjust: None,
-    checks: Checks::WEBHOOK,
+    checks: ProviderChecks::WEBHOOK,
     validate,
     validate_child: Some(|child, faults| {
         only_images(child, &schema::OPENSTACK_CLOUDPROFILECONFIG, &[], faults);
         REGIONAL.validate_child(child, faults);
     }),
     convert: None,
-    merge: Merge::ByVersion,
+    merge: VersionMergeStrategy::ByVersion,
     finish_version: None,
     finish: None,
     derive: Some(derived),
-    shoots: Some(shoots::judge),
+    shoots: Some(shoots::validate_shoot),
     accelerates: None,
-    settings: Settings {
+    settings: ProviderSettings {
         of_regions: &[OfRegions {
             name: "keystoneURLs",
             otherwise: Some("keystoneURL"),
@@ -79,13 +81,13 @@ pub static PROVIDER: Provider = Provider {
         }],
         ..SETTINGS
     },
-    lookup: Lookup {
+    lookup: ArtifactLookup {
         candidates,
         ..LOOKUP
     },
 };
 
-pub const FIELDS: Fields = Fields {
+pub const FIELDS: ProviderFieldNames = ProviderFieldNames {
     references: &["image"],
     in_region: Some("id"),
     of_one_architecture: &["id"],
@@ -93,11 +95,11 @@ pub const FIELDS: Fields = Fields {
 };
 
 /// How images are looked up.
-pub const LOOKUP: Lookup = Lookup {
-    way: Way::Flavors,
+pub const LOOKUP: ArtifactLookup = ArtifactLookup {
+    way: LookupStrategy::Flavors,
     vocabulary: lookup::ARCHITECTURE_ONLY,
     completes_machine_types: true,
-    entries: Entries::Merged,
+    entries: EntrySelection::Merged,
     candidates,
     direct: None,
     needs_architecture: false,
@@ -106,7 +108,7 @@ pub const LOOKUP: Lookup = Lookup {
 };
 
 /// Neither regions nor a name for all of them are required.
-pub static REGIONAL: Regional = Regional {
+pub static REGIONAL: RegionalProvider = RegionalProvider {
     reference: "id",
     needs_regions: false,
     both_formats_at: None,
@@ -114,22 +116,22 @@ pub static REGIONAL: Regional = Regional {
     compares_legacy_children: true,
 };
 
-fn validate<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+fn validate<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     if let Some(part) = mapping.part {
         constraints::validate(part, faults);
         settings::some_keystone(part, faults);
         settings(part, faults);
     }
-    images(mapping, faults);
+    validate_images(mapping, faults);
 }
 
 /// The images: what they must have, and those of the profile against them.
-pub fn images<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
+pub fn validate_images<'t>(mapping: &ImageMapping<'_, 't>, faults: &mut WebhookErrors<'t>) {
     mapping::some_images(mapping.config, &IMAGES, faults);
-    mapping::structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
+    mapping::validate_structure(mapping.config, &IMAGES, faults, |entry, path, faults| {
         REGIONAL.structure(mapping, entry, path, faults);
     });
-    mapping::compare(
+    mapping::compare_images(
         mapping,
         &CORE_IMAGES,
         EmptyImages::Skipped,
@@ -144,7 +146,7 @@ pub fn images<'t>(mapping: &Mapping<'_, 't>, faults: &mut Faults<'t>) {
     );
 }
 
-fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     for architecture in core.version.architectures.iter() {
         mapping::known_architecture(*architecture, &path.field("architectures"), faults);
         let Some(entry) = core.mapped.last(*core.version.version()) else {
@@ -152,11 +154,11 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut 
             continue;
         };
         // One name for all regions counts for every architecture.
-        if !entry.regions.is_empty() && !regional::has(entry, architecture.value) {
+        if !entry.regions.is_empty() && !regional::has_legacy_artifact(entry, architecture.value) {
             faults.add(
                 path,
                 architecture.span,
-                What::UnmappedArchitecture {
+                WebhookErrorKind::UnmappedArchitecture {
                     of: core.of(),
                     architecture: architecture.value,
                 },
@@ -167,10 +169,10 @@ fn compare_legacy<'t>(core: &CoreVersion<'_, 't>, path: &Path<'_>, faults: &mut 
 
 /// A child's `providerConfig` of this type may set images, and else only what is allowed here.
 pub fn only_images<'t>(
-    child: &Child<'_, 't>,
+    child: &NamespacedProfileConfig<'_, 't>,
     of: &'static Type,
     allowed: &'static [&'static str],
-    faults: &mut Faults<'t>,
+    faults: &mut WebhookErrors<'t>,
 ) {
     let Some(part) = child.mapping.part else {
         return;
@@ -186,19 +188,23 @@ pub fn only_images<'t>(
         faults.add(
             &PROVIDER_CONFIG,
             part.field(first).at(),
-            What::OnlyImages { fields, allowed },
+            WebhookErrorKind::OnlyImages { fields, allowed },
         );
     }
 }
 
 /// The last entry decides, and one with neither format empties the core part.
-pub fn derived<'t>(entries: &[&Version<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
+pub fn derived<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
     let entry = entries.last()?;
-    Some(regional::derived(entry).unwrap_or_default())
+    Some(regional::derive_flavors(entry).unwrap_or_default())
 }
 
 /// The candidates of an entry for a region, with the one that has one name for all regions.
-pub fn candidates<'a, 't>(entry: &'a Version<'t>, region: &str, out: &mut Vec<Candidate<'a, 't>>) {
+pub fn candidates<'a, 't>(
+    entry: &'a ProviderVersion<'t>,
+    region: &str,
+    out: &mut Vec<FlavorCandidate<'a, 't>>,
+) {
     if !entry.flavors.is_empty() {
         return lookup::flavors(entry, Some(region), true, out);
     }

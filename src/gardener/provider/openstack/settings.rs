@@ -9,8 +9,10 @@ use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::pem;
 use crate::gardener::provider::PROVIDER_CONFIG;
-use crate::gardener::provider::fault::{Faults, Form, Missing, What};
-use crate::gardener::provider::openstack::constraints::once;
+use crate::gardener::provider::fault::{
+    MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
+};
+use crate::gardener::provider::openstack::constraints::require_unique;
 
 static KEYSTONES: Path<'static> = PROVIDER_CONFIG.field("keyStoneURLs");
 
@@ -38,18 +40,18 @@ pub(super) fn keystone_in_text(path: &FieldPath) -> Vec<FieldPath> {
 }
 
 /// Some Keystone must be named.
-pub fn some_keystone<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
+pub fn some_keystone<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     let url = part.field("keystoneURL").string();
     if url.is_empty() && part.field("keystoneURLs").list(|_| ()).is_empty() {
         faults.add(
             &PROVIDER_CONFIG.field("keyStoneURL"),
             url.span,
-            What::Missing(Missing::Value("keystoneURL")),
+            WebhookErrorKind::Missing(MissingProviderField::Value("keystoneURL")),
         );
     }
 }
 
-pub fn settings<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
+pub fn settings<'t>(part: Cursor<'t>, faults: &mut WebhookErrors<'t>) {
     certificate(
         part.field("keystoneCACert").string(),
         &PROVIDER_CONFIG.field("caCert"),
@@ -72,7 +74,7 @@ pub fn settings<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
                 faults.add(
                     &path.field(field),
                     text.span,
-                    What::Missing(Missing::Value(field)),
+                    WebhookErrorKind::Missing(MissingProviderField::Value(field)),
                 );
             }
         }
@@ -81,7 +83,7 @@ pub fn settings<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
             &path.field("caCert"),
             faults,
         );
-        once(&mut regions, *region, region, &path.field("region"), faults);
+        require_unique(&mut regions, *region, region, &path.field("region"), faults);
     }
     for (index, address) in part
         .field("dnsServers")
@@ -90,8 +92,8 @@ pub fn settings<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
         .enumerate()
     {
         if address.parse::<IpAddr>().is_err() {
-            let what = What::Malformed {
-                what: Form::Ip,
+            let what = WebhookErrorKind::Malformed {
+                what: ValueFormat::Ip,
                 value: address.value,
             };
             faults.add(
@@ -106,7 +108,7 @@ pub fn settings<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
         faults.add(
             &PROVIDER_CONFIG.field("dhcpDomain"),
             domain.span,
-            What::Missing(Missing::Filled("dhcpDomain")),
+            WebhookErrorKind::Missing(MissingProviderField::Filled("dhcpDomain")),
         );
     }
     let policies = PROVIDER_CONFIG.field("serverGroupPolicies");
@@ -120,20 +122,20 @@ pub fn settings<'t>(part: Cursor<'t>, faults: &mut Faults<'t>) {
             faults.add(
                 &policies.index(index),
                 policy.span,
-                What::Missing(Missing::Name("server group policy")),
+                WebhookErrorKind::Missing(MissingProviderField::Name("server group policy")),
             );
         }
     }
 }
 
 /// A certificate that may be left out or empty.
-fn certificate<'t>(text: Spanned<&'t str>, path: &Path<'_>, faults: &mut Faults<'t>) {
+fn certificate<'t>(text: Spanned<&'t str>, path: &Path<'_>, faults: &mut WebhookErrors<'t>) {
     if !text.is_empty() && pem::first_certificate(*text).is_err() {
         faults.add(
             path,
             text.span,
-            What::Malformed {
-                what: Form::Certificate,
+            WebhookErrorKind::Malformed {
+                what: ValueFormat::Certificate,
                 value: *text,
             },
         );

@@ -9,7 +9,9 @@ use crate::base::model::shape;
 use crate::base::model::shoot::{ProviderConfig, Worker};
 use crate::gardener::provider::openstack::PROVIDER;
 use crate::gardener::provider::schema;
-use crate::gardener::provider::shoots::{self, Faults, Request, What};
+use crate::gardener::provider::shoots::{
+    self, ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
+};
 
 /// The policy that puts the machines of a server group close together.
 const AFFINITY: &str = "affinity";
@@ -22,7 +24,10 @@ const CLASS_SETTINGS: [&str; 5] = [
     "subnetID",
 ];
 
-pub fn judge<'t>(request: &Request<'_, 't>, faults: &mut Faults<'t>) {
+pub fn validate_shoot<'t>(
+    request: &ShootWebhookRequest<'_, 't>,
+    faults: &mut ShootWebhookErrors<'t>,
+) {
     let Some(part) = request.part else { return };
     let constraints = part.field("constraints");
     let old = request.old.map(|old| &old.provider);
@@ -87,14 +92,14 @@ fn is_pattern(name: &str) -> bool {
         ])
 }
 
-type Change<'t> = (Cursor<'t>, Option<Cursor<'t>>);
+type ShootConfigChange<'t> = (Cursor<'t>, Option<Cursor<'t>>);
 
 /// Returns the error for a floating pool that the profile offers to no domain in the region.
 fn unoffered_pool<'t>(
-    request: &Request<'_, 't>,
+    request: &ShootWebhookRequest<'_, 't>,
     name: Spanned<&str>,
     constraints: Cursor<'t>,
-) -> Option<What<'t>> {
+) -> Option<ShootWebhookErrorKind<'t>> {
     let pools = pools(constraints, *request.shoot.region);
     let matches = |pool: &Cursor<'t>| {
         let of_pool = pool.field("name").string();
@@ -108,7 +113,7 @@ fn unoffered_pool<'t>(
         .iter()
         .map(|pool| *pool.field("name").string())
         .collect();
-    let what = What::NotAllowed {
+    let what = ShootWebhookErrorKind::NotAllowed {
         what: "floating pool",
         allowed,
         in_region: true,
@@ -118,10 +123,10 @@ fn unoffered_pool<'t>(
 }
 
 fn floating_pool<'t>(
-    request: &Request<'_, 't>,
-    (config, old): Change<'t>,
+    request: &ShootWebhookRequest<'_, 't>,
+    (config, old): ShootConfigChange<'t>,
     constraints: Cursor<'t>,
-    faults: &mut Faults<'t>,
+    faults: &mut ShootWebhookErrors<'t>,
 ) {
     let Some(name) = changed(config, old, "floatingPoolName").and_then(decoded_string) else {
         return;
@@ -140,10 +145,10 @@ fn floating_pool<'t>(
 }
 
 fn load_balancer_provider<'t>(
-    request: &Request<'_, 't>,
-    (config, old): Change<'t>,
+    request: &ShootWebhookRequest<'_, 't>,
+    (config, old): ShootConfigChange<'t>,
     constraints: Cursor<'t>,
-    faults: &mut Faults<'t>,
+    faults: &mut ShootWebhookErrors<'t>,
 ) {
     let Some(name) = changed(config, old, "loadBalancerProvider").and_then(decoded_string) else {
         return;
@@ -169,7 +174,7 @@ fn load_balancer_provider<'t>(
     if providers.is_empty() || allowed.contains(&*name) {
         return;
     }
-    let what = What::NotAllowed {
+    let what = ShootWebhookErrorKind::NotAllowed {
         what: "load balancer provider",
         allowed,
         in_region: true,
@@ -186,10 +191,10 @@ fn load_balancer_provider<'t>(
 }
 
 fn load_balancer_classes<'t>(
-    request: &Request<'_, 't>,
-    (config, old): Change<'t>,
+    request: &ShootWebhookRequest<'_, 't>,
+    (config, old): ShootConfigChange<'t>,
     constraints: Cursor<'t>,
-    faults: &mut Faults<'t>,
+    faults: &mut ShootWebhookErrors<'t>,
 ) {
     let Some(classes) = changed(config, old, "loadBalancerClasses") else {
         return;
@@ -233,7 +238,7 @@ fn load_balancer_classes<'t>(
             .iter()
             .map(|class| *class.field("name").string())
             .collect();
-        let what = What::NotAllowed {
+        let what = ShootWebhookErrorKind::NotAllowed {
             what: "load balancer class",
             allowed,
             in_region: true,
@@ -247,7 +252,7 @@ fn server_group<'t>(
     (at, worker, path): (usize, &Worker<'t>, &Path<'_>),
     old: Option<&Worker<'t>>,
     policies: &Spanned<Vec<Spanned<&'t str>>>,
-    faults: &mut Faults<'t>,
+    faults: &mut ShootWebhookErrors<'t>,
 ) {
     let Some(config) = decoded(worker.provider_config.as_deref(), "WorkerConfig") else {
         return;
@@ -281,13 +286,13 @@ fn server_group<'t>(
             at,
             &path,
             policy,
-            What::NoPolicy {
+            ShootWebhookErrorKind::NoPolicy {
                 allowed: allowed(),
                 at: policies.span,
             },
         );
     } else if !policies.iter().any(|allowed| allowed.value == *policy) {
-        let what = What::NotAllowed {
+        let what = ShootWebhookErrorKind::NotAllowed {
             what: "server group policy",
             allowed: allowed(),
             in_region: false,
@@ -300,7 +305,7 @@ fn server_group<'t>(
             at,
             &path,
             policy,
-            What::SeveralZones(zones(worker)),
+            ShootWebhookErrorKind::SeveralZones(zones(worker)),
         );
     }
 }

@@ -8,30 +8,30 @@ use crate::base::model::normalised::cmp_normalised;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{ProviderConfig, Worker, WorkerCri};
 use crate::base::model::version::Version;
-use crate::gardener::capability::Demand;
-use crate::gardener::shoot::admission::pool::Pool;
-use crate::gardener::shoot::admission::{MOST_LISTED, kubelet_version};
-use crate::gardener::shoot::fault::{Faults, ImageCause, Reason};
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::shoot::admission::pool::PoolAdmission;
+use crate::gardener::shoot::admission::{MAX_LISTED, kubelet_version};
+use crate::gardener::shoot::error::{ImageCause, ShootErrorReason, ShootErrors};
 
-impl<'a> Pool<'_, 'a> {
+impl<'a> PoolAdmission<'_, 'a> {
     /// Validates the image and its capabilities. `path` is that of `machine`.
-    pub(super) fn image(self, path: &Path<'_>, faults: &mut Faults<'a>) {
+    pub(super) fn validate_image(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
         let Some(image) = self.worker.image else {
             return;
         };
         let offer = self.context.offer;
         let at_type = path.field("type");
         let before = faults.list.len();
-        self.image_version(path, true, faults);
+        self.validate_image_version(path, true, faults);
         if faults.list.len() > before || offer.matcher.vocabulary().is_empty() {
             return;
         }
         // Only an unchanged machine type can be missing from the profile at this point.
         let Some(machine) = offer.machine(*self.worker.machine_type) else {
-            return faults.refuse(
+            return faults.reject(
                 &at_type,
                 self.worker.machine_type.span,
-                Reason::LostMachineType,
+                ShootErrorReason::LostMachineType,
             );
         };
         let written = Spanned::new(image.version.unwrap_or_default(), image.version.span);
@@ -49,14 +49,19 @@ impl<'a> Pool<'_, 'a> {
                 Invalid,
                 &path.field("image").field("version"),
                 written,
-                Reason::IncompatibleImage { machine, version },
+                ShootErrorReason::IncompatibleImage { machine, version },
             );
         }
     }
 
     /// Checks that the image version exists and is usable. Architecture mismatches are reported
     /// only if the pool's architecture is `certain`.
-    pub(super) fn image_version(self, path: &Path<'_>, certain: bool, faults: &mut Faults<'a>) {
+    pub(super) fn validate_image_version(
+        self,
+        path: &Path<'_>,
+        certain: bool,
+        faults: &mut ShootErrors<'a>,
+    ) {
         let Some(image) = self.worker.image else {
             return;
         };
@@ -77,14 +82,14 @@ impl<'a> Pool<'_, 'a> {
                     .filter(|at| causes(*at).is_empty());
                 let supported = usable
                     .map(|at| *offer.version_at(at).version.version())
-                    .take(MOST_LISTED)
+                    .take(MAX_LISTED)
                     .collect();
                 let known = offer.image(*image.name).is_some();
                 return faults.add(
                     NotSupported,
                     &at_version,
                     written,
-                    Reason::UnknownImage {
+                    ShootErrorReason::UnknownImage {
                         image: *image.name,
                         known,
                         supported,
@@ -97,15 +102,15 @@ impl<'a> Pool<'_, 'a> {
                     Invalid,
                     &path,
                     written,
-                    Reason::UnfitImage { version, causes },
+                    ShootErrorReason::UnfitImage { version, causes },
                 );
             }
         }
     }
 
     /// The worker capabilities (a preview feature) that the pool requests.
-    fn demand(self) -> Demand {
-        Demand::of(self.worker, *self.shoot.provider.provider_type)
+    fn demand(self) -> WorkerRequirements {
+        WorkerRequirements::of(self.worker, *self.shoot.provider.provider_type)
     }
 
     /// Whether the image is unchanged.
@@ -168,7 +173,7 @@ impl<'a> Pool<'_, 'a> {
     }
 
     /// Checks container runtimes and the kubelet constraint, once machine type and image are valid.
-    pub(super) fn runtime(self, path: &Path<'_>, faults: &mut Faults<'a>) {
+    pub(super) fn validate_runtime(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
         let Some(image) = self.worker.image else {
             return;
         };
@@ -177,14 +182,14 @@ impl<'a> Pool<'_, 'a> {
             return;
         };
         if let Some(cri) = &self.worker.cri {
-            self.cri(cri, at, path, faults);
+            self.validate_cri(cri, at, path, faults);
         }
         let kubelet = kubelet_version(self.shoot, self.worker);
         if let (Some(Some(constraint)), Some(number)) =
             (offer.constraint(at), Version::parse(*kubelet))
             && !constraint.check(&number)
         {
-            let reason = Reason::KubeletConstraint {
+            let reason = ShootErrorReason::KubeletConstraint {
                 version: at,
                 kubelet: *kubelet,
                 at: kubelet.span,
@@ -195,7 +200,13 @@ impl<'a> Pool<'_, 'a> {
         }
     }
 
-    fn cri(self, cri: &WorkerCri<'a>, version: usize, path: &Path<'_>, faults: &mut Faults<'a>) {
+    fn validate_cri(
+        self,
+        cri: &WorkerCri<'a>,
+        version: usize,
+        path: &Path<'_>,
+        faults: &mut ShootErrors<'a>,
+    ) {
         if self.same_image()
             && self
                 .old
@@ -211,7 +222,7 @@ impl<'a> Pool<'_, 'a> {
                 Invalid,
                 &path.field("name"),
                 cri.name,
-                Reason::UnsupportedCri { version },
+                ShootErrorReason::UnsupportedCri { version },
             );
         };
         let list = path.field("containerRuntimes");
@@ -222,7 +233,7 @@ impl<'a> Pool<'_, 'a> {
                 .iter()
                 .any(|offered| offered.value == *name)
             {
-                let reason = Reason::UnsupportedRuntime {
+                let reason = ShootErrorReason::UnsupportedRuntime {
                     version,
                     cri: *cri.name,
                 };

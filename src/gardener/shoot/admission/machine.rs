@@ -3,22 +3,24 @@
 use crate::base::finding::ErrorType::{Invalid, NotSupported};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::gardener::shoot::admission::MOST_LISTED;
-use crate::gardener::shoot::admission::pool::Pool;
-use crate::gardener::shoot::fault::{Faults, MachineTypeCause, Reason, Word};
+use crate::gardener::shoot::admission::MAX_LISTED;
+use crate::gardener::shoot::admission::pool::PoolAdmission;
+use crate::gardener::shoot::error::{
+    EnumeratedField, MachineTypeCause, ShootErrorReason, ShootErrors,
+};
 use crate::gardener::shoot::statics::ARCHITECTURES;
 
-impl<'a> Pool<'_, 'a> {
+impl<'a> PoolAdmission<'_, 'a> {
     /// Validates machine type, image and runtimes. After an error, independent checks still run and
     /// are reported as deferred.
-    pub(super) fn machine(self, path: &Path<'_>, faults: &mut Faults<'a>) {
+    pub(super) fn validate_machine(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
         let before = faults.list.len();
         let machine = path.field("machine");
         let architecture = self.architecture();
         let is_known = self.knows_architecture();
         if !is_known {
-            let reason = Reason::UnknownWord {
-                what: Word::Architecture,
+            let reason = ShootErrorReason::UnknownWord {
+                what: EnumeratedField::Architecture,
                 supported: ARCHITECTURES,
             };
             faults.add(
@@ -28,24 +30,24 @@ impl<'a> Pool<'_, 'a> {
                 reason,
             );
         } else if !self.same_machine_type() {
-            self.machine_type(&machine, faults);
+            self.validate_machine_type(&machine, faults);
         }
         if faults.list.len() == before {
-            self.image(&machine, faults);
+            self.validate_image(&machine, faults);
             if faults.list.len() == before {
-                self.runtime(path, faults);
+                self.validate_runtime(path, faults);
             }
             return;
         }
-        faults.behind(|later| {
+        faults.defer(|later| {
             if !is_known && !self.same_machine_type() {
-                self.machine_type(&machine, later);
+                self.validate_machine_type(&machine, later);
             }
             let before = later.list.len();
-            let certain = !self.doubts_architecture();
-            self.image_version(&machine, certain, later);
+            let certain = !self.is_architecture_suspect();
+            self.validate_image_version(&machine, certain, later);
             if later.list.len() == before {
-                self.runtime(path, later);
+                self.validate_runtime(path, later);
             }
         });
     }
@@ -55,7 +57,7 @@ impl<'a> Pool<'_, 'a> {
     }
 
     /// Whether the architecture itself may be the mistake, so that the image should not be blamed.
-    fn doubts_architecture(self) -> bool {
+    fn is_architecture_suspect(self) -> bool {
         let offer = self.context.offer;
         let machine = offer
             .machine(*self.worker.machine_type)
@@ -84,7 +86,7 @@ impl<'a> Pool<'_, 'a> {
                 .is_some_and(|old| *old.machine_type == *self.worker.machine_type)
     }
 
-    fn machine_type(self, path: &Path<'_>, faults: &mut Faults<'a>) {
+    fn validate_machine_type(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
         let path = path.field("type");
         let name = self.worker.machine_type;
         let machines = self.context.offer.matcher.machines();
@@ -94,19 +96,24 @@ impl<'a> Pool<'_, 'a> {
                     (0..machines.len()).filter(|at| self.machine_type_causes(*at).is_empty());
                 let usable = usable
                     .map(|at| *machines[at].machine_type.name)
-                    .take(MOST_LISTED)
+                    .take(MAX_LISTED)
                     .collect();
                 faults.add(
                     NotSupported,
                     &path,
                     name,
-                    Reason::UnknownMachineType(usable),
+                    ShootErrorReason::UnknownMachineType(usable),
                 );
             }
             Some(at) => {
                 let causes = self.machine_type_causes(at);
                 if !causes.is_empty() {
-                    faults.add(Invalid, &path, name, Reason::UnfitMachineType(causes));
+                    faults.add(
+                        Invalid,
+                        &path,
+                        name,
+                        ShootErrorReason::UnfitMachineType(causes),
+                    );
                 }
             }
         }

@@ -12,23 +12,23 @@ use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::Path;
-use crate::base::model::shoot::{Kubelet, ProviderConfig, Shoot, Worker};
+use crate::base::model::shoot::{KubeletReservations, ProviderConfig, Shoot, Worker};
 use crate::base::model::version::Version;
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::shoot::fault::{Faults, Reason, Unjudged};
-use crate::gardener::shoot::offer::Offer;
-use crate::gardener::shoot::request::Stored;
+use crate::gardener::shoot::catalog::ProfileCatalog;
+use crate::gardener::shoot::error::{PoolSkipReason, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::request::StoredShoot;
 
 /// The objects that admission compares a Shoot with.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Context<'o, 'a> {
-    pub offer: &'o Offer<'a>,
+pub(super) struct AdmissionContext<'o, 'a> {
+    pub offer: &'o ProfileCatalog<'a>,
     /// The old Shoot, after defaulting.
-    pub old: Option<&'o Stored<'a>>,
+    pub old: Option<&'o StoredShoot<'a>>,
 }
 
 /// The maximum number of alternatives collected for a message.
-const MOST_LISTED: usize = 101;
+const MAX_LISTED: usize = 101;
 /// The internal API version, which clients must not use.
 const INTERNAL: &str = "__internal";
 
@@ -38,14 +38,14 @@ const INTERNAL: &str = "__internal";
 /// Returns the reason if validation stops before the worker pools.
 pub(super) fn validate<'a>(
     shoot: &Shoot<'a>,
-    context: Context<'_, 'a>,
-    faults: &mut Faults<'a>,
-) -> Result<(), Unjudged> {
+    context: AdmissionContext<'_, 'a>,
+    faults: &mut ShootErrors<'a>,
+) -> Result<(), PoolSkipReason> {
     let spec = Path::new("spec");
     let provider = spec.field("provider");
     let list = provider.field("workers");
-    control_plane(shoot, context, faults);
-    region(shoot, context, faults);
+    validate_control_plane_version(shoot, context, faults);
+    validate_region(shoot, context, faults);
     if !shoot.control_plane_zones.is_empty()
         && context
             .old
@@ -54,39 +54,39 @@ pub(super) fn validate<'a>(
         let allowed = context.offer.profile().allow_zone_pinning;
         if allowed.value != Some(true) {
             let path = spec.field("controlPlane");
-            faults.at(
+            faults.add_at(
                 Forbidden,
                 &path.field("zones"),
                 shoot.control_plane_zones.span,
-                Reason::ZonePinning(allowed.span),
+                ShootErrorReason::ZonePinning(allowed.span),
             );
         }
     }
     let config = &shoot.provider;
-    internal(
+    reject_internal_version(
         config.infrastructure_config.as_deref(),
         &provider.field("infrastructureConfig"),
         faults,
     );
-    internal(
+    reject_internal_version(
         config.control_plane_config.as_deref(),
         &provider.field("controlPlaneConfig"),
         faults,
     );
-    internal(
+    reject_internal_version(
         shoot.networking_config.as_deref(),
         &spec.field("networking").field("providerConfig"),
         faults,
     );
-    node_limit(shoot, context, &list, faults);
+    validate_node_limit(shoot, context, &list, faults);
     for (index, worker) in shoot.workers.iter().enumerate() {
         faults.worker = Some(index);
-        pool_configs(worker, &list.index(index), faults);
+        validate_pool_configs(worker, &list.index(index), faults);
     }
     faults.worker = None;
     let profile_type = context.offer.profile().provider_type;
     if *config.provider_type != *profile_type {
-        let reason = Reason::ProviderType {
+        let reason = ShootErrorReason::ProviderType {
             profile: *profile_type,
             at: profile_type.span,
         };
@@ -96,7 +96,7 @@ pub(super) fn validate<'a>(
             config.provider_type,
             reason,
         );
-        return Err(Unjudged::ProviderType);
+        return Err(PoolSkipReason::ProviderType);
     }
     if Version::parse(*shoot.kubernetes_version).is_none() {
         let path = spec.field("kubernetes");
@@ -104,16 +104,20 @@ pub(super) fn validate<'a>(
             Invalid,
             &path.field("version"),
             shoot.kubernetes_version,
-            Reason::UnreadableControlPlane,
+            ShootErrorReason::UnreadableControlPlane,
         );
-        return Err(Unjudged::KubernetesVersion);
+        return Err(PoolSkipReason::KubernetesVersion);
     }
-    pools(shoot, context, faults);
+    validate_pools(shoot, context, faults);
     Ok(())
 }
 
 /// Validates each worker pool.
-pub(super) fn pools<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'a>) {
+pub(super) fn validate_pools<'a>(
+    shoot: &Shoot<'a>,
+    context: AdmissionContext<'_, 'a>,
+    faults: &mut ShootErrors<'a>,
+) {
     let spec = Path::new("spec");
     let provider = spec.field("provider");
     let list = provider.field("workers");
@@ -127,51 +131,55 @@ pub(super) fn pools<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mu
             .as_ref()
             .and_then(|kubernetes| kubernetes.kubelet.as_ref())
             .or(kubelet);
-        pool::Pool {
+        pool::PoolAdmission {
             shoot,
             worker,
             old,
             kubelet,
             context,
         }
-        .judge(&list.index(index), faults);
+        .validate(&list.index(index), faults);
     }
     faults.worker = None;
 }
 
 /// Validates a single pool with its effective kubelet settings, either as `unchanged` by an update
 /// or as new.
-pub(super) fn pool_alone<'a>(
-    stored: &Stored<'a>,
-    (worker, kubelet): (&Worker<'a>, Option<&Kubelet>),
-    offer: &Offer<'a>,
+pub(super) fn validate_single_pool<'a>(
+    stored: &StoredShoot<'a>,
+    (worker, kubelet): (&Worker<'a>, Option<&KubeletReservations>),
+    offer: &ProfileCatalog<'a>,
     unchanged: bool,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let (spec, shoot) = (Path::new("spec"), &stored.shoot);
     let provider = spec.field("provider");
-    let context = Context {
+    let context = AdmissionContext {
         offer,
         old: unchanged.then_some(stored),
     };
     let old = unchanged.then_some(worker);
-    pool::Pool {
+    pool::PoolAdmission {
         shoot,
         worker,
         old,
         kubelet,
         context,
     }
-    .judge(&provider.field("workers"), faults);
+    .validate(&provider.field("workers"), faults);
 }
 
-fn control_plane<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'a>) {
+fn validate_control_plane_version<'a>(
+    shoot: &Shoot<'a>,
+    context: AdmissionContext<'_, 'a>,
+    faults: &mut ShootErrors<'a>,
+) {
     let spec = Path::new("spec");
     let path = spec.field("kubernetes");
     let version = shoot.kubernetes_version;
     let old = context.old.map(|old| *old.shoot.kubernetes_version);
     if old != Some(*version) {
-        kubernetes(
+        validate_kubernetes_version(
             version,
             old.is_some(),
             context.offer,
@@ -182,12 +190,12 @@ fn control_plane<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut F
 }
 
 /// Checks that the profile offers a version. With `any`, inactive versions are accepted too.
-fn kubernetes<'a>(
+fn validate_kubernetes_version<'a>(
     version: Spanned<&'a str>,
     any: bool,
-    offer: &Offer<'a>,
+    offer: &ProfileCatalog<'a>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let known = offer.kubernetes(*version);
     let state = known.map(|known| known.classification_at(offer.now));
@@ -202,7 +210,7 @@ fn kubernetes<'a>(
     let is_preview = |version: &&&ExpirableVersion<'a>| {
         *version.classification == Some(Classification::Preview.as_str())
     };
-    let reason = Reason::KubernetesVersion {
+    let reason = ShootErrorReason::KubernetesVersion {
         state: state.zip(known.map(|known| known.version.span)),
         supported: listed.iter().map(|version| *version.version).collect(),
         preview: listed
@@ -215,7 +223,11 @@ fn kubernetes<'a>(
     faults.add(NotSupported, path, version, reason);
 }
 
-fn region<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'a>) {
+fn validate_region<'a>(
+    shoot: &Shoot<'a>,
+    context: AdmissionContext<'_, 'a>,
+    faults: &mut ShootErrors<'a>,
+) {
     let spec = Path::new("spec");
     let path = spec.field("region");
     let (offer, name) = (context.offer, shoot.region);
@@ -232,7 +244,12 @@ fn region<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'
             .iter()
             .map(|region| *region.name)
             .collect();
-        faults.add(NotSupported, &path, name, Reason::UnknownRegion(regions));
+        faults.add(
+            NotSupported,
+            &path,
+            name,
+            ShootErrorReason::UnknownRegion(regions),
+        );
     }
     let names = |shoot: &Shoot<'a>| {
         shoot
@@ -249,7 +266,12 @@ fn region<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'
         return;
     }
     let Some(region) = known else {
-        return faults.add(Invalid, &path, name, Reason::RestrictionsWithoutRegion);
+        return faults.add(
+            Invalid,
+            &path,
+            name,
+            ShootErrorReason::RestrictionsWithoutRegion,
+        );
     };
     let list = spec.field("accessRestrictions");
     for (index, restriction) in shoot.access_restrictions.iter().enumerate() {
@@ -263,20 +285,20 @@ fn region<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'
                 NotSupported,
                 &list.index(index),
                 *restriction,
-                Reason::UnknownRestriction(offered),
+                ShootErrorReason::UnknownRestriction(offered),
             );
         }
     }
 }
 
 /// Rejects the internal API version in a pool's extension configs, regardless of other errors.
-fn pool_configs<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
-    internal(
+fn validate_pool_configs<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+    reject_internal_version(
         worker.provider_config.as_deref(),
         &path.field("providerConfig"),
         faults,
     );
-    internal(
+    reject_internal_version(
         worker.image_config.as_deref(),
         &path.field("machine").field("image").field("providerConfig"),
         faults,
@@ -285,7 +307,7 @@ fn pool_configs<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a
         let path = path.field("cri");
         let list = path.field("containerRuntimes");
         for (index, runtime) in cri.container_runtimes.iter().enumerate() {
-            internal(
+            reject_internal_version(
                 runtime.provider_config.as_ref(),
                 &list.index(index).field("providerConfig"),
                 faults,
@@ -294,31 +316,40 @@ fn pool_configs<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a
     }
 }
 
-fn internal<'a>(config: Option<&ProviderConfig<'a>>, path: &Path<'_>, faults: &mut Faults<'a>) {
+fn reject_internal_version<'a>(
+    config: Option<&ProviderConfig<'a>>,
+    path: &Path<'_>,
+    faults: &mut ShootErrors<'a>,
+) {
     let Some(config) = config else { return };
     let version = config
         .api_version
         .rsplit_once('/')
         .map_or(*config.api_version, |(_, version)| version);
     if version == INTERNAL {
-        faults.add(Invalid, path, config.api_version, Reason::InternalConfig);
+        faults.add(
+            Invalid,
+            path,
+            config.api_version,
+            ShootErrorReason::InternalConfig,
+        );
     }
 }
 
-fn node_limit<'a>(
+fn validate_node_limit<'a>(
     shoot: &Shoot<'a>,
-    context: Context<'_, 'a>,
+    context: AdmissionContext<'_, 'a>,
     list: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let limit = context.offer.profile().max_nodes_total;
-    let minimum = least_nodes(shoot);
+    let minimum = minimum_node_count(shoot);
     if let Some(most) = limit.value.filter(|most| minimum > *most) {
-        faults.at(
+        faults.add_at(
             Forbidden,
             list,
             shoot.workers.span,
-            Reason::NodeLimit {
+            ShootErrorReason::NodeLimit {
                 minimum,
                 limit: most,
                 at: limit.span,
@@ -329,7 +360,7 @@ fn node_limit<'a>(
 
 /// The sum of the pools' minimum sizes.
 #[must_use]
-pub fn least_nodes(shoot: &Shoot<'_>) -> i64 {
+pub fn minimum_node_count(shoot: &Shoot<'_>) -> i64 {
     shoot.workers.iter().fold(0, |sum: i64, worker| {
         sum.saturating_add(worker.minimum.unwrap_or(0))
     })

@@ -6,31 +6,33 @@ use crate::base::finding::ErrorType::{Duplicate, Invalid, NotSupported};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::quantity::Quantity;
-use crate::base::model::shoot::{Kubelet, Shoot, Worker};
-use crate::gardener::shoot::admission::{Context, MOST_LISTED, kubernetes};
-use crate::gardener::shoot::fault::{Faults, Reason};
+use crate::base::model::shoot::{KubeletReservations, Shoot, Worker};
+use crate::gardener::shoot::admission::{
+    AdmissionContext, MAX_LISTED, validate_kubernetes_version,
+};
+use crate::gardener::shoot::error::{ShootErrorReason, ShootErrors};
 
 /// A pool under validation.
 #[derive(Clone, Copy)]
-pub(super) struct Pool<'o, 'a> {
+pub(super) struct PoolAdmission<'o, 'a> {
     pub shoot: &'o Shoot<'a>,
     pub worker: &'o Worker<'a>,
     pub old: Option<&'o Worker<'a>>,
     /// The pool's own kubelet settings, or those of the nearest earlier pool, or the cluster's.
-    pub kubelet: Option<&'o Kubelet>,
-    pub context: Context<'o, 'a>,
+    pub kubelet: Option<&'o KubeletReservations>,
+    pub context: AdmissionContext<'o, 'a>,
 }
 
-impl<'o, 'a> Pool<'o, 'a> {
-    pub(super) fn judge(self, path: &Path<'_>, faults: &mut Faults<'a>) {
-        self.kubernetes(path, faults);
-        self.machine(path, faults);
-        self.volume(path, faults);
-        self.reserved(path, faults);
-        self.zones(path, faults);
+impl<'o, 'a> PoolAdmission<'o, 'a> {
+    pub(super) fn validate(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+        self.validate_kubernetes_version(path, faults);
+        self.validate_machine(path, faults);
+        self.validate_volume(path, faults);
+        self.validate_reservations(path, faults);
+        self.validate_zones(path, faults);
     }
 
-    fn kubernetes(self, path: &Path<'_>, faults: &mut Faults<'a>) {
+    fn validate_kubernetes_version(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
         let Some(own) = self.worker.kubernetes_version() else {
             return;
         };
@@ -42,7 +44,7 @@ impl<'o, 'a> Pool<'o, 'a> {
             .or(control_plane);
         if old != Some(*own) {
             let path = path.field("kubernetes");
-            kubernetes(
+            validate_kubernetes_version(
                 own,
                 self.old.is_some(),
                 self.context.offer,
@@ -53,7 +55,7 @@ impl<'o, 'a> Pool<'o, 'a> {
     }
 
     /// Reports at most one error, like the API server.
-    fn volume(self, path: &Path<'_>, faults: &mut Faults<'a>) {
+    fn validate_volume(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
         let Some(volume) = &self.worker.volume else {
             return;
         };
@@ -83,7 +85,7 @@ impl<'o, 'a> Pool<'o, 'a> {
                     NotSupported,
                     &path.field("type"),
                     name,
-                    Reason::UnknownVolumeType(usable.take(MOST_LISTED).collect()),
+                    ShootErrorReason::UnknownVolumeType(usable.take(MAX_LISTED).collect()),
                 );
             };
             let unusable = (*known.usable == Some(false)).then_some(known.usable.span);
@@ -93,7 +95,7 @@ impl<'o, 'a> Pool<'o, 'a> {
                     Invalid,
                     &path.field("type"),
                     name,
-                    Reason::UnfitVolumeType { unusable, zones },
+                    ShootErrorReason::UnfitVolumeType { unusable, zones },
                 );
             }
         }
@@ -120,7 +122,7 @@ impl<'o, 'a> Pool<'o, 'a> {
             .flatten()
             .find(|(least, ..)| size < **least);
         if let Some((least, at, by_machine_type)) = least {
-            let reason = Reason::VolumeTooSmall {
+            let reason = ShootErrorReason::VolumeTooSmall {
                 least: least.to_string(),
                 at,
                 by_machine_type,
@@ -129,7 +131,7 @@ impl<'o, 'a> Pool<'o, 'a> {
         }
     }
 
-    fn reserved(self, path: &Path<'_>, faults: &mut Faults<'a>) {
+    fn validate_reservations(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
         if self.worker.kubernetes.is_none() {
             return;
         }
@@ -184,18 +186,18 @@ impl<'o, 'a> Pool<'o, 'a> {
                 let span = reserved
                     .filter(|reserved| reserved.is_some())
                     .map_or(at, |reserved| reserved.span);
-                let reason = Reason::Reserved {
+                let reason = ShootErrorReason::Reserved {
                     what,
                     reserved: value.map(|value| value.to_string()),
                     machine,
                     at: capacity.span,
                 };
-                faults.at(Invalid, &path, span, reason);
+                faults.add_at(Invalid, &path, span, reason);
             }
         }
     }
 
-    fn zones(self, path: &Path<'_>, faults: &mut Faults<'a>) {
+    fn validate_zones(self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
         let same = |old: &Worker<'_>| {
             old.zones
                 .iter()
@@ -227,14 +229,19 @@ impl<'o, 'a> Pool<'o, 'a> {
                     error,
                     &path,
                     *zone,
-                    Reason::UnknownZone {
+                    ShootErrorReason::UnknownZone {
                         known_region: region.is_some(),
                         zones: offered.clone(),
                     },
                 );
             }
             if let Some(first) = seen.get(zone.value) {
-                faults.add(Duplicate, &path, *zone, Reason::RepeatedZone(*first));
+                faults.add(
+                    Duplicate,
+                    &path,
+                    *zone,
+                    ShootErrorReason::RepeatedZone(*first),
+                );
             } else {
                 seen.insert(zone.value, zone.span);
             }

@@ -4,36 +4,36 @@ use crate::base::finding::ErrorType::{Forbidden, Invalid};
 use crate::base::model::cursor::{IntOrString, Spanned};
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{UpdateStrategy, Worker};
-use crate::gardener::shoot::fault::{BudgetFault, Faults, Reason};
+use crate::gardener::shoot::error::{RolloutBudgetError, ShootErrorReason, ShootErrors};
 
-pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
+pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
     let (minimum, maximum) = (worker.minimum.unwrap_or(0), worker.maximum.unwrap_or(0));
     for (name, count) in [("minimum", worker.minimum), ("maximum", worker.maximum)] {
         if count.is_some_and(|count| count < 0) {
-            faults.at(
+            faults.add_at(
                 Invalid,
                 &path.field(name),
                 count.span,
-                Reason::NegativeCount(name),
+                ShootErrorReason::NegativeCount(name),
             );
         }
     }
     if maximum < minimum {
-        let reason = Reason::MaximumBelowMinimum {
+        let reason = ShootErrorReason::MaximumBelowMinimum {
             minimum,
             at: worker.minimum.span,
         };
-        faults.at(
+        faults.add_at(
             Forbidden,
             &path.field("maximum"),
             worker.maximum.span,
             reason,
         );
     }
-    budgets(worker, path, faults);
+    validate_budgets(worker, path, faults);
 }
 
-fn budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
+fn validate_budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
     const SURGE: &str = "maxSurge";
     const UNAVAILABLE: &str = "maxUnavailable";
     let manual = worker.strategy() == Some(UpdateStrategy::ManualInPlace);
@@ -47,7 +47,7 @@ fn budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
             Invalid,
             &path.field(name),
             Spanned::new(text, budget.span),
-            Reason::Budget(name, fault),
+            ShootErrorReason::Budget(name, fault),
         );
     };
     for (name, budget) in [
@@ -56,17 +56,21 @@ fn budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
     ] {
         let Some(value) = *budget else { continue };
         if !is_well_formed(value) {
-            add(name, budget, BudgetFault::Malformed);
+            add(name, budget, RolloutBudgetError::Malformed);
         }
-        if name == UNAVAILABLE && percent(value).is_some_and(|percent| percent > 100) {
-            add(name, budget, BudgetFault::TooMuch);
+        if name == UNAVAILABLE && parse_percentage(value).is_some_and(|percent| percent > 100) {
+            add(name, budget, RolloutBudgetError::TooMuch);
         }
         if manual {
-            add(name, budget, BudgetFault::Manual);
+            add(name, budget, RolloutBudgetError::Manual);
         }
     }
     if !manual && is_zero(*worker.max_surge) && is_zero(*worker.max_unavailable) {
-        add(UNAVAILABLE, worker.max_unavailable, BudgetFault::BothZero);
+        add(
+            UNAVAILABLE,
+            worker.max_unavailable,
+            RolloutBudgetError::BothZero,
+        );
     }
 }
 
@@ -83,7 +87,7 @@ fn digits_before_percent(text: &str) -> Option<&str> {
         .filter(|digits| !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit()))
 }
 
-fn percent(value: IntOrString<'_>) -> Option<u64> {
+fn parse_percentage(value: IntOrString<'_>) -> Option<u64> {
     let IntOrString::String(text) = value else {
         return None;
     };
@@ -95,7 +99,7 @@ fn is_zero(value: Option<IntOrString<'_>>) -> bool {
     match value {
         None => true,
         Some(IntOrString::Int(number)) => number == 0,
-        Some(IntOrString::String(text)) => match percent(IntOrString::String(text)) {
+        Some(IntOrString::String(text)) => match parse_percentage(IntOrString::String(text)) {
             Some(percent) => percent == 0,
             // The API server parses a numeric string, and treats any other string as zero.
             None => text.parse::<i64>().unwrap_or(0) == 0,

@@ -17,15 +17,17 @@ use crate::base::model::name::label_faults;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::Shoot;
 use crate::base::release::GardenerRelease;
-use crate::gardener::shoot::fault::{Faults, Missing, NameKind, Reason, Twice};
+use crate::gardener::shoot::error::{
+    DuplicateKind, MissingShootField, NameKind, ShootErrorReason, ShootErrors,
+};
 use crate::gardener::shoot::reference;
-use crate::gardener::shoot::request::Stored;
+use crate::gardener::shoot::request::StoredShoot;
 
 /// Everything that static validation needs besides the Shoot.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Context<'o, 'a> {
+pub(super) struct StaticContext<'o, 'a> {
     /// The old Shoot, after defaulting.
-    pub old: Option<&'o Stored<'a>>,
+    pub old: Option<&'o StoredShoot<'a>>,
     /// Whether `old` is a separate revision. An exported Shoot is its own old object.
     pub is_update: bool,
     pub gates: Gates,
@@ -35,44 +37,48 @@ pub(super) struct Context<'o, 'a> {
     pub filled: bool,
 }
 
-pub(super) fn validate<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'a>) {
+pub(super) fn validate<'a>(
+    shoot: &Shoot<'a>,
+    context: StaticContext<'_, 'a>,
+    faults: &mut ShootErrors<'a>,
+) {
     let spec = Path::new("spec");
     reference::validate(shoot, context.is_update, faults);
     if shoot.region.is_empty() {
-        faults.at(
+        faults.add_at(
             Required,
             &spec.field("region"),
             shoot.region.span,
-            Reason::Missing(Missing::Region),
+            ShootErrorReason::Missing(MissingShootField::Region),
         );
     }
     if shoot.kubernetes_version.is_empty() && context.filled {
         let path = spec.field("kubernetes");
-        faults.at(
+        faults.add_at(
             Required,
             &path.field("version"),
             shoot.kubernetes_version.span,
-            Reason::Missing(Missing::KubernetesVersion),
+            ShootErrorReason::Missing(MissingShootField::KubernetesVersion),
         );
     }
-    provider(shoot, faults);
-    workers(shoot, context, faults);
+    validate_provider(shoot, faults);
+    validate_workers(shoot, context, faults);
     if let Some(old) = context.old.filter(|_| context.is_update) {
         update::validate(shoot, old, context, faults);
     }
 }
 
-fn provider<'a>(shoot: &Shoot<'a>, faults: &mut Faults<'a>) {
+fn validate_provider<'a>(shoot: &Shoot<'a>, faults: &mut ShootErrors<'a>) {
     let spec = Path::new("spec");
     let path = spec.field("provider");
     let provider = &shoot.provider;
     let type_path = path.field("type");
     if provider.provider_type.is_empty() {
-        faults.at(
+        faults.add_at(
             Required,
             &type_path,
             provider.provider_type.span,
-            Reason::Missing(Missing::ProviderType),
+            ShootErrorReason::Missing(MissingShootField::ProviderType),
         );
     } else {
         for fault in label_faults(*provider.provider_type) {
@@ -80,7 +86,7 @@ fn provider<'a>(shoot: &Shoot<'a>, faults: &mut Faults<'a>) {
                 Invalid,
                 &type_path,
                 provider.provider_type,
-                Reason::Name(NameKind::ProviderType, fault),
+                ShootErrorReason::Name(NameKind::ProviderType, fault),
             );
         }
     }
@@ -104,13 +110,22 @@ fn provider<'a>(shoot: &Shoot<'a>, faults: &mut Faults<'a>) {
         ];
         for (name, at) in settings {
             if let Some(at) = at {
-                faults.at(Forbidden, &path.field(name), at, Reason::Workerless(name));
+                faults.add_at(
+                    Forbidden,
+                    &path.field(name),
+                    at,
+                    ShootErrorReason::Workerless(name),
+                );
             }
         }
     }
 }
 
-fn workers<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<'a>) {
+fn validate_workers<'a>(
+    shoot: &Shoot<'a>,
+    context: StaticContext<'_, 'a>,
+    faults: &mut ShootErrors<'a>,
+) {
     let spec = Path::new("spec");
     let provider = spec.field("provider");
     let list = provider.field("workers");
@@ -124,7 +139,7 @@ fn workers<'a>(shoot: &Shoot<'a>, context: Context<'_, 'a>, faults: &mut Faults<
                 Duplicate,
                 &path.field("name"),
                 worker.name,
-                Reason::Duplicate(Twice::Worker, *first),
+                ShootErrorReason::Duplicate(DuplicateKind::Worker, *first),
             );
         } else {
             seen.insert(*worker.name, worker.name.span);

@@ -13,8 +13,10 @@ use crate::base::model::path::Path;
 use crate::base::model::shoot::{Shoot, UpdateStrategy, Volume, Worker};
 use crate::base::model::version::Version;
 use crate::gardener::shoot::defaults::CONTAINERD;
-use crate::gardener::shoot::fault::{Faults, Missing, NameKind, Reason, Twice, Word};
-use crate::gardener::shoot::statics::{Context, counts, settings};
+use crate::gardener::shoot::error::{
+    DuplicateKind, EnumeratedField, MissingShootField, NameKind, ShootErrorReason, ShootErrors,
+};
+use crate::gardener::shoot::statics::{StaticContext, counts, settings};
 
 /// The supported architectures.
 pub(in crate::gardener::shoot) static ARCHITECTURES: &[&str] = &["amd64", "arm64"];
@@ -25,49 +27,59 @@ static STRATEGIES: [&str; 3] = [
 ];
 static CRIS: [&str; 1] = [CONTAINERD];
 /// The longest name of a pool or volume, in bytes.
-const MOST_NAME: usize = 15;
+const MAX_NAME_LENGTH: usize = 15;
 
 pub(super) fn validate<'a>(
     shoot: &Shoot<'a>,
     worker: &Worker<'a>,
-    context: Context<'_, 'a>,
+    context: StaticContext<'_, 'a>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
-    name(NameKind::Worker, worker.name, &path.field("name"), faults);
-    machine(worker, context, path, faults);
+    validate_name(NameKind::Worker, worker.name, &path.field("name"), faults);
+    validate_machine(worker, context, path, faults);
     counts::validate(worker, path, faults);
-    strategy(worker, context, path, faults);
+    validate_strategy(worker, context, path, faults);
     settings::validate(worker, path, faults);
     if context.filled {
-        kubernetes(shoot, worker, path, faults);
+        validate_version_skew(shoot, worker, path, faults);
     }
-    volumes(worker, path, faults);
-    cri(worker, path, faults);
+    validate_volumes(worker, path, faults);
+    validate_cri(worker, path, faults);
 }
 
-fn name<'a>(kind: NameKind, name: Spanned<&'a str>, path: &Path<'_>, faults: &mut Faults<'a>) {
-    for fault in label_faults(*name) {
-        faults.add(Invalid, path, name, Reason::Name(kind, fault));
-    }
-    if name.len() > MOST_NAME {
-        faults.add(TooLong, path, name, Reason::NameTooLong(kind, MOST_NAME));
-    }
-}
-
-fn machine<'a>(
-    worker: &Worker<'a>,
-    context: Context<'_, 'a>,
+fn validate_name<'a>(
+    kind: NameKind,
+    name: Spanned<&'a str>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
+) {
+    for fault in label_faults(*name) {
+        faults.add(Invalid, path, name, ShootErrorReason::Name(kind, fault));
+    }
+    if name.len() > MAX_NAME_LENGTH {
+        faults.add(
+            TooLong,
+            path,
+            name,
+            ShootErrorReason::NameTooLong(kind, MAX_NAME_LENGTH),
+        );
+    }
+}
+
+fn validate_machine<'a>(
+    worker: &Worker<'a>,
+    context: StaticContext<'_, 'a>,
+    path: &Path<'_>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let path = path.field("machine");
     if worker.machine_type.is_empty() {
-        faults.at(
+        faults.add_at(
             Required,
             &path.field("type"),
             worker.machine_type.span,
-            Reason::Missing(Missing::MachineType),
+            ShootErrorReason::Missing(MissingShootField::MachineType),
         );
     }
     if let Some(architecture) = worker
@@ -76,8 +88,8 @@ fn machine<'a>(
         .filter(|name| !ARCHITECTURES.contains(name))
     {
         let architecture = Spanned::new(architecture, worker.architecture.span);
-        let reason = Reason::UnknownWord {
-            what: Word::Architecture,
+        let reason = ShootErrorReason::UnknownWord {
+            what: EnumeratedField::Architecture,
             supported: ARCHITECTURES,
         };
         faults.add(
@@ -93,31 +105,36 @@ fn machine<'a>(
     }
     let path = path.field("image");
     let Some(image) = worker.image else {
-        return faults.at(Required, &path, worker.at, Reason::Missing(Missing::Image));
+        return faults.add_at(
+            Required,
+            &path,
+            worker.at,
+            ShootErrorReason::Missing(MissingShootField::Image),
+        );
     };
     if image.name.is_empty() {
-        faults.at(
+        faults.add_at(
             Required,
             &path.field("name"),
             image.name.span,
-            Reason::Missing(Missing::ImageName),
+            ShootErrorReason::Missing(MissingShootField::ImageName),
         );
     }
     if image.version.is_none_or(str::is_empty) {
-        faults.at(
+        faults.add_at(
             Required,
             &path.field("version"),
             image.version.span,
-            Reason::Missing(Missing::ImageVersion),
+            ShootErrorReason::Missing(MissingShootField::ImageVersion),
         );
     }
 }
 
-fn strategy<'a>(
+fn validate_strategy<'a>(
     worker: &Worker<'a>,
-    context: Context<'_, 'a>,
+    context: StaticContext<'_, 'a>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let path = path.field("updateStrategy");
     let written = Spanned::new(
@@ -125,8 +142,8 @@ fn strategy<'a>(
         worker.update_strategy.span,
     );
     if worker.strategy().is_none() {
-        let reason = Reason::UnknownWord {
-            what: Word::UpdateStrategy,
+        let reason = ShootErrorReason::UnknownWord {
+            what: EnumeratedField::UpdateStrategy,
             supported: &STRATEGIES,
         };
         faults.add(NotSupported, &path, written, reason);
@@ -136,15 +153,15 @@ fn strategy<'a>(
         .old
         .is_none_or(|old| !old.shoot.workers.is_empty() && old.worker(*worker.name).is_none());
     if worker.is_in_place() && !context.gates.in_place && is_new {
-        faults.add(Invalid, &path, written, Reason::InPlaceDisabled);
+        faults.add(Invalid, &path, written, ShootErrorReason::InPlaceDisabled);
     }
 }
 
-fn kubernetes<'a>(
+fn validate_version_skew<'a>(
     shoot: &Shoot<'a>,
     worker: &Worker<'a>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let Some(own) = worker.kubernetes_version() else {
         return;
@@ -153,9 +170,9 @@ fn kubernetes<'a>(
     let path = path.field("version");
     let control_plane = shoot.kubernetes_version;
     let Some(number) = Version::parse(*own) else {
-        return faults.add(Invalid, &path, own, Reason::UnreadableVersion);
+        return faults.add(Invalid, &path, own, ShootErrorReason::UnreadableVersion);
     };
-    let skew = |above| Reason::Skew {
+    let skew = |above| ShootErrorReason::Skew {
         control_plane: *control_plane,
         at: control_plane.span,
         above,
@@ -163,34 +180,34 @@ fn kubernetes<'a>(
     match cmp_normalised(*own, Operator::Greater, *control_plane) {
         Some(true) => faults.add(Forbidden, &path, own, skew(true)),
         Some(false) => {}
-        None => faults.add(Invalid, &path, own, Reason::UnreadableVersion),
+        None => faults.add(Invalid, &path, own, ShootErrorReason::UnreadableVersion),
     }
     let too_new = format!("{}.{}.0", number.major, number.minor.saturating_add(4));
     match cmp_normalised(*control_plane, Operator::GreaterEqual, &too_new) {
         Some(true) => faults.add(Forbidden, &path, own, skew(false)),
         Some(false) => {}
-        None => faults.add(Invalid, &path, own, Reason::UnreadableVersion),
+        None => faults.add(Invalid, &path, own, ShootErrorReason::UnreadableVersion),
     }
 }
 
-fn volumes<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
+fn validate_volumes<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
     if let Some(root) = &worker.volume {
         let path = path.field("volume");
         if let Some(name) = root.name.value {
-            volume_name(
+            validate_volume_name(
                 NameKind::Volume,
                 Spanned::new(name, root.name.span),
                 &path,
                 faults,
             );
         }
-        volume_size(root, &path, faults);
+        validate_volume_size(root, &path, faults);
     } else if let Some(first) = worker.data_volumes.first() {
-        faults.at(
+        faults.add_at(
             Required,
             &path.field("volume"),
             first.at,
-            Reason::Missing(Missing::Volume),
+            ShootErrorReason::Missing(MissingShootField::Volume),
         );
     }
     let list = path.field("dataVolumes");
@@ -198,14 +215,14 @@ fn volumes<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
     for (index, volume) in worker.data_volumes.iter().enumerate() {
         let path = list.index(index);
         let name = Spanned::new(volume.name.unwrap_or_default(), volume.name.span);
-        volume_name(NameKind::Volume, name, &path, faults);
-        volume_size(volume, &path, faults);
+        validate_volume_name(NameKind::Volume, name, &path, faults);
+        validate_volume_size(volume, &path, faults);
         if let Some(first) = seen.get(*name) {
             faults.add(
                 Duplicate,
                 &path.field("name"),
                 name,
-                Reason::Duplicate(Twice::DataVolume, *first),
+                ShootErrorReason::Duplicate(DuplicateKind::DataVolume, *first),
             );
         } else {
             seen.insert(*name, name.span);
@@ -221,42 +238,42 @@ fn volumes<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
             Invalid,
             &path.field("kubeletDataVolumeName"),
             wanted,
-            Reason::UnknownDataVolume(seen.into_keys().collect()),
+            ShootErrorReason::UnknownDataVolume(seen.into_keys().collect()),
         );
     }
 }
 
-fn volume_name<'a>(
+fn validate_volume_name<'a>(
     kind: NameKind,
     written: Spanned<&'a str>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let path = path.field("name");
     if written.is_empty() {
-        return faults.at(
+        return faults.add_at(
             Required,
             &path,
             written.span,
-            Reason::Missing(Missing::VolumeName),
+            ShootErrorReason::Missing(MissingShootField::VolumeName),
         );
     }
-    name(kind, written, &path, faults);
+    validate_name(kind, written, &path, faults);
 }
 
-fn volume_size<'a>(volume: &Volume<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
+fn validate_volume_size<'a>(volume: &Volume<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
     let number = volume.size.strip_suffix("Gi").unwrap_or_default();
     if number.is_empty() || !number.bytes().all(|byte| byte.is_ascii_digit()) {
         faults.add(
             Invalid,
             &path.field("size"),
             volume.size,
-            Reason::VolumeSize,
+            ShootErrorReason::VolumeSize,
         );
     }
 }
 
-fn cri<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
+fn validate_cri<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
     let Some(cri) = &worker.cri else { return };
     let path = path.field("cri");
     if !CRIS.contains(&*cri.name) {
@@ -264,8 +281,8 @@ fn cri<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
             NotSupported,
             &path.field("name"),
             cri.name,
-            Reason::UnknownWord {
-                what: Word::Cri,
+            ShootErrorReason::UnknownWord {
+                what: EnumeratedField::Cri,
                 supported: &CRIS,
             },
         );
@@ -278,11 +295,11 @@ fn cri<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
         let path = path.field("type");
         let name = runtime.runtime_type;
         if name.is_empty() {
-            faults.at(
+            faults.add_at(
                 Required,
                 &path,
                 name.span,
-                Reason::Missing(Missing::RuntimeType),
+                ShootErrorReason::Missing(MissingShootField::RuntimeType),
             );
         }
         if let Some(first) = seen.get(*name) {
@@ -290,7 +307,7 @@ fn cri<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
                 Duplicate,
                 &path,
                 name,
-                Reason::Duplicate(Twice::Runtime, *first),
+                ShootErrorReason::Duplicate(DuplicateKind::Runtime, *first),
             );
         } else {
             seen.insert(*name, name.span);

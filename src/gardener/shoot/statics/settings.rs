@@ -11,38 +11,41 @@ use crate::base::model::name::{annotation_key_faults, label_value_faults, qualif
 use crate::base::model::path::Path;
 use crate::base::model::pem::first_certificate;
 use crate::base::model::shoot::{ClusterAutoscaler, MachineControllerManager, Worker};
-use crate::gardener::shoot::fault::{Faults, Missing, Range, Reason, SysctlFault, Twice, Word};
+use crate::gardener::shoot::error::{
+    AllowedRange, DuplicateKind, EnumeratedField, MissingShootField, ShootErrorReason, ShootErrors,
+    SysctlError,
+};
 use crate::gardener::shoot::statics::system::may_run_system_components;
 
 /// The limit for the total size of annotation keys and values, in bytes.
-const MOST_ANNOTATIONS: usize = 256 << 10;
+const MAX_ANNOTATIONS_SIZE: usize = 256 << 10;
 /// The taint that Gardener sets while critical components are not ready.
 const RESERVED_TAINT: &str = "node.gardener.cloud/critical-components-not-ready";
 static EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 /// The longest sysctl key, and the longest part of one between dots, in bytes.
-const MOST_SYSCTL: usize = 4086;
-const MOST_SYSCTL_PART: usize = 255;
+const MAX_SYSCTL_LENGTH: usize = 4086;
+const MAX_SYSCTL_SEGMENT: usize = 255;
 
-pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
-    labels(worker, path, faults);
-    taints(worker, path, faults);
-    sysctls(worker, path, faults);
+pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+    validate_labels(worker, path, faults);
+    validate_taints(worker, path, faults);
+    validate_sysctls(worker, path, faults);
     if let Some(bundle) = worker.ca_bundle.value
         && let Err(fault) = first_certificate(bundle)
     {
-        faults.at(
+        faults.add_at(
             Invalid,
             &path.field("caBundle"),
             worker.ca_bundle.span,
-            Reason::CaBundle(fault),
+            ShootErrorReason::CaBundle(fault),
         );
     }
     if worker.priority.is_some_and(|priority| priority < -1) {
-        let reason = Reason::OutOfRange {
+        let reason = ShootErrorReason::OutOfRange {
             name: "priority",
-            range: Range::Priority,
+            range: AllowedRange::Priority,
         };
-        faults.at(
+        faults.add_at(
             Invalid,
             &path.field("priority"),
             worker.priority.span,
@@ -50,10 +53,10 @@ pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Fa
         );
     }
     if let Some(options) = &worker.cluster_autoscaler {
-        autoscaler(options, &path.field("autoscaler"), faults);
+        validate_autoscaler(options, &path.field("autoscaler"), faults);
     }
     if let Some(settings) = &worker.machine_controller_manager {
-        machine_controller_manager(
+        validate_machine_controller(
             worker,
             settings,
             &path.field("machineControllerManagerSettings"),
@@ -62,14 +65,24 @@ pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Fa
     }
 }
 
-fn labels<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
+fn validate_labels<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
     let labels = path.field("labels");
     for (key, value) in worker.labels.iter() {
         for fault in qualified_name_faults(**key) {
-            faults.add(Invalid, &labels, *key, Reason::LabelKey("label", fault));
+            faults.add(
+                Invalid,
+                &labels,
+                *key,
+                ShootErrorReason::LabelKey("label", fault),
+            );
         }
         for fault in label_value_faults(**value) {
-            faults.add(Invalid, &labels, *value, Reason::LabelValue(fault));
+            faults.add(
+                Invalid,
+                &labels,
+                *value,
+                ShootErrorReason::LabelValue(fault),
+            );
         }
     }
     let annotations = path.field("annotations");
@@ -79,7 +92,7 @@ fn labels<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
                 Invalid,
                 &annotations,
                 *key,
-                Reason::LabelKey("annotation", fault),
+                ShootErrorReason::LabelKey("annotation", fault),
             );
         }
     }
@@ -88,17 +101,17 @@ fn labels<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
         .iter()
         .map(|(key, value)| key.len() + value.len())
         .sum();
-    if bytes > MOST_ANNOTATIONS {
-        faults.at(
+    if bytes > MAX_ANNOTATIONS_SIZE {
+        faults.add_at(
             TooLong,
             &annotations,
             worker.annotations.span,
-            Reason::AnnotationsTooLong(bytes),
+            ShootErrorReason::AnnotationsTooLong(bytes),
         );
     }
 }
 
-fn taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
+fn validate_taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
     let list = path.field("taints");
     let mut seen = BTreeMap::new();
     for (index, taint) in worker.taints.iter().enumerate() {
@@ -108,7 +121,7 @@ fn taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
                 Invalid,
                 &path.field("key"),
                 taint.key,
-                Reason::LabelKey("taint", fault),
+                ShootErrorReason::LabelKey("taint", fault),
             );
         }
         if *taint.key == RESERVED_TAINT {
@@ -116,7 +129,7 @@ fn taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
                 Forbidden,
                 &path.field("key"),
                 taint.key,
-                Reason::ReservedTaint,
+                ShootErrorReason::ReservedTaint,
             );
         }
         if let Some(fault) = label_value_faults(*taint.value).into_iter().next() {
@@ -124,24 +137,24 @@ fn taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
                 Invalid,
                 &path.field("value"),
                 taint.value,
-                Reason::LabelValue(fault),
+                ShootErrorReason::LabelValue(fault),
             );
         }
         let effect = path.field("effect");
         if taint.effect.is_empty() {
-            faults.at(
+            faults.add_at(
                 Required,
                 &effect,
                 taint.effect.span,
-                Reason::Missing(Missing::TaintEffect),
+                ShootErrorReason::Missing(MissingShootField::TaintEffect),
             );
         } else if !EFFECTS.contains(&*taint.effect) {
             faults.add(
                 NotSupported,
                 &effect,
                 taint.effect,
-                Reason::UnknownWord {
-                    what: Word::TaintEffect,
+                ShootErrorReason::UnknownWord {
+                    what: EnumeratedField::TaintEffect,
                     supported: &EFFECTS,
                 },
             );
@@ -152,7 +165,7 @@ fn taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
                 Duplicate,
                 &path,
                 Spanned::new(*taint.key, taint.at),
-                Reason::Duplicate(Twice::Taint, *first),
+                ShootErrorReason::Duplicate(DuplicateKind::Taint, *first),
             );
         } else {
             seen.insert(key, taint.at);
@@ -160,26 +173,30 @@ fn taints<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
     }
 }
 
-fn sysctls<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
+fn validate_sysctls<'a>(worker: &Worker<'a>, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
     let path = path.field("sysctls");
     for (key, value) in worker.sysctls.iter() {
         let path = path.field(**key);
-        let mut fault = |error, fault| faults.add(error, &path, *key, Reason::Sysctl(fault));
+        let mut fault =
+            |error, fault| faults.add(error, &path, *key, ShootErrorReason::Sysctl(fault));
         if !is_sysctl(**key) {
-            fault(Invalid, SysctlFault::Malformed);
+            fault(Invalid, SysctlError::Malformed);
         }
-        if key.len() > MOST_SYSCTL {
-            fault(TooLong, SysctlFault::TooLong);
+        if key.len() > MAX_SYSCTL_LENGTH {
+            fault(TooLong, SysctlError::TooLong);
         }
-        for _ in key.split('.').filter(|part| part.len() > MOST_SYSCTL_PART) {
-            fault(Invalid, SysctlFault::PartTooLong);
+        for _ in key
+            .split('.')
+            .filter(|part| part.len() > MAX_SYSCTL_SEGMENT)
+        {
+            fault(Invalid, SysctlError::PartTooLong);
         }
         if value.is_empty() {
-            faults.at(
+            faults.add_at(
                 Required,
                 &path,
                 value.span,
-                Reason::Missing(Missing::SysctlValue),
+                ShootErrorReason::Missing(MissingShootField::SysctlValue),
             );
         }
     }
@@ -203,7 +220,11 @@ fn is_sysctl(key: &str) -> bool {
         && parts.all(before)
 }
 
-fn autoscaler<'a>(options: &ClusterAutoscaler, path: &Path<'_>, faults: &mut Faults<'a>) {
+fn validate_autoscaler<'a>(
+    options: &ClusterAutoscaler,
+    path: &Path<'_>,
+    faults: &mut ShootErrors<'a>,
+) {
     let thresholds = [
         (
             "scaleDownUtilizationThreshold",
@@ -216,13 +237,13 @@ fn autoscaler<'a>(options: &ClusterAutoscaler, path: &Path<'_>, faults: &mut Fau
     ];
     for (name, threshold) in thresholds {
         if threshold.is_some_and(|share| !(0.0..=1.0).contains(&share)) {
-            faults.at(
+            faults.add_at(
                 Invalid,
                 &path.field(name),
                 threshold.span,
-                Reason::OutOfRange {
+                ShootErrorReason::OutOfRange {
                     name,
-                    range: Range::Share,
+                    range: AllowedRange::Share,
                 },
             );
         }
@@ -234,33 +255,33 @@ fn autoscaler<'a>(options: &ClusterAutoscaler, path: &Path<'_>, faults: &mut Fau
     ];
     for (name, time) in times {
         if time.is_some_and(|time| time.nanoseconds() < 0) {
-            faults.at(
+            faults.add_at(
                 Invalid,
                 &path.field(name),
                 time.span,
-                Reason::OutOfRange {
+                ShootErrorReason::OutOfRange {
                     name,
-                    range: Range::NotNegative,
+                    range: AllowedRange::NotNegative,
                 },
             );
         }
     }
 }
 
-fn machine_controller_manager<'a>(
+fn validate_machine_controller<'a>(
     worker: &Worker<'a>,
     settings: &MachineControllerManager,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let negative = |name, value: Spanned<Option<i64>>| {
         (
             name,
             value.span,
             value.is_some_and(|value| value < 0),
-            Reason::OutOfRange {
+            ShootErrorReason::OutOfRange {
                 name,
-                range: Range::NotNegative,
+                range: AllowedRange::NotNegative,
             },
         )
     };
@@ -274,11 +295,11 @@ fn machine_controller_manager<'a>(
     let in_place = worker.is_in_place();
     for (name, time) in times {
         if name == "inPlaceUpdateTimeout" && time.is_some() && !in_place {
-            faults.at(
+            faults.add_at(
                 Forbidden,
                 &path.field(name),
                 time.span,
-                Reason::NeedsInPlace(name),
+                ShootErrorReason::NeedsInPlace(name),
             );
             continue;
         }
@@ -287,23 +308,23 @@ fn machine_controller_manager<'a>(
             Spanned::new(time.map(Duration::nanoseconds), time.span),
         );
         if bad {
-            faults.at(Invalid, &path.field(name), span, reason);
+            faults.add_at(Invalid, &path.field(name), span, reason);
         }
     }
     let (name, span, bad, reason) = negative("maxEvictRetries", settings.max_evict_retries);
     if bad {
-        faults.at(Invalid, &path.field(name), span, reason);
+        faults.add_at(Invalid, &path.field(name), span, reason);
     }
     if settings.disable_health_timeout.value == Some(true) && !in_place {
         let name = "disableHealthTimeout";
-        faults.at(
+        faults.add_at(
             Forbidden,
             &path.field(name),
             settings.disable_health_timeout.span,
-            Reason::NeedsInPlace(name),
+            ShootErrorReason::NeedsInPlace(name),
         );
     }
-    preserved(
+    validate_preserved_machines(
         worker,
         settings.auto_preserve_failed_machine_max,
         path,
@@ -311,11 +332,11 @@ fn machine_controller_manager<'a>(
     );
 }
 
-fn preserved<'a>(
+fn validate_preserved_machines<'a>(
     worker: &Worker<'a>,
     most: Spanned<Option<i64>>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let Some(number) = *most else { return };
     let maximum = worker.maximum.unwrap_or(0);
@@ -323,19 +344,19 @@ fn preserved<'a>(
     let limit = if less_one { maximum - 1 } else { maximum };
     let name = "autoPreserveFailedMachineMax";
     let range = if number < 0 {
-        Range::NotNegative
+        AllowedRange::NotNegative
     } else if number > limit {
-        Range::AtMost {
+        AllowedRange::AtMost {
             most: limit,
             less_one,
         }
     } else {
         return;
     };
-    faults.at(
+    faults.add_at(
         ErrorType::Invalid,
         &path.field(name),
         most.span,
-        Reason::OutOfRange { name, range },
+        ShootErrorReason::OutOfRange { name, range },
     );
 }

@@ -5,14 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::finding::ErrorType::Forbidden;
 use crate::base::model::path::Path;
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::shoot::fault::{Faults, Reason};
+use crate::gardener::shoot::error::{ShootErrorReason, ShootErrors};
 
 /// Whether a pool may run system components.
 pub(super) fn may_run_system_components(worker: &Worker<'_>) -> bool {
     worker.system_components.is_none_or(|allow| *allow)
 }
 
-pub(super) fn validate<'a>(shoot: &Shoot<'a>, list: &Path<'_>, faults: &mut Faults<'a>) {
+pub(super) fn validate<'a>(shoot: &Shoot<'a>, list: &Path<'_>, faults: &mut ShootErrors<'a>) {
     if shoot.workers.is_empty() {
         return;
     }
@@ -31,11 +31,11 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, list: &Path<'_>, faults: &mut Faul
             .push(index);
     }
     if groups.is_empty() {
-        return faults.at(
+        return faults.add_at(
             Forbidden,
             list,
             shoot.workers.span,
-            Reason::NoSystemComponents,
+            ShootErrorReason::NoSystemComponents,
         );
     }
     let enough = |worker: &Worker<'_>| {
@@ -47,7 +47,7 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, list: &Path<'_>, faults: &mut Faul
             .filter(|_| !pools.iter().any(|pool| enough(&shoot.workers[*pool])))
         {
             let worker = &shoot.workers[*last];
-            let reason = Reason::TooFewNodes {
+            let reason = ShootErrorReason::TooFewNodes {
                 zones: worker.zones.len(),
                 pools: pools
                     .iter()
@@ -55,7 +55,7 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, list: &Path<'_>, faults: &mut Faul
                     .collect(),
             };
             faults.worker = Some(*last);
-            faults.at(
+            faults.add_at(
                 Forbidden,
                 &list.index(*last).field("maximum"),
                 worker.maximum.span,

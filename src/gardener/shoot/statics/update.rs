@@ -8,49 +8,49 @@ use crate::base::model::path::Path;
 use crate::base::model::shoot::{Shoot, Volume, Worker};
 use crate::base::model::version::Version;
 use crate::base::release::Behavior;
-use crate::gardener::shoot::fault::{Faults, ImmutableWhy, Reason};
-use crate::gardener::shoot::request::Stored;
-use crate::gardener::shoot::statics::Context;
+use crate::gardener::shoot::error::{ImmutabilityReason, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::request::StoredShoot;
+use crate::gardener::shoot::statics::StaticContext;
 
 pub(super) fn validate<'a>(
     shoot: &Shoot<'a>,
-    stored: &Stored<'a>,
-    context: Context<'_, 'a>,
-    faults: &mut Faults<'a>,
+    stored: &StoredShoot<'a>,
+    context: StaticContext<'_, 'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let old = &stored.shoot;
     let spec = Path::new("spec");
-    immutable(
+    require_unchanged(
         ("region", shoot.region),
         old.region,
-        ImmutableWhy::Always,
+        ImmutabilityReason::Always,
         &spec.field("region"),
         faults,
     );
     if context.filled {
         let path = spec.field("kubernetes");
-        let step = Step {
+        let step = KubernetesVersionChange {
             new: shoot.kubernetes_version,
             old: *old.kubernetes_version,
             skip: false,
             follows: false,
         };
-        step.judge(&path.field("version"), faults);
+        step.validate(&path.field("version"), faults);
     }
     let path = spec.field("provider");
     let list = path.field("workers");
     if shoot.workers.is_empty() != old.workers.is_empty() {
-        let reason = Reason::WorkersComeOrGo {
+        let reason = ShootErrorReason::WorkersComeOrGo {
             now: !shoot.workers.is_empty(),
             mutator: false,
         };
-        return faults.at(Forbidden, &list, shoot.workers.span, reason);
+        return faults.add_at(Forbidden, &list, shoot.workers.span, reason);
     }
     let provider_type = ("provider.type", shoot.provider.provider_type);
-    immutable(
+    require_unchanged(
         provider_type,
         old.provider.provider_type,
-        ImmutableWhy::Always,
+        ImmutabilityReason::Always,
         &path.field("type"),
         faults,
     );
@@ -58,27 +58,27 @@ pub(super) fn validate<'a>(
         faults.worker = Some(index);
         let path = list.index(index);
         let stored = stored.worker(*worker.name);
-        pool(worker, stored, context, &path, faults);
+        validate_pool_update(worker, stored, context, &path, faults);
         if context.filled {
-            pool_kubernetes((shoot, worker), (old, stored), &path, faults);
+            validate_pool_version_change((shoot, worker), (old, stored), &path, faults);
         }
     }
     faults.worker = None;
 }
 
-fn immutable<'a>(
+fn require_unchanged<'a>(
     (name, new): (&'static str, Spanned<&'a str>),
     old: Spanned<&'a str>,
-    why: ImmutableWhy,
+    why: ImmutabilityReason,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     if *new != *old {
         faults.add(
             Invalid,
             path,
             new,
-            Reason::Immutable {
+            ShootErrorReason::Immutable {
                 name,
                 old: (*old).to_owned(),
                 why,
@@ -88,12 +88,12 @@ fn immutable<'a>(
     }
 }
 
-fn pool<'a>(
+fn validate_pool_update<'a>(
     worker: &Worker<'a>,
     stored: Option<&Worker<'a>>,
-    context: Context<'_, 'a>,
+    context: StaticContext<'_, 'a>,
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     if let Some(old) = stored {
         let strategy = |worker: &Worker<'a>| {
@@ -104,30 +104,35 @@ fn pool<'a>(
         };
         if worker.is_in_place() != old.is_in_place() {
             let name = ("updateStrategy", strategy(worker));
-            immutable(
+            require_unchanged(
                 name,
                 strategy(old),
-                ImmutableWhy::Strategy,
+                ImmutabilityReason::Strategy,
                 &path.field("updateStrategy"),
                 faults,
             );
         } else if worker.is_in_place() && worker.strategy() == old.strategy() {
-            in_place(worker, old, path, faults);
+            validate_in_place_update(worker, old, path, faults);
         }
     }
     if worker.is_in_place()
         && context.filled
         && context.release.has(Behavior::NoInPlaceImageDowngrade)
     {
-        image_step(worker, stored.unwrap_or(worker), path, faults);
+        reject_image_downgrade(worker, stored.unwrap_or(worker), path, faults);
     }
 }
 
 /// Checks the fields that are immutable under in-place updates.
-fn in_place<'a>(worker: &Worker<'a>, old: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
-    let why = ImmutableWhy::InPlace;
+fn validate_in_place_update<'a>(
+    worker: &Worker<'a>,
+    old: &Worker<'a>,
+    path: &Path<'_>,
+    faults: &mut ShootErrors<'a>,
+) {
+    let why = ImmutabilityReason::InPlace;
     let machine = path.field("machine");
-    immutable(
+    require_unchanged(
         ("machine.type", worker.machine_type),
         old.machine_type,
         why,
@@ -135,7 +140,7 @@ fn in_place<'a>(worker: &Worker<'a>, old: &Worker<'a>, path: &Path<'_>, faults: 
         faults,
     );
     if let (Some(new), Some(old)) = (worker.image, old.image) {
-        immutable(
+        require_unchanged(
             ("machine.image.name", new.name),
             old.name,
             why,
@@ -149,7 +154,7 @@ fn in_place<'a>(worker: &Worker<'a>, old: &Worker<'a>, path: &Path<'_>, faults: 
             .as_ref()
             .map_or(Spanned::new("", worker.at), |cri| cri.name)
     };
-    immutable(
+    require_unchanged(
         ("cri.name", cri(worker)),
         cri(old),
         why,
@@ -172,13 +177,13 @@ fn in_place<'a>(worker: &Worker<'a>, old: &Worker<'a>, path: &Path<'_>, faults: 
             .to_owned()
         };
         let at = |worker: &Worker<'_>| worker.volume.as_ref().map_or(worker.at, |volume| volume.at);
-        let reason = Reason::Immutable {
+        let reason = ShootErrorReason::Immutable {
             name: "volume",
             old: old.volume.as_ref().map(show).unwrap_or_default(),
             why,
             old_at: at(old),
         };
-        faults.at(Invalid, &path.field("volume"), at(worker), reason);
+        faults.add_at(Invalid, &path.field("volume"), at(worker), reason);
     }
 }
 
@@ -189,7 +194,12 @@ fn same_volume(new: &Volume<'_>, old: &Volume<'_>) -> bool {
         && *new.encrypted == *old.encrypted
 }
 
-fn image_step<'a>(worker: &Worker<'a>, old: &Worker<'a>, path: &Path<'_>, faults: &mut Faults<'a>) {
+fn reject_image_downgrade<'a>(
+    worker: &Worker<'a>,
+    old: &Worker<'a>,
+    path: &Path<'_>,
+    faults: &mut ShootErrors<'a>,
+) {
     let version = |worker: &Worker<'a>| worker.image.and_then(|image| *image.version);
     let at = worker.image.map_or(worker.at, |image| image.version.span);
     let (new, old) = (version(worker), version(old));
@@ -201,22 +211,27 @@ fn image_step<'a>(worker: &Worker<'a>, old: &Worker<'a>, path: &Path<'_>, faults
         .zip(old)
         .and_then(|(new, old)| Some((cmp_normalised(new, Operator::Less, old)?, old)))
     {
-        Some((true, old)) => faults.add(Forbidden, &path, new_text, Reason::ImageStep { old }),
+        Some((true, old)) => faults.add(
+            Forbidden,
+            &path,
+            new_text,
+            ShootErrorReason::ImageStep { old },
+        ),
         Some((false, _)) => {}
         None => faults.add(
             Invalid,
             &path,
             new_text,
-            Reason::ImageStepUnreadable { old },
+            ShootErrorReason::ImageStepUnreadable { old },
         ),
     }
 }
 
-fn pool_kubernetes<'a>(
+fn validate_pool_version_change<'a>(
     (shoot, worker): (&Shoot<'a>, &Worker<'a>),
     (old_shoot, stored): (&Shoot<'a>, Option<&Worker<'a>>),
     path: &Path<'_>,
-    faults: &mut Faults<'a>,
+    faults: &mut ShootErrors<'a>,
 ) {
     let own = worker.kubernetes_version();
     // A new pool is compared with itself.
@@ -226,17 +241,17 @@ fn pool_kubernetes<'a>(
         .map_or(*old_shoot.kubernetes_version, |version| *version);
     let at = own.map_or(worker.at, |own| own.span);
     let new = Spanned::new(own.map_or(*shoot.kubernetes_version, |own| *own), at);
-    let step = Step {
+    let step = KubernetesVersionChange {
         new,
         old,
         skip: !worker.is_in_place(),
         follows: own.is_none(),
     };
-    step.judge(&path.field("kubernetes").field("version"), faults);
+    step.validate(&path.field("kubernetes").field("version"), faults);
 }
 
 /// A change of Kubernetes version.
-struct Step<'a> {
+struct KubernetesVersionChange<'a> {
     new: Spanned<&'a str>,
     old: &'a str,
     /// Whether minor versions may be skipped.
@@ -245,14 +260,15 @@ struct Step<'a> {
     follows: bool,
 }
 
-impl<'a> Step<'a> {
-    fn judge(&self, path: &Path<'_>, faults: &mut Faults<'a>) {
-        let reason = |down| Reason::KubernetesStep {
+impl<'a> KubernetesVersionChange<'a> {
+    fn validate(&self, path: &Path<'_>, faults: &mut ShootErrors<'a>) {
+        let reason = |down| ShootErrorReason::KubernetesStep {
             old: self.old,
             down,
             follows: self.follows,
         };
-        let mut unreadable = || faults.add(Invalid, path, self.new, Reason::UnreadableVersion);
+        let mut unreadable =
+            || faults.add(Invalid, path, self.new, ShootErrorReason::UnreadableVersion);
         if self.new.is_empty() {
             return unreadable();
         }
@@ -271,7 +287,7 @@ impl<'a> Step<'a> {
         match cmp_normalised(*self.new, Operator::GreaterEqual, &too_new) {
             Some(true) => faults.add(Forbidden, path, self.new, reason(false)),
             Some(false) => {}
-            None => faults.add(Invalid, path, self.new, Reason::UnreadableVersion),
+            None => faults.add(Invalid, path, self.new, ShootErrorReason::UnreadableVersion),
         }
     }
 }

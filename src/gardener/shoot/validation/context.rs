@@ -9,7 +9,7 @@ use crate::base::config::Deployment;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
-use crate::gardener::shoot::offer::Offer;
+use crate::gardener::shoot::catalog::ProfileCatalog;
 
 /// One revision of a Shoot.
 #[derive(Clone, Copy)]
@@ -174,7 +174,7 @@ fn resource_set(list: ShootField<'_>) -> HashSet<&str> {
 /// What every check receives.
 pub(super) struct ValidationContext<'a, 'p> {
     pub request: ValidationRequest<'a>,
-    pub profile: Option<&'a Offer<'p>>,
+    pub profile: Option<&'a ProfileCatalog<'p>>,
     pub collector: &'a ViolationCollector<'a>,
     pub new: ShootSections<'a>,
     pub old: Option<ShootSections<'a>>,
@@ -191,7 +191,7 @@ pub(super) type ShootCheck = fn(&ValidationContext<'_, '_>);
 impl<'a, 'p> ValidationContext<'a, 'p> {
     pub fn new(
         request: ValidationRequest<'a>,
-        profile: Option<&'a Offer<'p>>,
+        profile: Option<&'a ProfileCatalog<'p>>,
         collector: &'a ViolationCollector<'a>,
     ) -> Self {
         let sections = |revision: ShootRevision<'a>, is_old| {

@@ -9,8 +9,8 @@ use super::version::VersionGuard;
 use super::violation::Remedy;
 use super::violation::ViolationKind::{Disallowed, Malformed, UnknownFeature};
 use crate::base::config::NEWEST_MINOR;
-use crate::base::model::near::near;
-use crate::base::yaml::Value;
+use crate::base::model::spelling::near;
+use crate::base::yaml::NodeValue;
 
 /// Suggestions are costly, so a Shoot with more errors than this gets no further ones.
 const MAX_SUGGESTIONS: usize = 100;
@@ -135,12 +135,14 @@ pub(super) fn validate_admission_plugins(plugins: ShootField<'_>, version: Versi
 
 /// Only types are checked. The server ignores unknown fields here.
 fn is_pod_security_configuration(config: ShootField<'_>) -> bool {
-    let is_string =
-        |field: ShootField<'_>| matches!(field.read().value(), Value::Null | Value::String(_));
-    let is_map =
-        |field: ShootField<'_>| matches!(field.read().value(), Value::Null | Value::Mapping);
+    let is_string = |field: ShootField<'_>| {
+        matches!(field.read().value(), NodeValue::Null | NodeValue::String(_))
+    };
+    let is_map = |field: ShootField<'_>| {
+        matches!(field.read().value(), NodeValue::Null | NodeValue::Mapping)
+    };
     let is_string_list = |field: ShootField<'_>| {
-        matches!(field.read().value(), Value::Null | Value::Sequence)
+        matches!(field.read().value(), NodeValue::Null | NodeValue::Sequence)
             && field.items().all(is_string)
     };
     let version = config

@@ -13,9 +13,9 @@ use serde_json::Value as Json;
 use super::violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Cursor;
-use crate::base::model::near;
 use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::yaml::{NodeId, Value};
+use crate::base::model::spelling;
+use crate::base::yaml::{NodeId, NodeValue};
 
 /// Identifies the values of a manifest that could not be read.
 pub trait UnknownValues {
@@ -238,10 +238,10 @@ impl<'a> ShootField<'a> {
     /// Whether the field is unset, `""`, `[]` or `{}`.
     pub fn is_empty(&self) -> bool {
         match self.read().value() {
-            Value::Null => true,
-            Value::String(text) => text.is_empty(),
-            Value::Sequence => self.items().len() == 0,
-            Value::Mapping => self.entries().next().is_none(),
+            NodeValue::Null => true,
+            NodeValue::String(text) => text.is_empty(),
+            NodeValue::Sequence => self.items().len() == 0,
+            NodeValue::Mapping => self.entries().next().is_none(),
             _ => false,
         }
     }
@@ -259,11 +259,11 @@ impl<'a> ShootField<'a> {
     }
 
     pub fn is_true(&self) -> bool {
-        self.read().value() == Value::Bool(true)
+        self.read().value() == NodeValue::Bool(true)
     }
 
     pub fn is_false(&self) -> bool {
-        self.read().value() == Value::Bool(false)
+        self.read().value() == NodeValue::Bool(false)
     }
 
     pub fn to_json(self) -> Json {
@@ -281,8 +281,8 @@ impl<'a> ShootField<'a> {
     /// Compares decoded values, in which an omitted field equals its zero value.
     pub fn differs(&self, other: ShootField<'_>) -> bool {
         match (self.read().value(), other.read().value()) {
-            (Value::Null, Value::Null) => false,
-            (Value::String(left), Value::String(right)) => left != right,
+            (NodeValue::Null, NodeValue::Null) => false,
+            (NodeValue::String(left), NodeValue::String(right)) => left != right,
             _ => without_zero_values(self.to_json()) != without_zero_values(other.to_json()),
         }
     }
@@ -340,7 +340,10 @@ impl<'a> ShootField<'a> {
             collector.phase_failed.set(true);
             collector.phase.get()
         };
-        let is_collection = matches!(self.cursor.value(), Value::Mapping | Value::Sequence);
+        let is_collection = matches!(
+            self.cursor.value(),
+            NodeValue::Mapping | NodeValue::Sequence
+        );
         collector.violations.borrow_mut().push(Violation {
             kind,
             phase,
@@ -408,7 +411,10 @@ impl<'a> ShootField<'a> {
         }
         self.unsupported(format!("does not support the value `{text}`"))
             .help(format!("supported values: {}", supported.join(", ")))
-            .remedy(near::only(text, supported.iter().copied()).map(Remedy::ReplaceValue))
+            .remedy(
+                spelling::unique_closest_match(text, supported.iter().copied())
+                    .map(Remedy::ReplaceValue),
+            )
     }
 
     /// Reports the field as changed from `old`.

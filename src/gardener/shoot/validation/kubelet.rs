@@ -106,7 +106,7 @@ pub(super) fn validate_pool_kubelets(context: &ValidationContext<'_, '_>) {
                 ..version
             };
             context.collector.report_under(inherited, own, || {
-                validate_kubelet(inherited, version, true)
+                validate_kubelet(inherited, version, true);
             });
         }
     }

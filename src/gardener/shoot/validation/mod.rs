@@ -32,7 +32,7 @@ mod violation;
 
 use std::collections::HashSet;
 
-use crate::gardener::shoot::offer::Offer;
+use crate::gardener::shoot::catalog::ProfileCatalog;
 use context::ValidationContext;
 use field::ViolationCollector;
 
@@ -56,7 +56,7 @@ pub struct ValidationOutcome {
 #[must_use]
 pub fn validate_shoot(
     request: ValidationRequest<'_>,
-    profile: Option<&Offer<'_>>,
+    profile: Option<&ProfileCatalog<'_>>,
 ) -> ValidationOutcome {
     let collector =
         ViolationCollector::new([request.new.unknown, request.old.and_then(|old| old.unknown)]);

@@ -8,8 +8,8 @@ use super::context::ValidationContext;
 use super::field::{ShootField, ViolationHandle};
 use super::violation::ViolationKind::{Conflict, Operation};
 use crate::base::finding::ErrorType::{Duplicate, Invalid, NotSupported, Required};
-use crate::base::model::near::near;
 use crate::base::model::shoot::Worker;
+use crate::base::model::spelling::near;
 use OperationAction::{
     Complete, DeferredStart, Exclusive, Rollout, RotationRollout, Simple, Start,
 };

@@ -164,7 +164,7 @@ pub(super) fn validate_self_hosted_update(context: &ValidationContext<'_, '_>) {
             .and_then(|(old, _)| old.find("controlPlane.backup"))
         {
             Some(previous) if backup.is_set() => {
-                backup.require_unchanged(previous, &["provider", "region"])
+                backup.require_unchanged(previous, &["provider", "region"]);
             }
             Some(previous) => {
                 backup.immutable(previous);

@@ -86,9 +86,9 @@ impl CheckRow {
         let mut descend = |field: ShootField<'a>| {
             parent.collector.isolate(|| {
                 if rest.is_empty() {
-                    check(field)
+                    check(field);
                 } else {
-                    self.visit(field, rest, check)
+                    self.visit(field, rest, check);
                 }
             });
         };

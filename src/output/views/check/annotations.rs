@@ -4,18 +4,18 @@ use super::{CheckFinding, CheckReport, FindingCategory};
 use crate::base::finding::{Finding, Severity};
 use crate::base::ordering::Order as _;
 use crate::base::source::{Place, Sources, Span};
-use crate::check::lint::Outcome;
+use crate::check::lint::LintOutcome;
 
 impl CheckReport {
     /// Returns the findings. Exactly those that fail the check are errors.
-    pub fn annotations(&self, sources: &Sources) -> Outcome {
-        let mut outcome = Outcome {
+    pub fn annotations(&self, sources: &Sources) -> LintOutcome {
+        let mut outcome = LintOutcome {
             findings: self
                 .findings
                 .iter()
                 .map(|finding| finding.annotation(sources))
                 .collect(),
-            ..Outcome::default()
+            ..LintOutcome::default()
         };
         outcome.findings.order_by_key(|finding| finding.place);
         outcome.files = outcome

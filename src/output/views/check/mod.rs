@@ -14,9 +14,9 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::ops::check::LintComparison;
 use crate::ops::check::policy::{LandscapePolicy, RiskDecision};
-use crate::ops::diff::{Diff, State, Verdict};
+use crate::ops::diff::{ChangeState, ChangeVerdict, Diff};
 use crate::output::views::diff::{
-    self, ChangeMatrix, ChangeReport, End, ReportEntry, ReportSection, View,
+    self, ChangeMatrix, ChangeReport, DiffOutcome, DiffView, ReportEntry, ReportSection,
 };
 
 pub(crate) use json::CheckJson;
@@ -86,18 +86,19 @@ impl CheckReport {
         policy: LandscapePolicy<'_>,
         sources: &Sources,
     ) -> serde_json::Result<()> {
-        let end = if diff.verdict() == Verdict::Refused {
-            End::Denied
+        let end = if diff.verdict() == ChangeVerdict::Refused {
+            DiffOutcome::Denied
         } else {
-            End::Fine
+            DiffOutcome::Fine
         };
-        let (mut report, comparison) = View::with(diff, &BTreeSet::new(), end, sources, |view| {
-            (
-                self.apply_policy(view, policy),
-                self.has_json
-                    .then(|| serde_json::to_value(diff::json(view))),
-            )
-        });
+        let (mut report, comparison) =
+            DiffView::with(diff, &BTreeSet::new(), end, sources, |view| {
+                (
+                    self.apply_policy(view, policy),
+                    self.has_json
+                        .then(|| serde_json::to_value(diff::json(view))),
+                )
+            });
         for finding in &diff.refused {
             self.push(FindingCategory::Error, None, finding.clone(), policy);
         }
@@ -155,7 +156,7 @@ impl CheckReport {
         self.changed_objects += diff
             .objects
             .iter()
-            .filter(|object| object.state != State::Same)
+            .filter(|object| object.state != ChangeState::Same)
             .count();
         self.unlisted_findings += lint.unlisted;
         self.landscapes.push(json::LandscapeJson {
@@ -166,7 +167,7 @@ impl CheckReport {
         Ok(())
     }
 
-    fn apply_policy(&mut self, view: View<'_>, policy: LandscapePolicy<'_>) -> ChangeReport {
+    fn apply_policy(&mut self, view: DiffView<'_>, policy: LandscapePolicy<'_>) -> ChangeReport {
         for object in view
             .objects
             .iter()

@@ -1,8 +1,8 @@
 //! The verdict and the totals of `cpcap check`.
 
 use super::{CheckReport, FindingCategory};
-use crate::analysis::messages::{and, count};
-use crate::output::views::diff::{ChangeReport, ReportEntry, ReportSection, Status};
+use crate::analysis::messages::{join_with_and, pluralize};
+use crate::output::views::diff::{ChangeReport, ReportEntry, ReportSection, ReportStatus};
 
 impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
@@ -38,15 +38,15 @@ impl CheckReport {
             .count()
     }
 
-    fn verdict(&self) -> (Status, String) {
+    fn verdict(&self) -> (ReportStatus, String) {
         let describe = |categories: &[(FindingCategory, &str, &str)]| {
             let present = categories
                 .iter()
                 .filter(|(category, ..)| self.count(*category) > 0);
             let parts: Vec<String> = present
-                .map(|(category, noun, rest)| count(self.count(*category), noun) + *rest)
+                .map(|(category, noun, rest)| pluralize(self.count(*category), noun) + *rest)
                 .collect();
-            (!parts.is_empty()).then(|| and(&parts))
+            (!parts.is_empty()).then(|| join_with_and(&parts))
         };
         let failures = describe(&[
             (FindingCategory::Error, "error", ""),
@@ -62,14 +62,14 @@ impl CheckReport {
             (FindingCategory::Policy, "policy change", ""),
         ]);
         match (failures, caveats) {
-            (Some(failures), _) => (Status::Failed, format!("Failed: {failures}")),
-            (None, Some(caveats)) => (Status::Risky, format!("Passed with {caveats}")),
+            (Some(failures), _) => (ReportStatus::Failed, format!("Failed: {failures}")),
+            (None, Some(caveats)) => (ReportStatus::Risky, format!("Passed with {caveats}")),
             (None, None) if self.changed_objects == 0 => (
-                Status::Passed,
+                ReportStatus::Passed,
                 "Passed: no Gardener object changed".to_owned(),
             ),
             (None, None) => (
-                Status::Passed,
+                ReportStatus::Passed,
                 "Passed: no new errors, and no Shoot in the input is at risk".to_owned(),
             ),
         }
@@ -86,15 +86,15 @@ impl CheckReport {
             .iter()
             .filter_map(|landscape| landscape.name.clone())
             .collect();
-        let mut line = format!("{} checked", count(objects, "object"));
+        let mut line = format!("{} checked", pluralize(objects, "object"));
         if !names.is_empty() {
-            line += &format!(" in {}", and(&names));
+            line += &format!(" in {}", join_with_and(&names));
         }
         line += &format!("; {} changed since {}", self.changed_objects, self.base);
         if self.unlisted_findings > 0 {
             line += &format!(
                 "; `cpcap lint` shows {}",
-                count(self.unlisted_findings, "other finding")
+                pluralize(self.unlisted_findings, "other finding")
             );
         }
         line

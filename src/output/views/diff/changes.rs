@@ -2,22 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::impact::Kind;
+use crate::analysis::impact::ImpactKind;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::ops::diff::{Diff, Verdict};
-use crate::output::views::diff::{End, Findings, View};
+use crate::ops::diff::{ChangeVerdict, Diff};
+use crate::output::views::diff::{DiffFindings, DiffOutcome, DiffView};
 
-/// Owns the lists that a [`View`] borrows.
+/// Owns the lists that a [`DiffView`] borrows.
 #[derive(Debug)]
-pub struct Changes<'a> {
+pub struct EditEffects<'a> {
     diff: &'a Diff<'a>,
     sources: &'a Sources,
     findings: [Vec<&'a Finding>; 4],
-    denied: BTreeSet<Kind>,
+    denied: BTreeSet<ImpactKind>,
 }
 
-impl<'a> Changes<'a> {
+impl<'a> EditEffects<'a> {
     #[must_use]
     pub fn new(diff: &'a Diff<'a>, sources: &'a Sources) -> Self {
         Self {
@@ -34,12 +34,12 @@ impl<'a> Changes<'a> {
         }
     }
 
-    pub(crate) fn view(&'a self) -> View<'a> {
+    pub(crate) fn view(&'a self) -> DiffView<'a> {
         let [unreadable, refused, unchecked, notes] = &self.findings;
         let verdict = self.diff.verdict();
-        View {
+        DiffView {
             objects: &self.diff.objects,
-            findings: Findings {
+            findings: DiffFindings {
                 unreadable,
                 refused,
                 unchecked,
@@ -48,10 +48,10 @@ impl<'a> Changes<'a> {
             },
             denied: &self.denied,
             verdict,
-            end: if verdict == Verdict::Refused {
-                End::Denied
+            end: if verdict == ChangeVerdict::Refused {
+                DiffOutcome::Denied
             } else {
-                End::Fine
+                DiffOutcome::Fine
             },
             sources: self.sources,
         }

@@ -7,7 +7,7 @@ use crate::base::source::Sources;
 
 /// The overall result, best first. Only `Passed` is shown in green.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Status {
+pub(crate) enum ReportStatus {
     Passed,
     Risky,
     Unknown,
@@ -16,7 +16,7 @@ pub(crate) enum Status {
     Failed,
 }
 
-impl Status {
+impl ReportStatus {
     pub fn symbol(self) -> &'static str {
         match self {
             Self::Passed => "✓",

@@ -3,14 +3,17 @@
 use super::messages::{
     abbreviate, artifact_transition, name_list, remaining_references, transition,
 };
-use crate::analysis::impact::{Cause, Entry, Impact, Kind, List, PoolUse, Refusal, Stuck, What};
-use crate::analysis::messages::artifacts::{means, reason};
-use crate::analysis::messages::maintenance::no_way;
-use crate::analysis::messages::{self, Names, count, day};
-use crate::base::model::object::{ObjectKind, qualified};
+use crate::analysis::impact::{
+    AffectedPool, Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
+    MissingUpgradePath, RejectionScope,
+};
+use crate::analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
+use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
+use crate::analysis::messages::{self, QuoteStyle, format_date, pluralize};
+use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::ops::diff::{ChangedObject, State};
+use crate::ops::diff::{ChangeState, ChangedObject};
 use crate::ops::risk::{Risk, RiskKind};
 
 /// An impact with the context that is needed to describe it.
@@ -36,10 +39,14 @@ impl ImpactDescription<'_> {
             .or(impact.before.as_deref())
             .unwrap_or_default();
         let change = match (&impact.what, impact.list()) {
-            (What::Added, _) => return format!("added worker pool {pool}: {value}"),
-            (What::Removed, _) => return format!("removed worker pool {pool}: {value}"),
-            (What::Changed, Some(List::Zone)) => format!("zones: {}", self.values()),
-            (What::Changed, Some(list)) => format!("{}: {}", entry_noun(list), self.values()),
+            (ImpactDetail::Added, _) => return format!("added worker pool {pool}: {value}"),
+            (ImpactDetail::Removed, _) => return format!("removed worker pool {pool}: {value}"),
+            (ImpactDetail::Changed, Some(ImpactEntryKind::Zone)) => {
+                format!("zones: {}", self.values())
+            }
+            (ImpactDetail::Changed, Some(list)) => {
+                format!("{}: {}", entry_noun(list), self.values())
+            }
             _ => self.change(),
         };
         if pool.is_empty() {
@@ -71,47 +78,53 @@ impl ImpactDescription<'_> {
         let (entry, values) = (self.entry(), self.values());
         let (machines, images) = (self.machine_types(), self.images());
         match &impact.what {
-            What::Removed if impact.entry.is_none() => {
+            ImpactDetail::Removed if impact.entry.is_none() => {
                 format!(
                     "the profile is removed, but {}",
                     remaining_references(&self.object.lost, self.expand)
                 )
             }
-            What::Removed if impact.pools.is_empty() => format!("removed {entry}"),
-            What::Removed | What::Impossible { gone: true, .. } => {
+            ImpactDetail::Removed if impact.pools.is_empty() => format!("removed {entry}"),
+            ImpactDetail::Removed | ImpactDetail::Impossible { gone: true, .. } => {
                 format!("{entry} is removed but still in use")
             }
-            What::Impossible { .. } => self.restriction(),
-            What::Incompatible => format!("no longer compatible: {machines} with {images}"),
-            What::Compatible => format!("now compatible: {machines} with {images}"),
-            What::Flavor => format!(
+            ImpactDetail::Impossible { .. } => self.restriction(),
+            ImpactDetail::Incompatible => format!("no longer compatible: {machines} with {images}"),
+            ImpactDetail::Compatible => format!("now compatible: {machines} with {images}"),
+            ImpactDetail::Flavor => format!(
                 "flavor changes for {machines} with {images}: {}",
                 self.flavor_difference()
             ),
-            What::Artifact(_) => format!("provider image changes for {}", self.artifact_changes()),
-            What::NoArtifact(..) => {
+            ImpactDetail::Artifact(_) => {
+                format!("provider image changes for {}", self.artifact_changes())
+            }
+            ImpactDetail::NoArtifact(..) => {
                 format!("provider image is missing for {}", self.artifact_changes())
             }
-            What::Default => match impact.images.first() {
+            ImpactDetail::Default => match impact.images.first() {
                 Some((image, _)) => format!("default {image} version for {machines}: {values}"),
                 None => format!("default image for {machines}: {values}"),
             },
-            What::Stuck(stuck) => self.upgrade_path(stuck),
-            What::Maintenance(_) => self.maintenance(),
-            What::Vocabulary if impact.causes == [Cause::ReorderedVocabulary] => {
+            ImpactDetail::Stuck(stuck) => self.upgrade_path(stuck),
+            ImpactDetail::Maintenance(_) => self.maintenance(),
+            ImpactDetail::Vocabulary if impact.causes == [ImpactCause::ReorderedVocabulary] => {
                 format!("`machineCapabilities` reordered: {values}")
             }
-            What::Format | What::Vocabulary => format!("`machineCapabilities`: {values}"),
-            What::Added => match &impact.after {
+            ImpactDetail::Format | ImpactDetail::Vocabulary => {
+                format!("`machineCapabilities`: {values}")
+            }
+            ImpactDetail::Added => match &impact.after {
                 Some(stages) => format!("added {entry} as {}", lifecycle(stages)),
                 None => format!("added {entry}"),
             },
-            What::Changed if impact.list() == Some(List::Zone) => {
+            ImpactDetail::Changed if impact.list() == Some(ImpactEntryKind::Zone) => {
                 format!("{} in {entry}: {values}", self.types())
             }
-            What::Changed => format!("{entry}: {values}"),
-            What::Classification => match self.risk.map(|risk| risk.date) {
-                Some(Some(date)) => format!("forced upgrade of {entry} after {}", day(date)),
+            ImpactDetail::Changed => format!("{entry}: {values}"),
+            ImpactDetail::Classification => match self.risk.map(|risk| risk.date) {
+                Some(Some(date)) => {
+                    format!("forced upgrade of {entry} after {}", format_date(date))
+                }
                 Some(None) => format!("forced upgrade of {entry} in the next maintenance window"),
                 None => format!("{entry}: {}", self.lifecycles()),
             },
@@ -123,10 +136,10 @@ impl ImpactDescription<'_> {
         let (impact, entry) = (self.impact, self.entry());
         let pair = format!("{} with {}", self.machine_types(), self.images());
         match (impact.before.as_deref(), &impact.after) {
-            _ if impact.refusal() == Some(Refusal::Change) => {
+            _ if impact.refusal() == Some(RejectionScope::Change) => {
                 format!("{pair} is rejected (see the errors)")
             }
-            _ if impact.causes.first() == Some(&Cause::UnavailableInZone) => {
+            _ if impact.causes.first() == Some(&ImpactCause::UnavailableInZone) => {
                 format!("no longer available in {entry}: {}", self.types())
             }
             (Some(before), None) => format!("{entry} no longer {before}"),
@@ -172,7 +185,7 @@ impl ImpactDescription<'_> {
         text
     }
 
-    fn upgrade_path(&self, stuck: &Stuck<'_>) -> String {
+    fn upgrade_path(&self, stuck: &MissingUpgradePath<'_>) -> String {
         let mut subject = self.entry();
         if !self.impact.machine_types.is_empty() {
             subject += &format!(" on {}", self.machine_types());
@@ -189,7 +202,7 @@ impl ImpactDescription<'_> {
         let expiry = |date: &str| {
             Time::parse(date).map_or_else(
                 |_| "already expired".to_owned(),
-                |date| format!("expires {}", day(date)),
+                |date| format!("expires {}", format_date(date)),
             )
         };
         match (self.impact.before.as_deref(), self.impact.after.as_deref()) {
@@ -208,7 +221,7 @@ impl ImpactDescription<'_> {
     /// Returns `m5.large with gardenlinux 1877.2.0 in eu, us: ami-1 → ami-2 (eu), ami-3 → ami-4 (us)`.
     fn artifact_changes(&self) -> String {
         let impact = self.impact;
-        let groups = messages::alike(impact.moves().iter().map(|moved| {
+        let groups = messages::group_by_key(impact.moves().iter().map(|moved| {
             (
                 (moved.image, moved.before.as_deref(), moved.after.as_deref()),
                 moved.region,
@@ -254,21 +267,23 @@ impl ImpactDescription<'_> {
     fn effect(&self) -> Option<String> {
         let impact = self.impact;
         if let Some(missing) = impact.missing() {
-            return Some(means(missing.webhook));
+            return Some(describe_consequence(missing.webhook));
         }
         let effect = match (impact.kind(), impact.refusal()) {
-            (Kind::Format, _) => return Some(self.format_effect()),
-            (Kind::Vocabulary, _) => return self.capability_effect(),
+            (ImpactKind::Format, _) => return Some(self.format_effect()),
+            (ImpactKind::Vocabulary, _) => return self.capability_effect(),
             _ if impact.fails_updates() => {
                 "every update of these Shoots fails with an internal error until the pool is changed"
             }
-            (_, Some(Refusal::NewPools)) => {
+            (_, Some(RejectionScope::NewPools)) => {
                 "existing worker pools are kept, but creating such a pool or switching to it is rejected"
             }
-            (_, Some(Refusal::EveryUpdate)) if impact.list() == Some(List::Setting) => {
+            (_, Some(RejectionScope::EveryUpdate))
+                if impact.list() == Some(ImpactEntryKind::Setting) =>
+            {
                 "every update of these Shoots is rejected"
             }
-            (_, Some(Refusal::EveryUpdate)) => {
+            (_, Some(RejectionScope::EveryUpdate)) => {
                 "every update of these Shoots is rejected until the pool is changed"
             }
             _ => return None,
@@ -277,20 +292,20 @@ impl ImpactDescription<'_> {
     }
 
     fn format_effect(&self) -> String {
-        if self.impact.causes.contains(&Cause::BackToLegacy) {
+        if self.impact.causes.contains(&ImpactCause::BackToLegacy) {
             return "the API server silently drops all flavors and capabilities".to_owned();
         }
-        let conversion = if self.object.state == State::Same {
+        let conversion = if self.object.state == ChangeState::Same {
             "the parent is migrated to capabilities"
         } else if self.object.lacks_flavors {
             "the API server converts the stored profile, but creating it from this manifest fails \
              because flavors are missing"
         } else {
-            "the API server converts the stored profile, and creating it from this manifest also works"
+            "the API server converts the stored profile; the manifest is also valid as a new profile"
         };
         let impacts = self.object.impacts.iter();
         match impacts
-            .filter(|impact| impact.causes.contains(&Cause::FirstMigration))
+            .filter(|impact| impact.causes.contains(&ImpactCause::FirstMigration))
             .count()
         {
             1 => format!("{conversion}; compatibility and known provider images are unchanged"),
@@ -302,7 +317,7 @@ impl ImpactDescription<'_> {
         let mut entries = vec![self.machine_types(), self.images()];
         entries.retain(|names| !names.is_empty());
         match (
-            self.impact.causes == [Cause::ReorderedVocabulary],
+            self.impact.causes == [ImpactCause::ReorderedVocabulary],
             entries.is_empty(),
         ) {
             (true, true) => {
@@ -324,22 +339,27 @@ impl ImpactDescription<'_> {
     fn cause(&self) -> Option<String> {
         let impact = self.impact;
         if let Some(missing) = impact.missing() {
-            return Some(reason(&missing.why));
+            return Some(describe_lookup_failure(&missing.why));
         }
         let cause = *impact.causes.first()?;
-        let is_list_edit = matches!(cause, Cause::ChangedLists | Cause::ChangedParent);
+        let is_list_edit = matches!(
+            cause,
+            ImpactCause::ChangedLists | ImpactCause::ChangedParent
+        );
         match &impact.what {
-            What::Stuck(stuck) if impact.after.is_some() => Some(no_way(stuck.fault, Names::Plain)),
-            What::Classification => self.risk.map(|_| self.lifecycles()),
-            What::Maintenance(_) if impact.list() == Some(List::MachineType) => {
+            ImpactDetail::Stuck(stuck) if impact.after.is_some() => Some(
+                describe_missing_upgrade_path(stuck.fault, QuoteStyle::Plain),
+            ),
+            ImpactDetail::Classification => self.risk.map(|_| self.lifecycles()),
+            ImpactDetail::Maintenance(_) if impact.list() == Some(ImpactEntryKind::MachineType) => {
                 Some("the machine type is no longer in the profile".to_owned())
             }
-            What::Added
-            | What::Removed
-            | What::Changed
-            | What::Format
-            | What::Vocabulary
-            | What::Impossible { gone: true, .. } => None,
+            ImpactDetail::Added
+            | ImpactDetail::Removed
+            | ImpactDetail::Changed
+            | ImpactDetail::Format
+            | ImpactDetail::Vocabulary
+            | ImpactDetail::Impossible { gone: true, .. } => None,
             _ if is_list_edit && self.risk.is_none() => None,
             _ => describe_cause(cause).map(str::to_owned),
         }
@@ -350,13 +370,13 @@ impl ImpactDescription<'_> {
         if pools.is_empty() || self.is_shoot_change() || self.object.is_removed_in_use() {
             return None;
         }
-        let duplicates = messages::of_several_texts(
+        let duplicates = messages::names_in_several_files(
             pools
                 .iter()
                 .map(|pool| ((pool.namespace, pool.shoot), pool.at.file)),
         );
         let names = pools.iter().map(|pool| {
-            let name = qualified(pool.namespace, pool.shoot);
+            let name = qualified_name(pool.namespace, pool.shoot);
             let file = sources.get(pool.at.file).name();
             match (
                 duplicates.contains(&(pool.namespace, pool.shoot)),
@@ -423,7 +443,11 @@ impl ImpactDescription<'_> {
         let names = images
             .iter()
             .map(|(image, version)| format!("{image} {version}").trim_end().to_owned());
-        abbreviate(names, &count(images.len(), "image version"), self.expand)
+        abbreviate(
+            names,
+            &pluralize(images.len(), "image version"),
+            self.expand,
+        )
     }
 
     fn in_regions(&self) -> String {
@@ -443,76 +467,80 @@ fn lifecycle(stages: &str) -> String {
 }
 
 /// Returns `3 worker pools and 2 Shoots`. A use without a pool name refers to the whole Shoot.
-fn count_pools(pools: &[PoolUse<'_>]) -> String {
+fn count_pools(pools: &[AffectedPool<'_>]) -> String {
     let shoots = pools.iter().filter(|pool| pool.pool.is_empty()).count();
     match (pools.len() - shoots, shoots) {
-        (0, shoots) => count(shoots, "Shoot"),
-        (pools, 0) => count(pools, "worker pool"),
+        (0, shoots) => pluralize(shoots, "Shoot"),
+        (pools, 0) => pluralize(pools, "worker pool"),
         (pools, shoots) => format!(
             "{} and {}",
-            count(pools, "worker pool"),
-            count(shoots, "Shoot")
+            pluralize(pools, "worker pool"),
+            pluralize(shoots, "Shoot")
         ),
     }
 }
 
-fn describe_entry(entry: &Entry<'_>) -> String {
+fn describe_entry(entry: &ImpactEntry<'_>) -> String {
     let noun = entry_noun(entry.list);
     match (entry.list, entry.of, &*entry.name) {
         (_, "", "") => format!("{noun} without a readable name"),
         (_, parent, "") => format!("{noun} of {parent} without a readable name"),
-        (List::Zone | List::AccessRestriction, region, name) => {
+        (ImpactEntryKind::Zone | ImpactEntryKind::AccessRestriction, region, name) => {
             format!("{noun} {name} of region {region}")
         }
         _ => format!("{noun} {entry}"),
     }
 }
 
-fn entry_noun(list: List) -> &'static str {
+fn entry_noun(list: ImpactEntryKind) -> &'static str {
     match list {
-        List::KubernetesVersion => "Kubernetes version",
-        List::MachineImage => "machine image",
-        List::ImageVersion => "image version",
-        List::MachineType => "machine type",
-        List::VolumeType => "volume type",
-        List::Region => "region",
-        List::Zone => "zone",
-        List::Limit => "limit",
-        List::Capability => "capability",
-        List::WorkerPool => "worker pool",
-        List::Profile => "profile",
-        List::Architecture => "architecture",
-        List::AutoUpdate => "automatic updates",
-        List::Volume => "volume size",
-        List::AccessRestriction => "access restriction",
-        List::Setting => "setting",
+        ImpactEntryKind::KubernetesVersion => "Kubernetes version",
+        ImpactEntryKind::MachineImage => "machine image",
+        ImpactEntryKind::ImageVersion => "image version",
+        ImpactEntryKind::MachineType => "machine type",
+        ImpactEntryKind::VolumeType => "volume type",
+        ImpactEntryKind::Region => "region",
+        ImpactEntryKind::Zone => "zone",
+        ImpactEntryKind::Limit => "limit",
+        ImpactEntryKind::Capability => "capability",
+        ImpactEntryKind::WorkerPool => "worker pool",
+        ImpactEntryKind::Profile => "profile",
+        ImpactEntryKind::Architecture => "architecture",
+        ImpactEntryKind::AutoUpdate => "automatic updates",
+        ImpactEntryKind::Volume => "volume size",
+        ImpactEntryKind::AccessRestriction => "access restriction",
+        ImpactEntryKind::Setting => "setting",
     }
 }
 
 /// Returns `None` for causes that the main line already states.
-fn describe_cause(cause: Cause) -> Option<&'static str> {
+fn describe_cause(cause: ImpactCause) -> Option<&'static str> {
     Some(match cause {
-        Cause::FirstMigration => "the profile is migrated to capabilities",
-        Cause::BackToLegacy => "`machineCapabilities` was removed",
-        Cause::ReorderedVocabulary => "`machineCapabilities` was reordered",
-        Cause::RemovedValue => "values were removed from `machineCapabilities`",
-        Cause::AddedValue => "values were added to `machineCapabilities`",
-        Cause::ChangedFlavors => "the image version's flavors or architectures changed",
-        Cause::ChangedMachineType => "the machine type's capabilities or architecture changed",
-        Cause::ChangedProviderPart => "the image mapping in `providerConfig` changed",
-        Cause::ChangedParent => "entries of the parent profile were added or removed",
-        Cause::KubeletConstraint => "`kubeletVersionConstraint` changed",
-        Cause::ReservedResources => "`kubeReserved` would use all of the machine's resources",
-        Cause::ChangedLists => "profile entries were added, removed or reordered",
-        Cause::ChangedDates => "a classification or expiration date changed",
-        Cause::ChangedStrategy => "the image's `updateStrategy` changed",
-        Cause::ChangedConditions => "the version's CRI, kubelet or in-place update support changed",
-        Cause::ChangedProfile => "the Shoot's profile changed",
-        Cause::NotUsable
-        | Cause::RemovedZone
-        | Cause::UnavailableInZone
-        | Cause::MinimumVolumeSize
-        | Cause::ChangedEntry
-        | Cause::ChangedShoot => return None,
+        ImpactCause::FirstMigration => "the profile is migrated to capabilities",
+        ImpactCause::BackToLegacy => "`machineCapabilities` was removed",
+        ImpactCause::ReorderedVocabulary => "`machineCapabilities` was reordered",
+        ImpactCause::RemovedValue => "values were removed from `machineCapabilities`",
+        ImpactCause::AddedValue => "values were added to `machineCapabilities`",
+        ImpactCause::ChangedFlavors => "the image version's flavors or architectures changed",
+        ImpactCause::ChangedMachineType => {
+            "the machine type's capabilities or architecture changed"
+        }
+        ImpactCause::ChangedProviderPart => "the image mapping in `providerConfig` changed",
+        ImpactCause::ChangedParent => "entries of the parent profile were added or removed",
+        ImpactCause::KubeletConstraint => "`kubeletVersionConstraint` changed",
+        ImpactCause::ReservedResources => "`kubeReserved` would use all of the machine's resources",
+        ImpactCause::ChangedLists => "profile entries were added, removed or reordered",
+        ImpactCause::ChangedDates => "a classification or expiration date changed",
+        ImpactCause::ChangedStrategy => "the image's `updateStrategy` changed",
+        ImpactCause::ChangedConditions => {
+            "the version's CRI, kubelet or in-place update support changed"
+        }
+        ImpactCause::ChangedProfile => "the Shoot's profile changed",
+        ImpactCause::NotUsable
+        | ImpactCause::RemovedZone
+        | ImpactCause::UnavailableInZone
+        | ImpactCause::MinimumVolumeSize
+        | ImpactCause::ChangedEntry
+        | ImpactCause::ChangedShoot => return None,
     })
 }

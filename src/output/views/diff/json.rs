@@ -6,17 +6,17 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::impact::{Cause, Impact, Kind, List, Refusal};
-use crate::analysis::landscape::Item;
+use crate::analysis::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope};
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::codes::codes;
 use crate::base::finding::{Finding, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Sources};
-use crate::gardener::maintenance::Fault;
+use crate::gardener::maintenance::UpdateFailure;
 use crate::gardener::provider::lookup::NoArtifact;
-use crate::ops::diff::{ChangedObject, Open, State, Verdict, Why};
+use crate::ops::diff::{ChangeState, ChangeVerdict, ChangedObject, OpenQuestion, OpenReason};
 use crate::ops::risk::{Risk, RiskKind};
-use crate::output::views::diff::{End, View, messages};
+use crate::output::views::diff::{DiffOutcome, DiffView, messages};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -33,8 +33,8 @@ pub struct DiffReport<'a> {
     /// `accepted`: all offline checks pass. `refused`: the API server would reject the change, or
     /// the change deletes a profile in use or blocks Shoot updates. `notKnown`: see `unreadable`,
     /// `unchecked` and `notKnown`.
-    #[schemars(with = "String", extend("enum" = Verdict::CODES))]
-    verdict: Verdict,
+    #[schemars(with = "String", extend("enum" = ChangeVerdict::CODES))]
+    verdict: ChangeVerdict,
     /// Other reasons why the verdict is unknown.
     not_known: Vec<NotKnown<'a>>,
     /// Documents that could not be read and were not compared.
@@ -67,8 +67,8 @@ struct NotKnown<'a> {
     /// - `removedUsers`: an entry is removed together with the objects that use it.
     /// - `unnamedVersions`: Shoots without a full version may be running a removed one.
     /// - `unreadable`: a relevant value cannot be determined.
-    #[schemars(with = "String", extend("enum" = Why::CODES))]
-    reason: &'a Why,
+    #[schemars(with = "String", extend("enum" = OpenReason::CODES))]
+    reason: &'a OpenReason,
     /// The object.
     object: Name<'a>,
     /// The locations of the object, followed by those of its referrers or of the unreadable values.
@@ -154,8 +154,8 @@ struct JsonObject<'a> {
     name: Name<'a>,
     /// The type of change. `parent`: only its parent changed. `renamed`: it was compared with the
     /// only old object of its kind, which has a different name.
-    #[schemars(with = "String", extend("enum" = State::CODES))]
-    change: State,
+    #[schemars(with = "String", extend("enum" = ChangeState::CODES))]
+    change: ChangeState,
     /// The old object. Present only if `change` is `renamed`.
     #[serde(skip_serializing_if = "Option::is_none")]
     compared_with: Option<Name<'a>>,
@@ -175,8 +175,8 @@ struct JsonObject<'a> {
 #[serde(rename_all = "camelCase")]
 struct JsonImpact<'a> {
     /// The kind of impact.
-    #[schemars(with = "String", extend("enum" = Kind::CODES))]
-    kind: Kind,
+    #[schemars(with = "String", extend("enum" = ImpactKind::CODES))]
+    kind: ImpactKind,
     /// The harm to the Shoots in `pools`. Omitted if the impact harms no Shoot in the input.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>", extend("enum" = RiskKind::CODES))]
@@ -186,11 +186,11 @@ struct JsonImpact<'a> {
     risk_date: Option<String>,
     /// The causes, most likely first.
     #[schemars(with = "Vec<String>")]
-    causes: &'a [Cause],
+    causes: &'a [ImpactCause],
     /// The list that contains the affected entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
-    list: Option<List>,
+    list: Option<ImpactEntryKind>,
     /// The name of the affected entry. An image version includes its image name.
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<String>,
@@ -212,7 +212,7 @@ struct JsonImpact<'a> {
     /// For `stuck`: the reason why there is no upgrade path.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
-    fault: Option<Fault>,
+    fault: Option<UpdateFailure>,
     /// For `stuck`: only pools with in-place updates are affected.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     in_place: bool,
@@ -226,8 +226,8 @@ struct JsonImpact<'a> {
     /// `everyUpdate` (any update of the Shoot), `webhook` (any update, by the provider webhook) or
     /// `change` (this change to the Shoot; see `refused`).
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>", extend("enum" = Refusal::CODES))]
-    refuses: Option<Refusal>,
+    #[schemars(with = "Option<String>", extend("enum" = RejectionScope::CODES))]
+    refuses: Option<RejectionScope>,
     /// The reason why the provider image is missing. For `maintenance`, it refers to the target
     /// version.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -286,14 +286,14 @@ struct JsonPool<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json(view: View<'_>) -> DiffReport<'_> {
+pub fn json(view: DiffView<'_>) -> DiffReport<'_> {
     let concerned = view.count_affected();
     DiffReport {
         schema_version: SCHEMA_VERSION,
         exit_code: match view.end {
-            End::Fine => 0,
-            End::Denied => 1,
-            End::Failed | End::Unpaired => 2,
+            DiffOutcome::Fine => 0,
+            DiffOutcome::Denied => 1,
+            DiffOutcome::Failed | DiffOutcome::Unpaired => 2,
         },
         verdict: view.verdict,
         not_known: view
@@ -314,9 +314,9 @@ pub fn json(view: View<'_>) -> DiffReport<'_> {
         counts: view
             .count_by_kind()
             .into_iter()
-            .map(|(kind, number): (Kind, usize)| (kind.code(), number))
+            .map(|(kind, number): (ImpactKind, usize)| (kind.code(), number))
             .collect(),
-        denied: view.denied.iter().map(Kind::code).collect(),
+        denied: view.denied.iter().map(ImpactKind::code).collect(),
         concerned: Concerned {
             shoots: concerned.shoots,
             worker_pools: concerned.pools,
@@ -324,7 +324,7 @@ pub fn json(view: View<'_>) -> DiffReport<'_> {
     }
 }
 
-fn not_known<'v>(open: &'v Open, sources: &'v Sources) -> NotKnown<'v> {
+fn not_known<'v>(open: &'v OpenQuestion, sources: &'v Sources) -> NotKnown<'v> {
     let places = open.places.iter().chain(&open.users);
     NotKnown {
         reason: &open.why,
@@ -353,7 +353,7 @@ fn name(subject: &Subject) -> Name<'_> {
     }
 }
 
-fn name_with_file<'i>(item: &'i Item<'_>) -> Name<'i> {
+fn name_with_file<'i>(item: &'i DecodedObject<'_>) -> Name<'i> {
     Name {
         file: Some(item.source.name()),
         ..name(item.subject())
@@ -458,7 +458,7 @@ fn image_versions<'v>(impact: &'v Impact<'v>) -> Vec<ImageVersion<'v>> {
     all
 }
 
-codes!(Why {
+codes!(OpenReason {
     Self::Pairing(_) => "ambiguousPairing",
     Self::Reference => "ambiguousReference",
     Self::MissingProfiles(_) => "missingProfiles",
@@ -468,13 +468,13 @@ codes!(Why {
     Self::Unreadable(_) => "unreadable",
 });
 
-codes!(Verdict {
+codes!(ChangeVerdict {
     Self::Accepted => "accepted",
     Self::Refused => "refused",
     Self::NotKnown => "notKnown",
 });
 
-codes!(State {
+codes!(ChangeState {
     Self::Added => "added",
     Self::Removed => "removed",
     Self::Changed => "changed",

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use super::{ChangeReport, ReportEntry, ReportSection, Status, View};
+use super::{ChangeReport, DiffView, ReportEntry, ReportSection, ReportStatus};
 use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape};
 
 /// The maximum size of the comment in bytes.
@@ -12,7 +12,7 @@ const SECTION_OVERHEAD: usize = 300;
 
 /// Renders the result of a comparison as Markdown.
 #[must_use]
-pub fn markdown(view: View<'_>) -> String {
+pub fn markdown(view: DiffView<'_>) -> String {
     ChangeReport::new(view, false).markdown()
 }
 
@@ -20,9 +20,9 @@ impl ChangeReport {
     /// Renders the report within [`LIMIT`], keeping the most severe entries of each section.
     pub(crate) fn markdown(&self) -> String {
         let icon = match self.status {
-            Status::Passed => "✅",
-            Status::Risky | Status::Unknown => "⚠️",
-            Status::Incomplete | Status::Failed => "❌",
+            ReportStatus::Passed => "✅",
+            ReportStatus::Risky | ReportStatus::Unknown => "⚠️",
+            ReportStatus::Incomplete | ReportStatus::Failed => "❌",
         };
         let mut out = format!(
             "### {icon} {}\n\n**{}**\n",

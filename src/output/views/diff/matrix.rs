@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 
 use super::messages::{artifact_transition, transition};
-use crate::analysis::impact::{Impact, Kind};
-use crate::analysis::messages::{alike, image_version};
+use crate::analysis::impact::{Impact, ImpactKind};
+use crate::analysis::messages::{group_by_key, image_version};
 
 /// The combinations of machine type and image version that a change affects.
 #[derive(Clone, Debug)]
@@ -20,7 +20,7 @@ pub(crate) struct ChangeMatrix {
 /// One change for a machine type and an image version.
 #[derive(Clone, Debug)]
 pub(crate) struct CellChange {
-    pub kind: Kind,
+    pub kind: ImpactKind,
     pub label: &'static str,
     /// The old and new values, one line per region.
     pub values: Vec<String>,
@@ -67,8 +67,8 @@ impl ChangeMatrix {
                 changes.push(cells);
             }
         }
-        let by_machine = alike(machines).into_iter();
-        let groups = alike(by_machine.map(|(name, indexes)| (indexes, name.to_owned())));
+        let by_machine = group_by_key(machines).into_iter();
+        let groups = group_by_key(by_machine.map(|(name, indexes)| (indexes, name.to_owned())));
         (!groups.is_empty()).then_some(Self {
             object,
             columns,
@@ -89,21 +89,21 @@ impl ChangeMatrix {
     }
 }
 
-fn cell_label(kind: Kind) -> Option<&'static str> {
+fn cell_label(kind: ImpactKind) -> Option<&'static str> {
     match kind {
-        Kind::Impossible => Some("no longer usable"),
-        Kind::NoArtifact => Some("provider image is missing"),
-        Kind::Incompatible => Some("no longer compatible"),
-        Kind::Compatible => Some("now compatible"),
-        Kind::Flavor => Some("flavor changes"),
-        Kind::Artifact => Some("provider image changes"),
+        ImpactKind::Impossible => Some("no longer usable"),
+        ImpactKind::NoArtifact => Some("provider image is missing"),
+        ImpactKind::Incompatible => Some("no longer compatible"),
+        ImpactKind::Compatible => Some("now compatible"),
+        ImpactKind::Flavor => Some("flavor changes"),
+        ImpactKind::Artifact => Some("provider image changes"),
         _ => None,
     }
 }
 
 /// Returns the old and new values for each of `impact.images`.
 fn values_by_image(impact: &Impact<'_>) -> Vec<Vec<String>> {
-    let flavors = (impact.kind() == Kind::Flavor)
+    let flavors = (impact.kind() == ImpactKind::Flavor)
         .then(|| transition(impact.before.as_deref(), impact.after.as_deref()));
     let mut values = vec![Vec::from_iter(flavors); impact.images.len()];
     for moved in impact.moves() {

@@ -1,25 +1,25 @@
 //! Describes objects and uncertainties, and abbreviates lists of names.
 
-use crate::analysis::landscape::Item;
-use crate::analysis::messages::{self, count};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::{self, pluralize};
 use crate::base::source::{Place, Sources};
-use crate::ops::diff::{ChangedObject, Lost, Open, State, Why};
+use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, OpenQuestion, OpenReason};
 use crate::output::views::short_artifact_name;
 
 /// Longer lists of names are abbreviated.
 const MAX_NAMES: usize = 4;
 
 /// Explains why the verdict is unknown, and how to resolve that.
-pub(crate) fn uncertainty(open: &Open, sources: &Sources) -> String {
+pub(crate) fn uncertainty(open: &OpenQuestion, sources: &Sources) -> String {
     let subject = format!("{} {}", open.subject.kind(), open.subject.qualified());
     let (at, users) = (
         locations(&open.places, sources),
         locations(&open.users, sources),
     );
-    let count_users = |noun| count(open.users.len(), noun);
+    let count_users = |noun| pluralize(open.users.len(), noun);
     match &open.why {
-        Why::Pairing(rivals) => messages::rivals(rivals, sources),
-        Why::NoShoots { removed, elsewhere } => {
+        OpenReason::Pairing(rivals) => messages::describe_ambiguous_pairing(rivals, sources),
+        OpenReason::NoShoots { removed, elsewhere } => {
             let reason = if *removed {
                 "The change also removes all Shoots of this landscape; wait until they are deleted \
                  before you apply the profile"
@@ -31,12 +31,12 @@ pub(crate) fn uncertainty(open: &Open, sources: &Sources) -> String {
             };
             format!("{subject} ({at}): the removed entries may still be in use. {reason}")
         }
-        Why::RemovedUsers => format!(
+        OpenReason::RemovedUsers => format!(
             "{subject} ({at}): the removed entries are used by {} that the change also deletes \
              ({users}). Wait for the deletion to finish before you apply the profile",
             count_users("object"),
         ),
-        Why::MissingProfiles(profiles) => {
+        OpenReason::MissingProfiles(profiles) => {
             let profiles: Vec<String> = profiles
                 .iter()
                 .map(|name| format!("NamespacedCloudProfile {name}"))
@@ -48,18 +48,18 @@ pub(crate) fn uncertainty(open: &Open, sources: &Sources) -> String {
                 name_list(&profiles, "NamespacedCloudProfile", false),
             )
         }
-        Why::UnnamedVersions { versions, by_pools } => format!(
+        OpenReason::UnnamedVersions { versions, by_pools } => format!(
             "{subject}: the change removes {} ({at}), which {} without a full version may be \
              running ({users}). Specify the full version, or use Shoots exported from the cluster",
-            messages::and(versions),
+            messages::join_with_and(versions),
             count_users(if *by_pools { "worker pool" } else { "Shoot" }),
         ),
-        Why::Unreadable(values) => format!(
+        OpenReason::Unreadable(values) => format!(
             "{subject} ({at}): the result depends on {} ({users}), which cannot be determined. Fix \
              or render the file, or exclude it",
             name_list(values, "value", false),
         ),
-        Why::Reference => format!(
+        OpenReason::Reference => format!(
             "{subject} is defined at {at}, so the reference in {} is ambiguous ({users}). {}",
             count_users("object"),
             if open.is_in_one_file() {
@@ -77,7 +77,7 @@ fn locations(places: &[Place], sources: &Sources) -> String {
     if places.len() > MAX_NAMES {
         parts.push(format!("{} more", places.len() - MAX_NAMES));
     }
-    messages::and(&parts)
+    messages::join_with_and(&parts)
 }
 
 /// Returns `CloudProfile aws`, followed by the file if another object has the same name.
@@ -86,9 +86,12 @@ pub(super) fn object_title(object: &ChangedObject<'_>, sources: &Sources) -> Str
     let mut title = format!("{} {}", item.object.kind.as_str(), item.object.qualified());
     if object.has_namesake {
         let file = sources.get(item.file).name();
-        title += &format!(" ({})", messages::place(file, item.document.index));
+        title += &format!(
+            " ({})",
+            messages::format_document(file, item.document.index)
+        );
     }
-    if object.state == State::Same {
+    if object.state == ChangeState::Same {
         title += " (inherited from its parent)";
     }
     title
@@ -97,8 +100,8 @@ pub(super) fn object_title(object: &ChangedObject<'_>, sources: &Sources) -> Str
 /// Warns that applying an object under a new name does not update the old one.
 pub(super) fn renamed(
     title: &str,
-    previous: &Item<'_>,
-    referrers: &Lost<'_>,
+    previous: &DecodedObject<'_>,
+    referrers: &DanglingReferences<'_>,
     expand: bool,
 ) -> String {
     let previous = previous.object.qualified();
@@ -116,9 +119,9 @@ pub(super) fn renamed(
 }
 
 /// Lists the objects that still refer to a deleted profile.
-pub(super) fn remaining_references(referrers: &Lost<'_>, expand: bool) -> String {
-    let list = |items: &[&Item<'_>], noun: &str| {
-        let duplicates = messages::of_several_texts(
+pub(super) fn remaining_references(referrers: &DanglingReferences<'_>, expand: bool) -> String {
+    let list = |items: &[&DecodedObject<'_>], noun: &str| {
+        let duplicates = messages::names_in_several_files(
             items
                 .iter()
                 .map(|item| (item.object.qualified(), item.file)),
@@ -127,7 +130,7 @@ pub(super) fn remaining_references(referrers: &Lost<'_>, expand: bool) -> String
             name if duplicates.contains(&name) => format!("{name} ({})", item.source.name()),
             name => name,
         });
-        abbreviate(names, &count(items.len(), noun), expand)
+        abbreviate(names, &pluralize(items.len(), noun), expand)
     };
     let mut parts = Vec::new();
     if !referrers.shoots.is_empty() {
@@ -146,7 +149,7 @@ pub(super) fn remaining_references(referrers: &Lost<'_>, expand: bool) -> String
 /// Returns `a, b`, or `7 regions (a, b, c, …)` for a long list.
 pub(super) fn name_list<T: AsRef<str>>(names: &[T], noun: &str, expand: bool) -> String {
     let owned = names.iter().map(|name| name.as_ref().to_owned());
-    abbreviate(owned, &count(names.len(), noun), expand)
+    abbreviate(owned, &pluralize(names.len(), noun), expand)
 }
 
 /// Joins all names, or returns `total` followed by the first few.

@@ -1,7 +1,7 @@
 //! Renders the result of `cpcap diff`.
 //!
-//! [`View`] borrows the analysis and is serialized directly as JSON. For people it is first turned
-//! into a [`ChangeReport`], which the text, Markdown and HTML formats share.
+//! [`DiffView`] borrows the analysis and is serialized directly as JSON. For people it is first turned
+//! into a `ChangeReport`, which the text, Markdown and HTML formats share.
 
 mod changes;
 mod entry;
@@ -16,14 +16,14 @@ mod text;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::analysis::impact::{Impact, Kind};
+use crate::analysis::impact::{Impact, ImpactKind};
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::ops::diff::{ChangedObject, Diff, Open, Verdict};
+use crate::ops::diff::{ChangeVerdict, ChangedObject, Diff, OpenQuestion};
 use crate::output::Document;
 
-pub use changes::Changes;
-pub(crate) use entry::{ReportEntry, ReportSection, Status};
+pub use changes::EditEffects;
+pub(crate) use entry::{ReportEntry, ReportSection, ReportStatus};
 pub use json::{DiffReport, SCHEMA_VERSION, json};
 pub use markdown::{LIMIT, markdown};
 pub(crate) use matrix::{CellChange, ChangeMatrix};
@@ -32,7 +32,7 @@ pub(crate) use report::ChangeReport;
 
 /// The findings of a comparison, grouped by their effect on the verdict.
 #[derive(Clone, Copy, Debug)]
-pub struct Findings<'v> {
+pub struct DiffFindings<'v> {
     /// Documents that could not be parsed and were not compared.
     pub unreadable: &'v [&'v Finding],
     /// API server rejections. Those that require action from Shoot owners come first.
@@ -40,14 +40,14 @@ pub struct Findings<'v> {
     /// Checks that could not be run.
     pub unchecked: &'v [&'v Finding],
     /// Other reasons why the verdict is unknown.
-    pub open: &'v [Open],
+    pub open: &'v [OpenQuestion],
     /// Findings that do not affect the verdict.
     pub notes: &'v [&'v Finding],
 }
 
 /// The outcome that determines the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum DiffOutcome {
     Fine,
     /// The change is rejected, blocks Shoot updates, deletes a profile in use, or matches a
     /// `--deny-*` flag.
@@ -60,7 +60,7 @@ pub enum End {
 
 /// How much of the report the text format prints.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Extent {
+pub(crate) struct ReportExtent {
     /// Print lists of names in full.
     pub expand: bool,
     /// The maximum number of entries per section.
@@ -71,24 +71,24 @@ pub(crate) struct Extent {
 
 /// The result of a comparison, with the outcome of the run.
 #[derive(Clone, Copy, Debug)]
-pub struct View<'v> {
+pub struct DiffView<'v> {
     pub objects: &'v [ChangedObject<'v>],
-    pub findings: Findings<'v>,
+    pub findings: DiffFindings<'v>,
     /// The impact kinds that occurred and match `--deny-impact`.
-    pub denied: &'v BTreeSet<Kind>,
-    pub verdict: Verdict,
-    pub end: End,
+    pub denied: &'v BTreeSet<ImpactKind>,
+    pub verdict: ChangeVerdict,
+    pub end: DiffOutcome,
     pub sources: &'v Sources,
 }
 
-impl<'v> View<'v> {
+impl<'v> DiffView<'v> {
     /// Calls `render` with a view of `diff`.
     pub(crate) fn with<T>(
         diff: &Diff<'_>,
-        denied: &BTreeSet<Kind>,
-        end: End,
+        denied: &BTreeSet<ImpactKind>,
+        end: DiffOutcome,
         sources: &Sources,
-        render: impl FnOnce(View<'_>) -> T,
+        render: impl FnOnce(DiffView<'_>) -> T,
     ) -> T {
         let [unreadable, refused, unchecked, notes] = &[
             &diff.unreadable,
@@ -97,9 +97,9 @@ impl<'v> View<'v> {
             &diff.notes,
         ]
         .map(|findings| findings.iter().collect::<Vec<_>>());
-        render(View {
+        render(DiffView {
             objects: &diff.objects,
-            findings: Findings {
+            findings: DiffFindings {
                 unreadable,
                 refused,
                 unchecked,
@@ -114,7 +114,7 @@ impl<'v> View<'v> {
     }
 
     /// Renders the report for a terminal.
-    pub(crate) fn text(self, extent: Extent) -> Document {
+    pub(crate) fn text(self, extent: ReportExtent) -> Document {
         ChangeReport::new(self, extent.expand).document(extent)
     }
 
@@ -122,7 +122,7 @@ impl<'v> View<'v> {
         self.objects.iter().flat_map(|object| &object.impacts)
     }
 
-    fn count_by_kind(self) -> BTreeMap<Kind, usize> {
+    fn count_by_kind(self) -> BTreeMap<ImpactKind, usize> {
         let mut counts = BTreeMap::new();
         for impact in self.impacts() {
             *counts.entry(impact.kind()).or_default() += 1;
@@ -154,3 +154,9 @@ struct AffectedCounts {
     shoots_with_pools: usize,
     pools: usize,
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    DiffFindings as Findings, DiffOutcome as End, DiffView as View, EditEffects as Changes,
+};

@@ -3,21 +3,21 @@
 use std::collections::HashSet;
 
 use super::matrix::ChangeMatrix;
-use super::{ReportEntry, ReportSection, Status, View, impacts, messages, summary};
-use crate::analysis::impact::{Impact, Kind, List};
+use super::{DiffView, ReportEntry, ReportSection, ReportStatus, impacts, messages, summary};
+use crate::analysis::impact::{Impact, ImpactEntryKind, ImpactKind};
 use crate::base::ordering::Order as _;
 use crate::base::source::{Place, Sources};
-use crate::check::rules::{self, Check};
-use crate::ops::diff::{ChangedObject, State};
+use crate::check::rules::{self, RuleCheck};
+use crate::ops::diff::{ChangeState, ChangedObject};
 use crate::ops::risk::{Risk, RiskKind};
-use crate::output::findings::alike;
+use crate::output::findings::group_similar;
 
 /// The report on a change. It owns its text, so callers can extend it or combine several.
 #[derive(Clone, Debug)]
 pub(crate) struct ChangeReport {
     /// The command that produced the report.
     pub command: &'static str,
-    pub status: Status,
+    pub status: ReportStatus,
     /// The verdict as one sentence.
     pub headline: String,
     /// Within a section the most severe entry comes first, so that truncation keeps it.
@@ -32,13 +32,13 @@ pub(crate) struct ChangeReport {
 
 impl ChangeReport {
     /// Builds the report. With `expand`, lists of names are not abbreviated.
-    pub fn new(view: View<'_>, expand: bool) -> Self {
+    pub fn new(view: DiffView<'_>, expand: bool) -> Self {
         Self::with_policy(view, expand, |_, _, _, _| {})
     }
 
     /// Builds the report, letting `policy` annotate each risk or move it to another section.
     pub fn with_policy<'v>(
-        view: View<'v>,
+        view: DiffView<'v>,
         expand: bool,
         mut policy: impl FnMut(&ChangedObject<'v>, &Impact<'v>, Risk, &mut ReportEntry),
     ) -> Self {
@@ -117,9 +117,9 @@ fn reported_impacts<'v>(
     for (impact, risk) in &mut impacts {
         let is_version = matches!(
             impact.list(),
-            Some(List::KubernetesVersion | List::ImageVersion)
+            Some(ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion)
         );
-        let is_removal = impact.kind() == Kind::Removed || impact.is_gone();
+        let is_removal = impact.kind() == ImpactKind::Removed || impact.is_gone();
         if is_version
             && is_removal
             && impact
@@ -131,12 +131,12 @@ fn reported_impacts<'v>(
         }
     }
     impacts.retain(|(impact, _)| {
-        impact.kind() != Kind::Maintenance || !rejected.contains(&key(impact))
+        impact.kind() != ImpactKind::Maintenance || !rejected.contains(&key(impact))
     });
     impacts
 }
 
-fn finding_entries(view: View<'_>) -> Vec<ReportEntry> {
+fn finding_entries(view: DiffView<'_>) -> Vec<ReportEntry> {
     let mut entries = Vec::new();
     for (section, findings) in [
         (ReportSection::Rejected, view.findings.refused),
@@ -144,11 +144,11 @@ fn finding_entries(view: View<'_>) -> Vec<ReportEntry> {
         (ReportSection::Unknown, view.findings.unchecked),
         (ReportSection::Note, view.findings.notes),
     ] {
-        for group in alike(findings, |_| false) {
+        for group in group_similar(findings, |_| false) {
             let id = entries.len();
             let is_apply_advice = section == ReportSection::Note
                 && rules::find(group.first.rule)
-                    .is_some_and(|rule| matches!(rule.check, Check::Apply));
+                    .is_some_and(|rule| matches!(rule.check, RuleCheck::Apply));
             let section = if is_apply_advice {
                 ReportSection::Advice
             } else {
@@ -180,27 +180,27 @@ fn object_entry(
     title: &str,
     sources: &Sources,
     expand: bool,
-) -> Option<(Kind, ReportEntry)> {
+) -> Option<(ImpactKind, ReportEntry)> {
     let (kind, section, text) = match (object.state, object.other) {
         (_, Some(previous)) => (
-            Kind::Changed,
+            ImpactKind::Changed,
             ReportSection::Advice,
             messages::renamed(title, previous, &object.lost, expand),
         ),
         _ if !object.impacts.is_empty() => return None,
-        (State::Added, _) => (
-            Kind::Added,
+        (ChangeState::Added, _) => (
+            ImpactKind::Added,
             ReportSection::Routine,
             format!("added {title}"),
         ),
-        (State::Removed, _) => (
-            Kind::Removed,
+        (ChangeState::Removed, _) => (
+            ImpactKind::Removed,
             ReportSection::Routine,
             format!("removed {title}"),
         ),
         _ if !object.not_judged.is_empty() => return None,
         _ => (
-            Kind::Changed,
+            ImpactKind::Changed,
             ReportSection::Routine,
             format!(
                 "modified {title}: no effect on versions, image selection or maintenance was found"
@@ -218,7 +218,7 @@ fn object_entry(
 fn impact_entry(
     (object, title): (&ChangedObject<'_>, &str),
     (impact, risk): (&Impact<'_>, Option<Risk>),
-    view: View<'_>,
+    view: DiffView<'_>,
     expand: bool,
 ) -> ReportEntry {
     let (section, symbol) = match risk.map(|risk| risk.kind) {
@@ -245,10 +245,10 @@ fn impact_entry(
     }
 }
 
-fn change_symbol(kind: Kind) -> &'static str {
+fn change_symbol(kind: ImpactKind) -> &'static str {
     match kind {
-        Kind::Added | Kind::Compatible => "+",
-        Kind::Removed | Kind::Incompatible | Kind::NoArtifact => "-",
+        ImpactKind::Added | ImpactKind::Compatible => "+",
+        ImpactKind::Removed | ImpactKind::Incompatible | ImpactKind::NoArtifact => "-",
         _ => "~",
     }
 }

@@ -2,69 +2,69 @@
 
 use std::collections::HashSet;
 
-use super::{End, ReportEntry, ReportSection, Status, View, messages};
-use crate::analysis::impact::Kind;
-use crate::analysis::messages::{and, count};
+use super::{DiffOutcome, DiffView, ReportEntry, ReportSection, ReportStatus, messages};
+use crate::analysis::impact::ImpactKind;
+use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::model::object::ObjectKind;
 use crate::check::rules::change::{
     apply_order, implicit_update, rejected_on_reapply, unknown_stored_state, version_drift,
 };
-use crate::check::rules::{self, Role};
-use crate::ops::diff::{ChangedObject, State, Verdict, Why};
+use crate::check::rules::{self, RuleRole};
+use crate::ops::diff::{ChangeState, ChangeVerdict, ChangedObject, OpenReason};
 
 /// Returns the status and the headline.
-pub(super) fn verdict(view: View<'_>, shoots_at_risk: usize) -> (Status, String) {
+pub(super) fn verdict(view: DiffView<'_>, shoots_at_risk: usize) -> (ReportStatus, String) {
     let unknown = unknown_reasons(view);
     let mut clauses = rejection_reasons(view);
-    let (status, label) = if view.verdict == Verdict::Refused {
-        (Status::Failed, "Rejected")
+    let (status, label) = if view.verdict == ChangeVerdict::Refused {
+        (ReportStatus::Failed, "Rejected")
     } else if !view.denied.is_empty() {
-        (Status::Failed, "Denied")
-    } else if view.end != End::Fine {
-        (Status::Incomplete, "Unknown")
-    } else if view.verdict == Verdict::NotKnown {
-        (Status::Unknown, "Unknown")
+        (ReportStatus::Failed, "Denied")
+    } else if view.end != DiffOutcome::Fine {
+        (ReportStatus::Incomplete, "Unknown")
+    } else if view.verdict == ChangeVerdict::NotKnown {
+        (ReportStatus::Unknown, "Unknown")
     } else if shoots_at_risk > 0 {
-        let shoots = count(shoots_at_risk, "Shoot");
+        let shoots = pluralize(shoots_at_risk, "Shoot");
         return (
-            Status::Risky,
+            ReportStatus::Risky,
             format!("Risky: the API server would accept this change, but it puts {shoots} at risk"),
         );
     } else if let Some(effect) = apply_side_effect(view) {
         return (
-            Status::Risky,
+            ReportStatus::Risky,
             format!("Risky: the API server would accept this change, but {effect}"),
         );
     } else {
-        return (Status::Passed, accepted(view));
+        return (ReportStatus::Passed, accepted(view));
     };
     if !view.denied.is_empty() {
-        let kinds: Vec<&str> = view.denied.iter().map(Kind::code).collect();
+        let kinds: Vec<&str> = view.denied.iter().map(ImpactKind::code).collect();
         clauses.push(format!(
             "the change matches --deny-impact {}",
             kinds.join(",")
         ));
     }
-    if view.verdict == Verdict::Accepted && unknown.is_empty() {
+    if view.verdict == ChangeVerdict::Accepted && unknown.is_empty() {
         clauses.push("the API server would accept this change".to_owned());
     }
     if !unknown.is_empty() {
         clauses.push(format!(
             "the change could not be fully checked because {}",
-            and(&unknown)
+            join_with_and(&unknown)
         ));
     }
-    if shoots_at_risk > 0 && view.verdict != Verdict::Refused {
+    if shoots_at_risk > 0 && view.verdict != ChangeVerdict::Refused {
         clauses.push(format!(
             "it puts {} at risk",
-            count(shoots_at_risk, "Shoot")
+            pluralize(shoots_at_risk, "Shoot")
         ));
     }
     (status, format!("{label}: {}", clauses.join("; ")))
 }
 
 /// Describes a certain, harmful effect of applying Shoot manifests.
-fn apply_side_effect(view: View<'_>) -> Option<&'static str> {
+fn apply_side_effect(view: DiffView<'_>) -> Option<&'static str> {
     view.findings.notes.iter().find_map(|note| {
         if note.rule == implicit_update::RULE.name {
             Some("applying it updates a Shoot outside its maintenance window")
@@ -78,7 +78,7 @@ fn apply_side_effect(view: View<'_>) -> Option<&'static str> {
     })
 }
 
-fn accepted(view: View<'_>) -> String {
+fn accepted(view: DiffView<'_>) -> String {
     if view.objects.is_empty() {
         return "No changes".to_owned();
     }
@@ -107,12 +107,12 @@ fn accepted(view: View<'_>) -> String {
         0 => headline + "; no new risks to the Shoots in the input",
         fields => format!(
             "{headline}; the effect of {} was not analyzed",
-            count(fields, "changed field")
+            pluralize(fields, "changed field")
         ),
     }
 }
 
-fn rejection_reasons(view: View<'_>) -> Vec<String> {
+fn rejection_reasons(view: DiffView<'_>) -> Vec<String> {
     let mut reasons = Vec::new();
     if !view.findings.refused.is_empty() {
         reasons.push("the API server would reject this change".to_owned());
@@ -125,7 +125,7 @@ fn rejection_reasons(view: View<'_>) -> Vec<String> {
     if in_use > 0 {
         reasons.push(format!(
             "the change deletes {} still in use",
-            count(in_use, "profile")
+            pluralize(in_use, "profile")
         ));
     }
     let blocked = view.objects.iter().flat_map(ChangedObject::broken);
@@ -133,17 +133,17 @@ fn rejection_reasons(view: View<'_>) -> Vec<String> {
     if !blocked.is_empty() {
         reasons.push(format!(
             "the change blocks all further updates of {}",
-            count(blocked.len(), "Shoot")
+            pluralize(blocked.len(), "Shoot")
         ));
     }
     reasons
 }
 
-fn unknown_reasons(view: View<'_>) -> Vec<String> {
+fn unknown_reasons(view: DiffView<'_>) -> Vec<String> {
     let findings = view.findings;
     let unchecked = findings.unchecked.iter();
     let without_profile = unchecked
-        .filter(|finding| rules::role(finding.rule) == Some(Role::Unchecked))
+        .filter(|finding| rules::role(finding.rule) == Some(RuleRole::Unchecked))
         .count();
     let skipped = findings
         .unchecked
@@ -159,9 +159,9 @@ fn unknown_reasons(view: View<'_>) -> Vec<String> {
     if unreadable > 0 {
         reasons.push(format!(
             "{} could not be read",
-            count(unreadable, "document")
+            pluralize(unreadable, "document")
         ));
-    } else if view.end == End::Failed {
+    } else if view.end == DiffOutcome::Failed {
         reasons.push("part of the input could not be read".to_owned());
     }
     let without_state = findings
@@ -175,19 +175,21 @@ fn unknown_reasons(view: View<'_>) -> Vec<String> {
     if without_profile > without_state {
         reasons.push(format!(
             "the profile of {} is not in the input",
-            count(without_profile - without_state, "object")
+            pluralize(without_profile - without_state, "object")
         ));
     }
     for open in findings.open {
         let reason = match open.why {
-            Why::Pairing(_) => "several objects have the same name",
-            Why::Reference => "a profile reference is ambiguous",
-            Why::Unreadable(_) => "some values cannot be determined",
-            Why::UnnamedVersions { .. } => "some Shoots do not specify a full version",
-            Why::NoShoots { removed: false, .. } => "the input has no Shoots for the profile",
-            Why::NoShoots { removed: true, .. } => "the removed Shoots may still exist",
-            Why::MissingProfiles(_) => "some NamespacedCloudProfiles are not in the input",
-            Why::RemovedUsers => "other objects must be deleted first",
+            OpenReason::Pairing(_) => "several objects have the same name",
+            OpenReason::Reference => "a profile reference is ambiguous",
+            OpenReason::Unreadable(_) => "some values cannot be determined",
+            OpenReason::UnnamedVersions { .. } => "some Shoots do not specify a full version",
+            OpenReason::NoShoots { removed: false, .. } => {
+                "the input has no Shoots for the profile"
+            }
+            OpenReason::NoShoots { removed: true, .. } => "the removed Shoots may still exist",
+            OpenReason::MissingProfiles(_) => "some NamespacedCloudProfiles are not in the input",
+            OpenReason::RemovedUsers => "other objects must be deleted first",
         };
         if !reasons.iter().any(|known| known == reason) {
             reasons.push(reason.to_owned());
@@ -197,12 +199,12 @@ fn unknown_reasons(view: View<'_>) -> Vec<String> {
 }
 
 /// Returns a line such as `1 object changed; 1 error, 2 risks; 1 Shoot affected`.
-pub(super) fn totals(view: View<'_>, entries: &[ReportEntry]) -> String {
+pub(super) fn totals(view: DiffView<'_>, entries: &[ReportEntry]) -> String {
     let states = [
-        (State::Added, "added"),
-        (State::Removed, "removed"),
-        (State::Changed, "changed"),
-        (State::Renamed, "renamed"),
+        (ChangeState::Added, "added"),
+        (ChangeState::Removed, "removed"),
+        (ChangeState::Changed, "changed"),
+        (ChangeState::Renamed, "renamed"),
     ];
     let objects = states.into_iter().filter_map(|(state, verb)| {
         let number = view
@@ -210,7 +212,7 @@ pub(super) fn totals(view: View<'_>, entries: &[ReportEntry]) -> String {
             .iter()
             .filter(|object| object.state == state)
             .count();
-        (number > 0).then(|| format!("{} {verb}", count(number, "object")))
+        (number > 0).then(|| format!("{} {verb}", pluralize(number, "object")))
     });
     let sections = [
         (ReportSection::Rejected, "error"),
@@ -221,7 +223,7 @@ pub(super) fn totals(view: View<'_>, entries: &[ReportEntry]) -> String {
             .iter()
             .filter(|entry| entry.section == section)
             .count();
-        (number > 0).then(|| count(number, noun))
+        (number > 0).then(|| pluralize(number, noun))
     });
     let mut parts = vec![
         objects.collect::<Vec<_>>().join(", "),
@@ -232,11 +234,11 @@ pub(super) fn totals(view: View<'_>, entries: &[ReportEntry]) -> String {
     parts.join("; ")
 }
 
-fn affected(view: View<'_>) -> String {
+fn affected(view: DiffView<'_>) -> String {
     let affected = view.count_affected();
     let (shoots, pools) = (
-        count(affected.shoots, "Shoot"),
-        count(affected.pools, "worker pool"),
+        pluralize(affected.shoots, "Shoot"),
+        pluralize(affected.pools, "worker pool"),
     );
     match affected.shoots_with_pools {
         _ if affected.shoots == 0 => String::new(),
@@ -246,12 +248,12 @@ fn affected(view: View<'_>) -> String {
     }
 }
 
-pub(super) fn page_title(view: View<'_>) -> String {
+pub(super) fn page_title(view: DiffView<'_>) -> String {
     match view.objects {
         [object] => format!(
             "Changes to {}",
             messages::object_title(object, view.sources)
         ),
-        objects => format!("Changes to {}", count(objects.len(), "object")),
+        objects => format!("Changes to {}", pluralize(objects.len(), "object")),
     }
 }

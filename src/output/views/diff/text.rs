@@ -1,11 +1,11 @@
 //! Renders the report for a terminal.
 
-use super::{ChangeReport, Extent, ReportEntry, ReportSection, Status};
-use crate::output::{Block, Color, Document, Mark, Paragraph, Span, Style};
+use super::{ChangeReport, ReportEntry, ReportExtent, ReportSection, ReportStatus};
+use crate::output::{Color, Document, DocumentBlock, ListMarker, Paragraph, StyledText, TextStyle};
 
 impl ChangeReport {
     /// Renders the report. `--quiet` drops the verdict and the totals.
-    pub(crate) fn document(&self, extent: Extent) -> Document {
+    pub(crate) fn document(&self, extent: ReportExtent) -> Document {
         let mut out = Document::default();
         let mut sections = self.sections();
         if extent.only_impacts {
@@ -15,7 +15,7 @@ impl ChangeReport {
         } else {
             out.remark(|out| {
                 let headline = format!("{} {}", self.status.symbol(), self.headline);
-                out.line([Span::new(headline, status_style(self.status).bold())]);
+                out.line([StyledText::new(headline, status_style(self.status).bold())]);
                 if !sections.is_empty() {
                     out.blank();
                 }
@@ -38,20 +38,22 @@ fn write_section(
     out: &mut Document,
 ) {
     let style = match section {
-        ReportSection::Rejected | ReportSection::Denied => status_style(Status::Failed),
-        ReportSection::Risk | ReportSection::Unknown => status_style(Status::Risky),
-        _ => Style::PLAIN,
+        ReportSection::Rejected | ReportSection::Denied => status_style(ReportStatus::Failed),
+        ReportSection::Risk | ReportSection::Unknown => status_style(ReportStatus::Risky),
+        _ => TextStyle::PLAIN,
     };
-    out.line([Span::new(section.heading(), style.bold())]);
+    out.line([StyledText::new(section.heading(), style.bold())]);
     let (shown, omitted) = entries.split_at(limit.min(entries.len()));
     for (object, entries) in ReportEntry::group_by_object(shown) {
         let mut indent = 2;
         if !object.is_empty() {
-            out.paragraph(indent, Span::new(object, Style::BOLD));
+            out.paragraph(indent, StyledText::new(object, TextStyle::BOLD));
             indent += 2;
         }
         for entry in entries {
-            out.item(Mark::Bullet, |out| write_entry(entry, indent, style, out));
+            out.item(ListMarker::Bullet, |out| {
+                write_entry(entry, indent, style, out)
+            });
         }
     }
     if !omitted.is_empty() {
@@ -66,21 +68,21 @@ fn write_section(
     out.blank();
 }
 
-fn write_entry(entry: &ReportEntry, indent: usize, style: Style, out: &mut Document) {
+fn write_entry(entry: &ReportEntry, indent: usize, style: TextStyle, out: &mut Document) {
     let text = match entry.location.as_str() {
-        "" => Span::prose(&entry.text),
-        location => Span::prose(&format!("{} ({location})", entry.text)),
+        "" => StyledText::prose(&entry.text),
+        location => StyledText::prose(&format!("{} ({location})", entry.text)),
     };
-    out.push(Block::Paragraph(Paragraph {
-        lead: vec![Span::new(entry.symbol, style), " ".into()],
+    out.push(DocumentBlock::Paragraph(Paragraph {
+        lead: vec![StyledText::new(entry.symbol, style), " ".into()],
         text,
         first: indent,
         rest: indent + 2,
         ..Paragraph::default()
     }));
     for detail in &entry.details {
-        out.push(Block::Paragraph(Paragraph {
-            text: Span::prose(detail),
+        out.push(DocumentBlock::Paragraph(Paragraph {
+            text: StyledText::prose(detail),
             first: indent + 4,
             rest: indent + 6,
             ..Paragraph::default()
@@ -88,10 +90,10 @@ fn write_entry(entry: &ReportEntry, indent: usize, style: Style, out: &mut Docum
     }
 }
 
-fn status_style(status: Status) -> Style {
-    Style::new(match status {
-        Status::Passed => Color::Green,
-        Status::Risky | Status::Unknown => Color::Yellow,
-        Status::Incomplete | Status::Failed => Color::Red,
+fn status_style(status: ReportStatus) -> TextStyle {
+    TextStyle::new(match status {
+        ReportStatus::Passed => Color::Green,
+        ReportStatus::Risky | ReportStatus::Unknown => Color::Yellow,
+        ReportStatus::Incomplete | ReportStatus::Failed => Color::Red,
     })
 }

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::impact::stages;
-use crate::ops::maintain::{Calendar, Fate, Life};
-use crate::output::views::maintain::document::{named, who};
-use crate::output::{Block, Document, Table, Widths};
+use crate::analysis::impact::format_lifecycle;
+use crate::ops::maintain::{TimelineChange, VersionCalendar, VersionTimeline};
+use crate::output::views::maintain::document::{describe_scope, version_cells};
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 const CHANGES: [&str; 5] = ["Component", "Version", "Change", "Before", "After"];
 const MOVES: [&str; 5] = ["Date", "Component", "Version", "Target", "Applies to"];
 
-impl Calendar<'_> {
+impl VersionCalendar<'_> {
     /// Lists the classification changes and the missing upgrade paths.
     pub(crate) fn dates(&self, explain: bool) -> Document {
         let mut out = Document::default();
@@ -36,9 +36,9 @@ impl Calendar<'_> {
              Worker pools with additional container runtimes or in-place updates may get a \
              different target.",
         );
-        let mut table = Table::new(MOVES, Widths::Natural);
+        let mut table = DocumentTable::new(MOVES, ColumnWidths::Natural);
         for life in lives {
-            let [what, version] = named(life.image, life.version);
+            let [what, version] = version_cells(life.image, life.version);
             let date = life
                 .ends
                 .map_or_else(|| self.profile.start().to_owned(), |date| date.to_string());
@@ -48,8 +48,8 @@ impl Calendar<'_> {
                     date.clone(),
                     what.clone(),
                     version.clone(),
-                    named(None, target.version)[1].clone(),
-                    who(
+                    version_cells(None, target.version)[1].clone(),
+                    describe_scope(
                         life.image,
                         &target.machine_types,
                         (all, false),
@@ -59,19 +59,23 @@ impl Calendar<'_> {
                 ]);
             }
         }
-        out.push(Block::Table(table));
+        out.push(DocumentBlock::Table(table));
         out
     }
 }
 
 /// The old and new lifecycle of a version.
-type Row<'c, 'v> = (Option<&'c Life<'v>>, Option<&'c Life<'v>>);
+type Row<'c, 'v> = (
+    Option<&'c VersionTimeline<'v>>,
+    Option<&'c VersionTimeline<'v>>,
+);
 
 /// The versions that differ between two revisions, list by list.
-pub(crate) fn changes([old, new]: &[Calendar<'_>; 2]) -> Document {
+pub(crate) fn changes([old, new]: &[VersionCalendar<'_>; 2]) -> Document {
     let (before, after) = (old.numbered(), new.numbered());
     let others: BTreeMap<_, _> = before.iter().copied().collect();
-    let is_gone = |(_, life): &&(_, &Life<'_>)| life.fate == Some(Fate::Removed);
+    let is_gone =
+        |(_, life): &&(_, &VersionTimeline<'_>)| life.fate == Some(TimelineChange::Removed);
     let mut rows: Vec<Row<'_, '_>> = Vec::new();
     for (key, life) in after.iter().filter(|(_, life)| life.fate.is_some()) {
         rows.push((others.get(key).copied(), Some(life)));
@@ -91,22 +95,22 @@ pub(crate) fn changes([old, new]: &[Calendar<'_>; 2]) -> Document {
         let life = after.or(*before)?;
         lists.get(&life.image).copied()
     });
-    let text = |life: Option<&Life<'_>>| {
+    let text = |life: Option<&VersionTimeline<'_>>| {
         life.map_or_else(
             || "not listed".to_owned(),
-            |life| stages(life.first, life.changes.iter().copied()),
+            |life| format_lifecycle(life.first, life.changes.iter().copied()),
         )
     };
-    let mut table = Table::new(CHANGES, Widths::Natural);
+    let mut table = DocumentTable::new(CHANGES, ColumnWidths::Natural);
     for (before, after) in rows {
         let Some(life) = after.or(before) else {
             continue;
         };
-        let [what, version] = named(life.image, life.version);
-        let fate = life.fate.map_or("", Fate::as_str).to_owned();
+        let [what, version] = version_cells(life.image, life.version);
+        let fate = life.fate.map_or("", TimelineChange::as_str).to_owned();
         table.row([what, version, fate, text(before), text(after)]);
     }
     let mut out = Document::default();
-    out.push(Block::Table(table));
+    out.push(DocumentBlock::Table(table));
     out
 }

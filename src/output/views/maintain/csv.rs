@@ -1,9 +1,9 @@
 //! Renders the maintenance report as CSV.
 
 use crate::base::model::time::Time;
-use crate::gardener::maintenance::Cause;
-use crate::ops::maintain::{ProfileAnswer, ShootAnswer, Side};
-use crate::output::csv::line;
+use crate::gardener::maintenance::UpdateCause;
+use crate::ops::maintain::{ProfileForecast, ShootForecast, VersionDetails};
+use crate::output::csv::write_record;
 
 const SHOOTS: &str = "file,namespace,shoot,profile,date,at,pool,what,image,strategy,version,classification,flavor,artifact,outcome,to,\
                       to_classification,to_flavor,to_artifact,cause,reason";
@@ -12,7 +12,7 @@ const PROFILES: &str =
 
 /// Writes one row per Shoot, window and component.
 #[must_use]
-pub fn shoots(shoots: &[ShootAnswer<'_>]) -> String {
+pub fn shoots(shoots: &[ShootForecast<'_>]) -> String {
     let mut out = format!("{SHOOTS}\n");
     for shoot in shoots {
         for (window, entry) in shoot
@@ -27,15 +27,15 @@ pub fn shoots(shoots: &[ShootAnswer<'_>]) -> String {
                 (
                     version,
                     state,
-                    side.map_or_else(String::new, Side::flavor_cell),
-                    side.map_or_else(String::new, Side::artifact_cell),
+                    side.map_or_else(String::new, VersionDetails::flavor_cell),
+                    side.map_or_else(String::new, VersionDetails::artifact_cell),
                 )
             });
             let [
                 (before, state, flavor, artifact),
                 (after, to_state, to_flavor, to_artifact),
             ] = &sides;
-            line(
+            write_record(
                 &mut out,
                 &[
                     shoot.place.file,
@@ -57,7 +57,7 @@ pub fn shoots(shoots: &[ShootAnswer<'_>]) -> String {
                     to_state,
                     to_flavor,
                     to_artifact,
-                    entry.cause.as_ref().map_or("", Cause::code),
+                    entry.cause.as_ref().map_or("", UpdateCause::code),
                     &entry.reason,
                 ],
             );
@@ -68,14 +68,14 @@ pub fn shoots(shoots: &[ShootAnswer<'_>]) -> String {
 
 /// Writes a `transition` row per classification change and a `stuck` row per missing upgrade path.
 #[must_use]
-pub fn profiles(profiles: &[ProfileAnswer<'_>]) -> String {
+pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
     let mut out = format!("{PROFILES}\n");
     for profile in profiles {
         let (file, name) = (profile.place.file, profile.name.qualified());
         for transition in &profile.transitions {
             let image = transition.image.unwrap_or_default();
             let (from, to) = (transition.from.as_str(), transition.to.as_str());
-            line(
+            write_record(
                 &mut out,
                 &[
                     file,
@@ -114,7 +114,7 @@ pub fn profiles(profiles: &[ProfileAnswer<'_>]) -> String {
                 "",
                 "",
             ];
-            line(
+            write_record(
                 &mut out,
                 &[
                     &start[..],

@@ -1,17 +1,18 @@
 //! Renders the maintenance report as terminal text and Markdown.
 
-use crate::analysis::messages::{self, Names, first};
+use crate::analysis::messages::{self, QuoteStyle, join_truncated};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
-use crate::base::sanitize::named as clean;
+use crate::base::sanitize::escape_name as clean;
 use crate::gardener::maintenance::Transition;
 use crate::ops::maintain::{
-    Kind, MaintainReport, ProfileAnswer, ShootAnswer, Side, Step, StuckAnswer, UPDATE_REJECTED,
-    VersionAnswer, WindowAnswer,
+    MaintainReport, MissingUpgradePath, ProfileForecast, ShootForecast, SimulationMode,
+    UPDATE_REJECTED, UpdateOutcome, VersionDetails, VersionForecast, WindowForecast,
 };
 use crate::output::views::short_artifact_name;
 use crate::output::{
-    Block, Cell, Color, Document, Grid, Paragraph, Row as Line, Span, Style, Table, Widths,
+    Color, ColumnWidths, Document, DocumentBlock, DocumentTable, Grid, GridRow as Line, Paragraph,
+    StyledText, TableCell, TextStyle,
 };
 
 /// The maximum number of versions listed per reason.
@@ -31,7 +32,7 @@ const STUCK: [&str; 5] = ["Date", "Component", "Version", "Applies to", "Reason"
 const INDENT: usize = 2;
 
 /// A version, and its window.
-type News<'v> = (&'v WindowAnswer<'v>, &'v VersionAnswer<'v>);
+type WindowRow<'v> = (&'v WindowForecast<'v>, &'v VersionForecast<'v>);
 
 impl MaintainReport<'_> {
     /// Renders the report for a terminal. `explain` disables the abbreviation of lists.
@@ -65,7 +66,7 @@ impl MaintainReport<'_> {
     }
 }
 
-impl ShootAnswer<'_> {
+impl ShootForecast<'_> {
     pub(crate) fn text(&self, explain: bool, out: &mut Document) {
         self.head().into_iter().enumerate().for_each(|(at, text)| {
             if at == 0 {
@@ -75,13 +76,13 @@ impl ShootAnswer<'_> {
             }
         });
         out.blank();
-        let news = self.news();
+        let news = self.changed_rows();
         let several = self.windows.len() > 1;
         let mut rows = Vec::new();
         let mut last = None;
         for (window, version) in &news {
             if several && last.replace(window.at) != Some(window.at) {
-                rows.push(Line::Between(Block::Heading(window.when())));
+                rows.push(Line::Between(DocumentBlock::Heading(window.when())));
             }
             rows.push(Line::Cells(version.cells()));
             let text = version.reason.as_str().into();
@@ -92,10 +93,10 @@ impl ShootAnswer<'_> {
                 breaks: true,
                 ..Paragraph::default()
             };
-            let why = Block::Remark(vec![Block::Paragraph(why)]);
+            let why = DocumentBlock::Remark(vec![DocumentBlock::Paragraph(why)]);
             rows.push(Line::Between(why));
         }
-        out.push(Block::Grid(Grid {
+        out.push(DocumentBlock::Grid(Grid {
             heading: &HEADING,
             optional: &[4, 5],
             names: 5,
@@ -111,12 +112,12 @@ impl ShootAnswer<'_> {
         let is_rejected = news
             .iter()
             .any(|(_, version)| version.fault == Some(UPDATE_REJECTED));
-        if in_first && !is_rejected && self.windows_are != Kind::Next {
+        if in_first && !is_rejected && self.windows_are != SimulationMode::Next {
             let text = match self.later {
-                _ if self.windows_are == Kind::Timeline => {
+                _ if self.windows_are == SimulationMode::Timeline => {
                     "The result does not change later.".to_owned()
                 }
-                Some(date) => format!("No further updates until {}.", messages::day(date)),
+                Some(date) => format!("No further updates until {}.", messages::format_date(date)),
                 None => "No further updates.".to_owned(),
             };
             out.wrapped(0, text);
@@ -130,7 +131,7 @@ impl ShootAnswer<'_> {
             } else {
                 String::new()
             };
-            out.remark(|out| version.kept_back(&when, explain, out));
+            out.remark(|out| version.list_candidates(&when, explain, out));
         }
     }
 
@@ -142,7 +143,7 @@ impl ShootAnswer<'_> {
                 out.paragraph(0, text);
             }
         });
-        let mut table = Table::new(
+        let mut table = DocumentTable::new(
             [
                 "Date",
                 "Pool",
@@ -154,28 +155,29 @@ impl ShootAnswer<'_> {
                 "Update",
                 "Reason",
             ],
-            Widths::Natural,
+            ColumnWidths::Natural,
         );
-        for (window, version) in self.news() {
+        for (window, version) in self.changed_rows() {
             let after = version.after.as_ref();
             table.row([
                 window.when(),
-                messages::nth(version.pool.unwrap_or("control plane"), version.nth).into_owned(),
-                version.of(),
+                messages::numbered_name(version.pool.unwrap_or("control plane"), version.nth)
+                    .into_owned(),
+                version.component_label(),
                 version.before.named(),
                 version.before.flavor_cell(),
-                after.map_or_else(String::new, Side::named),
-                after.map_or_else(String::new, Side::flavor_cell),
+                after.map_or_else(String::new, VersionDetails::named),
+                after.map_or_else(String::new, VersionDetails::flavor_cell),
                 version.shown().to_owned(),
                 version.reason.clone(),
             ]);
         }
-        out.push(Block::Table(table));
+        out.push(DocumentBlock::Table(table));
     }
 
     /// Returns the heading and the introduction.
     fn head(&self) -> [String; 2] {
-        let title = messages::shoot(
+        let title = messages::describe_shoot(
             self.namespace.unwrap_or_default(),
             self.name,
             self.place.file,
@@ -203,7 +205,7 @@ impl ShootAnswer<'_> {
         let profile = format!(
             "{} ({})",
             self.profile,
-            messages::place(self.profile_place.file, self.profile_place.document)
+            messages::format_document(self.profile_place.file, self.profile_place.document)
         );
         let first = self
             .windows
@@ -211,30 +213,33 @@ impl ShootAnswer<'_> {
             .map(|window| window.at.to_string())
             .unwrap_or_default();
         let windows = match self.windows_are {
-            Kind::Next => format!("Maintenance window at {first}:"),
-            Kind::Timeline => format!(
+            SimulationMode::Next => format!("Maintenance window at {first}:"),
+            SimulationMode::Timeline => format!(
                 "Maintenance window at {first}, and later dates with a different result for \
                  the unchanged Shoot:"
             ),
-            Kind::Settled => format!("Consecutive maintenance windows starting at {first}:"),
+            SimulationMode::Settled => {
+                format!("Consecutive maintenance windows starting at {first}:")
+            }
         };
         [title, format!("{}; {updates}. {windows}", clean(&profile))]
     }
 
     /// Returns all rows of the first window, and the later rows that differ from the preceding
     /// window. Consecutive windows only contribute updates and failures.
-    pub(super) fn news(&self) -> Vec<News<'_>> {
+    pub(super) fn changed_rows(&self) -> Vec<WindowRow<'_>> {
         let mut news = Vec::new();
-        let mut before: &[VersionAnswer<'_>] = &[];
+        let mut before: &[VersionForecast<'_>] = &[];
         for window in &self.windows {
             for (at, version) in window.versions.iter().enumerate() {
-                let as_before = |before: &VersionAnswer<'_>| {
+                let as_before = |before: &VersionForecast<'_>| {
                     before.before.version == version.before.version
                         && before.becomes == version.becomes
                 };
                 let same = before.get(at).is_some_and(as_before);
-                let idle =
-                    self.windows_are == Kind::Settled && !version.moves() && !version.fails();
+                let idle = self.windows_are == SimulationMode::Settled
+                    && !version.moves()
+                    && !version.fails();
                 if before.is_empty() || !(same || idle) {
                     news.push((window, version));
                 }
@@ -245,26 +250,26 @@ impl ShootAnswer<'_> {
     }
 }
 
-impl WindowAnswer<'_> {
+impl WindowForecast<'_> {
     fn when(&self) -> String {
         self.date
             .map_or_else(|| self.at.to_string(), |date| format!("after {date}"))
     }
 }
 
-impl VersionAnswer<'_> {
+impl VersionForecast<'_> {
     /// Labels the outcome. An update without an image reference counts as a failure.
     fn shown(&self) -> &'static str {
         if self.moves_to_nothing {
             "no image ID"
-        } else if self.outcome == Step::Stays {
+        } else if self.outcome == UpdateOutcome::Stays {
             "none"
         } else {
             self.outcome.code()
         }
     }
 
-    fn of(&self) -> String {
+    fn component_label(&self) -> String {
         match (self.image, self.strategy) {
             (None, _) => "Kubernetes".to_owned(),
             (Some(name), None) => clean(name).into_owned(),
@@ -272,55 +277,60 @@ impl VersionAnswer<'_> {
         }
     }
 
-    fn cells(&self) -> Vec<Span> {
+    fn cells(&self) -> Vec<StyledText> {
         let after = self.after.as_ref();
         let change = |before: String, after: Option<String>| match after {
             Some(after) if before != after => format!("{before} → {after}"),
             _ => before,
         };
-        let artifact = |side: &Side<'_>| short_artifact_name(&side.artifact_cell()).to_owned();
+        let artifact =
+            |side: &VersionDetails<'_>| short_artifact_name(&side.artifact_cell()).to_owned();
         let style = match self.outcome {
-            _ if self.moves_to_nothing => Style::new(Color::Red).bold(),
-            Step::Fails => Style::new(Color::Red).bold(),
-            Step::Forced => Style::new(Color::Yellow),
-            Step::Automatic => Style::new(Color::Green),
-            Step::Stays => Style::PLAIN,
+            _ if self.moves_to_nothing => TextStyle::new(Color::Red).bold(),
+            UpdateOutcome::Fails => TextStyle::new(Color::Red).bold(),
+            UpdateOutcome::Forced => TextStyle::new(Color::Yellow),
+            UpdateOutcome::Automatic => TextStyle::new(Color::Green),
+            UpdateOutcome::Stays => TextStyle::PLAIN,
         };
         vec![
             self.pool
                 .map_or_else(
                     || "control plane".to_owned(),
-                    |pool| messages::nth(&clean(pool), self.nth).into_owned(),
+                    |pool| messages::numbered_name(&clean(pool), self.nth).into_owned(),
                 )
                 .into(),
-            self.of().into(),
+            self.component_label().into(),
             self.before.named().into(),
-            after.map_or_else(String::new, Side::named).into(),
-            change(self.before.flavor_cell(), after.map(Side::flavor_cell)).into(),
+            after.map_or_else(String::new, VersionDetails::named).into(),
+            change(
+                self.before.flavor_cell(),
+                after.map(VersionDetails::flavor_cell),
+            )
+            .into(),
             change(artifact(&self.before), after.map(artifact)).into(),
-            Span::new(self.shown(), style),
+            StyledText::new(self.shown(), style),
         ]
     }
 
     /// Lists the image's versions, grouped by the reason that rules them out.
-    fn kept_back(&self, when: &str, explain: bool, out: &mut Document) {
+    fn list_candidates(&self, when: &str, explain: bool, out: &mut Document) {
         let (Some(pool), count) = (self.pool, self.candidates.len()) else {
             return;
         };
         if count == 0 {
             return;
         }
-        let versions = messages::count(count, "version");
+        let versions = messages::pluralize(count, "version");
         out.blank();
         out.wrapped(
             0,
             format!(
                 "{when}pool {}: considered {versions} of {}",
-                messages::nth(&clean(pool), self.nth),
+                messages::numbered_name(&clean(pool), self.nth),
                 clean(self.image.unwrap_or_default())
             ),
         );
-        for (reason, versions) in messages::alike(
+        for (reason, versions) in messages::group_by_key(
             self.candidates
                 .iter()
                 .map(|candidate| (candidate.message.as_str(), candidate.version)),
@@ -329,13 +339,13 @@ impl VersionAnswer<'_> {
             let each = if versions.len() > 1 { "each " } else { "" };
             out.wrapped(
                 2,
-                format!("{}: {each}{reason}", first(&versions, NAMED, most)),
+                format!("{}: {each}{reason}", join_truncated(&versions, NAMED, most)),
             );
         }
     }
 }
 
-impl Side<'_> {
+impl VersionDetails<'_> {
     /// `1.30.5`, `1.30.5 (deprecated)`: with the classification unless it is supported.
     fn named(&self) -> String {
         match self
@@ -368,7 +378,7 @@ impl Side<'_> {
     }
 }
 
-impl ProfileAnswer<'_> {
+impl ProfileForecast<'_> {
     fn text(&self, explain: bool, out: &mut Document) {
         out.heading(self.title());
         out.wrapped(0, self.times() + ".");
@@ -381,7 +391,7 @@ impl ProfileAnswer<'_> {
             out.wrapped(0, "No classification changes in this period.");
         } else {
             out.blank();
-            out.push(Block::Table(self.transitions(Widths::Within)));
+            out.push(DocumentBlock::Table(self.transitions(ColumnWidths::Within)));
         }
         out.blank();
         if self.stuck.is_empty() {
@@ -394,28 +404,34 @@ impl ProfileAnswer<'_> {
              Shoots that use them:",
         );
         out.blank();
-        out.push(Block::Table(self.stuck(Widths::Within, explain)));
+        out.push(DocumentBlock::Table(
+            self.stuck(ColumnWidths::Within, explain),
+        ));
     }
 
     fn markdown(&self, out: &mut Document) {
         out.heading(self.title());
         out.paragraph(0, self.times() + ".");
         if !self.transitions.is_empty() {
-            out.push(Block::Table(self.transitions(Widths::Natural)));
+            out.push(DocumentBlock::Table(
+                self.transitions(ColumnWidths::Natural),
+            ));
         }
         if self.stuck.is_empty() {
             out.paragraph(0, self.no_stuck());
             return;
         }
         out.paragraph(0, "Versions without an upgrade path:");
-        out.push(Block::Table(self.stuck(Widths::Natural, true)));
+        out.push(DocumentBlock::Table(
+            self.stuck(ColumnWidths::Natural, true),
+        ));
     }
 
     pub(crate) fn title(&self) -> String {
         clean(&format!(
             "{} ({})",
             self.name,
-            messages::place(self.place.file, self.place.document)
+            messages::format_document(self.place.file, self.place.document)
         ))
         .into_owned()
     }
@@ -451,15 +467,15 @@ impl ProfileAnswer<'_> {
         }
     }
 
-    fn transitions(&self, widths: Widths) -> Table {
-        let mut table = Table::new(TRANSITIONS, widths);
+    fn transitions(&self, widths: ColumnWidths) -> DocumentTable {
+        let mut table = DocumentTable::new(TRANSITIONS, widths);
         // Show duplicate versions once.
         let same = |a: &&Transition<'_>, b: &&Transition<'_>| {
             (a.date, a.image, a.version, a.from, a.to) == (b.date, b.image, b.version, b.from, b.to)
         };
         let all: Vec<&Transition<'_>> = self.transitions.iter().collect();
         for transition in all.chunk_by(same).map(|same| same[0]) {
-            let [what, version] = named(transition.image, transition.version);
+            let [what, version] = version_cells(transition.image, transition.version);
             table.row([
                 transition.date.to_string(),
                 what,
@@ -471,19 +487,19 @@ impl ProfileAnswer<'_> {
         table
     }
 
-    fn stuck(&self, widths: Widths, expand: bool) -> Table {
-        let mut table = Table::new(STUCK, widths);
+    fn stuck(&self, widths: ColumnWidths, expand: bool) -> DocumentTable {
+        let mut table = DocumentTable::new(STUCK, widths);
         for stuck in &self.stuck {
-            let [what, version] = named(stuck.image, stuck.version);
+            let [what, version] = version_cells(stuck.image, stuck.version);
             let date = stuck
                 .date
                 .map_or_else(|| self.start().to_owned(), |date| date.to_string());
-            let version = Cell::new(version, Style::new(Color::Red));
+            let version = TableCell::new(version, TextStyle::new(Color::Red));
             table.row([
                 date.into(),
                 what.into(),
                 version,
-                stuck.who(expand).into(),
+                stuck.describe_scope(expand).into(),
                 stuck.reason.as_str().into(),
             ]);
         }
@@ -492,7 +508,7 @@ impl ProfileAnswer<'_> {
 }
 
 /// Describes the affected Shoots or worker pools. `all` stands for every machine type.
-pub(super) fn who(
+pub(super) fn describe_scope(
     image: Option<&str>,
     machine_types: &[&str],
     (all, in_place): (bool, bool),
@@ -505,9 +521,9 @@ pub(super) fn who(
     let mut text = if all {
         "every machine type".to_owned()
     } else if machine_types.len() <= 4 || expand {
-        Names::Plain.all(machine_types)
+        QuoteStyle::Plain.format_list(machine_types)
     } else {
-        first(machine_types, 3, 4)
+        join_truncated(machine_types, 3, 4)
     };
     if in_place {
         text.push_str(", updated in place");
@@ -515,20 +531,20 @@ pub(super) fn who(
     if !kubernetes.is_empty() {
         text.push_str(&format!(
             ", with Kubernetes {}",
-            Names::Plain.all(kubernetes)
+            QuoteStyle::Plain.format_list(kubernetes)
         ));
     }
     text
 }
 
 /// Returns the component and version cells.
-pub(super) fn named(image: Option<&str>, version: &str) -> [String; 2] {
+pub(super) fn version_cells(image: Option<&str>, version: &str) -> [String; 2] {
     [image.unwrap_or("Kubernetes"), version].map(|name| clean(name).into_owned())
 }
 
-impl StuckAnswer<'_> {
-    pub(crate) fn who(&self, expand: bool) -> String {
-        who(
+impl MissingUpgradePath<'_> {
+    pub(crate) fn describe_scope(&self, expand: bool) -> String {
+        describe_scope(
             self.image,
             &self.machine_types,
             (self.of_every_machine_type, self.in_place),

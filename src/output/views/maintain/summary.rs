@@ -6,11 +6,11 @@ use std::collections::{HashMap, HashSet};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::{count, first};
-use crate::base::model::object::qualified;
+use crate::analysis::messages::{join_truncated, pluralize};
+use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
-use crate::ops::maintain::{SCHEMA_VERSION, ShootAnswer, Step};
-use crate::output::{Block, Document, Table, Widths};
+use crate::ops::maintain::{SCHEMA_VERSION, ShootForecast, UpdateOutcome};
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
 
 /// The maximum number of rows per section on a terminal.
 const MAX_ROWS: usize = 6;
@@ -48,7 +48,7 @@ struct ShootCounts {
 struct UpdateGroup<'a> {
     /// The result of the update.
     #[schemars(with = "String", extend("enum" = ["fails", "forced", "automatic"]))]
-    outcome: Step,
+    outcome: UpdateOutcome,
     /// The lifecycle date that triggers the update. Null for the first windows.
     #[schemars(with = "Option<String>")]
     date: Option<Time>,
@@ -67,15 +67,15 @@ struct UpdateGroup<'a> {
 }
 
 impl<'a> MaintenanceSummary<'a> {
-    pub fn new(shoots: &'a [ShootAnswer<'a>], unknown: usize) -> Self {
+    pub fn new(shoots: &'a [ShootForecast<'a>], unknown: usize) -> Self {
         let mut groups: Vec<UpdateGroup<'a>> = Vec::new();
         let (mut indices, mut reasons) = (HashMap::new(), HashSet::new());
         for shoot in shoots {
             let mut counted = HashSet::new();
-            for (window, version) in shoot.news() {
+            for (window, version) in shoot.changed_rows() {
                 let outcome = match version.outcome {
-                    Step::Stays => continue,
-                    _ if version.moves_to_nothing => Step::Fails,
+                    UpdateOutcome::Stays => continue,
+                    _ if version.moves_to_nothing => UpdateOutcome::Fails,
                     outcome => outcome,
                 };
                 let (date, image, from) = (window.date, version.image, version.before.version);
@@ -98,11 +98,12 @@ impl<'a> MaintenanceSummary<'a> {
                 let group = &mut groups[index];
                 group.worker_pools += usize::from(version.pool.is_some());
                 if counted.insert(index) {
-                    group
-                        .shoots
-                        .push(qualified(shoot.namespace.unwrap_or_default(), shoot.name));
+                    group.shoots.push(qualified_name(
+                        shoot.namespace.unwrap_or_default(),
+                        shoot.name,
+                    ));
                 }
-                if outcome == Step::Fails && reasons.insert((index, &version.reason)) {
+                if outcome == UpdateOutcome::Fails && reasons.insert((index, &version.reason)) {
                     group.reasons.push(&version.reason);
                 }
             }
@@ -121,10 +122,10 @@ impl<'a> MaintenanceSummary<'a> {
                 .count()
         };
         let shoots = ShootCounts {
-            failed: with(Step::Fails),
-            forced: with(Step::Forced),
-            automatic: with(Step::Automatic),
-            unchanged: with(Step::Stays),
+            failed: with(UpdateOutcome::Fails),
+            forced: with(UpdateOutcome::Forced),
+            automatic: with(UpdateOutcome::Automatic),
+            unchanged: with(UpdateOutcome::Stays),
             unknown,
         };
         Self {
@@ -143,7 +144,7 @@ impl<'a> MaintenanceSummary<'a> {
             unchanged,
             unknown,
         } = self.shoots;
-        let total = count(failed + forced + automatic + unchanged + unknown, "Shoot");
+        let total = pluralize(failed + forced + automatic + unchanged + unknown, "Shoot");
         let unknown = if unknown > 0 {
             format!(", {unknown} not simulated")
         } else {
@@ -158,18 +159,18 @@ impl<'a> MaintenanceSummary<'a> {
         {
             out.blank();
             out.heading(match section[0].outcome {
-                Step::Fails => "Failures",
-                Step::Forced => "Forced updates",
-                Step::Automatic | Step::Stays => "Automatic updates",
+                UpdateOutcome::Fails => "Failures",
+                UpdateOutcome::Forced => "Forced updates",
+                UpdateOutcome::Automatic | UpdateOutcome::Stays => "Automatic updates",
             });
             let (shown, omitted) = section.split_at(if abbreviate {
                 section.len().min(MAX_ROWS)
             } else {
                 section.len()
             });
-            let mut table = Table::new(
+            let mut table = DocumentTable::new(
                 ["Date", "Component", "From", "To", "Shoots", "Example"],
-                Widths::Within,
+                ColumnWidths::Within,
             );
             for group in shown {
                 let date = group
@@ -184,7 +185,7 @@ impl<'a> MaintenanceSummary<'a> {
                     &group.shoots[0],
                 ]);
             }
-            out.push(Block::Table(table));
+            out.push(DocumentBlock::Table(table));
             if !omitted.is_empty() {
                 out.wrapped(
                     1,
@@ -199,9 +200,9 @@ impl<'a> MaintenanceSummary<'a> {
                             "{} {}: {}",
                             group.component(),
                             group.from,
-                            first(&group.reasons, 1, 1)
+                            join_truncated(&group.reasons, 1, 1)
                         ),
-                    )
+                    );
                 });
             }
         }

@@ -1,16 +1,18 @@
 //! Shows the provider image (artifact) that workers get in each requested region.
 
-use crate::analysis::messages::{alike, artifacts};
+use crate::analysis::messages::{artifacts, group_by_key};
 use crate::base::ordering::Order as _;
-use crate::gardener::matching::Verdict;
+use crate::gardener::matching::PairVerdict;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Artifact, Catalog, InRegions, NoArtifact};
 use crate::gardener::provider::part::Undecodable;
 use crate::ops::resolve::FlavorFallback;
-use crate::output::views::match_::pen::{Mark, Pen, item, machine_name, version_name};
-use crate::output::views::match_::{Look, ProfileView};
+use crate::output::views::match_::printer::{
+    MatchPrinter, MatchStatus, machine_name, version_name, write_status_line,
+};
+use crate::output::views::match_::{MatchDisplayOptions, MatchView};
 use crate::output::views::short_artifact_name;
-use crate::output::{Document, Span, Style};
+use crate::output::{Document, StyledText, TextStyle};
 
 /// The maximum number of versions per group whose artifacts are shown.
 const SHOWN: usize = 3;
@@ -19,7 +21,7 @@ const SHOWN_ARTIFACTS: usize = 3;
 
 /// The context for artifact lookups.
 #[derive(Clone, Copy, Debug)]
-pub struct Lookup<'m, 'a, 't> {
+pub struct ArtifactContext<'m, 'a, 't> {
     /// Looks artifacts up in `providerConfig`.
     pub catalog: &'m Catalog<'a, 't>,
     /// The requested regions, or all regions of the profile.
@@ -29,13 +31,13 @@ pub struct Lookup<'m, 'a, 't> {
 }
 
 /// Looks up the artifacts for a machine type index and a version index.
-pub(super) fn of<'m, 't>(
-    profile: &ProfileView<'m, '_, 't>,
+pub(super) fn look_up<'m, 't>(
+    profile: &MatchView<'m, '_, 't>,
     machine: usize,
     version: usize,
 ) -> Vec<InRegions<'m, 't>> {
     let version = &profile.matcher.versions()[version];
-    of_text(
+    look_up_by_name(
         profile,
         machine,
         *version.image.name,
@@ -44,8 +46,8 @@ pub(super) fn of<'m, 't>(
 }
 
 /// Looks up the artifacts for an image name and a version string.
-pub(super) fn of_text<'m, 't>(
-    profile: &ProfileView<'m, '_, 't>,
+pub(super) fn look_up_by_name<'m, 't>(
+    profile: &MatchView<'m, '_, 't>,
     machine: usize,
     image: &str,
     version: &str,
@@ -69,21 +71,24 @@ pub(super) fn of_text<'m, 't>(
 
 /// Writes the artifacts of the newest versions of a group.
 pub(super) fn write(
-    profile: &ProfileView<'_, '_, '_>,
+    profile: &MatchView<'_, '_, '_>,
     machine: usize,
     versions: &[usize],
-    printer: Pen,
+    printer: MatchPrinter,
     out: &mut Document,
 ) {
     let Some(lookup) = profile.artifacts else {
         return;
     };
     if let Some(why) = lookup.undecodable {
-        return item(
+        return write_status_line(
             out,
             2,
-            Mark::No,
-            &format!("No provider image: {}.", artifacts::undecodable(why)),
+            MatchStatus::No,
+            &format!(
+                "No provider image: {}.",
+                artifacts::describe_decode_failure(why)
+            ),
         );
     }
     let shown = if printer.look.expand {
@@ -93,11 +98,11 @@ pub(super) fn write(
     };
     for version in &versions[..shown] {
         let name = version_name(profile.matcher, *version);
-        lines(
+        write_version(
             profile,
             (machine, *version),
             &name,
-            &of(profile, machine, *version),
+            &look_up(profile, machine, *version),
             printer,
             out,
         );
@@ -117,26 +122,30 @@ pub(super) fn write(
 const SHOWN_PLACES: usize = 12;
 
 /// Renders the artifacts of the requested versions for an editor hover, grouped by machine type.
-pub(crate) fn by_machine_type(profile: &ProfileView<'_, '_, '_>, look: Look) -> Option<Document> {
-    let printer = Pen { look };
+pub(crate) fn by_machine_type(
+    profile: &MatchView<'_, '_, '_>,
+    look: MatchDisplayOptions,
+) -> Option<Document> {
+    let printer = MatchPrinter { look };
     let mut out = Document::default();
     let lookup = profile
         .artifacts
         .filter(|lookup| lookup.undecodable.is_none())?;
-    let mut all: Vec<(Vec<(Mark, String)>, usize)> = Vec::new();
+    let mut all: Vec<(Vec<(MatchStatus, String)>, usize)> = Vec::new();
     for group in profile.answers.machines.iter().filter(|group| group.usable) {
         let versions = group.images.iter().flat_map(|image| &image.groups);
         let fitting: Vec<usize> = versions
-            .filter(|versions| versions.verdict == Verdict::Fits)
+            .filter(|versions| versions.verdict == PairVerdict::Fits)
             .flat_map(|versions| versions.versions.iter().copied())
             .collect();
         for machine in &group.machines {
             let mut said = Vec::new();
             for version in &fitting {
-                for answer in of(profile, *machine, *version) {
-                    let (mark, text) = self::said(profile, (*machine, *version), &answer);
+                for answer in look_up(profile, *machine, *version) {
+                    let (mark, text) =
+                        self::describe_lookup(profile, (*machine, *version), &answer);
                     let name = version_name(profile.matcher, *version);
-                    let place = place(lookup, &answer, printer);
+                    let place = describe_regions(lookup, &answer, printer);
                     said.push((mark, format!("{name}{place}: {text}")));
                 }
             }
@@ -146,12 +155,12 @@ pub(crate) fn by_machine_type(profile: &ProfileView<'_, '_, '_>, look: Look) -> 
     all.retain(|(said, _)| !said.is_empty());
     all.order_by_key(|(_, machine)| *machine);
     let is_empty = all.is_empty();
-    for (said, machines) in alike(all) {
+    for (said, machines) in group_by_key(all) {
         let names = machines.iter().map(|at| machine_name(profile.matcher, *at));
         let names = printer.names(&names.collect::<Vec<_>>());
-        out.paragraph(0, Span::new(names, Style::BOLD));
+        out.paragraph(0, StyledText::new(names, TextStyle::BOLD));
         for (mark, text) in said.iter().take(SHOWN_PLACES) {
-            item(&mut out, 2, *mark, text);
+            write_status_line(&mut out, 2, *mark, text);
         }
         if let Some(more) = said.len().checked_sub(SHOWN_PLACES + 1) {
             out.paragraph(2, format!("… and {} more", more + 1));
@@ -161,12 +170,12 @@ pub(crate) fn by_machine_type(profile: &ProfileView<'_, '_, '_>, look: Look) -> 
 }
 
 /// Writes the artifacts of a version.
-pub(super) fn lines<'t>(
-    profile: &ProfileView<'_, '_, 't>,
+pub(super) fn write_version<'t>(
+    profile: &MatchView<'_, '_, 't>,
     pair: (usize, usize),
     name: &str,
     answers: &[InRegions<'_, 't>],
-    printer: Pen,
+    printer: MatchPrinter,
     out: &mut Document,
 ) {
     let Some(lookup) = profile.artifacts else {
@@ -175,16 +184,19 @@ pub(super) fn lines<'t>(
     let fold = !printer.look.expand
         && answers.iter().filter(|answer| answer.found.is_ok()).count() > SHOWN_ARTIFACTS;
     if fold {
-        folded(name, answers, out);
+        write_summary(name, answers, out);
     }
     for answer in answers {
-        let (mark, text) = said(profile, pair, answer);
-        if !fold || mark != Mark::Yes {
-            item(
+        let (mark, text) = describe_lookup(profile, pair, answer);
+        if !fold || mark != MatchStatus::Yes {
+            write_status_line(
                 out,
                 2,
                 mark,
-                &format!("{name}{}: {text}", place(lookup, answer, printer)),
+                &format!(
+                    "{name}{}: {text}",
+                    describe_regions(lookup, answer, printer)
+                ),
             );
         }
     }
@@ -192,7 +204,7 @@ pub(super) fn lines<'t>(
 
 /// Returns the flavor that these regions use instead of the preferred one, if any.
 pub(super) fn fallback<'t>(
-    profile: &ProfileView<'_, '_, 't>,
+    profile: &MatchView<'_, '_, 't>,
     (machine, version): (usize, usize),
     answer: &InRegions<'_, 't>,
 ) -> Option<FlavorFallback> {
@@ -208,41 +220,47 @@ pub(super) fn fallback<'t>(
 
 /// Returns whether a requested region lacks the preferred flavor of any of the versions.
 pub(super) fn any_fallback(
-    profile: &ProfileView<'_, '_, '_>,
+    profile: &MatchView<'_, '_, '_>,
     machine: usize,
     versions: &[usize],
 ) -> bool {
     versions.iter().any(|&version| {
-        of(profile, machine, version)
+        look_up(profile, machine, version)
             .iter()
             .any(|answer| fallback(profile, (machine, version), answer).is_some())
     })
 }
 
 /// Describes the result of a lookup for a machine type index and a version index.
-pub(super) fn said<'t>(
-    profile: &ProfileView<'_, '_, 't>,
+pub(super) fn describe_lookup<'t>(
+    profile: &MatchView<'_, '_, 't>,
     pair: (usize, usize),
     answer: &InRegions<'_, 't>,
-) -> (Mark, String) {
+) -> (MatchStatus, String) {
     match &answer.found {
         Ok(artifact) => {
-            let name = short_artifact_name(&artifacts::name(artifact)).to_owned();
+            let name = short_artifact_name(&artifacts::format_reference(artifact)).to_owned();
             match fallback(profile, pair, answer) {
-                Some(fallback) => (Mark::Beware, format!("{name}; {fallback}")),
-                None => (Mark::Yes, name),
+                Some(fallback) => (MatchStatus::Beware, format!("{name}; {fallback}")),
+                None => (MatchStatus::Yes, name),
             }
         }
-        Err(NoArtifact::Elsewhere) => (Mark::Beware, artifacts::reason(&NoArtifact::Elsewhere)),
+        Err(NoArtifact::Elsewhere) => (
+            MatchStatus::Beware,
+            artifacts::describe_lookup_failure(&NoArtifact::Elsewhere),
+        ),
         Err(why) => (
-            Mark::No,
-            format!("no provider image: {}", artifacts::reason(why)),
+            MatchStatus::No,
+            format!(
+                "no provider image: {}",
+                artifacts::describe_lookup_failure(why)
+            ),
         ),
     }
 }
 
 /// Summarizes a long list of artifacts in one line.
-fn folded(version: &str, answers: &[InRegions<'_, '_>], out: &mut Document) {
+fn write_summary(version: &str, answers: &[InRegions<'_, '_>], out: &mut Document) {
     let found: Vec<&InRegions<'_, '_>> = answers
         .iter()
         .filter(|answer| answer.found.is_ok())
@@ -255,13 +273,17 @@ fn folded(version: &str, answers: &[InRegions<'_, '_>], out: &mut Document) {
         let text = format!(
             "{version}: available in {regions} regions, such as {} in {region}; use --region or \
              --expand for details",
-            short_artifact_name(&artifacts::name(artifact))
+            short_artifact_name(&artifacts::format_reference(artifact))
         );
-        item(out, 2, Mark::Yes, &text);
+        write_status_line(out, 2, MatchStatus::Yes, &text);
     }
 }
 
-fn place(lookup: Lookup<'_, '_, '_>, answer: &InRegions<'_, '_>, printer: Pen) -> String {
+fn describe_regions(
+    lookup: ArtifactContext<'_, '_, '_>,
+    answer: &InRegions<'_, '_>,
+    printer: MatchPrinter,
+) -> String {
     if !lookup.catalog.is_regional() {
         String::new()
     } else if answer.regions.len() == lookup.regions.len() && lookup.regions.len() > 1 {
@@ -276,7 +298,11 @@ pub(super) fn may_exist(found: &Result<Artifact<'_>, NoArtifact>) -> bool {
 }
 
 /// Returns whether the provider webhook rejects the version in every requested region.
-pub(super) fn refused(profile: &ProfileView<'_, '_, '_>, machine: usize, version: usize) -> bool {
+pub(super) fn is_rejected_by_webhook(
+    profile: &MatchView<'_, '_, '_>,
+    machine: usize,
+    version: usize,
+) -> bool {
     let lookup = profile
         .artifacts
         .filter(|lookup| lookup.undecodable.is_none())
@@ -284,6 +310,6 @@ pub(super) fn refused(profile: &ProfileView<'_, '_, '_>, machine: usize, version
     let refuses = |answer: &InRegions<'_, '_>| {
         lookup.is_some_and(|lookup| answer.found.as_ref().is_err_and(|why| lookup.refuses(why)))
     };
-    let answers = of(profile, machine, version);
+    let answers = look_up(profile, machine, version);
     !answers.is_empty() && answers.iter().all(refuses)
 }

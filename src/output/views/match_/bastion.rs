@@ -1,16 +1,20 @@
 //! Shows which machine type and image a bastion uses, why, and where it cannot start.
 
-use crate::analysis::messages::artifacts::undecodable;
+use crate::analysis::messages::artifacts::describe_decode_failure;
 use crate::analysis::messages::bastion as describe;
-use crate::base::sanitize::line as clean;
-use crate::gardener::matching::{Bastion, By, Verdict, passed, unfit};
+use crate::base::sanitize::escape_line as clean;
+use crate::gardener::matching::{
+    BastionChoiceReason, BastionSelection, PairVerdict, machine_exclusions, version_exclusion,
+};
 use crate::gardener::provider::lookup::InRegions;
 use crate::output::Document;
-use crate::output::views::match_::pen::{Mark, Pen, item, version_name};
-use crate::output::views::match_::{ProfileView, artifacts, regions};
+use crate::output::views::match_::printer::{
+    MatchPrinter, MatchStatus, version_name, write_status_line,
+};
+use crate::output::views::match_::{MatchView, artifacts, regions};
 
 /// A bastion whose machine type and image version are determined.
-pub(super) struct Named<'m, 't> {
+pub(super) struct ResolvedBastion<'m, 't> {
     /// An index into `Matcher::machines`.
     pub machine: usize,
     /// An index into `Matcher::versions`.
@@ -23,15 +27,15 @@ pub(super) struct Named<'m, 't> {
 }
 
 /// Returns `None` if no machine type or version could be selected.
-pub(super) fn named<'m, 't>(
-    profile: &ProfileView<'m, '_, 't>,
-    bastion: &Bastion<'_>,
-) -> Option<Named<'m, 't>> {
+pub(super) fn resolve_bastion<'m, 't>(
+    profile: &MatchView<'m, '_, 't>,
+    bastion: &BastionSelection<'_>,
+) -> Option<ResolvedBastion<'m, 't>> {
     let (machine, index) = (bastion.machine?.index, bastion.version?.index);
     let image = *profile.matcher.versions()[index].image.name;
     let version = bastion.version_text(profile.matcher)?;
-    let artifacts = artifacts::of_text(profile, machine, image, &version);
-    Some(Named {
+    let artifacts = artifacts::look_up_by_name(profile, machine, image, &version);
+    Some(ResolvedBastion {
         machine,
         index,
         image,
@@ -41,63 +45,72 @@ pub(super) fn named<'m, 't>(
 }
 
 /// Returns the requested regions in which no zone offers the machine type.
-pub(super) fn unavailable<'t>(
-    profile: &ProfileView<'_, '_, 't>,
-    bastion: &Bastion<'_>,
+pub(super) fn unavailable_regions<'t>(
+    profile: &MatchView<'_, '_, 't>,
+    bastion: &BastionSelection<'_>,
 ) -> Vec<&'t str> {
-    bastion
-        .machine
-        .map_or_else(Vec::new, |machine| regions::lacking(profile, machine.index))
+    bastion.machine.map_or_else(Vec::new, |machine| {
+        regions::regions_without_type(profile, machine.index)
+    })
 }
 
 /// Returns whether a bastion can start in any requested region. Unknown artifacts are assumed to
 /// exist.
-pub(super) fn works(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>) -> bool {
-    named(profile, bastion)
-        .is_some_and(|named| regions::start(profile, named.machine, &named.artifacts))
+pub(super) fn can_start(profile: &MatchView<'_, '_, '_>, bastion: &BastionSelection<'_>) -> bool {
+    resolve_bastion(profile, bastion)
+        .is_some_and(|named| regions::can_start(profile, named.machine, &named.artifacts))
 }
 
 /// Returns whether the configured version is incompatible with the machine type, which Gardener
 /// does not validate.
-pub(super) fn misfits(profile: &ProfileView<'_, '_, '_>, named: &Named<'_, '_>) -> bool {
+pub(super) fn is_incompatible(
+    profile: &MatchView<'_, '_, '_>,
+    named: &ResolvedBastion<'_, '_>,
+) -> bool {
     let matcher = profile.matcher;
     matcher.verdict(
         &matcher.machines()[named.machine],
         &matcher.versions()[named.index],
-    ) != Verdict::Fits
+    ) != PairVerdict::Fits
 }
 
 /// Writes the result as text.
 pub(super) fn write(
-    profile: &ProfileView<'_, '_, '_>,
-    bastion: &Bastion<'_>,
-    printer: Pen,
+    profile: &MatchView<'_, '_, '_>,
+    bastion: &BastionSelection<'_>,
+    printer: MatchPrinter,
     out: &mut Document,
 ) {
     let matcher = profile.matcher;
     out.blank();
-    let (named, lacking) = (named(profile, bastion), unavailable(profile, bastion));
-    let fails = |named: &Named<'_, '_>| named.artifacts.iter().any(|answer| answer.found.is_err());
+    let (named, lacking) = (
+        resolve_bastion(profile, bastion),
+        unavailable_regions(profile, bastion),
+    );
+    let fails = |named: &ResolvedBastion<'_, '_>| {
+        named.artifacts.iter().any(|answer| answer.found.is_err())
+    };
     let (mark, caveat) = match &named {
-        _ if !works(profile, bastion) && profile.regions.is_empty() => {
+        _ if !can_start(profile, bastion) && profile.regions.is_empty() => {
             let caveat = if profile.in_regions {
                 ", but the profile has none of the requested regions"
             } else {
                 ", but cannot start"
             };
-            (Mark::No, caveat)
+            (MatchStatus::No, caveat)
         }
-        _ if !works(profile, bastion) => {
-            (Mark::No, ", but cannot start in any of the given regions")
-        }
+        _ if !can_start(profile, bastion) => (
+            MatchStatus::No,
+            ", but cannot start in any of the given regions",
+        ),
         Some(named) if !lacking.is_empty() || fails(named) => {
-            (Mark::Beware, ", but not in every region")
+            (MatchStatus::Beware, ", but not in every region")
         }
-        _ => (Mark::Yes, ""),
+        _ => (MatchStatus::Yes, ""),
     };
     let heading = match (
         &named,
-        describe::reason(matcher, bastion, profile.answers.now),
+        describe::describe_failure(matcher, bastion, profile.answers.now),
     ) {
         (_, Some(reason)) => format!("No bastion can start: {reason}."),
         (Some(named), None) => {
@@ -106,17 +119,21 @@ pub(super) fn write(
                 "A bastion gets {} {} on {}{caveat}.",
                 named.image,
                 named.version,
-                describe::machine_type(machine)
+                describe::describe_machine_type(machine)
             )
         }
         (None, None) => "No bastion can start.".to_owned(),
     };
-    item(out, 0, mark, &heading);
+    write_status_line(out, 0, mark, &heading);
     write_choices(profile, bastion, out);
     if let (Some(named), Some(version)) = (&named, bastion.version) {
         out.paragraph(
             2,
-            format!("version {}: {}", named.version, describe::by(version.by)),
+            format!(
+                "version {}: {}",
+                named.version,
+                describe::describe_criterion(version.by)
+            ),
         );
         let written = *matcher.versions()[named.index].version.version();
         if written != named.version {
@@ -124,26 +141,26 @@ pub(super) fn write(
                 "The profile lists the version as {written}; the extension looks it up as {}.",
                 named.version
             );
-            item(out, 2, Mark::Beware, &text);
+            write_status_line(out, 2, MatchStatus::Beware, &text);
         }
-        if misfits(profile, named) {
-            item(
+        if is_incompatible(profile, named) {
+            write_status_line(
                 out,
                 2,
-                Mark::Beware,
+                MatchStatus::Beware,
                 "The version is incompatible with the machine type. Gardener does not validate \
                  this.",
             );
         }
         if let Some(lookup) = profile.artifacts {
             match lookup.undecodable {
-                Some(why) => item(
+                Some(why) => write_status_line(
                     out,
                     2,
-                    Mark::No,
-                    &format!("No provider image: {}.", undecodable(why)),
+                    MatchStatus::No,
+                    &format!("No provider image: {}.", describe_decode_failure(why)),
                 ),
-                None => artifacts::lines(
+                None => artifacts::write_version(
                     profile,
                     (named.machine, named.index),
                     &named.version,
@@ -155,10 +172,10 @@ pub(super) fn write(
         }
     }
     if !lacking.is_empty() {
-        item(
+        write_status_line(
             out,
             2,
-            Mark::No,
+            MatchStatus::No,
             &format!(
                 "The machine type is not available in any zone of {}. Gardener does not \
                  validate this.",
@@ -172,21 +189,31 @@ pub(super) fn write(
 }
 
 /// Explains how the machine type and the image were selected.
-fn write_choices(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>, out: &mut Document) {
+fn write_choices(
+    profile: &MatchView<'_, '_, '_>,
+    bastion: &BastionSelection<'_>,
+    out: &mut Document,
+) {
     let matcher = profile.matcher;
     if let Some(machine) = bastion.machine {
-        let name = describe::machine_type(&matcher.machines()[machine.index]);
-        let wanted = if machine.by == By::Name {
+        let name = describe::describe_machine_type(&matcher.machines()[machine.index]);
+        let wanted = if machine.by == BastionChoiceReason::Name {
             String::new()
         } else {
-            format!("; {}", describe::wanted(bastion))
+            format!("; {}", describe::describe_smaller_candidates(bastion))
         };
-        out.paragraph(2, format!("{name}: {}{wanted}", describe::by(machine.by)));
+        out.paragraph(
+            2,
+            format!(
+                "{name}: {}{wanted}",
+                describe::describe_criterion(machine.by)
+            ),
+        );
         if matcher.machines()[machine.index].machine_type.usable.value == Some(false) {
-            item(
+            write_status_line(
                 out,
                 2,
-                Mark::Beware,
+                MatchStatus::Beware,
                 "The machine type has usable: false, but Gardener still uses it for bastions.",
             );
         }
@@ -197,37 +224,40 @@ fn write_choices(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>, out: 
             format!(
                 "image {}: {}",
                 *matcher.profile().machine_images[image.index].name,
-                describe::by(image.by)
+                describe::describe_criterion(image.by)
             ),
         );
     }
 }
 
 /// Lists the candidates, with the reason why each was skipped.
-fn candidates(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>, out: &mut Document) {
+fn candidates(profile: &MatchView<'_, '_, '_>, bastion: &BastionSelection<'_>, out: &mut Document) {
     let matcher = profile.matcher;
-    if bastion.machine.is_none_or(|machine| machine.by != By::Name) {
+    if bastion
+        .machine
+        .is_none_or(|machine| machine.by != BastionChoiceReason::Name)
+    {
         out.blank();
         out.paragraph(0, "Candidate machine types:");
         for (machine, why) in matcher
             .machines()
             .iter()
-            .zip(passed(matcher.machines(), &bastion.wanted))
+            .zip(machine_exclusions(matcher.machines(), &bastion.wanted))
         {
             let cpus = machine
                 .machine_type
                 .cpu
                 .as_ref()
                 .map_or_else(String::new, |cpu| format!(" with cpu {cpu}"));
-            let name = format!("{}{cpus}", describe::machine_type(machine));
+            let name = format!("{}{cpus}", describe::describe_machine_type(machine));
             match why {
-                Some(why) => item(
+                Some(why) => write_status_line(
                     out,
                     2,
-                    Mark::No,
-                    &format!("{name}: {}", describe::passed(why)),
+                    MatchStatus::No,
+                    &format!("{name}: {}", describe::describe_skipped_machine_type(why)),
                 ),
-                None => item(out, 2, Mark::Yes, &name),
+                None => write_status_line(out, 2, MatchStatus::Yes, &name),
             }
         }
     }
@@ -244,22 +274,26 @@ fn candidates(profile: &ProfileView<'_, '_, '_>, bastion: &Bastion<'_>, out: &mu
         }
         let name = version_name(matcher, version);
         match why {
-            Some(why) => item(
+            Some(why) => write_status_line(
                 out,
                 2,
-                Mark::No,
-                &format!("{name}: {}", describe::unfit(why)),
+                MatchStatus::No,
+                &format!("{name}: {}", describe::describe_skipped_version(why)),
             ),
-            None => item(out, 2, Mark::Yes, &name),
+            None => write_status_line(out, 2, MatchStatus::Yes, &name),
         }
     }
 }
 
 /// Returns the image index, version index and skip reason of each candidate version.
 pub(super) fn versions<'t>(
-    profile: &ProfileView<'_, '_, 't>,
-    bastion: &Bastion<'_>,
-) -> Vec<(usize, usize, Option<crate::gardener::matching::Unfit<'t>>)> {
+    profile: &MatchView<'_, '_, 't>,
+    bastion: &BastionSelection<'_>,
+) -> Vec<(
+    usize,
+    usize,
+    Option<crate::gardener::matching::VersionExclusion<'t>>,
+)> {
     let matcher = profile.matcher;
     let Some(machine) = bastion
         .machine
@@ -269,7 +303,7 @@ pub(super) fn versions<'t>(
     };
     // Later images do not matter once one is chosen.
     let images = match bastion.image {
-        Some(image) if image.by == By::Name => image.index..image.index + 1,
+        Some(image) if image.by == BastionChoiceReason::Name => image.index..image.index + 1,
         Some(image) => 0..image.index + 1,
         None => 0..matcher.profile().machine_images.len(),
     };
@@ -281,7 +315,7 @@ pub(super) fn versions<'t>(
             (
                 image,
                 version,
-                unfit(matcher, machine, version, profile.answers.now),
+                version_exclusion(matcher, machine, version, profile.answers.now),
             )
         })
         .collect()
@@ -289,12 +323,12 @@ pub(super) fn versions<'t>(
 
 /// Writes `MACHINE-TYPE IMAGE VERSION` for `--quiet`, if a bastion can start.
 pub(super) fn quiet(
-    profile: &ProfileView<'_, '_, '_>,
-    bastion: &Bastion<'_>,
+    profile: &MatchView<'_, '_, '_>,
+    bastion: &BastionSelection<'_>,
     lead: &str,
     out: &mut String,
 ) {
-    if let Some(named) = named(profile, bastion).filter(|_| works(profile, bastion)) {
+    if let Some(named) = resolve_bastion(profile, bastion).filter(|_| can_start(profile, bastion)) {
         let machine = *profile.matcher.machines()[named.machine].machine_type.name;
         *out += &format!(
             "{lead}{}\n",

@@ -2,27 +2,29 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::messages::and;
+use crate::analysis::messages::join_with_and;
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::capability::Selected;
-use crate::gardener::matching::{Comparison, Side, ValuesOrigin};
-use crate::output::views::match_::pen::{Mark, Pen};
-use crate::output::views::match_::words;
+use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::matching::{CapabilityComparison, ComparedValues, ValuesOrigin};
+use crate::output::views::match_::messages;
+use crate::output::views::match_::printer::{MatchPrinter, MatchStatus};
 use crate::output::wrap::width;
-use crate::output::{Block, Cell, Color, Document, Span, Style, Table, Widths};
+use crate::output::{
+    Color, ColumnWidths, Document, DocumentBlock, DocumentTable, StyledText, TableCell, TextStyle,
+};
 
 /// Wider columns wrap.
-const WIDEST: usize = 30;
+const MAX_COLUMN_WIDTH: usize = 30;
 /// Longer lists of defaulted values are replaced by their count.
 const LONG_DEFAULT: usize = 20;
 const INDENT: usize = 4;
 
 /// Writes the table, split into several blocks if it is wider than the terminal.
 pub(super) fn write(
-    comparison: &Comparison<'_>,
+    comparison: &CapabilityComparison<'_>,
     legacy: bool,
     has_fallback: bool,
-    printer: Pen,
+    printer: MatchPrinter,
     out: &mut Document,
 ) {
     let labels = labels(comparison, legacy, has_fallback);
@@ -36,19 +38,20 @@ pub(super) fn write(
         .width
         .saturating_sub(INDENT + label_width + 2)
         .max(20);
-    let all: Vec<Column> = (0..comparison.capabilities.len())
-        .map(|index| Column {
+    let all: Vec<CapabilityColumn> = (0..comparison.capabilities.len())
+        .map(|index| CapabilityColumn {
             index,
             width: natural_width(comparison, index),
         })
         .collect();
     // To save space, omit the capabilities that neither side restricts.
-    let (shown, unrestricted): (Vec<Column>, Vec<Column>) = if total(&all) <= available {
-        (all, Vec::new())
-    } else {
-        all.into_iter()
-            .partition(|column| restricted(comparison, column.index))
-    };
+    let (shown, unrestricted): (Vec<CapabilityColumn>, Vec<CapabilityColumn>) =
+        if total(&all) <= available {
+            (all, Vec::new())
+        } else {
+            all.into_iter()
+                .partition(|column| is_restricted(comparison, column.index))
+        };
     for (number, columns) in blocks(&shown, available).into_iter().enumerate() {
         if number > 0 {
             out.blank();
@@ -62,7 +65,7 @@ pub(super) fn write(
             .collect();
         out.paragraph(
             INDENT,
-            format!("Not restricted by either side: {}", and(&names)),
+            format!("Not restricted by either side: {}", join_with_and(&names)),
         );
     }
     legend(comparison, legacy, out);
@@ -70,12 +73,12 @@ pub(super) fn write(
 
 /// A capability as a column.
 #[derive(Clone, Copy)]
-struct Column {
+struct CapabilityColumn {
     index: usize,
     width: usize,
 }
 
-fn total(columns: &[Column]) -> usize {
+fn total(columns: &[CapabilityColumn]) -> usize {
     columns
         .iter()
         .map(|column| column.width + 2)
@@ -83,7 +86,7 @@ fn total(columns: &[Column]) -> usize {
         .saturating_sub(2)
 }
 
-fn restricted(comparison: &Comparison<'_>, index: usize) -> bool {
+fn is_restricted(comparison: &CapabilityComparison<'_>, index: usize) -> bool {
     let flavors = comparison
         .flavors
         .iter()
@@ -96,7 +99,7 @@ fn restricted(comparison: &Comparison<'_>, index: usize) -> bool {
 }
 
 /// Splits the columns into blocks that fit the available width.
-fn blocks(columns: &[Column], available: usize) -> Vec<&[Column]> {
+fn blocks(columns: &[CapabilityColumn], available: usize) -> Vec<&[CapabilityColumn]> {
     let mut blocks = Vec::new();
     let mut rest = columns;
     while !rest.is_empty() {
@@ -111,7 +114,7 @@ fn blocks(columns: &[Column], available: usize) -> Vec<&[Column]> {
     blocks
 }
 
-fn natural_width(comparison: &Comparison<'_>, index: usize) -> usize {
+fn natural_width(comparison: &CapabilityComparison<'_>, index: usize) -> usize {
     let flavors = comparison
         .flavors
         .iter()
@@ -122,30 +125,34 @@ fn natural_width(comparison: &Comparison<'_>, index: usize) -> usize {
             comparison
                 .worker
                 .iter()
-                .map(|asked| asked_text(asked[index])),
+                .map(|asked| requirement_text(asked[index])),
         )
         .map(|text| width(&text));
     let name = width(comparison.capabilities[index]);
-    cells.max().unwrap_or(0).min(WIDEST).max(name)
+    cells.max().unwrap_or(0).min(MAX_COLUMN_WIDTH).max(name)
 }
 
 /// Returns the row labels: the machine type, the worker pool's requirements, then the flavors.
 fn labels(
-    comparison: &Comparison<'_>,
+    comparison: &CapabilityComparison<'_>,
     legacy: bool,
     has_fallback: bool,
-) -> Vec<(String, Option<Mark>)> {
+) -> Vec<(String, Option<MatchStatus>)> {
     let mut labels = vec![("machine type".to_owned(), None)];
     if comparison.worker.is_some() {
         labels.push(("worker pool".to_owned(), None));
     }
     for (index, flavor) in comparison.flavors.iter().enumerate() {
         let (mark, suffix) = match &comparison.selection.selected {
-            _ if !flavor.fits() => (Mark::No, ""),
-            Selected::One(chosen) if *chosen == index && has_fallback => (Mark::Yes, " preferred"),
-            Selected::One(chosen) if *chosen == index => (Mark::Yes, " selected"),
-            Selected::Ambiguous(ties) if ties.contains(&index) => (Mark::Beware, " ambiguous"),
-            _ => (Mark::Yes, ""),
+            _ if !flavor.fits() => (MatchStatus::No, ""),
+            SelectionOutcome::One(chosen) if *chosen == index && has_fallback => {
+                (MatchStatus::Yes, " preferred")
+            }
+            SelectionOutcome::One(chosen) if *chosen == index => (MatchStatus::Yes, " selected"),
+            SelectionOutcome::Ambiguous(ties) if ties.contains(&index) => {
+                (MatchStatus::Beware, " ambiguous")
+            }
+            _ => (MatchStatus::Yes, ""),
         };
         let name = if legacy {
             "version".to_owned()
@@ -158,77 +165,79 @@ fn labels(
 }
 
 fn block(
-    comparison: &Comparison<'_>,
-    labels: &[(String, Option<Mark>)],
-    (label_width, columns): (usize, &[Column]),
+    comparison: &CapabilityComparison<'_>,
+    labels: &[(String, Option<MatchStatus>)],
+    (label_width, columns): (usize, &[CapabilityColumn]),
     out: &mut Document,
 ) {
     let widths = std::iter::once(label_width).chain(columns.iter().map(|column| column.width));
     let header = columns
         .iter()
         .map(|column| comparison.capabilities[column.index]);
-    let widths = Widths::Fixed(widths.map(Some).collect());
-    let mut table = Table {
+    let widths = ColumnWidths::Fixed(widths.map(Some).collect());
+    let mut table = DocumentTable {
         indent: INDENT,
         padding: (0, 2),
-        ..Table::new(std::iter::once("").chain(header), widths)
+        ..DocumentTable::new(std::iter::once("").chain(header), widths)
     };
     for (row, (label, mark)) in labels.iter().enumerate() {
         let cells = columns.iter().map(|column| {
             let index = column.index;
             match (row, &comparison.worker) {
                 (0, _) => cell(&comparison.machine[index], false),
-                (1, Some(asked)) => Cell::from(asked_text(asked[index])),
+                (1, Some(asked)) => TableCell::from(requirement_text(asked[index])),
                 (row, asked) => {
                     let flavor = &comparison.flavors[row - 1 - usize::from(asked.is_some())];
                     cell(&flavor.values[index], flavor.clashes[index])
                 }
             }
         });
-        table
-            .row(std::iter::once(Cell::new(label, mark.map_or(Style::PLAIN, colour))).chain(cells));
+        table.row(
+            std::iter::once(TableCell::new(label, mark.map_or(TextStyle::PLAIN, colour)))
+                .chain(cells),
+        );
     }
-    out.push(Block::Table(table));
+    out.push(DocumentBlock::Table(table));
 }
 
 /// Formats a worker pool's requirement for one capability.
-fn asked_text(asked: Option<&str>) -> String {
-    asked.map_or_else(|| "any".to_owned(), |value| words::values(&[value]))
+fn requirement_text(asked: Option<&str>) -> String {
+    asked.map_or_else(|| "any".to_owned(), |value| messages::values(&[value]))
 }
 
-fn cell_text(side: &Side<'_>, clash: bool) -> String {
-    let sign = words::origin_sign(side.origin);
+fn cell_text(side: &ComparedValues<'_>, clash: bool) -> String {
+    let sign = messages::origin_symbol(side.origin);
     let values = match side.origin {
         ValuesOrigin::Defaulted
-            if side.values.len() > 2 && width(&words::values(&side.values)) > LONG_DEFAULT =>
+            if side.values.len() > 2 && width(&messages::values(&side.values)) > LONG_DEFAULT =>
         {
             format!("all {}", side.values.len())
         }
-        _ => words::values(&side.values),
+        _ => messages::values(&side.values),
     };
     format!("{values}{sign}{}", if clash { " ✗" } else { "" })
 }
 
-fn cell(side: &Side<'_>, clash: bool) -> Cell {
+fn cell(side: &ComparedValues<'_>, clash: bool) -> TableCell {
     let style = match side.origin {
-        _ if clash => colour(Mark::No),
-        ValuesOrigin::Defaulted | ValuesOrigin::Converted => Style::new(Color::Grey),
-        ValuesOrigin::Written => Style::PLAIN,
+        _ if clash => colour(MatchStatus::No),
+        ValuesOrigin::Defaulted | ValuesOrigin::Converted => TextStyle::new(Color::Grey),
+        ValuesOrigin::Written => TextStyle::PLAIN,
     };
-    Cell::new(cell_text(side, clash), style)
+    TableCell::new(cell_text(side, clash), style)
 }
 
-fn colour(mark: Mark) -> Style {
+fn colour(mark: MatchStatus) -> TextStyle {
     match mark {
-        Mark::Yes => Style::new(Color::Green),
-        Mark::No => Style::new(Color::Red),
-        Mark::Beware => Style::new(Color::Yellow),
-        Mark::Idle => Style::PLAIN,
+        MatchStatus::Yes => TextStyle::new(Color::Green),
+        MatchStatus::No => TextStyle::new(Color::Red),
+        MatchStatus::Beware => TextStyle::new(Color::Yellow),
+        MatchStatus::Idle => TextStyle::PLAIN,
     }
 }
 
 /// Explains the symbols that appear in the table.
-fn legend(comparison: &Comparison<'_>, legacy: bool, out: &mut Document) {
+fn legend(comparison: &CapabilityComparison<'_>, legacy: bool, out: &mut Document) {
     let flavors = comparison.flavors.iter().flat_map(|flavor| &flavor.values);
     let origins: BTreeSet<ValuesOrigin> = comparison
         .machine
@@ -242,11 +251,11 @@ fn legend(comparison: &Comparison<'_>, legacy: bool, out: &mut Document) {
         } else {
             "* not set; defaults to all values in machineCapabilities"
         };
-        out.paragraph(INDENT, Span::new(text, Style::DIMMED));
+        out.paragraph(INDENT, StyledText::new(text, TextStyle::DIMMED));
     }
     if origins.contains(&ValuesOrigin::Converted) {
         let text = "† converted from the legacy architectures by the API server when machineCapabilities \
          is added";
-        out.paragraph(INDENT, Span::new(text, Style::DIMMED));
+        out.paragraph(INDENT, StyledText::new(text, TextStyle::DIMMED));
     }
 }

@@ -1,19 +1,21 @@
 //! The editor hover for one flavor of an image version.
 
-use crate::analysis::messages::{artifacts, capabilities};
+use crate::analysis::messages::{artifacts, format_capabilities};
 use crate::gardener::matching::Matcher;
-use crate::output::views::match_::Look;
-use crate::output::views::match_::pen::{Mark, Pen, item, machine_name, version_name};
-use crate::output::{Document, Span, Style};
+use crate::output::views::match_::MatchDisplayOptions;
+use crate::output::views::match_::printer::{
+    MatchPrinter, MatchStatus, machine_name, version_name, write_status_line,
+};
+use crate::output::{Document, StyledText, TextStyle};
 
 /// Lists the machine types that select a flavor, and those that prefer a different one.
 pub(crate) fn flavor(
     matcher: &Matcher<'_, '_>,
     version: usize,
     flavor: usize,
-    look: Look,
+    look: MatchDisplayOptions,
 ) -> Document {
-    let printer = Pen { look };
+    let printer = MatchPrinter { look };
     let mut out = Document::default();
     let image_version = &matcher.versions()[version];
     let written = image_version.version.capability_flavors.get(flavor);
@@ -21,9 +23,11 @@ pub(crate) fn flavor(
         "Flavor {flavor} of {} {}: {}",
         *image_version.image.name,
         version_name(matcher, version),
-        written.map_or_else(String::new, |written| capabilities(&written.capabilities))
+        written.map_or_else(String::new, |written| format_capabilities(
+            &written.capabilities
+        ))
     );
-    out.paragraph(0, Span::new(heading, Style::BOLD));
+    out.paragraph(0, StyledText::new(heading, TextStyle::BOLD));
     let names = |machines: &[usize]| {
         let all = machines.iter().map(|at| machine_name(matcher, *at));
         printer.names(&all.collect::<Vec<_>>())
@@ -31,15 +35,20 @@ pub(crate) fn flavor(
     let found = matcher.flavor_use(image_version, flavor);
     if !found.wins.is_empty() {
         let text = format!("selected for {}", names(&found.wins));
-        item(&mut out, 2, Mark::Yes, &text);
+        write_status_line(&mut out, 2, MatchStatus::Yes, &text);
     }
     for (tied, machines) in &found.ties {
-        let (names, tie) = (names(machines), artifacts::tie(tied));
+        let (names, tie) = (names(machines), artifacts::describe_ambiguity(tied));
         if tied.contains(&flavor) {
-            item(&mut out, 2, Mark::Beware, &format!("for {names}: {tie}"));
+            write_status_line(
+                &mut out,
+                2,
+                MatchStatus::Beware,
+                &format!("for {names}: {tie}"),
+            );
         } else {
             let text = format!("compatible with {names}, but other flavors are preferred: {tie}");
-            item(&mut out, 2, Mark::Idle, &text);
+            write_status_line(&mut out, 2, MatchStatus::Idle, &text);
         }
     }
     for lost in &found.loses {
@@ -54,7 +63,7 @@ pub(crate) fn flavor(
             names(&lost.machines),
             lost.winner
         );
-        item(&mut out, 2, Mark::Idle, &text);
+        write_status_line(&mut out, 2, MatchStatus::Idle, &text);
     }
     let may_win = |(tied, _): &(Vec<usize>, _)| tied.contains(&flavor);
     if found.wins.is_empty() && !found.ties.iter().any(may_win) {
@@ -63,7 +72,12 @@ pub(crate) fn flavor(
         } else {
             artifacts::NEVER_PREFERRED
         };
-        item(&mut out, 2, Mark::No, &format!("is never selected: {why}"));
+        write_status_line(
+            &mut out,
+            2,
+            MatchStatus::No,
+            &format!("is never selected: {why}"),
+        );
     }
     out
 }

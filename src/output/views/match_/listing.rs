@@ -3,50 +3,56 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::messages::count;
+use crate::analysis::messages::pluralize;
 use crate::base::ordering::CollectOrdered as _;
-use crate::gardener::matching::{ImageAnswer, MachineGroup, Verdict};
-use crate::output::views::match_::pen::{Mark, Pen, item, machine_name};
-use crate::output::views::match_::versions::{self, Listed, chosen};
-use crate::output::views::match_::{ProfileView, pairs, regions, words};
-use crate::output::{Document, Span, Style};
+use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
+use crate::output::views::match_::printer::{
+    MatchPrinter, MatchStatus, machine_name, write_status_line,
+};
+use crate::output::views::match_::versions::{self, VersionList, default_index};
+use crate::output::views::match_::{MatchView, messages, pairs, regions};
+use crate::output::{Document, StyledText, TextStyle};
 
 /// Lists the compatible images of each machine type.
-pub(super) fn images(profile: &ProfileView<'_, '_, '_>, printer: Pen, out: &mut Document) {
+pub(super) fn images(profile: &MatchView<'_, '_, '_>, printer: MatchPrinter, out: &mut Document) {
     let all = 0..profile
         .answers
         .machines
         .first()
         .map_or(0, |group| group.images.len());
-    for (group, names) in alike(profile, all, true) {
+    for (group, names) in merge_identical_groups(profile, all, true) {
         out.blank();
-        out.paragraph(0, Span::new(printer.names(&names), Style::BOLD));
+        out.paragraph(0, StyledText::new(printer.names(&names), TextStyle::BOLD));
         if !group.usable {
-            item(out, 2, Mark::No, pairs::UNUSABLE);
+            write_status_line(out, 2, MatchStatus::No, pairs::UNUSABLE);
             continue;
         }
-        regions::line(profile, group.machines[0], 2, printer, out);
+        regions::write_unavailable(profile, group.machines[0], 2, printer, out);
         for image in &group.images {
             let name = *profile.matcher.profile().machine_images[image.image].name;
             entry(profile, group, image, name, printer, out);
         }
         if group.images.is_empty() {
-            item(out, 2, Mark::No, "The profile has no images.");
+            write_status_line(out, 2, MatchStatus::No, "The profile has no images.");
         }
-        pairs::sentence(profile, group, None, &group.default, 2, out);
+        pairs::write_default(profile, group, None, &group.default, 2, out);
     }
     hint(profile, "--image NAME", out);
 }
 
 /// Lists the compatible machine types of each image.
-pub(super) fn machine_types(profile: &ProfileView<'_, '_, '_>, printer: Pen, out: &mut Document) {
+pub(super) fn machine_types(
+    profile: &MatchView<'_, '_, '_>,
+    printer: MatchPrinter,
+    out: &mut Document,
+) {
     let groups = &profile.answers.machines;
     let images = groups.first().map_or(0, |group| group.images.len());
     for position in 0..images {
         out.blank();
         let name = *profile.matcher.profile().machine_images[groups[0].images[position].image].name;
-        out.paragraph(0, Span::new(name, Style::BOLD));
-        for (group, names) in alike(profile, position..position + 1, false) {
+        out.paragraph(0, StyledText::new(name, TextStyle::BOLD));
+        for (group, names) in merge_identical_groups(profile, position..position + 1, false) {
             entry(
                 profile,
                 group,
@@ -55,49 +61,49 @@ pub(super) fn machine_types(profile: &ProfileView<'_, '_, '_>, printer: Pen, out
                 printer,
                 out,
             );
-            regions::line(profile, group.machines[0], 4, printer, out);
+            regions::write_unavailable(profile, group.machines[0], 4, printer, out);
         }
     }
     hint(profile, "--machine-type NAME", out);
 }
 
 /// The displayed result for one image: compatible versions, default version, and symbols or reason.
-type Shown = (Vec<usize>, Option<usize>, String);
+type ImageSummary = (Vec<usize>, Option<usize>, String);
 /// The key that groups machine types with identical output: usability, unavailable regions, default
 /// image and per-image results.
-type Alike<'t> = (bool, Vec<&'t str>, Sentence, Vec<Shown>);
+type ListingKey<'t> = (bool, Vec<&'t str>, DefaultSummary, Vec<ImageSummary>);
 /// The description of the default image.
-type Sentence = Option<(Mark, String)>;
+type DefaultSummary = Option<(MatchStatus, String)>;
 
 /// Merges the machine type groups with identical output, and returns their members' names.
-fn alike<'v, 'm, 'a, 't>(
-    profile: &'v ProfileView<'m, 'a, 't>,
+fn merge_identical_groups<'v, 'm, 'a, 't>(
+    profile: &'v MatchView<'m, 'a, 't>,
     images: std::ops::Range<usize>,
     any_image: bool,
 ) -> Vec<(&'v MachineGroup<'m, 'a, 't>, Vec<String>)> {
     let matcher = profile.matcher;
-    let mut positions: BTreeMap<Alike<'_>, usize> = BTreeMap::new();
+    let mut positions: BTreeMap<ListingKey<'_>, usize> = BTreeMap::new();
     let mut found: Vec<(&MachineGroup<'m, 'a, 't>, Vec<usize>)> = Vec::new();
     for group in &profile.answers.machines {
         let shown = |image: &ImageAnswer<'m, 'a, 't>| {
             let description = if image.fitting.is_empty() {
-                reason(profile, group, image)
+                exclusion_reason(profile, group, image)
             } else {
                 marks(profile, group, image)
             };
             (
                 image.fitting.clone(),
-                chosen(matcher, &image.default),
+                default_index(matcher, &image.default),
                 description,
             )
         };
         let default = if any_image {
-            words::default(profile, group, None, &group.default)
+            messages::describe_default(profile, group, None, &group.default)
         } else {
             None
         };
         let lacking = if profile.in_regions {
-            regions::lacking(profile, group.machines[0])
+            regions::regions_without_type(profile, group.machines[0])
         } else {
             Vec::new()
         };
@@ -128,38 +134,38 @@ fn alike<'v, 'm, 'a, 't>(
 
 /// Returns the status symbols of the versions, for use in the grouping key.
 fn marks(
-    profile: &ProfileView<'_, '_, '_>,
+    profile: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> String {
     image
         .groups
         .iter()
-        .map(|versions| pairs::mark(profile, group, versions).symbol())
+        .map(|versions| pairs::group_status(profile, group, versions).symbol())
         .collect()
 }
 
 fn entry(
-    profile: &ProfileView<'_, '_, '_>,
+    profile: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
     name: &str,
-    printer: Pen,
+    printer: MatchPrinter,
     out: &mut Document,
 ) {
     let matcher = profile.matcher;
     if image.fitting.is_empty() {
         let (mark, _) = pairs::status(profile, group, image);
-        item(
+        write_status_line(
             out,
             2,
             mark,
-            &format!("{name}: {}", reason(profile, group, image)),
+            &format!("{name}: {}", exclusion_reason(profile, group, image)),
         );
         return;
     }
     let ambiguous = |versions: &&crate::gardener::matching::VersionGroup| {
-        pairs::mark(profile, group, versions) == Mark::Beware
+        pairs::group_status(profile, group, versions) == MatchStatus::Beware
     };
     let unclear: BTreeSet<usize> = image
         .groups
@@ -171,23 +177,23 @@ fn entry(
     let (servable, without_artifact): (Vec<usize>, Vec<usize>) = image
         .fitting
         .iter()
-        .partition(|version| profile.serves(group.machines[0], **version));
+        .partition(|version| profile.can_start(group.machines[0], **version));
     if servable.is_empty() {
-        return item(out, 2, mark, &format!("{name}: {status}"));
+        return write_status_line(out, 2, mark, &format!("{name}: {status}"));
     }
-    item(out, 2, mark, name);
+    write_status_line(out, 2, mark, name);
     let (unclear, clear): (Vec<usize>, Vec<usize>) = servable
         .iter()
         .partition(|version| unclear.contains(version));
-    let default = chosen(matcher, &image.default);
+    let default = default_index(matcher, &image.default);
     for (versions, mark) in [
-        (&clear, Mark::Yes),
-        (&unclear, Mark::Beware),
-        (&without_artifact, Mark::No),
+        (&clear, MatchStatus::Yes),
+        (&unclear, MatchStatus::Beware),
+        (&without_artifact, MatchStatus::No),
     ] {
         versions::write(
             profile,
-            &Listed {
+            &VersionList {
                 versions,
                 mark,
                 default,
@@ -199,7 +205,7 @@ fn entry(
         );
     }
     if !without_artifact.is_empty() {
-        let lacking = regions::lacking(profile, group.machines[0]);
+        let lacking = regions::regions_without_type(profile, group.machines[0]);
         let available = |region: &&str| !lacking.contains(region);
         let regions: Vec<&str> = profile.regions.iter().copied().filter(available).collect();
         let regions = regions.join(", ");
@@ -207,7 +213,7 @@ fn entry(
             6,
             format!(
                 "Versions marked {} have no provider image in {regions}.",
-                Mark::No.symbol()
+                MatchStatus::No.symbol()
             ),
         );
     }
@@ -218,16 +224,16 @@ fn entry(
         );
     }
     let name = *matcher.profile().machine_images[image.image].name;
-    if let Some((mark @ Mark::No, text)) =
-        words::default(profile, group, Some(name), &image.default)
+    if let Some((mark @ MatchStatus::No, text)) =
+        messages::describe_default(profile, group, Some(name), &image.default)
     {
-        item(out, 4, mark, &text);
+        write_status_line(out, 4, mark, &text);
     }
 }
 
 /// Explains why no version of an image can be used.
-fn reason(
-    profile: &ProfileView<'_, '_, '_>,
+fn exclusion_reason(
+    profile: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> String {
@@ -237,13 +243,13 @@ fn reason(
     let Some(newest) = image.groups.first() else {
         return status;
     };
-    if !group.usable || newest.verdict == Verdict::UnknownArchitecture {
+    if !group.usable || newest.verdict == PairVerdict::UnknownArchitecture {
         return status;
     }
     if let Some(idle) = image
         .groups
         .iter()
-        .find(|group| group.verdict == Verdict::Fits)
+        .find(|group| group.verdict == PairVerdict::Fits)
     {
         let version = idle.versions[0];
         let (name, state) = (
@@ -253,28 +259,28 @@ fn reason(
         return format!("only inactive versions are compatible, such as {name}, which is {state}");
     }
     let compared = matcher.compare(profile.origins, group.machines[0], newest.versions[0]);
-    let why = if newest.verdict == Verdict::OtherArchitecture {
+    let why = if newest.verdict == PairVerdict::OtherArchitecture {
         format!(
             "the flavors support only {}",
-            words::values(&matcher.versions()[newest.versions[0]].architectures)
+            messages::values(&matcher.versions()[newest.versions[0]].architectures)
         )
     } else {
-        words::why_not(&compared, matcher.vocabulary().is_empty())
+        messages::describe_incompatibility(&compared, matcher.vocabulary().is_empty())
     };
     if image.groups.len() == 1 && all == 1 {
         why
     } else if image.groups.len() == 1 {
-        format!("{why} ({})", count(all, "version"))
+        format!("{why} ({})", pluralize(all, "version"))
     } else {
         let name = *matcher.versions()[newest.versions[0]].version.version();
         format!(
             "none of {} is compatible; {name}: {why}",
-            count(all, "version")
+            pluralize(all, "version")
         )
     }
 }
 
-fn hint(profile: &ProfileView<'_, '_, '_>, flag: &str, out: &mut Document) {
+fn hint(profile: &MatchView<'_, '_, '_>, flag: &str, out: &mut Document) {
     if profile
         .answers
         .machines
@@ -285,9 +291,9 @@ fn hint(profile: &ProfileView<'_, '_, '_>, flag: &str, out: &mut Document) {
             out.blank();
             out.paragraph(
                 0,
-                Span::new(
+                StyledText::new(
                     format!("Add {flag} or --explain to see why."),
-                    Style::DIMMED,
+                    TextStyle::DIMMED,
                 ),
             );
         });

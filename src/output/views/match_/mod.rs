@@ -3,44 +3,46 @@
 
 mod artifacts;
 mod bastion;
+mod bit_table;
 mod comparison;
+pub(crate) mod explanations;
 mod flavors;
 mod json;
 mod listing;
+mod messages;
 mod pairs;
-mod pen;
-pub(crate) mod reasons;
+mod printer;
+mod query;
 mod regions;
-mod rows;
 mod versions;
-mod view;
-mod words;
 
 use std::collections::BTreeSet;
 
-use crate::analysis::resolution::usable::ProfileName;
+use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::model::path::FieldPath;
 use crate::base::ordering::Order as _;
-use crate::base::sanitize::line as clean;
-use crate::gardener::matching::{Answers, Asked, Bastion, MachineGroup, Matcher, Origins};
+use crate::base::sanitize::escape_line as clean;
+use crate::gardener::matching::{
+    BastionSelection, MachineGroup, MatchResults, Matcher, QueriedSide, ValueOrigins,
+};
 use crate::output::Document;
 
-pub use artifacts::Lookup;
+pub use artifacts::ArtifactContext;
 pub(crate) use artifacts::by_machine_type as artifacts;
 pub(crate) use flavors::flavor;
 pub use json::{MatchReport, SCHEMA_VERSION, json};
 
-pub(crate) use pen::Mark;
-use pen::Pen;
-pub(crate) use versions::life;
-pub use view::Asking;
+use printer::MatchPrinter;
+pub(crate) use printer::MatchStatus;
+pub use query::MatchQuery;
+pub(crate) use versions::describe_lifecycle;
 
 /// Above this number of machine type and image combinations, a list replaces the full comparison.
-const MOST_PAIRS: usize = 20;
+const MAX_DETAILED_PAIRS: usize = 20;
 
 /// The result of the query for one profile.
 #[derive(Debug)]
-pub struct ProfileView<'m, 'a, 't> {
+pub struct MatchView<'m, 'a, 't> {
     pub name: ProfileName<'m>,
     /// The field path of the displayed spec.
     pub root: &'m str,
@@ -52,37 +54,37 @@ pub struct ProfileView<'m, 'a, 't> {
     pub prefix: &'m FieldPath,
     pub matcher: &'m Matcher<'a, 't>,
     /// Records which values are explicit, defaulted or converted.
-    pub origins: Origins<'a, 't>,
+    pub origins: ValueOrigins<'a, 't>,
     /// The requested version or version prefix.
     pub version: Option<&'m str>,
     /// `None` if the provider is not supported.
-    pub artifacts: Option<Lookup<'m, 'a, 't>>,
+    pub artifacts: Option<ArtifactContext<'m, 'a, 't>>,
     /// The requested regions, or all regions of the profile.
     pub regions: &'m [&'m str],
     /// Whether `--region` was given. If so, only versions that can start there count as compatible.
     pub in_regions: bool,
     /// Empty with `--bastion`.
-    pub answers: Answers<'m, 'a, 't>,
+    pub answers: MatchResults<'m, 'a, 't>,
     /// Set with `--bastion`.
-    pub bastion: Option<Bastion<'t>>,
+    pub bastion: Option<BastionSelection<'t>>,
 }
 
-impl ProfileView<'_, '_, '_> {
+impl MatchView<'_, '_, '_> {
     /// Returns whether a new worker pool can use any requested combination, or whether the bastion
     /// can start.
     #[must_use]
     pub fn any_fits(&self) -> bool {
         if let Some(bastion) = &self.bastion {
-            return bastion::works(self, bastion);
+            return bastion::can_start(self, bastion);
         }
         self.answers
             .machines
             .iter()
-            .any(|group| self.fitting(group).next().is_some())
+            .any(|group| self.compatible_versions(group).next().is_some())
     }
 
     /// Returns the versions that are compatible with a machine type group, in image order.
-    fn fitting<'g>(
+    fn compatible_versions<'g>(
         &'g self,
         group: &'g MachineGroup<'_, '_, '_>,
     ) -> impl Iterator<Item = usize> + 'g {
@@ -90,17 +92,18 @@ impl ProfileView<'_, '_, '_> {
             .images
             .iter()
             .flat_map(|image| image.fitting.iter().copied());
-        fitting.filter(|version| self.serves(group.machines[0], *version))
+        fitting.filter(|version| self.can_start(group.machines[0], *version))
     }
 
     /// Returns whether a compatible version can start in a requested region.
-    fn serves(&self, machine: usize, version: usize) -> bool {
-        !self.in_regions || regions::start(self, machine, &artifacts::of(self, machine, version))
+    fn can_start(&self, machine: usize, version: usize) -> bool {
+        !self.in_regions
+            || regions::can_start(self, machine, &artifacts::look_up(self, machine, version))
     }
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Look {
+pub struct MatchDisplayOptions {
     pub color: bool,
     /// Width to wrap at, in columns.
     pub width: usize,
@@ -112,7 +115,7 @@ pub struct Look {
 
 /// The optional columns of `--quiet` output.
 #[derive(Clone, Copy, Debug)]
-pub struct Columns {
+pub struct QuietColumns {
     /// The name of the profile comes first.
     pub profile: bool,
     /// The name of the machine type comes before image and version.
@@ -121,14 +124,14 @@ pub struct Columns {
 
 /// Renders the results for a terminal.
 #[must_use]
-pub(crate) fn text(profiles: &[ProfileView<'_, '_, '_>], look: Look) -> Document {
+pub(crate) fn text(profiles: &[MatchView<'_, '_, '_>], look: MatchDisplayOptions) -> Document {
     let mut out = Document::default();
     for (at, profile) in profiles.iter().enumerate() {
-        let printer = Pen { look };
+        let printer = MatchPrinter { look };
         if at > 0 {
             out.blank();
         }
-        words::profile(profile, &mut out);
+        messages::profile(profile, &mut out);
         if let Some(bastion) = &profile.bastion {
             bastion::write(profile, bastion, printer, &mut out);
             continue;
@@ -143,12 +146,14 @@ pub(crate) fn text(profiles: &[ProfileView<'_, '_, '_>], look: Look) -> Document
         );
         match profile.answers.asked {
             _ if look.explain => pairs::write(profile, printer, &mut out),
-            Asked::Pairs if machines * images <= MOST_PAIRS => {
-                pairs::write(profile, printer, &mut out)
+            QueriedSide::Pairs if machines * images <= MAX_DETAILED_PAIRS => {
+                pairs::write(profile, printer, &mut out);
             }
-            Asked::MachineType => listing::images(profile, printer, &mut out),
-            Asked::Pairs if images > machines => listing::images(profile, printer, &mut out),
-            Asked::Pairs | Asked::Image => listing::machine_types(profile, printer, &mut out),
+            QueriedSide::MachineType => listing::images(profile, printer, &mut out),
+            QueriedSide::Pairs if images > machines => listing::images(profile, printer, &mut out),
+            QueriedSide::Pairs | QueriedSide::Image => {
+                listing::machine_types(profile, printer, &mut out)
+            }
         }
     }
     out
@@ -157,11 +162,11 @@ pub(crate) fn text(profiles: &[ProfileView<'_, '_, '_>], look: Look) -> Document
 /// Renders `--quiet` output: one line per compatible image version, or per machine type if only
 /// images were requested.
 #[must_use]
-pub fn quiet(profiles: &[ProfileView<'_, '_, '_>], columns: Columns) -> String {
+pub fn quiet(profiles: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
     let mut out = String::new();
     for profile in profiles {
         let same =
-            |other: &&ProfileView<'_, '_, '_>| other.name.qualified() == profile.name.qualified();
+            |other: &&MatchView<'_, '_, '_>| other.name.qualified() == profile.name.qualified();
         let lead = if columns.profile && profiles.iter().filter(same).count() > 1 {
             let document = match profile.document {
                 0 => String::new(),
@@ -180,8 +185,8 @@ pub fn quiet(profiles: &[ProfileView<'_, '_, '_>], columns: Columns) -> String {
         }
         let mut lines = String::new();
         match profile.answers.asked {
-            Asked::Image => quiet_machine_types(profile, &lead, &mut lines),
-            Asked::Pairs | Asked::MachineType => {
+            QueriedSide::Image => quiet_machine_types(profile, &lead, &mut lines),
+            QueriedSide::Pairs | QueriedSide::MachineType => {
                 quiet_versions(profile, columns, &lead, &mut lines);
             }
         }
@@ -195,8 +200,9 @@ pub fn quiet(profiles: &[ProfileView<'_, '_, '_>], columns: Columns) -> String {
     out
 }
 
-fn quiet_machine_types(profile: &ProfileView<'_, '_, '_>, lead: &str, out: &mut String) {
-    let fits = |group: &&MachineGroup<'_, '_, '_>| profile.fitting(group).next().is_some();
+fn quiet_machine_types(profile: &MatchView<'_, '_, '_>, lead: &str, out: &mut String) {
+    let fits =
+        |group: &&MachineGroup<'_, '_, '_>| profile.compatible_versions(group).next().is_some();
     let groups = profile.answers.machines.iter().filter(fits);
     let mut fitting: Vec<usize> = groups
         .flat_map(|group| group.machines.iter().copied())
@@ -211,8 +217,8 @@ fn quiet_machine_types(profile: &ProfileView<'_, '_, '_>, lead: &str, out: &mut 
 }
 
 fn quiet_versions(
-    profile: &ProfileView<'_, '_, '_>,
-    columns: Columns,
+    profile: &MatchView<'_, '_, '_>,
+    columns: QuietColumns,
     lead: &str,
     out: &mut String,
 ) {
@@ -229,7 +235,7 @@ fn quiet_versions(
         } else {
             String::new()
         };
-        for version in profile.fitting(group) {
+        for version in profile.compatible_versions(group) {
             let version = &matcher.versions()[version];
             *out += &format!(
                 "{lead}{name}{}\n",
@@ -242,3 +248,10 @@ fn quiet_versions(
         }
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ArtifactContext as Lookup, MatchDisplayOptions as Look, MatchQuery as Asking,
+    MatchView as ProfileView, QuietColumns as Columns,
+};

@@ -1,15 +1,18 @@
 //! Checks whether machine types and artifacts are available in the requested regions.
 
-use crate::gardener::matching::without;
+use crate::gardener::matching::regions_without_machine_type;
 use crate::gardener::provider::lookup::InRegions;
 use crate::output::Document;
-use crate::output::views::match_::pen::{Mark, Pen, item};
-use crate::output::views::match_::{ProfileView, artifacts};
+use crate::output::views::match_::printer::{MatchPrinter, MatchStatus, write_status_line};
+use crate::output::views::match_::{MatchView, artifacts};
 
 /// Returns the requested regions in which no zone offers the machine type.
-pub(super) fn lacking<'t>(profile: &ProfileView<'_, '_, 't>, machine: usize) -> Vec<&'t str> {
+pub(super) fn regions_without_type<'t>(
+    profile: &MatchView<'_, '_, 't>,
+    machine: usize,
+) -> Vec<&'t str> {
     let name = *profile.matcher.machines()[machine].machine_type.name;
-    without(profile.matcher.profile(), name)
+    regions_without_machine_type(profile.matcher.profile(), name)
         .map(|region| *region.name)
         .filter(|region| profile.regions.contains(region))
         .collect()
@@ -17,8 +20,8 @@ pub(super) fn lacking<'t>(profile: &ProfileView<'_, '_, 't>, machine: usize) -> 
 
 /// Returns whether a requested region has both the machine type and an artifact. Unknown artifacts
 /// are assumed to exist.
-pub(super) fn start(
-    profile: &ProfileView<'_, '_, '_>,
+pub(super) fn can_start(
+    profile: &MatchView<'_, '_, '_>,
     machine: usize,
     answers: &[InRegions<'_, '_>],
 ) -> bool {
@@ -26,7 +29,7 @@ pub(super) fn start(
     if profile.regions.is_empty() && profile.in_regions {
         return false;
     }
-    let lacking = lacking(profile, machine);
+    let lacking = regions_without_type(profile, machine);
     let available = |regions: &[&str]| {
         regions.is_empty() || regions.iter().any(|region| !lacking.contains(region))
     };
@@ -40,8 +43,8 @@ pub(super) fn start(
 }
 
 /// Explains why no machine can start in the requested regions.
-pub(super) fn nowhere(profile: &ProfileView<'_, '_, '_>, machine: usize) -> String {
-    let (all, lacking) = (profile.regions, lacking(profile, machine));
+pub(super) fn describe_unavailable(profile: &MatchView<'_, '_, '_>, machine: usize) -> String {
+    let (all, lacking) = (profile.regions, regions_without_type(profile, machine));
     let names = all.join(", ");
     if all.is_empty() {
         "unavailable: the profile has none of the requested regions".to_owned()
@@ -55,19 +58,19 @@ pub(super) fn nowhere(profile: &ProfileView<'_, '_, '_>, machine: usize) -> Stri
 }
 
 /// Reports the requested regions that lack a machine type, unless all of them do.
-pub(super) fn line(
-    profile: &ProfileView<'_, '_, '_>,
+pub(super) fn write_unavailable(
+    profile: &MatchView<'_, '_, '_>,
     machine: usize,
     indent: usize,
-    printer: Pen,
+    printer: MatchPrinter,
     out: &mut Document,
 ) {
-    let lacking = lacking(profile, machine);
+    let lacking = regions_without_type(profile, machine);
     if profile.in_regions && !lacking.is_empty() && lacking.len() < profile.regions.len() {
         let text = format!(
             "The machine type is not available in any zone of {}.",
             printer.names(&lacking)
         );
-        item(out, indent, Mark::No, &text);
+        write_status_line(out, indent, MatchStatus::No, &text);
     }
 }

@@ -3,32 +3,32 @@
 use std::collections::BTreeSet;
 
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::{Classification, Current};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::ordering::{CollectOrdered as _, Order as _};
-use crate::base::sanitize::line as clean;
-use crate::gardener::matching::{Default, DefaultFault, Matcher};
-use crate::output::views::match_::ProfileView;
-use crate::output::views::match_::pen::{Mark, Pen, version_name};
+use crate::base::sanitize::escape_line as clean;
+use crate::gardener::matching::{DefaultFault, DefaultImageVersion, Matcher};
+use crate::output::views::match_::MatchView;
+use crate::output::views::match_::printer::{MatchPrinter, MatchStatus, version_name};
 use crate::output::wrap::width;
-use crate::output::{Document, Span};
+use crate::output::{Document, StyledText};
 
 /// Longer runs of versions with the same classification are summarized.
 const SHOWN: usize = 3;
 
 /// One version, or a summary of several.
-struct Line {
-    mark: Mark,
+struct VersionLine {
+    mark: MatchStatus,
     version: String,
     description: String,
 }
 
 /// The versions to list, and how to annotate them.
-pub(super) struct Listed<'l> {
+pub(super) struct VersionList<'l> {
     /// Version indexes, newest first.
     pub versions: &'l [usize],
     /// The status of the active versions.
-    pub mark: Mark,
+    pub mark: MatchStatus,
     /// The version to label as the default.
     pub default: Option<usize>,
     /// The shared property to mention in a summary line, such as `flavors`.
@@ -37,16 +37,16 @@ pub(super) struct Listed<'l> {
 
 /// Writes one line per version or summary.
 pub(super) fn write(
-    profile: &ProfileView<'_, '_, '_>,
-    listed: &Listed<'_>,
-    printer: Pen,
+    profile: &MatchView<'_, '_, '_>,
+    listed: &VersionList<'_>,
+    printer: MatchPrinter,
     indent: usize,
     out: &mut Document,
 ) {
     let (matcher, now) = (profile.matcher, profile.answers.now);
     let mut lines = Vec::new();
     // Group by classification, most useful first.
-    let mut states: Vec<Current<'_>> = Vec::new();
+    let mut states: Vec<CurrentClassification<'_>> = Vec::new();
     for version in listed.versions {
         let state = matcher.current(*version, now);
         if !states.contains(&state) {
@@ -66,10 +66,10 @@ pub(super) fn write(
         lines.extend(
             one_by_one
                 .iter()
-                .map(|version| single(matcher, *version, listed, now)),
+                .map(|version| version_line(matcher, *version, listed, now)),
         );
         if fold {
-            lines.push(folded(matcher, &alike[1..], state, listed, now));
+            lines.push(summary_line(matcher, &alike[1..], state, listed, now));
         }
     }
     let column = lines
@@ -88,7 +88,7 @@ pub(super) fn write(
         out.line([
             " ".repeat(indent).into(),
             line.mark.span(),
-            Span::from(format!(" {}{description}", line.version)),
+            StyledText::from(format!(" {}{description}", line.version)),
         ]);
         if !fits {
             out.paragraph(indent + 4, line.description);
@@ -96,7 +96,12 @@ pub(super) fn write(
     }
 }
 
-fn single(matcher: &Matcher<'_, '_>, index: usize, listed: &Listed<'_>, now: Time) -> Line {
+fn version_line(
+    matcher: &Matcher<'_, '_>,
+    index: usize,
+    listed: &VersionList<'_>,
+    now: Time,
+) -> VersionLine {
     let version = version_name(matcher, index);
     let lead = if listed.default == Some(index) {
         "default; "
@@ -105,29 +110,29 @@ fn single(matcher: &Matcher<'_, '_>, index: usize, listed: &Listed<'_>, now: Tim
     };
     let description = format!(
         "{lead}{}",
-        life(&matcher.versions()[index].version.expirable, now)
+        describe_lifecycle(&matcher.versions()[index].version.expirable, now)
     );
-    Line {
+    VersionLine {
         mark: mark_now(listed.mark, matcher.current(index, now)),
         version: clean(&version).into_owned(),
         description: clean(&description).into_owned(),
     }
 }
 
-fn folded(
+fn summary_line(
     matcher: &Matcher<'_, '_>,
     versions: &[usize],
-    state: Current<'_>,
-    listed: &Listed<'_>,
+    state: CurrentClassification<'_>,
+    listed: &VersionList<'_>,
     now: Time,
-) -> Line {
+) -> VersionLine {
     let same = listed
         .same
         .map_or_else(String::new, |what| format!(", same {what}"));
     let last = versions
         .last()
         .map_or_else(String::new, |last| version_name(matcher, *last));
-    let mut description = format!("{}, down to {last}", word(state));
+    let mut description = format!("{}, down to {last}", classification_name(state));
     let dates: BTreeSet<Time> = versions
         .iter()
         .filter_map(|index| {
@@ -145,7 +150,7 @@ fn folded(
         }
         _ => {}
     }
-    Line {
+    VersionLine {
         mark: mark_now(listed.mark, state),
         version: format!("… and {} more{same}", versions.len()),
         description: clean(&description).into_owned(),
@@ -153,33 +158,36 @@ fn folded(
 }
 
 /// Returns the display order of a classification.
-fn rank(state: Current<'_>) -> usize {
+fn rank(state: CurrentClassification<'_>) -> usize {
     match state {
-        Current::Known(Classification::Supported) => 0,
-        Current::Unknown(_) => 1,
-        Current::Known(Classification::Preview) => 2,
-        Current::Known(Classification::Deprecated) => 3,
-        Current::Known(Classification::Unavailable) => 4,
-        Current::Known(Classification::Expired) => 5,
+        CurrentClassification::Known(Classification::Supported) => 0,
+        CurrentClassification::Unknown(_) => 1,
+        CurrentClassification::Known(Classification::Preview) => 2,
+        CurrentClassification::Known(Classification::Deprecated) => 3,
+        CurrentClassification::Known(Classification::Unavailable) => 4,
+        CurrentClassification::Known(Classification::Expired) => 5,
     }
 }
 
-fn mark_now(mark: Mark, state: Current<'_>) -> Mark {
-    if state.is_active() || mark == Mark::No {
+fn mark_now(mark: MatchStatus, state: CurrentClassification<'_>) -> MatchStatus {
+    if state.is_active() || mark == MatchStatus::No {
         mark
     } else {
-        Mark::Idle
+        MatchStatus::Idle
     }
 }
 
-fn word(state: Current<'_>) -> String {
+fn classification_name(state: CurrentClassification<'_>) -> String {
     match state {
-        Current::Known(known) => known.as_str().to_owned(),
-        Current::Unknown(word) => format!("unknown classification `{word}`"),
+        CurrentClassification::Known(known) => known.as_str().to_owned(),
+        CurrentClassification::Unknown(word) => format!("unknown classification `{word}`"),
     }
 }
 
-fn upcoming<'t>(version: &ExpirableVersion<'t>, now: Time) -> Vec<(Time, Current<'t>)> {
+fn upcoming<'t>(
+    version: &ExpirableVersion<'t>,
+    now: Time,
+) -> Vec<(Time, CurrentClassification<'t>)> {
     // A stage counts once its start is strictly in the past.
     version
         .transitions()
@@ -189,8 +197,8 @@ fn upcoming<'t>(version: &ExpirableVersion<'t>, now: Time) -> Vec<(Time, Current
 }
 
 /// Describes the current classification, its start date and all upcoming changes.
-pub(crate) fn life(version: &ExpirableVersion<'_>, now: Time) -> String {
-    let mut text = word(version.classification_at(now));
+pub(crate) fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> String {
+    let mut text = classification_name(version.classification_at(now));
     let changes = version.transitions();
     if let Some((since, _)) = changes.iter().rev().find(|change| change.0 < now) {
         text += &format!(" since {}", date(*since));
@@ -199,7 +207,7 @@ pub(crate) fn life(version: &ExpirableVersion<'_>, now: Time) -> String {
         text += &if to == Classification::Expired {
             format!(", expires {}", date(from).trim_end_matches("T23:59:59Z"))
         } else {
-            format!(", {} from {}", word(to), date(from))
+            format!(", {} from {}", classification_name(to), date(from))
         };
     }
     text
@@ -214,14 +222,14 @@ fn date(time: Time) -> String {
 }
 
 /// Returns the index of the default version, if there is one.
-pub(super) fn chosen(
+pub(super) fn default_index(
     matcher: &Matcher<'_, '_>,
-    default: &Result<Default<'_, '_, '_>, DefaultFault>,
+    default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
 ) -> Option<usize> {
-    let Ok(Default::Chosen { version, .. }) = default else {
+    let Ok(DefaultImageVersion::Chosen { version, .. }) = default else {
         return None;
     };
-    let same = |other: &crate::gardener::matching::Version<'_, '_>| {
+    let same = |other: &crate::gardener::matching::IndexedImageVersion<'_, '_>| {
         (other.image_index, other.version_index) == (version.image_index, version.version_index)
     };
     matcher.versions().iter().position(same)

@@ -6,8 +6,11 @@ mod suggestions;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::count;
-use crate::ops::migrate::{Difference, Plan, Planned, Proof, Refusal, Step};
+use crate::analysis::messages::pluralize;
+use crate::ops::migrate::{
+    ArtifactDifference, MigrationFailure, MigrationPlan, MigrationStep, MigrationVerification,
+    ProfileMigration,
+};
 
 pub use pools::{GotReport, PoolReport, PoolsReport, pool_lines, unjudged_line};
 pub use suggestions::{MachineTypesReport, MemberReport, SuggestionReport, UnitedReport};
@@ -154,7 +157,7 @@ pub struct DifferenceReport<'a> {
 impl<'a> Profile<'a> {
     /// Builds the report for one profile.
     #[must_use]
-    pub fn new(file: &'a str, planned: &'a Planned) -> Self {
+    pub fn new(file: &'a str, planned: &'a ProfileMigration) -> Self {
         let capability = |(name, values): &'a (String, Vec<String>)| Capability { name, values };
         let done = &planned.migrated;
         Self {
@@ -168,7 +171,7 @@ impl<'a> Profile<'a> {
                     .brought_forward
                     .iter()
                     .copied()
-                    .map(Step::name)
+                    .map(MigrationStep::name)
                     .collect(),
             }),
             changed: done.text.is_some(),
@@ -192,8 +195,8 @@ impl<'a> Profile<'a> {
 }
 
 impl<'a> ProofReport<'a> {
-    fn new(planned: &Planned, proof: &'a Proof) -> Self {
-        let difference = |difference: &'a Difference| DifferenceReport {
+    fn new(planned: &ProfileMigration, proof: &'a MigrationVerification) -> Self {
+        let difference = |difference: &'a ArtifactDifference| DifferenceReport {
             machine_type: &difference.machine_type,
             image: &difference.image,
             version: &difference.version,
@@ -217,9 +220,9 @@ impl<'a> ProofReport<'a> {
 }
 
 /// Builds the JSON report.
-pub fn json<'a>(plan: &'a Plan, name: impl Fn(usize) -> &'a str) -> MigrateReport<'a> {
-    let profile = |planned: &'a Planned| Profile::new(name(planned.input), planned);
-    let refused = |(input, refusal): &(usize, Refusal)| RefusedReport {
+pub fn json<'a>(plan: &'a MigrationPlan, name: impl Fn(usize) -> &'a str) -> MigrateReport<'a> {
+    let profile = |planned: &'a ProfileMigration| Profile::new(name(planned.input), planned);
+    let refused = |(input, refusal): &(usize, MigrationFailure)| RefusedReport {
         file: name(*input),
         reason: refusal.to_string(),
     };
@@ -233,11 +236,11 @@ pub fn json<'a>(plan: &'a Plan, name: impl Fn(usize) -> &'a str) -> MigrateRepor
 
 /// Describes one profile's migration as text.
 #[must_use]
-pub fn lines(planned: &Planned) -> Vec<String> {
+pub fn lines(planned: &ProfileMigration) -> Vec<String> {
     let done = &planned.migrated;
     let mut lines = Vec::new();
     if let Some(stage) = &planned.stage {
-        let step = |step: &Step| format!("`{}`", step.name());
+        let step = |step: &MigrationStep| format!("`{}`", step.name());
         let along: Vec<String> = stage.brought_forward.iter().map(step).collect();
         lines.push(format!("stage: {}", step(&stage.step)));
         if !along.is_empty() {
@@ -270,8 +273,8 @@ pub fn lines(planned: &Planned) -> Vec<String> {
     }
     lines.push(format!(
         "changed: {}, {}, {} in `providerConfig`",
-        count(done.machine_types, "machine type"),
-        count(done.image_versions, "image version"),
+        pluralize(done.machine_types, "machine type"),
+        pluralize(done.image_versions, "image version"),
         match done.provider_entries {
             1 => "1 entry".to_owned(),
             entries => format!("{entries} entries"),
@@ -288,10 +291,14 @@ pub fn lines(planned: &Planned) -> Vec<String> {
     lines
 }
 
-fn add_verification(planned: &Planned, proof: &Proof, lines: &mut Vec<String>) {
+fn add_verification(
+    planned: &ProfileMigration,
+    proof: &MigrationVerification,
+    lines: &mut Vec<String>,
+) {
     lines.push(format!(
         "images: compared {} of machine type, image version and region ({} with an image); {}",
-        count(proof.compared, "combination"),
+        pluralize(proof.compared, "combination"),
         proof.with_artifact,
         match proof.differences.len() {
             0 => "all unchanged".to_owned(),
@@ -328,7 +335,7 @@ fn add_verification(planned: &Planned, proof: &Proof, lines: &mut Vec<String>) {
         if errors.is_empty() {
             lines.push(format!("{what}: no errors"));
         } else {
-            lines.push(format!("{what}: {}", count(errors.len(), "error")));
+            lines.push(format!("{what}: {}", pluralize(errors.len(), "error")));
             lines.extend(errors.iter().take(SHOWN).map(|error| format!("  {error}")));
             lines.extend(more(errors.len()));
         }

@@ -4,8 +4,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::SHOWN;
-use crate::analysis::messages::{self, count};
-use crate::ops::migrate::{Got, PoolChange, Pools};
+use crate::analysis::messages::{self, pluralize};
+use crate::ops::migrate::{PoolChange, PoolImageResult, PoolVerification};
 
 /// The worker pools of Shoots before and after a migration.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -61,7 +61,7 @@ pub struct GotReport<'a> {
 }
 
 impl<'a> PoolsReport<'a> {
-    pub(super) fn new(pools: &'a Pools) -> Self {
+    pub(super) fn new(pools: &'a PoolVerification) -> Self {
         Self {
             shoots: pools.shoots,
             pools: pools.pools,
@@ -86,7 +86,7 @@ impl<'a> PoolReport<'a> {
 }
 
 impl<'a> GotReport<'a> {
-    fn new(got: &'a Got) -> Self {
+    fn new(got: &'a PoolImageResult) -> Self {
         let found = got.artifact.as_ref().map(|found| found.as_deref());
         Self {
             image: &got.image,
@@ -100,13 +100,13 @@ impl<'a> GotReport<'a> {
 
 /// Describes the comparison as text.
 #[must_use]
-pub fn pool_lines(pools: &Pools) -> Vec<String> {
+pub fn pool_lines(pools: &PoolVerification) -> Vec<String> {
     let mut lines = Vec::new();
     if pools.shoots > 0 {
         lines.push(format!(
             "compared {} in {}; {}",
-            count(pools.pools, "worker pool"),
-            count(pools.shoots, "Shoot"),
+            pluralize(pools.pools, "worker pool"),
+            pluralize(pools.shoots, "Shoot"),
             match pools.changes.len() {
                 0 => "all unchanged".to_owned(),
                 1 => "1 changed".to_owned(),
@@ -118,7 +118,7 @@ pub fn pool_lines(pools: &Pools) -> Vec<String> {
         format!(
             "  worker pool {} of {}: {} before, {} now",
             messages::quoted(&change.pool),
-            messages::shoot(
+            messages::describe_shoot(
                 &change.namespace,
                 &change.shoot,
                 &change.file,
@@ -135,7 +135,7 @@ pub fn pool_lines(pools: &Pools) -> Vec<String> {
 
 /// Lists the Shoots that were not verified.
 #[must_use]
-pub fn unjudged_line(pools: &Pools) -> Option<String> {
+pub fn unjudged_line(pools: &PoolVerification) -> Option<String> {
     let (all, more) = (
         pools.unjudged.len(),
         pools.unjudged.len().saturating_sub(SHOWN),
@@ -143,8 +143,8 @@ pub fn unjudged_line(pools: &Pools) -> Option<String> {
     let names = pools.unjudged.iter().map(String::as_str).take(SHOWN);
     let mut line = format!(
         "{} could not be verified: {}",
-        count(all, "Shoot"),
-        messages::commas(&names.collect::<Vec<_>>())
+        pluralize(all, "Shoot"),
+        messages::join_with_commas(&names.collect::<Vec<_>>())
     );
     if more > 0 {
         line.push_str(&format!(", and {more} more (see --format json)"));
@@ -153,7 +153,7 @@ pub fn unjudged_line(pools: &Pools) -> Option<String> {
 }
 
 /// `linux 1.0.0 with ami a`
-fn text(got: &Got) -> String {
+fn text(got: &PoolImageResult) -> String {
     let artifact = match &got.artifact {
         Some(Ok(artifact)) => format!(" with {artifact}"),
         Some(Err(why)) => format!(" without an image reference ({why})"),

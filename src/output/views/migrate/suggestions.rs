@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::SHOWN;
 use crate::analysis::messages;
-use crate::ops::migrate::{Suggestion, United};
+use crate::ops::migrate::{CapabilitySuggestion, VersionMerge};
 
 /// A capability that could replace a naming convention.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -60,7 +60,7 @@ pub struct MemberReport<'a> {
 }
 
 impl<'a> SuggestionReport<'a> {
-    pub(super) fn new(suggestion: &'a Suggestion) -> Self {
+    pub(super) fn new(suggestion: &'a CapabilitySuggestion) -> Self {
         let types = suggestion.machine_types.iter();
         Self {
             name: &suggestion.axis.name,
@@ -76,7 +76,7 @@ impl<'a> SuggestionReport<'a> {
 }
 
 impl<'a> UnitedReport<'a> {
-    fn new(group: &'a United) -> Self {
+    fn new(group: &'a VersionMerge) -> Self {
         let members = group.members.iter();
         Self {
             image: &group.image,
@@ -90,7 +90,7 @@ impl<'a> UnitedReport<'a> {
 }
 
 /// Describes the suggestions as text.
-pub(super) fn lines(all: &[Suggestion], lines: &mut Vec<String>) {
+pub(super) fn lines(all: &[CapabilitySuggestion], lines: &mut Vec<String>) {
     for suggestion in all {
         let name = &suggestion.axis.name;
         let what = format!("{name} [{}]", suggestion.axis.values.join(", "));
@@ -102,7 +102,7 @@ pub(super) fn lines(all: &[Suggestion], lines: &mut Vec<String>) {
         for (value, names) in &suggestion.machine_types {
             lines.push(format!(
                 "  {value} for machine types {}",
-                messages::some(names.iter().map(String::as_str), SHOWN)
+                messages::quoted_short_list(names.iter().map(String::as_str), SHOWN)
             ));
         }
         for united in suggestion.united.iter().take(SHOWN) {
@@ -113,14 +113,14 @@ pub(super) fn lines(all: &[Suggestion], lines: &mut Vec<String>) {
             lines.push(format!(
                 "  image {}: {} become flavors of version `{}`",
                 messages::quoted(&united.image),
-                messages::and(&members),
+                messages::join_with_and(&members),
                 united.version
             ));
             if !united.users.is_empty() {
                 lines.push(format!(
                     "    in use: {}; update them first, because a version in use cannot be \
                      removed",
-                    messages::first(&united.users, SHOWN, united.users.len())
+                    messages::join_truncated(&united.users, SHOWN, united.users.len())
                 ));
             }
         }

@@ -1,9 +1,9 @@
 //! The CSV format of `resolve`: one RFC 4180 record per worker pool.
 
 use crate::analysis::messages::artifacts::flavor_cell;
-use crate::ops::resolve::{Admitted, ShootView, Value};
-use crate::output::csv::line;
-use crate::output::views::resolve::words;
+use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedValue};
+use crate::output::csv::write_record;
+use crate::output::views::resolve::messages;
 
 const HEADING: &str = "file,namespace,shoot,profile,pool,kubernetes,kubernetes_rule,machine_type,architecture,architecture_rule,image,\
                        image_rule,version,version_rule,classification,flavor,artifact,admitted,reasons,\
@@ -11,21 +11,24 @@ const HEADING: &str = "file,namespace,shoot,profile,pool,kubernetes,kubernetes_r
 
 /// Renders resolved Shoots as CSV.
 #[must_use]
-pub fn csv(views: &[ShootView<'_>]) -> String {
+pub fn csv(views: &[ResolvedShoot<'_>]) -> String {
     let mut out = format!("{HEADING}\n");
     for view in views {
-        let of_shoot: Vec<String> = view.refusals(None).map(words::refusal).collect();
+        let of_shoot: Vec<String> = view
+            .refusals(None)
+            .map(messages::describe_rejection)
+            .collect();
         let of_shoot = of_shoot.join("; ");
         for (at, pool) in view.pools.iter().enumerate() {
-            let rule = |field: Value<'_>| field.rule.map_or("", |rule| rule.code());
-            let reasons = view.refusals(Some(at)).map(words::refusal);
-            let beside = words::unknown(pool.admitted)
+            let rule = |field: ResolvedValue<'_>| field.rule.map_or("", |rule| rule.code());
+            let reasons = view.refusals(Some(at)).map(messages::describe_rejection);
+            let beside = messages::describe_unknown(pool.admitted)
                 .map(str::to_owned)
                 .into_iter()
-                .chain(words::tie(pool))
+                .chain(messages::tie(pool))
                 .chain(view.flavor_fallback(at).map(ToString::to_string));
             let reasons: Vec<String> = reasons.chain(beside).collect();
-            line(
+            write_record(
                 &mut out,
                 &[
                     view.place.file,
@@ -44,7 +47,7 @@ pub fn csv(views: &[ShootView<'_>]) -> String {
                     rule(pool.version),
                     pool.classification.map_or("", |state| state.as_str()),
                     &flavor_cell(view.used_flavor(at).as_ref()),
-                    &words::artifact(pool),
+                    &messages::artifact(pool),
                     word(pool.admitted),
                     &reasons.join("; "),
                     word(view.admitted),
@@ -56,10 +59,10 @@ pub fn csv(views: &[ShootView<'_>]) -> String {
     out
 }
 
-fn word(admitted: Admitted) -> &'static str {
+fn word(admitted: AdmissionResult) -> &'static str {
     match admitted {
-        Admitted::Yes => "true",
-        Admitted::No => "false",
-        Admitted::Unknown(_) => "unknown",
+        AdmissionResult::Yes => "true",
+        AdmissionResult::No => "false",
+        AdmissionResult::Unknown(_) => "unknown",
     }
 }

@@ -5,15 +5,15 @@ use serde::Serialize;
 
 use crate::analysis::messages::artifacts;
 use crate::analysis::messages::codes::codes;
-use crate::base::model::lifecycle::Current;
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
-use crate::base::yaml::Step;
+use crate::base::yaml::AnnotationStep;
 use crate::check::rules::shoot::violations::error_type_name;
-use crate::gardener::capability::Selected;
-use crate::gardener::shoot::{FillRule, Filled};
-use crate::ops::resolve::{Admitted, Refusal, ShootView, Value};
-use crate::output::views::resolve::words;
+use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::shoot::{DefaultSource, DefaultedField};
+use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedValue, ShootRejection};
+use crate::output::views::resolve::messages;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -48,8 +48,8 @@ struct JsonShoot<'a> {
     /// Whether the Shoot passes all offline checks. False if the result is unknown.
     admitted: bool,
     /// The admission result, which can also be `unknown`.
-    #[schemars(with = "String", extend("enum" = Admitted::CODES))]
-    verdict: Admitted,
+    #[schemars(with = "String", extend("enum" = AdmissionResult::CODES))]
+    verdict: AdmissionResult,
     /// A human-readable reason for an `unknown` verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     not_known: Option<&'static str>,
@@ -57,7 +57,7 @@ struct JsonShoot<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     refusals: Vec<JsonRefusal<'a>>,
     /// The Kubernetes version of the control plane.
-    kubernetes: Value<'a>,
+    kubernetes: ResolvedValue<'a>,
     /// The worker pools.
     pools: Vec<JsonPool<'a>>,
     /// All values that the API server defaults.
@@ -86,21 +86,21 @@ struct JsonPool<'a> {
     /// Whether the pool was validated and has no admission errors.
     admitted: bool,
     /// The admission result, which can also be `unknown`.
-    #[schemars(with = "String", extend("enum" = Admitted::CODES))]
-    verdict: Admitted,
+    #[schemars(with = "String", extend("enum" = AdmissionResult::CODES))]
+    verdict: AdmissionResult,
     /// A human-readable reason for an `unknown` verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     not_known: Option<&'static str>,
     /// Its Kubernetes version: its own, or the control plane's.
-    kubernetes: Value<'a>,
+    kubernetes: ResolvedValue<'a>,
     /// Its machine type.
     machine_type: &'a str,
     /// Its architecture.
-    architecture: Value<'a>,
+    architecture: ResolvedValue<'a>,
     /// The name of its image.
-    image: Value<'a>,
+    image: ResolvedValue<'a>,
     /// The version of its image.
-    version: Value<'a>,
+    version: ResolvedValue<'a>,
     /// The version's classification. Omitted if the profile does not list the version.
     #[serde(skip_serializing_if = "Option::is_none")]
     classification: Option<&'a str>,
@@ -130,8 +130,8 @@ struct JsonFilled {
     /// The value, as text.
     value: String,
     /// The defaulting rule.
-    #[schemars(with = "String", extend("enum" = FillRule::CODES))]
-    rule: FillRule,
+    #[schemars(with = "String", extend("enum" = DefaultSource::CODES))]
+    rule: DefaultSource,
 }
 
 /// An admission error.
@@ -153,7 +153,7 @@ struct JsonRefusal<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json<'v>(views: &'v [ShootView<'_>], now: Time) -> ResolveReport<'v> {
+pub fn json<'v>(views: &'v [ResolvedShoot<'_>], now: Time) -> ResolveReport<'v> {
     ResolveReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
@@ -161,13 +161,13 @@ pub fn json<'v>(views: &'v [ShootView<'_>], now: Time) -> ResolveReport<'v> {
     }
 }
 
-codes!(Admitted { Self::Yes => "yes", Self::No => "no", Self::Unknown(_) => "unknown" });
+codes!(AdmissionResult { Self::Yes => "yes", Self::No => "no", Self::Unknown(_) => "unknown" });
 
 fn set(text: &str) -> Option<&str> {
     Some(text).filter(|text| !text.is_empty())
 }
 
-fn shoot<'v>(view: &'v ShootView<'_>) -> JsonShoot<'v> {
+fn shoot<'v>(view: &'v ResolvedShoot<'_>) -> JsonShoot<'v> {
     let profile = &view.profile;
     JsonShoot {
         namespace: set(view.namespace),
@@ -179,9 +179,9 @@ fn shoot<'v>(view: &'v ShootView<'_>) -> JsonShoot<'v> {
             namespace: set(profile.namespace),
             name: profile.name,
         },
-        admitted: view.admitted == Admitted::Yes,
+        admitted: view.admitted == AdmissionResult::Yes,
         verdict: view.admitted,
-        not_known: words::unknown(view.admitted),
+        not_known: messages::describe_unknown(view.admitted),
         refusals: view
             .refusals
             .iter()
@@ -195,20 +195,20 @@ fn shoot<'v>(view: &'v ShootView<'_>) -> JsonShoot<'v> {
     }
 }
 
-fn pool<'v>(view: &'v ShootView<'_>, index: usize) -> JsonPool<'v> {
+fn pool<'v>(view: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> {
     let (pool, fallback) = (&view.pools[index], view.flavor_fallback(index));
-    let (flavor, tied_flavors) = pool.flavor.map_or((None, &[][..]), Selected::parts);
+    let (flavor, tied_flavors) = pool.flavor.map_or((None, &[][..]), SelectionOutcome::parts);
     JsonPool {
         name: pool.name,
-        admitted: pool.admitted == Admitted::Yes,
+        admitted: pool.admitted == AdmissionResult::Yes,
         verdict: pool.admitted,
-        not_known: words::unknown(pool.admitted),
+        not_known: messages::describe_unknown(pool.admitted),
         kubernetes: pool.kubernetes,
         machine_type: pool.machine_type,
         architecture: pool.architecture,
         image: pool.image,
         version: pool.version,
-        classification: pool.classification.map(Current::as_str),
+        classification: pool.classification.map(CurrentClassification::as_str),
         flavor: fallback.map(|fallback| fallback.used).or(flavor),
         preferred_flavor: fallback.and(flavor),
         tied_flavors,
@@ -220,19 +220,19 @@ fn pool<'v>(view: &'v ShootView<'_>, index: usize) -> JsonPool<'v> {
             .artifact
             .as_ref()
             .and_then(|found| found.as_ref().err())
-            .map(|missing| artifacts::reason(&missing.why)),
+            .map(|missing| artifacts::describe_lookup_failure(&missing.why)),
     }
 }
 
-fn filled(default: &Filled<'_>) -> JsonFilled {
+fn filled(default: &DefaultedField<'_>) -> JsonFilled {
     JsonFilled {
         field: whole_path(default),
-        value: words::value(default.value),
+        value: messages::value(default.value),
         rule: default.rule,
     }
 }
 
-fn refusal<'v>(view: &'v ShootView<'_>, error: &'v Refusal) -> JsonRefusal<'v> {
+fn refusal<'v>(view: &'v ResolvedShoot<'_>, error: &'v ShootRejection) -> JsonRefusal<'v> {
     JsonRefusal {
         pool: error
             .pool
@@ -246,13 +246,13 @@ fn refusal<'v>(view: &'v ShootView<'_>, error: &'v Refusal) -> JsonRefusal<'v> {
 }
 
 /// Returns the full path of a defaulted field.
-fn whole_path(filled: &Filled<'_>) -> String {
+fn whole_path(filled: &DefaultedField<'_>) -> String {
     let mut text = String::new();
     for step in &filled.path {
         match step {
-            Step::Key(name) if text.is_empty() => text.push_str(name),
-            Step::Key(name) => text.extend([".", name]),
-            Step::Item(index) => text.push_str(&format!("[{index}]")),
+            AnnotationStep::Key(name) if text.is_empty() => text.push_str(name),
+            AnnotationStep::Key(name) => text.extend([".", name]),
+            AnnotationStep::Item(index) => text.push_str(&format!("[{index}]")),
         }
     }
     text

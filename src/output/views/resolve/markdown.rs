@@ -1,36 +1,36 @@
 //! The Markdown format of `resolve`: one table per Shoot.
 
-use crate::ops::resolve::ShootView;
-use crate::output::views::resolve::words;
-use crate::output::{Block, Document, Entry, Table, Widths};
+use crate::ops::resolve::ResolvedShoot;
+use crate::output::views::resolve::messages;
+use crate::output::{ColumnWidths, DefinitionEntry, Document, DocumentBlock, DocumentTable};
 
 /// Renders resolved Shoots for Markdown.
-pub(crate) fn document(views: &[ShootView<'_>]) -> Document {
+pub(crate) fn document(views: &[ResolvedShoot<'_>]) -> Document {
     let mut out = Document::default();
     for view in views {
-        out.heading(words::title(view));
-        out.paragraph(0, words::subtitle(view));
-        let mut table = Table::new(words::HEADING, Widths::Natural);
+        out.heading(messages::title(view));
+        out.paragraph(0, messages::subtitle(view));
+        let mut table = DocumentTable::new(messages::HEADING, ColumnWidths::Natural);
         view.pools
             .iter()
             .enumerate()
-            .for_each(|(at, pool)| table.row(words::cells(view, at, pool)));
+            .for_each(|(at, pool)| table.row(messages::cells(view, at, pool)));
         if !table.rows.is_empty() {
-            out.push(Block::Table(table));
+            out.push(DocumentBlock::Table(table));
         }
-        out.paragraph(0, words::verdict(view));
+        out.paragraph(0, messages::verdict(view));
         let beside = view.pools.iter().enumerate().flat_map(|(at, pool)| {
-            words::beside(view, at)
+            messages::pool_warnings(view, at)
                 .into_iter()
-                .map(|text| Entry::name(pool.name, &text))
+                .map(|text| DefinitionEntry::name(pool.name, &text))
         });
         let refusals = view
             .refusals
             .iter()
-            .map(|refusal| Entry::name(refusal.field.to_string(), &refusal.message));
+            .map(|refusal| DefinitionEntry::name(refusal.field.to_string(), &refusal.message));
         out.list(refusals.chain(beside));
     }
-    if let Some(legend) = words::legend(views) {
+    if let Some(legend) = messages::legend(views) {
         out.remark(|out| out.paragraph(0, legend));
     } else {
         out.blank();

@@ -3,11 +3,11 @@
 mod csv;
 mod json;
 mod markdown;
+mod messages;
 mod text;
-mod words;
 
 pub use csv::csv;
 pub use json::{ResolveReport, SCHEMA_VERSION, json};
 pub(crate) use markdown::document as markdown;
+pub(crate) use messages::describe_default;
 pub(crate) use text::{document as text, pool};
-pub(crate) use words::filled;

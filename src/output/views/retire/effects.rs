@@ -2,44 +2,46 @@
 
 use std::collections::BTreeSet;
 
-use super::{Fate, NAMED, RetireReport};
-use crate::analysis::impact::{Impact, Kind};
+use super::{NAMED, RetireReport, ShootOutlook};
+use crate::analysis::impact::{Impact, ImpactKind};
 use crate::analysis::messages;
-use crate::analysis::uses::title;
-use crate::base::model::object::qualified;
+use crate::analysis::uses::entry_title;
+use crate::base::model::object::qualified_name;
 use crate::base::source::FileId;
-use crate::ops::retire::{Retirement, State};
+use crate::ops::retire::{Retirement, RetirementState};
 
 impl RetireReport<'_> {
     /// Describes the next edit in the past tense, for `--write`.
     pub(crate) fn describe_edit(&self, retirement: &Retirement<'_>, file: FileId) -> String {
         let (title, profile) = (
-            title(retirement.entry),
-            messages::object(retirement.profile),
+            entry_title(retirement.entry),
+            messages::describe_object(retirement.profile),
         );
         match (self.state, self.date) {
-            (State::Announce, Some(date)) => {
+            (RetirementState::Announce, Some(date)) => {
                 let previous = self
                     .expires
-                    .map(|date| format!(" instead of {}", messages::day(date)))
+                    .map(|date| format!(" instead of {}", messages::format_date(date)))
                     .unwrap_or_default();
                 format!(
                     "deprecated {title} in {profile} (expires {}{previous})",
-                    messages::day(date)
+                    messages::format_date(date)
                 )
             }
-            (State::Announce, None) => format!("set `usable: false` for {title} in {profile}"),
-            (State::Removable, _) => format!("removed {title} from {profile}"),
-            (State::InUse | State::Wait(_), _) => {
+            (RetirementState::Announce, None) => {
+                format!("set `usable: false` for {title} in {profile}")
+            }
+            (RetirementState::Removable, _) => format!("removed {title} from {profile}"),
+            (RetirementState::InUse | RetirementState::Wait(_), _) => {
                 let children: Vec<_> = retirement
                     .children
                     .iter()
                     .filter(|child| child.file == file)
-                    .map(|child| messages::object(child))
+                    .map(|child| messages::describe_object(child))
                     .collect();
                 format!(
                     "removed {title} from {}",
-                    messages::first(&children, NAMED, NAMED)
+                    messages::join_truncated(&children, NAMED, NAMED)
                 )
             }
         }
@@ -50,10 +52,10 @@ impl RetireReport<'_> {
         let failing = self
             .shoots
             .iter()
-            .filter(|user| matches!(self.fate(user), Fate::Fails(..)));
+            .filter(|user| matches!(self.outlook(user), ShootOutlook::Fails(..)));
         let names: BTreeSet<String> = failing
             .map(|user| {
-                qualified(
+                qualified_name(
                     user.maintenance.namespace.unwrap_or_default(),
                     user.maintenance.name,
                 )
@@ -63,29 +65,34 @@ impl RetireReport<'_> {
         if names.is_empty() {
             return "any Shoot that is left without an upgrade path".to_owned();
         }
-        messages::some(names.iter().map(String::as_str), NAMED)
+        messages::quoted_short_list(names.iter().map(String::as_str), NAMED)
     }
 
     pub(crate) fn upgrade_path_warning(&self) -> Option<String> {
-        (!self.lost_upgrade_paths.is_empty() && self.removal.is_some() && self.held().is_none())
-            .then(|| {
-                format!(
-                    "warning: removing {} leaves {} without an upgrade path: {}",
-                    self.name,
-                    messages::count(self.lost_upgrade_paths.len(), "Shoot"),
-                    messages::some(self.lost_upgrade_paths.iter().map(String::as_str), NAMED)
+        (!self.lost_upgrade_paths.is_empty()
+            && self.removal.is_some()
+            && self.removal_blocker().is_none())
+        .then(|| {
+            format!(
+                "warning: removing {} leaves {} without an upgrade path: {}",
+                self.name,
+                messages::pluralize(self.lost_upgrade_paths.len(), "Shoot"),
+                messages::quoted_short_list(
+                    self.lost_upgrade_paths.iter().map(String::as_str),
+                    NAMED
                 )
-            })
+            )
+        })
     }
 
     /// Describes an unused entry.
-    pub(super) fn free(&self, plan: &Retirement<'_>) -> String {
+    pub(super) fn describe_unused(&self, plan: &Retirement<'_>) -> String {
         let highest = if plan.is_highest {
             " It is the highest supported version."
         } else {
             ""
         };
-        if let Some(lost) = self.held() {
+        if let Some(lost) = self.removal_blocker() {
             return format!("No Shoot in the input uses it, but {lost}.{highest}");
         }
         let so = match &self.removal {
@@ -96,12 +103,12 @@ impl RetireReport<'_> {
     }
 
     /// Returns the reason for withholding a removal that the API server would accept.
-    pub(crate) fn held(&self) -> Option<String> {
+    pub(crate) fn removal_blocker(&self) -> Option<String> {
         let is_due = self.removal.is_some() || self.children_removal.is_some();
         (is_due && !self.lost.is_empty()).then(|| {
             format!(
                 "removing it would make maintenance fail for {}",
-                messages::some(self.lost.iter().map(String::as_str), NAMED)
+                messages::quoted_short_list(self.lost.iter().map(String::as_str), NAMED)
             )
         })
     }
@@ -111,8 +118,10 @@ impl RetireReport<'_> {
         let objects = plan.diff.into_iter().flat_map(|diff| &diff.objects);
         let is_own = |impact: &Impact<'_>| {
             let entry = impact.entry.as_ref();
-            matches!(impact.kind(), Kind::Removed | Kind::Classification)
-                && entry.is_some_and(|entry| (entry.of, &*entry.name) == (self.image, self.name))
+            matches!(
+                impact.kind(),
+                ImpactKind::Removed | ImpactKind::Classification
+            ) && entry.is_some_and(|entry| (entry.of, &*entry.name) == (self.image, self.name))
         };
         objects
             .flat_map(|object| &object.impacts)
@@ -123,24 +132,26 @@ impl RetireReport<'_> {
     pub(super) fn fails(&self, plan: &Retirement<'_>) -> bool {
         self.shoots
             .iter()
-            .any(|user| matches!(self.fate(user), Fate::Fails(..)))
+            .any(|user| matches!(self.outlook(user), ShootOutlook::Fails(..)))
             || self.strands_all()
             || plan.fails().next().is_some()
     }
 
     /// Whether the version has no upgrade path and no known Shoots.
     pub(super) fn strands_all(&self) -> bool {
-        matches!(self.state, State::Announce | State::Wait(_))
-            && self.users().is_empty()
+        matches!(
+            self.state,
+            RetirementState::Announce | RetirementState::Wait(_)
+        ) && self.users().is_empty()
             && !self.stuck.is_empty()
     }
 }
 
 /// Returns the Shoots on other versions whose maintenance fails after the next edit.
-pub(super) fn lost(plan: &Retirement<'_>) -> Vec<String> {
+pub(super) fn newly_failing_shoots(plan: &Retirement<'_>) -> Vec<String> {
     let pools = plan.fails().flat_map(|impact| &impact.pools);
     let names: BTreeSet<String> = pools
-        .map(|pool| qualified(pool.namespace, pool.shoot))
+        .map(|pool| qualified_name(pool.namespace, pool.shoot))
         .collect();
     names.into_iter().collect()
 }

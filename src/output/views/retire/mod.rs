@@ -6,22 +6,23 @@ mod steps;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::codes::codes;
-use crate::analysis::messages::{self, count};
-use crate::analysis::uses::{self, What, hidden};
-use crate::base::model::lifecycle::Current;
-use crate::base::model::object::qualified;
+use crate::analysis::messages::{self, pluralize};
+use crate::analysis::uses::{self, EntryKind, required_fields};
+use crate::base::model::lifecycle::CurrentClassification;
+use crate::base::model::object::qualified_name;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::just_after;
 use crate::ops::maintain::{
-    self, Asked, Place, ShootAnswer, StuckAnswer, VersionAnswer, VersionOf, WindowAnswer,
+    self, DocumentLocation, ForecastOptions, MissingUpgradePath, ShootForecast, VersionComponent,
+    VersionForecast, WindowForecast,
 };
-use crate::ops::retire::{Mover, Retirement, State};
-use crate::output::views::diff::{self, Changes, DiffReport, Extent};
-use crate::output::{Block, Document, Mark, Paragraph, Table, Widths};
+use crate::ops::retire::{Retirement, RetirementShoot, RetirementState};
+use crate::output::views::diff::{self, DiffReport, EditEffects, ReportExtent};
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, ListMarker, Paragraph};
 
 /// The version of the JSON format.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -33,7 +34,7 @@ const MAX_UNREADABLE_FIELDS: usize = 3;
 pub(crate) const ADD_VERSION: &str = "add a version to upgrade to (`cpcap add`)";
 const MOST_IMPACTS: usize = 50;
 
-codes!(State {
+codes!(RetirementState {
     Self::Announce => "announce",
     Self::Wait(_) => "wait",
     Self::InUse => "inUse",
@@ -51,7 +52,7 @@ pub struct RetireReport<'a> {
     #[schemars(extend("enum" = ["kubernetes", "image", "machine-type"]))]
     pub what: &'static str,
     #[serde(skip)]
-    list: What,
+    list: EntryKind,
     /// The image of an image version.
     #[serde(skip_serializing_if = "str::is_empty")]
     #[schemars(with = "Option<String>")]
@@ -59,7 +60,7 @@ pub struct RetireReport<'a> {
     /// The name or version of the entry.
     pub name: &'a str,
     /// The profile that lists it.
-    pub profile: Object<'a>,
+    pub profile: EditedObjectJson<'a>,
     /// The one-based line of the entry.
     pub line: u32,
     /// The version's current classification.
@@ -72,8 +73,8 @@ pub struct RetireReport<'a> {
     /// `announce`: the entry has to be deprecated. `wait`: it expires later. `inUse`: it is expired
     /// or unusable, but may still be in use. `removable`: the input contains Shoots, and nothing
     /// uses it.
-    #[schemars(with = "String", extend("enum" = State::CODES))]
-    pub state: State,
+    #[schemars(with = "String", extend("enum" = RetirementState::CODES))]
+    pub state: RetirementState,
     /// The expiration date after deprecation.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
@@ -85,15 +86,15 @@ pub struct RetireReport<'a> {
     pub until: Option<Time>,
     /// The deprecation, if that is the next edit.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub edit: Option<Edit<'a>>,
+    pub edit: Option<RetirementEditJson<'a>>,
     /// The NamespacedCloudProfiles that list the entry too.
-    pub namespaced_cloud_profiles: Vec<Object<'a>>,
+    pub namespaced_cloud_profiles: Vec<EditedObjectJson<'a>>,
     /// The Shoots that use it.
-    pub shoots: Vec<User<'a>>,
+    pub shoots: Vec<RetirementShootJson<'a>>,
     /// The Shoots that use it, but whose maintenance cannot be simulated.
-    pub unjudged: Vec<Object<'a>>,
+    pub unjudged: Vec<EditedObjectJson<'a>>,
     /// The Shoots that may use it through a missing NamespacedCloudProfile.
-    pub dangling: Vec<Object<'a>>,
+    pub dangling: Vec<EditedObjectJson<'a>>,
     /// Whether unreadable input may use it.
     pub hides_users: bool,
     /// Whether the input contains Shoots from the profile's landscape.
@@ -104,15 +105,15 @@ pub struct RetireReport<'a> {
     pub others: &'a [&'a str],
     /// The removal from NamespacedCloudProfiles, if that is the next edit.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub children_removal: Option<Edit<'a>>,
+    pub children_removal: Option<RetirementEditJson<'a>>,
     /// The removal from the CloudProfile, if that is the next edit.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub removal: Option<Edit<'a>>,
+    pub removal: Option<RetirementEditJson<'a>>,
     /// The remaining steps, in an order that the API server accepts.
-    pub steps: Vec<Step>,
+    pub steps: Vec<RetirementStep>,
     /// The configurations without an upgrade path once the version expires, whether or not a Shoot
     /// uses them.
-    pub stuck: &'a [StuckAnswer<'a>],
+    pub stuck: &'a [MissingUpgradePath<'a>],
     /// Whether the plan makes maintenance fail for a Shoot or, if no Shoots are known, for any
     /// configuration. The exit code is then 1.
     pub fails: bool,
@@ -128,7 +129,7 @@ pub struct RetireReport<'a> {
 
 /// The kind of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Action {
+pub enum RetirementAction {
     /// Deprecate the entry.
     Announce,
     /// Wait for the expiration date.
@@ -141,7 +142,7 @@ pub enum Action {
     Remove,
 }
 
-codes!(Action {
+codes!(RetirementAction {
     Self::Announce => "announce",
     Self::Wait => "wait",
     Self::Move => "move",
@@ -152,12 +153,12 @@ codes!(Action {
 /// A step of the plan.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonStep")]
-pub struct Step {
+pub struct RetirementStep {
     /// `announce`: deprecate the entry. `wait`: wait for its expiration. `move`: update the Shoots.
     /// `children`: remove it from NamespacedCloudProfiles. `remove`: remove it from the
     /// CloudProfile.
-    #[schemars(with = "String", extend("enum" = Action::CODES))]
-    pub code: Action,
+    #[schemars(with = "String", extend("enum" = RetirementAction::CODES))]
+    pub code: RetirementAction,
     /// The earliest date for the step, or the end of the wait. Omitted if immediate or unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
@@ -169,7 +170,7 @@ pub struct Step {
 /// An object in the input.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonObject")]
-pub struct Object<'a> {
+pub struct EditedObjectJson<'a> {
     /// Its kind.
     pub kind: &'static str,
     /// Its namespace.
@@ -180,17 +181,17 @@ pub struct Object<'a> {
     pub name: &'a str,
     /// Its location.
     #[serde(flatten)]
-    pub place: Place<'a>,
+    pub place: DocumentLocation<'a>,
 }
 
-impl<'a> Object<'a> {
-    pub(crate) fn new(item: &'a Item<'a>, sources: &'a Sources) -> Self {
+impl<'a> EditedObjectJson<'a> {
+    pub(crate) fn new(item: &'a DecodedObject<'a>, sources: &'a Sources) -> Self {
         let (kind, namespace, name) = item.key();
         Self {
             kind: kind.as_str(),
             namespace,
             name,
-            place: Place::of(item, sources),
+            place: DocumentLocation::of(item, sources),
         }
     }
 }
@@ -198,7 +199,7 @@ impl<'a> Object<'a> {
 /// An edit of the profile.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "JsonEdit")]
-pub struct Edit<'a> {
+pub struct RetirementEditJson<'a> {
     /// Whether the file can be edited without side effects.
     pub possible: bool,
     /// Whether the edit is possible and the API server would accept it.
@@ -209,14 +210,16 @@ pub struct Edit<'a> {
     pub remaining: usize,
 }
 
-impl Edit<'_> {
+impl RetirementEditJson<'_> {
     /// Explains why the edit cannot be applied.
-    fn say(&self, step: Action, is_last: bool, out: &mut Document) {
+    fn explain_obstacles(&self, step: RetirementAction, is_last: bool, out: &mut Document) {
         for error in self.errors {
             out.wrapped(3, format!("The API server would reject this edit: {error}"));
         }
-        if let Some(refusal) = refused_already(self.remaining, step == Action::Children) {
-            out.wrapped(3, capital(&refusal));
+        if let Some(refusal) =
+            describe_existing_errors(self.remaining, step == RetirementAction::Children)
+        {
+            out.wrapped(3, capitalize(&refusal));
         }
         if !self.possible {
             let rest = if is_last {
@@ -239,38 +242,44 @@ impl Edit<'_> {
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "JsonUser")]
-pub struct User<'a> {
+pub struct RetirementShootJson<'a> {
     /// Whether the control plane uses it.
     pub control_plane: bool,
     /// The worker pools that use it.
     pub pools: &'a [&'a str],
     /// The result of `cpcap maintain --settle` from now until the version expires.
-    pub maintenance: ShootAnswer<'a>,
+    pub maintenance: ShootForecast<'a>,
 }
 
 impl<'a> RetireReport<'a> {
     /// Builds the report as of `now`.
     #[must_use]
-    pub fn new(plan: &'a Retirement<'a>, changes: Option<&'a Changes<'a>>, now: Time) -> Self {
+    pub fn new(plan: &'a Retirement<'a>, changes: Option<&'a EditEffects<'a>>, now: Time) -> Self {
         let sources = plan.sources;
-        let object = |item: &'a Item<'a>| Object::new(item, sources);
-        let asked = Asked {
+        let object = |item: &'a DecodedObject<'a>| EditedObjectJson::new(item, sources);
+        let asked = ForecastOptions {
             start: now,
             until: plan.until.map(just_after),
             settle: true,
             explain: true,
         };
-        let user = |mover: &'a Mover<'a>| User {
+        let user = |mover: &'a RetirementShoot<'a>| RetirementShootJson {
             control_plane: mover.whole,
             pools: &mover.pools,
-            maintenance: maintain::shoot(mover.item, &mover.stored, mover.profile, asked, sources),
+            maintenance: maintain::forecast_shoot(
+                mover.item,
+                &mover.stored,
+                mover.profile,
+                asked,
+                sources,
+            ),
         };
         let place = plan.place;
         let mut report = Self {
             schema_version: SCHEMA_VERSION,
             what: match plan.entry.what {
-                What::KubernetesVersion => "kubernetes",
-                What::MachineType => "machine-type",
+                EntryKind::KubernetesVersion => "kubernetes",
+                EntryKind::MachineType => "machine-type",
                 _ => "image",
             },
             list: plan.entry.what,
@@ -278,12 +287,12 @@ impl<'a> RetireReport<'a> {
             name: plan.entry.name,
             profile: object(plan.profile),
             line: sources.get(place.file).position(place.span.start).line,
-            classification: plan.classification.map(Current::as_str),
+            classification: plan.classification.map(CurrentClassification::as_str),
             expires: plan.expires,
             state: plan.state,
             date: plan.date,
             until: plan.until,
-            edit: (plan.state == State::Announce).then_some(Edit {
+            edit: (plan.state == RetirementState::Announce).then_some(RetirementEditJson {
                 possible: plan.is_editable,
                 accepted: plan.is_editable && plan.refused.is_empty() && plan.remaining == 0,
                 errors: &plan.refused,
@@ -297,13 +306,13 @@ impl<'a> RetireReport<'a> {
             knows_shoots: plan.knows_shoots,
             may_be_used: plan.may_be_used,
             others: &plan.others,
-            children_removal: removal(plan, State::InUse),
-            removal: removal(plan, State::Removable),
+            children_removal: removal(plan, RetirementState::InUse),
+            removal: removal(plan, RetirementState::Removable),
             steps: Vec::new(),
             stuck: &plan.stuck,
             fails: false,
             lost_upgrade_paths: Vec::new(),
-            lost: effects::lost(plan),
+            lost: effects::newly_failing_shoots(plan),
             diff: changes.map(|changes| diff::json(changes.view())),
         };
         report.steps = report.steps(plan);
@@ -312,13 +321,13 @@ impl<'a> RetireReport<'a> {
     }
 
     fn is_version(&self) -> bool {
-        self.list != What::MachineType
+        self.list != EntryKind::MachineType
     }
 
     fn users(&self) -> String {
         match self.shoots.len() + self.unjudged.len() {
             0 => String::new(),
-            shoots => count(shoots, "Shoot"),
+            shoots => pluralize(shoots, "Shoot"),
         }
     }
 
@@ -326,27 +335,27 @@ impl<'a> RetireReport<'a> {
     pub(crate) fn document(
         &self,
         plan: &Retirement<'_>,
-        changes: Option<&Changes<'_>>,
+        changes: Option<&EditEffects<'_>>,
     ) -> Document {
         let mut out = Document::default();
         let (title, profile) = (
-            plain(&uses::title(plan.entry)),
-            plain(&messages::object(plan.profile)),
+            plain(&uses::entry_title(plan.entry)),
+            plain(&messages::describe_object(plan.profile)),
         );
         out.heading(format!(
             "{} of {profile} ({}:{})",
-            capital(&title),
+            capitalize(&title),
             self.profile.place.file,
             self.line
         ));
         out.wrapped(0, self.summary(plan));
         if let Some(warning) = self.upgrade_path_warning() {
-            out.wrapped(0, format!("{}.", capital(&warning)));
+            out.wrapped(0, format!("{}.", capitalize(&warning)));
         }
         for (at, step) in self.steps.iter().enumerate() {
             out.blank();
-            out.item(Mark::Number(at + 1), |out| {
-                out.push(Block::Paragraph(Paragraph {
+            out.item(ListMarker::Number(at + 1), |out| {
+                out.push(DocumentBlock::Paragraph(Paragraph {
                     lead: vec![format!("{}. ", at + 1).into()],
                     text: step.text.as_str().into(),
                     rest: 3,
@@ -355,17 +364,17 @@ impl<'a> RetireReport<'a> {
                 }));
                 if let Some(edit) = self.edit_of(step.code) {
                     let is_last = at + 1 == self.steps.len();
-                    edit.say(step.code, is_last, out);
+                    edit.explain_obstacles(step.code, is_last, out);
                 }
             });
         }
         out.blank();
         if !self.shoots.is_empty() {
-            out.push(Block::Table(self.table()));
+            out.push(DocumentBlock::Table(self.table()));
         }
         if let Some(changes) = changes.filter(|_| self.changes_others(plan)) {
             out.wrapped(0, "Impact of this edit:");
-            out.append(changes.view().text(Extent {
+            out.append(changes.view().text(ReportExtent {
                 expand: false,
                 max_impacts: MOST_IMPACTS,
                 only_impacts: true,
@@ -378,14 +387,14 @@ impl<'a> RetireReport<'a> {
     /// Lists what could not be determined from the input.
     fn add_caveats(&self, plan: &Retirement<'_>, out: &mut Document) {
         for shoot in &plan.unjudged {
-            let shoot = plain(&messages::object(shoot));
+            let shoot = plain(&messages::describe_object(shoot));
             out.wrapped(
                 0,
                 format!("{shoot} also uses it, but its maintenance cannot be simulated."),
             );
         }
         for object in &plan.dangling {
-            let object = plain(&messages::object(object));
+            let object = plain(&messages::describe_object(object));
             out.wrapped(
                 0,
                 format!(
@@ -398,9 +407,10 @@ impl<'a> RetireReport<'a> {
             let values: Vec<String> = plan
                 .untold
                 .iter()
-                .map(|value| untold(value, plan))
+                .map(|value| describe_unreadable_field(value, plan))
                 .collect();
-            let values = messages::first(&values, MAX_UNREADABLE_FIELDS, MAX_UNREADABLE_FIELDS);
+            let values =
+                messages::join_truncated(&values, MAX_UNREADABLE_FIELDS, MAX_UNREADABLE_FIELDS);
             out.wrapped(
                 0,
                 format!(
@@ -416,14 +426,14 @@ impl<'a> RetireReport<'a> {
             );
         }
         if plan.errors > 0 && plan.remaining == 0 {
-            let errors = count(plan.errors, "error");
+            let errors = pluralize(plan.errors, "error");
             out.wrapped(
                 0,
                 format!("The profile already has {errors}; run `cpcap lint` for details."),
             );
         }
         if plan.are_elsewhere {
-            out.wrapped(0, plain(&messages::elsewhere(plan.profile)));
+            out.wrapped(0, plain(&messages::describe_shadowed_profile(plan.profile)));
         } else if !self.knows_shoots {
             out.wrapped(
                 0,
@@ -452,22 +462,27 @@ impl<'a> RetireReport<'a> {
     fn summary(&self, plan: &Retirement<'_>) -> String {
         let now = match (self.classification, self.expires) {
             (Some(now), Some(date)) if now != "expired" => {
-                format!("Currently {now}; expires on {}. ", messages::day(date))
+                format!(
+                    "Currently {now}; expires on {}. ",
+                    messages::format_date(date)
+                )
             }
             (Some(now), _) if now != "expired" => {
                 format!("Currently {now}, with no expiration date. ")
             }
-            (Some(_), Some(date)) => format!("It expired on {}. ", messages::day(date)),
+            (Some(_), Some(date)) => format!("It expired on {}. ", messages::format_date(date)),
             (Some(_), None) => "It is expired. ".to_owned(),
             (None, _) => String::new(),
         };
         let users = match (self.users(), self.namespaced_cloud_profiles.len()) {
-            (shoots, 0) if shoots.is_empty() && self.state == State::Removable => self.free(plan),
+            (shoots, 0) if shoots.is_empty() && self.state == RetirementState::Removable => {
+                self.describe_unused(plan)
+            }
             (shoots, 0) if shoots.is_empty() && plan.is_open => "It may be in use.".to_owned(),
             (shoots, 0) if shoots.is_empty() => "No Shoot in the input uses it.".to_owned(),
             (shoots, 0) => format!("Used by {shoots}."),
             (shoots, children) => {
-                let children = count(children, "NamespacedCloudProfile");
+                let children = pluralize(children, "NamespacedCloudProfile");
                 if shoots.is_empty() {
                     format!("Listed by {children}.")
                 } else {
@@ -479,24 +494,24 @@ impl<'a> RetireReport<'a> {
     }
 
     /// Returns a step's edit, if it is the next one.
-    fn edit_of(&self, step: Action) -> Option<&Edit<'a>> {
+    fn edit_of(&self, step: RetirementAction) -> Option<&RetirementEditJson<'a>> {
         match step {
-            Action::Announce => self.edit.as_ref(),
-            Action::Children => self.children_removal.as_ref(),
-            Action::Remove => self.removal.as_ref(),
-            Action::Wait | Action::Move => None,
+            RetirementAction::Announce => self.edit.as_ref(),
+            RetirementAction::Children => self.children_removal.as_ref(),
+            RetirementAction::Remove => self.removal.as_ref(),
+            RetirementAction::Wait | RetirementAction::Move => None,
         }
     }
 
-    fn table(&self) -> Table {
-        let mut table = Table::new(
+    fn table(&self) -> DocumentTable {
+        let mut table = DocumentTable::new(
             ["Shoot", "Pools", "Date", "Target", "Update"],
-            Widths::Within,
+            ColumnWidths::Within,
         );
         for user in &self.shoots {
             let shoot = &user.maintenance;
-            let name = qualified(shoot.namespace.unwrap_or_default(), shoot.name);
-            let whole = (user.control_plane && self.list == What::KubernetesVersion)
+            let name = qualified_name(shoot.namespace.unwrap_or_default(), shoot.name);
+            let whole = (user.control_plane && self.list == EntryKind::KubernetesVersion)
                 .then_some(uses::CONTROL_PLANE);
             let users: Vec<&str> = whole
                 .into_iter()
@@ -504,15 +519,19 @@ impl<'a> RetireReport<'a> {
                 .collect();
             let pools = users.join(", ");
             let none = || "—".to_owned();
-            let when = |window: &WindowAnswer<'_>| match window.date {
-                Some(date) => format!("after {}", messages::day(date)),
+            let when = |window: &WindowForecast<'_>| match window.date {
+                Some(date) => format!("after {}", messages::format_date(date)),
                 None => "next window".to_owned(),
             };
-            let [when, to, how] = match self.fate(user) {
-                Fate::Moves(window, to, how) => [when(window), to.to_owned(), how.to_owned()],
-                Fate::Fails(window, why) => [when(window), none(), format!("fails: {why}")],
-                Fate::Stays if self.is_version() => [none(), none(), "unchanged".to_owned()],
-                Fate::Stays => [none(), none(), "manual".to_owned()],
+            let [when, to, how] = match self.outlook(user) {
+                ShootOutlook::Moves(window, to, how) => {
+                    [when(window), to.to_owned(), how.to_owned()]
+                }
+                ShootOutlook::Fails(window, why) => [when(window), none(), format!("fails: {why}")],
+                ShootOutlook::Stays if self.is_version() => {
+                    [none(), none(), "unchanged".to_owned()]
+                }
+                ShootOutlook::Stays => [none(), none(), "manual".to_owned()],
             };
             table.row([name, pools, when, to, how]);
         }
@@ -520,11 +539,12 @@ impl<'a> RetireReport<'a> {
     }
 
     /// Finds the first maintenance window that updates a Shoot or fails.
-    fn fate<'u>(&self, user: &'u User<'_>) -> Fate<'u> {
-        let is_meant = |version: &VersionAnswer<'_>| {
+    fn outlook<'u>(&self, user: &'u RetirementShootJson<'_>) -> ShootOutlook<'u> {
+        let is_meant = |version: &VersionForecast<'_>| {
             version.before.version == self.name
                 && version.image.unwrap_or_default() == self.image
-                && (version.what == VersionOf::Kubernetes) == (self.list == What::KubernetesVersion)
+                && (version.what == VersionComponent::Kubernetes)
+                    == (self.list == EntryKind::KubernetesVersion)
                 && version
                     .pool
                     .is_none_or(|pool| user.pools.is_empty() || user.pools.contains(&pool))
@@ -533,22 +553,22 @@ impl<'a> RetireReport<'a> {
         for window in shoot.windows.iter().filter(|_| self.is_version()) {
             for version in window.versions.iter().filter(|version| is_meant(version)) {
                 if let Some(after) = &version.after {
-                    return Fate::Moves(window, after.version, version.outcome.code());
+                    return ShootOutlook::Moves(window, after.version, version.outcome.code());
                 }
                 if version.fails() {
-                    return Fate::Fails(window, &version.reason);
+                    return ShootOutlook::Fails(window, &version.reason);
                 }
             }
         }
-        Fate::Stays
+        ShootOutlook::Stays
     }
 }
 
 /// Returns the removal if the retirement is in `state`.
-fn removal<'a>(plan: &'a Retirement<'a>, state: State) -> Option<Edit<'a>> {
+fn removal<'a>(plan: &'a Retirement<'a>, state: RetirementState) -> Option<RetirementEditJson<'a>> {
     let removal = plan.removal.as_ref().filter(|_| plan.state == state)?;
     let possible = removal.texts.is_some();
-    Some(Edit {
+    Some(RetirementEditJson {
         possible,
         accepted: possible && removal.refused.is_empty() && removal.remaining == 0,
         errors: &removal.refused,
@@ -557,16 +577,16 @@ fn removal<'a>(plan: &'a Retirement<'a>, state: State) -> Option<Edit<'a>> {
 }
 
 /// The maintenance forecast for a Shoot.
-enum Fate<'u> {
+enum ShootOutlook<'u> {
     /// The window, the target version and the kind of update.
-    Moves(&'u WindowAnswer<'u>, &'u str, &'u str),
+    Moves(&'u WindowForecast<'u>, &'u str, &'u str),
     /// The failing window and the reason.
-    Fails(&'u WindowAnswer<'u>, &'u str),
+    Fails(&'u WindowForecast<'u>, &'u str),
     Stays,
 }
 
 /// Explains that existing errors get the edit rejected.
-pub(crate) fn refused_already(remaining: usize, is_of_children: bool) -> Option<String> {
+pub(crate) fn describe_existing_errors(remaining: usize, is_of_children: bool) -> Option<String> {
     let who = if is_of_children {
         "these NamespacedCloudProfiles already have"
     } else {
@@ -575,14 +595,14 @@ pub(crate) fn refused_already(remaining: usize, is_of_children: bool) -> Option<
     (remaining > 0).then(|| {
         format!(
             "{who} {}, so the API server would reject this edit; run `cpcap lint` to see {}.",
-            count(remaining, "error"),
+            pluralize(remaining, "error"),
             if remaining == 1 { "it" } else { "them" },
         )
     })
 }
 
 /// Capitalises the first letter.
-pub(super) fn capital(text: &str) -> String {
+pub(super) fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().map(|first| first.to_ascii_uppercase());
     first.into_iter().chain(letters).collect()
@@ -594,11 +614,21 @@ fn plain(quoted: &str) -> String {
 }
 
 /// Describes an unreadable field that may refer to the entry.
-fn untold((item, path): &(&Item<'_>, FieldPath), plan: &Retirement<'_>) -> String {
-    let place = hidden::place(item, path);
+fn describe_unreadable_field(
+    (item, path): &(&DecodedObject<'_>, FieldPath),
+    plan: &Retirement<'_>,
+) -> String {
+    let place = required_fields::field_location(item, path);
     let source = plan.sources.get(place.file);
     let line = source.position(place.span.start).line;
-    let object = plain(&messages::object(item));
-    let value = hidden::untold(item, path);
+    let object = plain(&messages::describe_object(item));
+    let value = required_fields::field_label(item, path);
     format!("{value} of {object} ({}:{line})", source.name())
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    EditedObjectJson as Object, RetirementAction as Action, RetirementEditJson as Edit,
+    RetirementShootJson as User, RetirementStep as Step,
+};

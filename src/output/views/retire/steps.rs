@@ -1,77 +1,80 @@
 //! Describes the remaining steps of a retirement.
 
-use super::{ADD_VERSION, Action, Fate, NAMED, RetireReport, Step};
+use super::{ADD_VERSION, NAMED, RetireReport, RetirementAction, RetirementStep, ShootOutlook};
 use crate::analysis::messages;
-use crate::analysis::uses::{self, What};
-use crate::base::model::lifecycle::{Classification, Current};
-use crate::base::model::object::qualified;
+use crate::analysis::uses::{self, EntryKind};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
-use crate::ops::retire::{Retirement, State};
+use crate::ops::retire::{Retirement, RetirementState};
 
 const WRITES: &str = " `--write` makes this edit.";
 
 impl RetireReport<'_> {
     /// Returns the remaining steps.
-    pub(super) fn steps(&self, plan: &Retirement<'_>) -> Vec<Step> {
-        let title = uses::title(plan.entry);
-        let profile = messages::object(plan.profile);
-        let day = self.date.map(messages::day).unwrap_or_default();
+    pub(super) fn steps(&self, plan: &Retirement<'_>) -> Vec<RetirementStep> {
+        let title = uses::entry_title(plan.entry);
+        let profile = messages::describe_object(plan.profile);
+        let day = self.date.map(messages::format_date).unwrap_or_default();
         let mut steps = Vec::new();
         match (self.state, self.is_version()) {
-            (State::Announce, true) => {
+            (RetirementState::Announce, true) => {
                 let before = match self.expires {
-                    Some(date) => format!(" instead of {}", messages::day(date)),
+                    Some(date) => format!(" instead of {}", messages::format_date(date)),
                     None => String::new(),
                 };
                 let what = match plan.classification {
-                    Some(Current::Known(Classification::Deprecated)) => {
+                    Some(CurrentClassification::Known(Classification::Deprecated)) => {
                         format!("set {title} in {profile} to")
                     }
                     _ => format!("deprecate {title} in {profile} and set it to"),
                 };
                 step(
                     &mut steps,
-                    Action::Announce,
+                    RetirementAction::Announce,
                     None,
                     format!(
                         "Now: {what} expire on {day}{before}.{}",
-                        self.write(Action::Announce)
+                        self.write(RetirementAction::Announce)
                     ),
                 );
             }
-            (State::Announce, false) => step(
+            (RetirementState::Announce, false) => step(
                 &mut steps,
-                Action::Announce,
+                RetirementAction::Announce,
                 None,
                 format!(
                     "Now: set `usable: false` for {title} in {profile}, so that new worker \
                      pools cannot use it.{}",
-                    self.write(Action::Announce)
+                    self.write(RetirementAction::Announce)
                 ),
             ),
             _ => {}
         }
         let has_users = !self.shoots.is_empty() || !self.unjudged.is_empty();
         match (self.state, self.is_version()) {
-            (State::Announce | State::Wait(_), true) => {
+            (RetirementState::Announce | RetirementState::Wait(_), true) => {
                 let own = match self.until.filter(|until| Some(*until) > self.date) {
                     Some(until) => format!(" {}", own_dates(until)),
                     None => String::new(),
                 };
                 step(
                     &mut steps,
-                    Action::Wait,
+                    RetirementAction::Wait,
                     self.date,
                     format!("{}{own}", self.forced(&day)),
                 );
             }
-            (State::InUse, true) if has_users => {
+            (RetirementState::InUse, true) if has_users => {
                 let (date, text) = self.moves();
-                step(&mut steps, Action::Move, date, text);
+                step(&mut steps, RetirementAction::Move, date, text);
             }
-            (State::Announce | State::InUse | State::Wait(_), false) if has_users => step(
+            (
+                RetirementState::Announce | RetirementState::InUse | RetirementState::Wait(_),
+                false,
+            ) if has_users => step(
                 &mut steps,
-                Action::Move,
+                RetirementAction::Move,
                 None,
                 "Then: Shoot owners switch their worker pools to a different machine type. \
                  Maintenance does not change machine types."
@@ -82,49 +85,58 @@ impl RetireReport<'_> {
         self.with_removal_steps(plan, steps)
     }
 
-    fn with_removal_steps(&self, plan: &Retirement<'_>, mut steps: Vec<Step>) -> Vec<Step> {
-        let (title, profile) = (uses::title(plan.entry), messages::object(plan.profile));
-        let now = match self.held() {
+    fn with_removal_steps(
+        &self,
+        plan: &Retirement<'_>,
+        mut steps: Vec<RetirementStep>,
+    ) -> Vec<RetirementStep> {
+        let (title, profile) = (
+            uses::entry_title(plan.entry),
+            messages::describe_object(plan.profile),
+        );
+        let now = match self.removal_blocker() {
             Some(_) => format!("First {ADD_VERSION}. Then"),
             None => "Now".to_owned(),
         };
         let end = self.end();
-        let after = end.map_or_else(String::new, |end| format!("after {}, ", messages::day(end)));
+        let after = end.map_or_else(String::new, |end| {
+            format!("after {}, ", messages::format_date(end))
+        });
         if !self.namespaced_cloud_profiles.is_empty() && self.is_version() {
             let names: Vec<String> = plan
                 .children
                 .iter()
-                .map(|item| messages::object(item))
+                .map(|item| messages::describe_object(item))
                 .collect();
             let when = match &self.children_removal {
                 Some(_) => now.clone(),
                 None => format!("Then, {after}when none of their Shoots uses it"),
             };
-            let write = self.write(Action::Children);
+            let write = self.write(RetirementAction::Children);
             step(
                 &mut steps,
-                Action::Children,
+                RetirementAction::Children,
                 end,
                 format!(
                     "{when}: remove it from {}. Otherwise the API server rejects the next \
                      step.{write}",
-                    messages::and(&names)
+                    messages::join_with_and(&names)
                 ),
             );
         }
         let is_only = steps.is_empty();
         let last = match self.state {
-            State::Removable => now,
+            RetirementState::Removable => now,
             _ if is_only => format!("Once it is unused{}", after.trim_end_matches(", ")),
             _ => format!("Finally, {after}once it is unused"),
         };
-        let write = self.write(Action::Remove);
+        let write = self.write(RetirementAction::Remove);
         let part = match plan.entry.what {
-            What::ImageVersion => ", with its entry in `providerConfig`",
+            EntryKind::ImageVersion => ", with its entry in `providerConfig`",
             _ => "",
         };
         let refusal = match plan.entry.what {
-            What::MachineType => {
+            EntryKind::MachineType => {
                 "The API server does not check whether a worker pool still uses it (`cpcap \
                  explain change/machine-type-in-use`)."
             }
@@ -132,7 +144,7 @@ impl RetireReport<'_> {
         };
         step(
             &mut steps,
-            Action::Remove,
+            RetirementAction::Remove,
             end,
             format!("{last}: remove {title} from {profile}{part}. {refusal}{write}"),
         );
@@ -140,9 +152,9 @@ impl RetireReport<'_> {
     }
 
     /// Mentions `--write` if it would apply this step.
-    fn write(&self, step: Action) -> &'static str {
+    fn write(&self, step: RetirementAction) -> &'static str {
         match self.edit_of(step) {
-            Some(_) if self.held().is_some() => "",
+            Some(_) if self.removal_blocker().is_some() => "",
             Some(edit) if edit.possible && edit.errors.is_empty() => WRITES,
             _ => "",
         }
@@ -154,11 +166,14 @@ impl RetireReport<'_> {
         let (mut stuck, mut others) = (Vec::new(), !self.unjudged.is_empty());
         for user in &self.shoots {
             let shoot = &user.maintenance;
-            match self.fate(user) {
-                Fate::Fails(..) => {
-                    stuck.push(qualified(shoot.namespace.unwrap_or_default(), shoot.name))
+            match self.outlook(user) {
+                ShootOutlook::Fails(..) => {
+                    stuck.push(qualified_name(
+                        shoot.namespace.unwrap_or_default(),
+                        shoot.name,
+                    ));
                 }
-                Fate::Moves(..) | Fate::Stays => others = true,
+                ShootOutlook::Moves(..) | ShootOutlook::Stays => others = true,
             }
         }
         if self.strands_all() {
@@ -168,7 +183,7 @@ impl RetireReport<'_> {
                 .map(|stuck| {
                     format!(
                         "maintenance fails for {} because {}",
-                        stuck.who(false),
+                        stuck.describe_scope(false),
                         stuck.reason
                     )
                 })
@@ -184,7 +199,7 @@ impl RetireReport<'_> {
                  force-updates the remaining Shoots."
             );
         }
-        let names = messages::some(stuck.iter().map(String::as_str), NAMED);
+        let names = messages::quoted_short_list(stuck.iter().map(String::as_str), NAMED);
         let rest = if others {
             " or by automatic updates"
         } else {
@@ -198,7 +213,10 @@ impl RetireReport<'_> {
 
     /// Returns the end of the notice period, unless it has passed.
     fn end(&self) -> Option<Time> {
-        let announced = matches!(self.state, State::Announce | State::Wait(_));
+        let announced = matches!(
+            self.state,
+            RetirementState::Announce | RetirementState::Wait(_)
+        );
         self.until.or(self.date.filter(|_| announced))
     }
 
@@ -207,14 +225,15 @@ impl RetireReport<'_> {
         let (mut next, mut later, mut by_hand) = (Vec::new(), false, Vec::new());
         for user in &self.shoots {
             let shoot = &user.maintenance;
-            let name = qualified(shoot.namespace.unwrap_or_default(), shoot.name);
-            match self.fate(user) {
-                Fate::Moves(window, ..) if window.date.is_none() => next.push(name),
-                Fate::Moves(..) => later = true,
-                Fate::Fails(..) | Fate::Stays => by_hand.push(name),
+            let name = qualified_name(shoot.namespace.unwrap_or_default(), shoot.name);
+            match self.outlook(user) {
+                ShootOutlook::Moves(window, ..) if window.date.is_none() => next.push(name),
+                ShootOutlook::Moves(..) => later = true,
+                ShootOutlook::Fails(..) | ShootOutlook::Stays => by_hand.push(name),
             }
         }
-        let names = |names: &[String]| messages::some(names.iter().map(String::as_str), NAMED);
+        let names =
+            |names: &[String]| messages::quoted_short_list(names.iter().map(String::as_str), NAMED);
         let mut parts = Vec::new();
         if !next.is_empty() {
             parts.push(format!(
@@ -250,13 +269,16 @@ impl RetireReport<'_> {
     /// Explains why there is nothing to edit.
     pub(crate) fn why_nothing(&self) -> String {
         match (self.state, self.end()) {
-            (State::InUse, _) if !self.users().is_empty() => {
+            (RetirementState::InUse, _) if !self.users().is_empty() => {
                 let users = self.shoots.len() + self.unjudged.len();
                 let verb = if users == 1 { "uses" } else { "use" };
                 format!("{} still {verb} it", self.users())
             }
-            (State::Removable, _) => "it is already unavailable to new Shoots".to_owned(),
-            (_, Some(end)) => format!("the notice period runs until {}", messages::day(end)),
+            (RetirementState::Removable, _) => "it is already unavailable to new Shoots".to_owned(),
+            (_, Some(end)) => format!(
+                "the notice period runs until {}",
+                messages::format_date(end)
+            ),
             _ if !self.knows_shoots => {
                 "the input contains no Shoots, so usage is unknown".to_owned()
             }
@@ -265,13 +287,13 @@ impl RetireReport<'_> {
     }
 }
 
-fn step(steps: &mut Vec<Step>, code: Action, date: Option<Time>, text: String) {
-    steps.push(Step { code, date, text });
+fn step(steps: &mut Vec<RetirementStep>, code: RetirementAction, date: Option<Time>, text: String) {
+    steps.push(RetirementStep { code, date, text });
 }
 
 fn own_dates(until: Time) -> String {
     format!(
         "Shoots whose NamespacedCloudProfile extends the version are upgraded by {}.",
-        messages::day(until)
+        messages::format_date(until)
     )
 }

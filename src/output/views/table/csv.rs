@@ -3,15 +3,18 @@
 use std::collections::BTreeMap;
 use std::io::{self, BufWriter, Write};
 
-use crate::ops::table::{Column, Found, Kind, Mark, Placed, Row, Sheet};
-use crate::output::csv::{self, yes_or_no};
+use crate::ops::table::{
+    ArtifactAvailability, CellValue, ProfileTable, RegionalArtifact, TableColumn, TableKind,
+    TableRow,
+};
+use crate::output::csv::{self, format_bool};
 use crate::output::views::table::json::fit;
 
 /// Writes a header and one record per cell. The tables must have been built with `expand`.
 ///
 /// # Errors
 /// Returns the writer's error.
-pub fn write(sheets: &[Sheet<'_>], out: &mut dyn Write) -> io::Result<()> {
+pub fn write(sheets: &[ProfileTable<'_>], out: &mut dyn Write) -> io::Result<()> {
     // Buffering avoids a dynamic call for each part of a record.
     let mut out = BufWriter::with_capacity(1 << 16, out);
     let Some(first) = sheets.first() else {
@@ -24,25 +27,25 @@ pub fn write(sheets: &[Sheet<'_>], out: &mut dyn Write) -> io::Result<()> {
     out.flush()
 }
 
-fn heading(kind: Kind) -> &'static str {
+fn heading(kind: TableKind) -> &'static str {
     match kind {
-        Kind::Versions | Kind::Images => {
+        TableKind::Versions | TableKind::Images => {
             "file,profile,machine_type,architecture,usable,image,version,classification,compatible,flavor,ambiguous_flavors,documented_flavors"
         }
-        Kind::Flavors => {
+        TableKind::Flavors => {
             "file,profile,machine_type,architecture,usable,image,version,classification,flavor,capabilities,compatible,selected"
         }
-        Kind::MachineTypes => "file,profile,machine_type,usable,region,zone,available",
-        Kind::VolumeTypes => "file,profile,volume_type,usable,region,zone,available",
-        Kind::Regions => {
+        TableKind::MachineTypes => "file,profile,machine_type,usable,region,zone,available",
+        TableKind::VolumeTypes => "file,profile,volume_type,usable,region,zone,available",
+        TableKind::Regions => {
             "file,profile,image,version,classification,flavor,capabilities,region,found,field,artifact"
         }
     }
 }
 
 /// Writes the records, formatting each row, column and distinct cell only once.
-fn lines(sheet: &Sheet<'_>, out: &mut impl Write) -> io::Result<()> {
-    if sheet.kind == Kind::Regions {
+fn lines(sheet: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<()> {
+    if sheet.kind == TableKind::Regions {
         return sheet
             .rows
             .iter()
@@ -70,7 +73,7 @@ fn lines(sheet: &Sheet<'_>, out: &mut impl Write) -> io::Result<()> {
 }
 
 /// Writes one record per region for a version and flavor.
-fn artifacts(sheet: &Sheet<'_>, row: &Row<'_>, out: &mut impl Write) -> io::Result<()> {
+fn artifacts(sheet: &ProfileTable<'_>, row: &TableRow<'_>, out: &mut impl Write) -> io::Result<()> {
     let Some(listed) = &row.listed else {
         return Ok(());
     };
@@ -100,7 +103,7 @@ fn artifacts(sheet: &Sheet<'_>, row: &Row<'_>, out: &mut impl Write) -> io::Resu
             .first()
             .filter(|placed| placed.regions.is_empty())
     };
-    let mut by_region: BTreeMap<&str, &Placed<'_>> = BTreeMap::new();
+    let mut by_region: BTreeMap<&str, &RegionalArtifact<'_>> = BTreeMap::new();
     for placed in &listed.artifacts {
         by_region.extend(placed.regions.iter().map(|region| (*region, placed)));
     }
@@ -111,7 +114,9 @@ fn artifacts(sheet: &Sheet<'_>, row: &Row<'_>, out: &mut impl Write) -> io::Resu
         field(&mut line, region);
         field(
             &mut line,
-            placed.map_or(Found::None, |placed| placed.found).code(),
+            placed
+                .map_or(ArtifactAvailability::None, |placed| placed.found)
+                .code(),
         );
         let names = placed.map_or(&[][..], |placed| &placed.names);
         let [fields, values] = [
@@ -129,29 +134,29 @@ fn artifacts(sheet: &Sheet<'_>, row: &Row<'_>, out: &mut impl Write) -> io::Resu
     Ok(())
 }
 
-fn row_text(sheet: &Sheet<'_>, row: &Row<'_>) -> String {
+fn row_text(sheet: &ProfileTable<'_>, row: &TableRow<'_>) -> String {
     let mut text = String::new();
     field(&mut text, sheet.subject.file);
     field(&mut text, &sheet.subject.name.qualified());
     field(&mut text, &row.names.join(" "));
-    if !matches!(sheet.kind, Kind::MachineTypes | Kind::VolumeTypes) {
+    if !matches!(sheet.kind, TableKind::MachineTypes | TableKind::VolumeTypes) {
         field(&mut text, row.architecture.unwrap_or_default());
     }
-    field(&mut text, yes_or_no(row.usable));
+    field(&mut text, format_bool(row.usable));
     text
 }
 
-fn column_text(sheet: &Sheet<'_>, column: &Column<'_>) -> String {
+fn column_text(sheet: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
     let mut text = String::new();
     field(&mut text, column.group);
-    if sheet.kind == Kind::Images {
+    if sheet.kind == TableKind::Images {
         return text;
     }
     field(&mut text, &column.names.join(" "));
     if let Some(classification) = column.classification {
         field(&mut text, classification.as_str());
     }
-    if sheet.kind == Kind::Flavors {
+    if sheet.kind == TableKind::Flavors {
         field(
             &mut text,
             &column
@@ -179,8 +184,8 @@ fn capabilities(flavor_values: &[(&str, Vec<&str>)]) -> String {
 }
 
 /// Formats the last fields of a record, including the newline.
-fn cell_text(kind: Kind, mark: &Mark<'_>) -> String {
-    let fit = |mark: &Mark<'_>| {
+fn cell_text(kind: TableKind, mark: &CellValue<'_>) -> String {
+    let fit = |mark: &CellValue<'_>| {
         let result = fit(mark);
         let flavor = result
             .flavor
@@ -194,7 +199,7 @@ fn cell_text(kind: Kind, mark: &Mark<'_>) -> String {
     match (kind, mark) {
         (
             _,
-            Mark::Default {
+            CellValue::Default {
                 version,
                 classification,
                 fit: result,
@@ -205,14 +210,14 @@ fn cell_text(kind: Kind, mark: &Mark<'_>) -> String {
             field(&mut text, classification.as_str());
             text + &fit(result)
         }
-        (Kind::Versions, _) => fit(mark),
-        (Kind::Images, _) => format!(",,{}", fit(mark)),
-        (Kind::Flavors, Mark::Unfit) => "false,false\n".to_owned(),
-        (Kind::Flavors, Mark::Fits) => "true,\n".to_owned(),
-        (Kind::Flavors, Mark::Tied) => "true,ambiguous\n".to_owned(),
-        (Kind::Flavors, _) => format!("true,{}\n", *mark == Mark::Taken),
-        (_, Mark::Listed(found)) => format!("{}\n", found.code()),
-        _ => format!("{}\n", *mark == Mark::Available),
+        (TableKind::Versions, _) => fit(mark),
+        (TableKind::Images, _) => format!(",,{}", fit(mark)),
+        (TableKind::Flavors, CellValue::Unfit) => "false,false\n".to_owned(),
+        (TableKind::Flavors, CellValue::Fits) => "true,\n".to_owned(),
+        (TableKind::Flavors, CellValue::Tied) => "true,ambiguous\n".to_owned(),
+        (TableKind::Flavors, _) => format!("true,{}\n", *mark == CellValue::Taken),
+        (_, CellValue::Listed(found)) => format!("{}\n", found.code()),
+        _ => format!("{}\n", *mark == CellValue::Available),
     }
 }
 
@@ -224,6 +229,6 @@ fn numbers(flavors: &[usize]) -> String {
 
 /// Adds a field and its comma.
 fn field(text: &mut String, value: &str) {
-    csv::field(text, value);
+    csv::write_field(text, value);
     text.push(',');
 }

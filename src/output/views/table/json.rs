@@ -6,7 +6,10 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::model::time::Time;
-use crate::ops::table::{Column, Found, Kind, Listed, Mark, Placed, Row, Sheet};
+use crate::ops::table::{
+    ArtifactAvailability, CellValue, ProfileTable, RegionRowDetails, RegionalArtifact, TableColumn,
+    TableKind, TableRow,
+};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -265,7 +268,7 @@ struct DefaultVersion<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json<'a>(sheets: &'a [Sheet<'_>], now: Time) -> Tables<'a> {
+pub fn json<'a>(sheets: &'a [ProfileTable<'_>], now: Time) -> Tables<'a> {
     Tables {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
@@ -273,7 +276,7 @@ pub fn json<'a>(sheets: &'a [Sheet<'_>], now: Time) -> Tables<'a> {
     }
 }
 
-fn table<'a>(sheet: &'a Sheet<'_>) -> JsonTable<'a> {
+fn table<'a>(sheet: &'a ProfileTable<'_>) -> JsonTable<'a> {
     let columns = sheet.columns.iter();
     let zones = || {
         sheet
@@ -286,15 +289,15 @@ fn table<'a>(sheet: &'a Sheet<'_>) -> JsonTable<'a> {
             .collect()
     };
     let content = match sheet.kind {
-        Kind::Versions => Content::Versions {
+        TableKind::Versions => Content::Versions {
             columns: columns.map(version_column).collect(),
             rows: machine_rows(sheet, fit),
         },
-        Kind::Flavors => Content::Flavors {
+        TableKind::Flavors => Content::Flavors {
             columns: columns.map(|column| flavor_column(sheet, column)).collect(),
             rows: machine_rows(sheet, flavor_fit),
         },
-        Kind::Images => {
+        TableKind::Images => {
             let columns = columns.map(|column| ImageColumn {
                 image: column.group,
             });
@@ -303,15 +306,15 @@ fn table<'a>(sheet: &'a Sheet<'_>) -> JsonTable<'a> {
                 rows: machine_rows(sheet, default_version),
             }
         }
-        Kind::MachineTypes => Content::MachineTypeAvailability {
+        TableKind::MachineTypes => Content::MachineTypeAvailability {
             columns: zones(),
             rows: availability_rows(sheet),
         },
-        Kind::VolumeTypes => Content::VolumeTypeAvailability {
+        TableKind::VolumeTypes => Content::VolumeTypeAvailability {
             columns: zones(),
             rows: availability_rows(sheet),
         },
-        Kind::Regions => {
+        TableKind::Regions => {
             let columns = columns.map(|column| RegionColumn {
                 regions: &column.names,
             });
@@ -337,7 +340,7 @@ fn table<'a>(sheet: &'a Sheet<'_>) -> JsonTable<'a> {
     }
 }
 
-fn version_column<'a>(column: &'a Column<'_>) -> VersionColumn<'a> {
+fn version_column<'a>(column: &'a TableColumn<'_>) -> VersionColumn<'a> {
     let classification = column.classification.map_or("", |current| current.as_str());
     VersionColumn {
         image: column.group,
@@ -346,7 +349,7 @@ fn version_column<'a>(column: &'a Column<'_>) -> VersionColumn<'a> {
     }
 }
 
-fn flavor_column<'a>(sheet: &'a Sheet<'_>, column: &'a Column<'_>) -> FlavorColumn<'a> {
+fn flavor_column<'a>(sheet: &'a ProfileTable<'_>, column: &'a TableColumn<'_>) -> FlavorColumn<'a> {
     let flavor_values = column
         .flavor
         .and_then(|(_, flavor_values)| sheet.flavors.get(flavor_values));
@@ -363,10 +366,10 @@ fn flavor_column<'a>(sheet: &'a Sheet<'_>, column: &'a Column<'_>) -> FlavorColu
 }
 
 fn machine_rows<'a, Cell>(
-    sheet: &'a Sheet<'_>,
-    cell: fn(&'a Mark<'_>) -> Cell,
+    sheet: &'a ProfileTable<'_>,
+    cell: fn(&'a CellValue<'_>) -> Cell,
 ) -> Vec<MachineRow<'a, Cell>> {
-    let row = |row: &'a Row<'_>| MachineRow {
+    let row = |row: &'a TableRow<'_>| MachineRow {
         machine_types: &row.names[..],
         architecture: row.architecture,
         usable: row.usable,
@@ -379,20 +382,24 @@ fn machine_rows<'a, Cell>(
     sheet.rows.iter().map(row).collect()
 }
 
-fn availability_rows<'a>(sheet: &'a Sheet<'_>) -> Vec<AvailabilityRow<'a>> {
-    let row = |row: &'a Row<'_>| AvailabilityRow {
+fn availability_rows<'a>(sheet: &'a ProfileTable<'_>) -> Vec<AvailabilityRow<'a>> {
+    let row = |row: &'a TableRow<'_>| AvailabilityRow {
         names: &row.names,
         usable: row.usable,
         cells: sheet
             .columns
             .iter()
-            .map(|column| *sheet.mark(row, column) == Mark::Available)
+            .map(|column| *sheet.mark(row, column) == CellValue::Available)
             .collect(),
     };
     sheet.rows.iter().map(row).collect()
 }
 
-fn listed_row<'a>(sheet: &'a Sheet<'_>, row: &'a Row<'_>, listed: &'a Listed<'_>) -> ListedRow<'a> {
+fn listed_row<'a>(
+    sheet: &'a ProfileTable<'_>,
+    row: &'a TableRow<'_>,
+    listed: &'a RegionRowDetails<'_>,
+) -> ListedRow<'a> {
     let flavor_values = listed.says.as_ref().map(|flavor_values| {
         flavor_values
             .iter()
@@ -400,12 +407,12 @@ fn listed_row<'a>(sheet: &'a Sheet<'_>, row: &'a Row<'_>, listed: &'a Listed<'_>
             .collect()
     });
     let cell = |column| match sheet.mark(row, column) {
-        Mark::Listed(Found::Artifact) => JsonFound::Artifact,
-        Mark::Listed(Found::Global) => JsonFound::Global,
-        Mark::Listed(Found::Nameless) => JsonFound::Nameless,
+        CellValue::Listed(ArtifactAvailability::Artifact) => JsonFound::Artifact,
+        CellValue::Listed(ArtifactAvailability::Global) => JsonFound::Global,
+        CellValue::Listed(ArtifactAvailability::Nameless) => JsonFound::Nameless,
         _ => JsonFound::None,
     };
-    let artifact = |placed: &'a Placed<'_>| PlacedArtifact {
+    let artifact = |placed: &'a RegionalArtifact<'_>| PlacedArtifact {
         version: placed.version,
         regions: &placed.regions,
         artifact: placed.names.iter().copied().collect(),
@@ -423,7 +430,7 @@ fn listed_row<'a>(sheet: &'a Sheet<'_>, row: &'a Row<'_>, listed: &'a Listed<'_>
     }
 }
 
-pub(super) fn fit(mark: &Mark<'_>) -> Fit {
+pub(super) fn fit(mark: &CellValue<'_>) -> Fit {
     let mut fit = Fit {
         compatible: true,
         flavor: None,
@@ -431,32 +438,32 @@ pub(super) fn fit(mark: &Mark<'_>) -> Fit {
         documented_flavors: Vec::new(),
     };
     match mark {
-        Mark::Flavor { taken, documented } => {
+        CellValue::Flavor { taken, documented } => {
             fit.flavor = Some(*taken);
             fit.documented_flavors.clone_from(documented);
         }
-        Mark::Ambiguous(flavors) => fit.ambiguous_flavors.clone_from(flavors),
-        Mark::Unfit | Mark::Unavailable => fit.compatible = false,
+        CellValue::Ambiguous(flavors) => fit.ambiguous_flavors.clone_from(flavors),
+        CellValue::Unfit | CellValue::Unavailable => fit.compatible = false,
         _ => {}
     }
     fit
 }
 
-fn flavor_fit(mark: &Mark<'_>) -> FlavorFit {
+fn flavor_fit(mark: &CellValue<'_>) -> FlavorFit {
     let selected = match mark {
-        Mark::Taken => "yes",
-        Mark::Tied => "ambiguous",
+        CellValue::Taken => "yes",
+        CellValue::Tied => "ambiguous",
         _ => "no",
     };
     FlavorFit {
-        compatible: *mark != Mark::Unfit,
+        compatible: *mark != CellValue::Unfit,
         selected,
     }
 }
 
-fn default_version<'a>(mark: &'a Mark<'_>) -> DefaultVersion<'a> {
+fn default_version<'a>(mark: &'a CellValue<'_>) -> DefaultVersion<'a> {
     match mark {
-        Mark::Default {
+        CellValue::Default {
             version,
             classification,
             fit: inner,

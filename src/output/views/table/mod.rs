@@ -4,19 +4,19 @@ mod csv;
 mod json;
 mod markdown;
 mod names;
+mod notation;
 mod text;
-mod words;
 
 pub use csv::write as write_csv;
 pub use json::{SCHEMA_VERSION, Tables, json};
 pub(crate) use markdown::document as markdown;
 pub(crate) use names::{group_of, listed_names, names_of, notes};
+pub(crate) use notation::{CellTone, TableNotation, cell_tone};
 pub(crate) use text::document as text;
-pub(crate) use words::{Mood, Words, mood};
 
 /// Terminal display options, determined by `cli`.
 #[derive(Clone, Copy, Debug)]
-pub struct Look {
+pub struct TableDisplayOptions {
     /// The terminal width in columns.
     pub width: usize,
     /// Use ASCII symbols. Names from manifests are unchanged.

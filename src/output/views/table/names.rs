@@ -2,37 +2,37 @@
 
 use std::fmt::Write as _;
 
-use crate::analysis::messages::nth;
-use crate::base::sanitize::named as clean;
+use crate::analysis::messages::numbered_name;
+use crate::base::sanitize::escape_name as clean;
 use crate::gardener::capability::ARCHITECTURE;
-use crate::ops::table::{Column, Kind, Listed, Sheet};
-use crate::output::Entry;
+use crate::ops::table::{ProfileTable, RegionRowDetails, TableColumn, TableKind};
+use crate::output::DefinitionEntry;
 
 /// The maximum number of zones listed in a heading.
 const ZONES: usize = 4;
 
 /// Returns the names in a column, with duplicates numbered.
-pub(crate) fn names_of(column: &Column<'_>) -> Vec<String> {
+pub(crate) fn names_of(column: &TableColumn<'_>) -> Vec<String> {
     let names = column.names.iter().zip(&column.nth);
     names
-        .map(|(name, which)| clean(&nth(name, *which)).into_owned())
+        .map(|(name, which)| clean(&numbered_name(name, *which)).into_owned())
         .collect()
 }
 
 /// The image or region of a column.
-pub(crate) fn group_of(column: &Column<'_>) -> String {
-    clean(&nth(column.group, column.group_nth)).into_owned()
+pub(crate) fn group_of(column: &TableColumn<'_>) -> String {
+    clean(&numbered_name(column.group, column.group_nth)).into_owned()
 }
 
 /// Returns whether the heading lists all its zones. Unlike versions, zones cannot be shown as a
 /// range.
-pub(crate) fn lists_all(column: &Column<'_>) -> bool {
+pub(crate) fn lists_all(column: &TableColumn<'_>) -> bool {
     column.classification.is_none() && column.names.len() <= ZONES
 }
 
 /// Returns footnotes that spell out the abbreviated headings.
-pub(crate) fn notes(sheet: &Sheet<'_>) -> Vec<Entry> {
-    if sheet.kind == Kind::Regions && sheet.columns.len() == 1 {
+pub(crate) fn notes(sheet: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
+    if sheet.kind == TableKind::Regions && sheet.columns.len() == 1 {
         return Vec::new();
     }
     let mut notes = Vec::new();
@@ -48,12 +48,12 @@ pub(crate) fn notes(sheet: &Sheet<'_>) -> Vec<Entry> {
         }
         last = Some((column.group, &column.names));
         let names = names_of(column);
-        let group = if sheet.kind == Kind::Regions {
+        let group = if sheet.kind == TableKind::Regions {
             String::new()
         } else {
             format!("{} ", group_of(column))
         };
-        notes.push(Entry::name(
+        notes.push(DefinitionEntry::name(
             format!("{group}{} + {} more", names[0], names.len() - 1),
             names.join(", "),
         ));
@@ -63,9 +63,9 @@ pub(crate) fn notes(sheet: &Sheet<'_>) -> Vec<Entry> {
 
 /// Returns the flavor label of each row in a region table. Labels that would be identical get the
 /// flavor index.
-pub(crate) fn listed_names(sheet: &Sheet<'_>) -> Vec<String> {
+pub(crate) fn listed_names(sheet: &ProfileTable<'_>) -> Vec<String> {
     let mut names = Vec::new();
-    for rows in sheet.rows.chunk_by(|before, row| row.goes_on(before)) {
+    for rows in sheet.rows.chunk_by(|before, row| row.continues(before)) {
         let listed: Vec<_> = rows
             .iter()
             .filter_map(|row| row.listed.as_deref())
@@ -83,7 +83,7 @@ pub(crate) fn listed_names(sheet: &Sheet<'_>) -> Vec<String> {
 }
 
 /// Formats a flavor label such as `amd64; storageAccess NVMe, SCSI`.
-fn listed_text(listed: &Listed<'_>) -> String {
+fn listed_text(listed: &RegionRowDetails<'_>) -> String {
     let Some(flavor_values) = &listed.says else {
         return "any".to_owned();
     };

@@ -3,14 +3,16 @@
 
 use std::ops::Range;
 
-use crate::base::model::lifecycle::{Classification, Current};
-use crate::base::sanitize::named as clean;
-use crate::ops::table::{Column, Kind, Mark, Sheet};
-use crate::output::views::table::Look;
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::sanitize::escape_name as clean;
+use crate::ops::table::{CellValue, ProfileTable, TableColumn, TableKind};
+use crate::output::views::table::TableDisplayOptions;
 use crate::output::views::table::names::{group_of, listed_names, notes};
-use crate::output::views::table::words::{Mood, Words, mood};
-use crate::output::wrap::{Long, width};
-use crate::output::{Block, Cell, Color, Document, Style, Table, Widths};
+use crate::output::views::table::notation::{CellTone, TableNotation, cell_tone};
+use crate::output::wrap::{LongWordPolicy, width};
+use crate::output::{
+    Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
+};
 
 /// Longer headings wrap, unless all columns fit.
 const HEADING: usize = 16;
@@ -19,7 +21,7 @@ const NAMES: usize = 16;
 /// The total horizontal padding of a cell.
 const PADDING: usize = 2;
 
-pub(crate) fn document(sheets: &[Sheet<'_>], look: Look) -> Document {
+pub(crate) fn document(sheets: &[ProfileTable<'_>], look: TableDisplayOptions) -> Document {
     let mut out = Document::default();
     for (at, sheet) in sheets.iter().enumerate() {
         if at > 0 {
@@ -30,11 +32,11 @@ pub(crate) fn document(sheets: &[Sheet<'_>], look: Look) -> Document {
     out
 }
 
-fn draw(sheet: &Sheet<'_>, look: Look, out: &mut Document) {
-    let words = Words::new(look.ascii);
-    out.heading(Words::title(sheet));
+fn draw(sheet: &ProfileTable<'_>, look: TableDisplayOptions, out: &mut Document) {
+    let words = TableNotation::new(look.ascii);
+    out.heading(TableNotation::title(sheet));
     out.wrapped(0, words.subtitle(sheet));
-    let page = Page::new(sheet, &words, look);
+    let page = TableLayout::new(sheet, &words, look);
     for block in page.blocks() {
         out.blank();
         page.block(block, out);
@@ -50,42 +52,46 @@ fn draw(sheet: &Sheet<'_>, look: Look, out: &mut Document) {
 }
 
 fn wrap(text: &str, limit: usize) -> Vec<String> {
-    crate::output::wrap::wrap(text, limit, limit, Long::Breaks)
+    crate::output::wrap::wrap(text, limit, limit, LongWordPolicy::Breaks)
 }
 
 /// The layout that all blocks of a table share.
-struct Page<'p, 't> {
-    sheet: &'p Sheet<'t>,
-    words: &'p Words,
-    look: Look,
+struct TableLayout<'p, 't> {
+    sheet: &'p ProfileTable<'t>,
+    words: &'p TableNotation,
+    look: TableDisplayOptions,
     /// The names of the rows, wrapped.
     names: Vec<String>,
     /// An optional second label column, for architectures or flavors.
     seconds: Option<(&'static str, Vec<String>)>,
     /// The wrapped text of each distinct cell.
     cells: Vec<String>,
-    columns: Vec<Heading>,
+    columns: Vec<ColumnHeading>,
     /// The total width of the label columns.
     left: usize,
 }
 
 /// The heading of a column.
-struct Heading {
+struct ColumnHeading {
     names: Vec<String>,
     rest: Vec<String>,
     /// Width of the whole column without padding.
     width: usize,
 }
 
-impl<'p, 't> Page<'p, 't> {
+impl<'p, 't> TableLayout<'p, 't> {
     /// Tries successively narrower row names and headings until the table fits.
-    fn new(sheet: &'p Sheet<'t>, words: &'p Words, look: Look) -> Self {
+    fn new(
+        sheet: &'p ProfileTable<'t>,
+        words: &'p TableNotation,
+        look: TableDisplayOptions,
+    ) -> Self {
         let headings = sheet
             .columns
             .iter()
             .map(|column| longest_word(words, column));
         let versions = sheet.marks.iter().map(|mark| {
-            if let Mark::Default { version, .. } = mark {
+            if let CellValue::Default { version, .. } = mark {
                 width(&clean(version))
             } else {
                 0
@@ -115,17 +121,17 @@ impl<'p, 't> Page<'p, 't> {
 
     /// Lays out the table with the given maximum widths for row names and headings.
     fn with(
-        sheet: &'p Sheet<'t>,
-        words: &'p Words,
-        look: Look,
+        sheet: &'p ProfileTable<'t>,
+        words: &'p TableNotation,
+        look: TableDisplayOptions,
         names: usize,
         headings: usize,
     ) -> Self {
-        let seconds = seconds(sheet, names);
+        let seconds = second_label_column(sheet, names);
         let starts = |at: usize| {
             at == 0
                 || sheet.rows[at].listed.is_none()
-                || !sheet.rows[at].goes_on(&sheet.rows[at - 1])
+                || !sheet.rows[at].continues(&sheet.rows[at - 1])
         };
         let name = |(at, row)| {
             if starts(at) {
@@ -135,8 +141,9 @@ impl<'p, 't> Page<'p, 't> {
             }
         };
         let names: Vec<String> = sheet.rows.iter().enumerate().map(name).collect();
-        let mut left =
-            widest(names.iter().map(String::as_str)).max(width(Words::corner(sheet))) + PADDING;
+        let mut left = widest(names.iter().map(String::as_str))
+            .max(width(TableNotation::row_heading(sheet)))
+            + PADDING;
         if let Some((heading, all)) = &seconds {
             left += widest(all.iter().map(String::as_str)).max(width(heading)) + PADDING;
         }
@@ -228,42 +235,46 @@ impl<'p, 't> Page<'p, 't> {
         let columns = self.columns[block.clone()]
             .iter()
             .map(|heading| Some(heading.width));
-        let widths = Widths::Fixed(std::iter::repeat_n(None, before).chain(columns).collect());
-        let mut table = Table {
+        let widths =
+            ColumnWidths::Fixed(std::iter::repeat_n(None, before).chain(columns).collect());
+        let mut table = DocumentTable {
             rule: self.words.rule.chars().next(),
-            ..Table::new(self.header(block.clone()), widths)
+            ..DocumentTable::new(self.header(block.clone()), widths)
         };
         for (at, row) in self.sheet.rows.iter().enumerate() {
-            let mut line = vec![Cell::lines(self.names[at].lines(), Style::PLAIN)];
+            let mut line = vec![TableCell::lines(self.names[at].lines(), TextStyle::PLAIN)];
             line.extend(
                 self.seconds
                     .iter()
-                    .map(|(_, all)| Cell::lines(all[at].lines(), Style::PLAIN)),
+                    .map(|(_, all)| TableCell::lines(all[at].lines(), TextStyle::PLAIN)),
             );
             line.extend(self.sheet.columns[block.clone()].iter().map(|column| {
                 let index = self.sheet.index(row, column);
-                Cell::lines(
+                TableCell::lines(
                     self.cells[index].lines(),
-                    colour(mood(&self.sheet.marks[index])),
+                    colour(cell_tone(&self.sheet.marks[index])),
                 )
             }));
             table.row(line);
         }
-        out.push(Block::Table(table));
+        out.push(DocumentBlock::Table(table));
     }
 
-    fn header(&self, block: Range<usize>) -> Vec<Cell> {
+    fn header(&self, block: Range<usize>) -> Vec<TableCell> {
         let headings = &self.columns[block.clone()];
         let lines = headings
             .iter()
             .map(|heading| heading.names.len())
             .max()
             .unwrap_or(0);
-        let mut header = vec![Cell::new(Words::corner(self.sheet), Style::BOLD)];
+        let mut header = vec![TableCell::new(
+            TableNotation::row_heading(self.sheet),
+            TextStyle::BOLD,
+        )];
         header.extend(
             self.seconds
                 .iter()
-                .map(|(heading, _)| Cell::new(heading, Style::BOLD)),
+                .map(|(heading, _)| TableCell::new(heading, TextStyle::BOLD)),
         );
         header.extend(
             headings
@@ -272,7 +283,7 @@ impl<'p, 't> Page<'p, 't> {
                 .map(|(heading, column)| {
                     // Align the classifications of adjacent columns.
                     let blank = vec![String::new(); lines - heading.names.len()];
-                    Cell::lines(
+                    TableCell::lines(
                         heading.names.iter().chain(&blank).chain(&heading.rest),
                         heading_colour(column.classification),
                     )
@@ -298,7 +309,7 @@ impl<'p, 't> Page<'p, 't> {
                 .map(|column| column.width + PADDING)
                 .sum();
             // In these tables, the images or regions are the column headings themselves.
-            if !matches!(self.sheet.kind, Kind::Images | Kind::Regions) {
+            if !matches!(self.sheet.kind, TableKind::Images | TableKind::Regions) {
                 self.group(group, start, available, end - at, &mut lines);
             }
             start += available;
@@ -337,12 +348,12 @@ impl<'p, 't> Page<'p, 't> {
 
 /// Lays out a column heading, wrapping it at `limit`.
 fn heading(
-    sheet: &Sheet<'_>,
-    words: &Words,
-    column: &Column<'_>,
+    sheet: &ProfileTable<'_>,
+    words: &TableNotation,
+    column: &TableColumn<'_>,
     widths: &[usize],
     limit: usize,
-) -> Heading {
+) -> ColumnHeading {
     let wrapped = |lines: Vec<String>| {
         lines
             .iter()
@@ -350,16 +361,16 @@ fn heading(
             .collect::<Vec<String>>()
     };
     let names = match sheet.kind {
-        Kind::Images => vec![group_of(column)],
-        Kind::Regions => words.regions(sheet, column),
+        TableKind::Images => vec![group_of(column)],
+        TableKind::Regions => words.regions(sheet, column),
         _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
         _ => words.names(column),
     };
     let names = wrapped(names);
     let rest = wrapped(
-        Words::classification(column)
+        TableNotation::classification(column)
             .into_iter()
-            .chain(Words::flavor(column))
+            .chain(TableNotation::flavor(column))
             .collect(),
     );
     let headings = widest(names.iter().chain(&rest).map(String::as_str));
@@ -376,12 +387,12 @@ fn heading(
         .max()
         .unwrap_or(0)
         + 1;
-    let group = if sheet.kind == Kind::Regions {
+    let group = if sheet.kind == TableKind::Regions {
         0
     } else {
         words.min(width(&group_of(column))).min(HEADING)
     };
-    Heading {
+    ColumnHeading {
         names,
         rest,
         width: headings.max(cells).max(group),
@@ -389,8 +400,11 @@ fn heading(
 }
 
 /// Returns the heading and cells of the second label column.
-fn seconds(sheet: &Sheet<'_>, limit: usize) -> Option<(&'static str, Vec<String>)> {
-    if let Some(heading) = Words::second_corner(sheet) {
+fn second_label_column(
+    sheet: &ProfileTable<'_>,
+    limit: usize,
+) -> Option<(&'static str, Vec<String>)> {
+    if let Some(heading) = TableNotation::second_row_heading(sheet) {
         let text = |name: String| wrap(&name, limit).join("\n");
         return Some((heading, listed_names(sheet).into_iter().map(text).collect()));
     }
@@ -408,7 +422,7 @@ fn seconds(sheet: &Sheet<'_>, limit: usize) -> Option<(&'static str, Vec<String>
     })
 }
 
-fn longest_word(words: &Words, column: &Column<'_>) -> usize {
+fn longest_word(words: &TableNotation, column: &TableColumn<'_>) -> usize {
     let longest = |text: &str| text.split(' ').map(width).max().unwrap_or(0);
     let names = words.names(column);
     names
@@ -423,21 +437,25 @@ fn widest<'a>(lines: impl Iterator<Item = &'a str>) -> usize {
     lines.flat_map(str::lines).map(width).max().unwrap_or(0)
 }
 
-fn colour(mood: Mood) -> Style {
+fn colour(mood: CellTone) -> TextStyle {
     match mood {
-        Mood::Good => Style::new(Color::Green),
-        Mood::Mixed => Style::new(Color::Yellow),
-        Mood::No => Style::new(Color::Grey),
-        Mood::Wrong => Style::new(Color::Red).bold(),
+        CellTone::Good => TextStyle::new(Color::Green),
+        CellTone::Mixed => TextStyle::new(Color::Yellow),
+        CellTone::No => TextStyle::new(Color::Grey),
+        CellTone::Wrong => TextStyle::new(Color::Red).bold(),
     }
 }
 
-fn heading_colour(classification: Option<Current<'_>>) -> Style {
+fn heading_colour(classification: Option<CurrentClassification<'_>>) -> TextStyle {
     match classification {
-        Some(Current::Known(Classification::Preview)) => Style::new(Color::Cyan),
-        Some(Current::Known(Classification::Deprecated)) => Style::new(Color::Yellow),
-        Some(Current::Known(Classification::Expired)) => Style::new(Color::Red),
-        Some(Current::Known(Classification::Unavailable)) => Style::new(Color::Grey),
-        _ => Style::BOLD,
+        Some(CurrentClassification::Known(Classification::Preview)) => TextStyle::new(Color::Cyan),
+        Some(CurrentClassification::Known(Classification::Deprecated)) => {
+            TextStyle::new(Color::Yellow)
+        }
+        Some(CurrentClassification::Known(Classification::Expired)) => TextStyle::new(Color::Red),
+        Some(CurrentClassification::Known(Classification::Unavailable)) => {
+            TextStyle::new(Color::Grey)
+        }
+        _ => TextStyle::BOLD,
     }
 }

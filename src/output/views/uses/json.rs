@@ -3,11 +3,12 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::{
-    Dangling, Entry, How, Presence, ProfileUses, Relation, ShootOf, User, What,
+    DanglingReference, EntryKind, EntryPresence, EntryUsage, EntryUser, OverrideKind, ProfileShoot,
+    ProfileUses, UsageKind,
 };
-use crate::output::views::uses::{View, words};
+use crate::output::views::uses::{UsesView, messages};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -85,8 +86,8 @@ struct Shoot<'a> {
 #[serde(rename_all = "camelCase")]
 struct JsonEntry<'a> {
     /// The kind of entry.
-    #[schemars(with = "String", extend("enum" = What::CODES))]
-    what: What,
+    #[schemars(with = "String", extend("enum" = EntryKind::CODES))]
+    what: EntryKind,
     /// The image of an image version.
     #[serde(skip_serializing_if = "Option::is_none")]
     image: Option<&'a str>,
@@ -94,8 +95,8 @@ struct JsonEntry<'a> {
     name: &'a str,
     /// `listed`: in the profile. `missing`: used but not in the profile. `prefix`: a version prefix
     /// that the API server resolves.
-    #[schemars(with = "String", extend("enum" = Presence::CODES))]
-    presence: Presence,
+    #[schemars(with = "String", extend("enum" = EntryPresence::CODES))]
+    presence: EntryPresence,
     /// The objects in the input that use the entry.
     users: Vec<JsonUser<'a>>,
     /// Whether other objects may also use the entry: Shoots without a full version, Shoots whose
@@ -120,8 +121,8 @@ struct JsonUser<'a> {
     /// How a NamespacedCloudProfile overrides the entry: `adjusts` its date or update strategy,
     /// `extends` the image with versions, or `replaces` it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>", extend("enum" = Relation::CODES))]
-    relation: Option<Relation>,
+    #[schemars(with = "Option<String>", extend("enum" = OverrideKind::CODES))]
+    relation: Option<OverrideKind>,
     /// The version prefix in the Shoot that resolves to this version.
     #[serde(skip_serializing_if = "Option::is_none")]
     written: Option<&'a str>,
@@ -147,7 +148,7 @@ struct Referred<'a> {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json(view: View<'_>) -> UsesReport<'_> {
+pub fn json(view: UsesView<'_>) -> UsesReport<'_> {
     UsesReport {
         schema_version: SCHEMA_VERSION,
         known: Known {
@@ -163,7 +164,7 @@ fn set(text: &str) -> Option<&str> {
     Some(text).filter(|text| !text.is_empty())
 }
 
-fn object<'v>(item: &'v Item<'v>) -> Object<'v> {
+fn object<'v>(item: &'v DecodedObject<'v>) -> Object<'v> {
     let object = &item.object;
     Object {
         kind: object.kind.as_str(),
@@ -173,8 +174,8 @@ fn object<'v>(item: &'v Item<'v>) -> Object<'v> {
     }
 }
 
-fn profile<'v>(usage: &'v ProfileUses<'v>, view: &View<'v>) -> Profile<'v> {
-    let shoot = |shoot: &'v ShootOf<'v>| Shoot {
+fn profile<'v>(usage: &'v ProfileUses<'v>, view: &UsesView<'v>) -> Profile<'v> {
+    let shoot = |shoot: &'v ProfileShoot<'v>| Shoot {
         object: object(shoot.item),
         through: shoot.through.map(|child| *child.object.meta.name),
     };
@@ -188,7 +189,7 @@ fn profile<'v>(usage: &'v ProfileUses<'v>, view: &View<'v>) -> Profile<'v> {
     }
 }
 
-fn entry<'v>(entry: &'v Entry<'v>) -> JsonEntry<'v> {
+fn entry<'v>(entry: &'v EntryUsage<'v>) -> JsonEntry<'v> {
     JsonEntry {
         what: entry.key.what,
         image: set(entry.key.image),
@@ -199,21 +200,21 @@ fn entry<'v>(entry: &'v Entry<'v>) -> JsonEntry<'v> {
     }
 }
 
-fn user<'v>(user: &'v User<'v>) -> JsonUser<'v> {
+fn user<'v>(user: &'v EntryUser<'v>) -> JsonUser<'v> {
     let (relation, through_child) = match user.how {
-        How::Child(relation) => (Some(relation), None),
-        How::Shoot { through_child, .. } => (None, Some(through_child)),
+        UsageKind::Child(relation) => (Some(relation), None),
+        UsageKind::Shoot { through_child, .. } => (None, Some(through_child)),
     };
     JsonUser {
         object: object(user.item),
-        worker_pool: words::pool(user),
+        worker_pool: messages::pool(user),
         through_child,
         relation,
         written: user.written,
     }
 }
 
-fn reference<'v>(dangling: &'v Dangling<'v>) -> Reference<'v> {
+fn reference<'v>(dangling: &'v DanglingReference<'v>) -> Reference<'v> {
     Reference {
         object: object(dangling.item),
         profile: Referred {

@@ -3,10 +3,10 @@
 mod csv;
 mod json;
 mod markdown;
+mod messages;
 mod text;
-mod words;
 
-use crate::analysis::uses::{Entry, ProfileUses, Uses};
+use crate::analysis::uses::{EntryUsage, ProfileUses, UsageIndex};
 use crate::base::source::Sources;
 use crate::output::Document;
 
@@ -14,7 +14,7 @@ pub use csv::csv;
 pub use json::{SCHEMA_VERSION, UsesReport, json};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Filter {
+pub enum UsageFilter {
     #[default]
     All,
     Used,
@@ -22,23 +22,23 @@ pub enum Filter {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct View<'v> {
-    pub uses: &'v Uses<'v>,
+pub struct UsesView<'v> {
+    pub uses: &'v UsageIndex<'v>,
     pub sources: &'v Sources,
-    pub filter: Filter,
+    pub filter: UsageFilter,
     /// Print lists of names in full.
     pub expand: bool,
 }
 
-impl<'v> View<'v> {
+impl<'v> UsesView<'v> {
     /// Renders usage for a terminal.
     pub(crate) fn text(self) -> Document {
         text::document(self)
     }
 
     /// Describes the usage of one entry in a sentence.
-    pub(crate) fn sentence(self, entry: &Entry<'_>) -> String {
-        words::sentence(entry, self)
+    pub(crate) fn sentence(self, entry: &EntryUsage<'_>) -> String {
+        messages::describe_usage(entry, self)
     }
 
     pub(crate) fn markdown(self) -> Document {
@@ -54,12 +54,16 @@ impl<'v> View<'v> {
     fn entries(
         &self,
         profile: &'v ProfileUses<'v>,
-    ) -> impl Iterator<Item = &'v Entry<'v>> + use<'v> {
+    ) -> impl Iterator<Item = &'v EntryUsage<'v>> + use<'v> {
         let filter = self.filter;
         profile.entries.iter().filter(move |entry| match filter {
-            Filter::All => true,
-            Filter::Used => !entry.users.is_empty(),
-            Filter::Unused => entry.users.is_empty(),
+            UsageFilter::All => true,
+            UsageFilter::Used => !entry.users.is_empty(),
+            UsageFilter::Unused => entry.users.is_empty(),
         })
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{UsageFilter as Filter, UsesView as View};

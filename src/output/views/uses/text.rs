@@ -1,10 +1,10 @@
 //! The text format of `uses`: the used entries of each profile, then a summary of the unused ones.
 
-use crate::analysis::messages::{count, first};
-use crate::analysis::uses::{Entry, Presence, ProfileUses, What};
+use crate::analysis::messages::{join_truncated, pluralize};
+use crate::analysis::uses::{EntryKind, EntryPresence, EntryUsage, ProfileUses};
 use crate::base::ordering::Order as _;
-use crate::output::views::uses::{Filter, View, words};
-use crate::output::{Block, Color, Document, Paragraph, Span, Style};
+use crate::output::views::uses::{UsageFilter, UsesView, messages};
+use crate::output::{Color, Document, DocumentBlock, Paragraph, StyledText, TextStyle};
 
 /// Longer lists of unused entries are abbreviated.
 const NAMED: usize = 12;
@@ -12,30 +12,33 @@ const NAMED: usize = 12;
 const WIDEST_NAME: usize = 32;
 const INDENT: usize = 4;
 
-pub(super) fn document(view: View<'_>) -> Document {
+pub(super) fn document(view: UsesView<'_>) -> Document {
     let mut document = Document::default();
     for profile in view.profiles() {
-        document.line([Span::new(words::title(profile), Style::BOLD)]);
-        document.paragraph(2, words::subtitle(profile, &view));
+        document.line([StyledText::new(messages::title(profile), TextStyle::BOLD)]);
+        document.paragraph(2, messages::subtitle(profile, &view));
         used(profile, view, &mut document);
         unused(profile, view, &mut document);
         document.blank();
     }
-    if let Some(text) = words::dangling(&view) {
+    if let Some(text) = messages::dangling(&view) {
         document.paragraph(0, text);
     }
-    document.remark(|document| document.paragraph(0, words::CAVEAT));
+    document.remark(|document| document.paragraph(0, messages::CAVEAT));
     document
 }
 
 fn list(title: &str, document: &mut Document) {
     document.blank();
-    document.line([Span::from("  "), Span::new(title, Style::UNDERLINED)]);
+    document.line([
+        StyledText::from("  "),
+        StyledText::new(title, TextStyle::UNDERLINED),
+    ]);
 }
 
 /// Writes the used entries by kind, with unlisted ones last.
-fn used(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
-    let mut used: Vec<(&Entry<'_>, Span)> = view
+fn used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) {
+    let mut used: Vec<(&EntryUsage<'_>, StyledText)> = view
         .entries(profile)
         .filter(|entry| !entry.users.is_empty())
         .map(|entry| (entry, name(entry)))
@@ -48,17 +51,17 @@ fn used(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
         .max()
         .unwrap_or(0);
     for alike in used.chunk_by(|(a, _), (b, _)| a.key.what == b.key.what) {
-        list(words::plural(alike[0].0.key.what), document);
+        list(messages::plural(alike[0].0.key.what), document);
         for (entry, name) in alike {
             let rest = INDENT + column + 2;
             let mut users = Paragraph {
-                text: words::users(&entry.users, view).into(),
+                text: messages::users(&entry.users, view).into(),
                 first: rest,
                 rest,
                 ..Paragraph::default()
             };
             if name.width() > column {
-                document.line([Span::from(" ".repeat(INDENT)), name.clone()]);
+                document.line([StyledText::from(" ".repeat(INDENT)), name.clone()]);
             } else {
                 let padding = " ".repeat(column + 2 - name.width());
                 users = Paragraph {
@@ -67,41 +70,41 @@ fn used(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
                     ..users
                 };
             }
-            document.push(Block::Paragraph(users));
+            document.push(DocumentBlock::Paragraph(users));
         }
     }
 }
 
-fn name(entry: &Entry<'_>) -> Span {
-    let name = words::entry(entry);
-    let name = words::presence(entry.presence)
+fn name(entry: &EntryUsage<'_>) -> StyledText {
+    let name = messages::entry(entry);
+    let name = messages::presence(entry.presence)
         .map_or_else(|| name.clone(), |note| format!("{name} ({note})"));
-    Span::new(
+    StyledText::new(
         name,
-        if entry.presence == Presence::Missing {
-            Style::new(Color::Yellow)
+        if entry.presence == EntryPresence::Missing {
+            TextStyle::new(Color::Yellow)
         } else {
-            Style::PLAIN
+            TextStyle::PLAIN
         },
     )
 }
 
 /// Writes one line per kind of unused entry.
-fn unused(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
-    if view.filter == Filter::Used {
+fn unused(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Document) {
+    if view.filter == UsageFilter::Used {
         return;
     }
     let mut last = None;
     let mut any = false;
-    let all_kinds = |open| What::ALL.into_iter().map(move |what| (what, open));
-    let remarks = std::iter::once(None).chain(words::OPEN.map(Some));
+    let all_kinds = |open| EntryKind::ALL.into_iter().map(move |what| (what, open));
+    let remarks = std::iter::once(None).chain(messages::UNCERTAINTY_NOTES.map(Some));
     for (what, open) in remarks.flat_map(all_kinds) {
         let names: Vec<String> = profile
             .entries
             .iter()
             .filter(|entry| entry.key.what == what && entry.users.is_empty())
-            .filter(|entry| words::open(entry) == open)
-            .map(words::entry)
+            .filter(|entry| messages::uncertainty_note(entry) == open)
+            .map(messages::entry)
             .collect();
         if names.is_empty() {
             continue;
@@ -114,12 +117,12 @@ fn unused(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
         }
         (any, last) = (true, open);
         let limit = if view.expand { names.len() } else { NAMED };
-        let lead = vec![Span::from(format!(
+        let lead = vec![StyledText::from(format!(
             "{}: ",
-            count(names.len(), words::singular(what))
+            pluralize(names.len(), messages::singular(what))
         ))];
-        let text = first(&names, NAMED, limit).into();
-        document.push(Block::Paragraph(Paragraph {
+        let text = join_truncated(&names, NAMED, limit).into();
+        document.push(DocumentBlock::Paragraph(Paragraph {
             lead,
             text,
             first: INDENT,
@@ -127,7 +130,7 @@ fn unused(profile: &ProfileUses<'_>, view: View<'_>, document: &mut Document) {
             ..Paragraph::default()
         }));
     }
-    if !any && view.filter == Filter::Unused {
+    if !any && view.filter == UsageFilter::Unused {
         document.line(["  all entries are in use"]);
     }
 }

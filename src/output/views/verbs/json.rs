@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::Needs;
+use super::RequiredVerbs;
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -49,7 +49,7 @@ struct JsonVerb {
 
 /// Builds the JSON output.
 #[must_use]
-pub fn json<'a>(needs: &'a [Needs<'_>]) -> VerbsReport<'a> {
+pub fn json<'a>(needs: &'a [RequiredVerbs<'_>]) -> VerbsReport<'a> {
     let objects = needs.iter().map(|needs| JsonObject {
         file: needs.file,
         document: needs.item.document.index,

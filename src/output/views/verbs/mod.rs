@@ -5,17 +5,17 @@ mod json;
 mod rbac;
 mod text;
 
-use crate::analysis::landscape::Item;
+use crate::analysis::landscape::DecodedObject;
 use crate::gardener::merge::Verb;
 
 pub use json::{VerbsReport, json};
-pub use rbac::{Subject, rbac};
+pub use rbac::{RbacSubject, rbac};
 pub(crate) use text::document;
 
 /// The verbs that are required to apply a NamespacedCloudProfile.
 #[derive(Debug)]
-pub struct Needs<'a> {
-    pub item: &'a Item<'a>,
+pub struct RequiredVerbs<'a> {
+    pub item: &'a DecodedObject<'a>,
     pub file: &'a str,
     /// Whether it is updated, not created.
     pub update: bool,
@@ -23,7 +23,7 @@ pub struct Needs<'a> {
 }
 
 /// Returns a warning about the spelling of the machine images verb, if it is required.
-fn spelling(needs: &[Needs<'_>]) -> Option<&'static str> {
+fn spelling_note(needs: &[RequiredVerbs<'_>]) -> Option<&'static str> {
     let mixed = |verb: &Verb| verb.field == "machineImages";
     let matters = needs.iter().any(|needs| needs.verbs.iter().any(mixed));
     matters.then_some(
@@ -31,3 +31,7 @@ fn spelling(needs: &[Needs<'_>]) -> Option<&'static str> {
          modify-spec-machineimages.",
     )
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{RbacSubject as Subject, RequiredVerbs as Needs};

@@ -5,7 +5,7 @@ use std::io;
 
 use serde_json::{Value as Json, json};
 
-use super::{Needs, spelling};
+use super::{RequiredVerbs, spelling_note};
 use crate::base::model::object::GROUP;
 use crate::base::yaml;
 
@@ -14,13 +14,13 @@ const RBAC: &str = "rbac.authorization.k8s.io";
 const PLACEHOLDER: &str = "REPLACE-ME";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum RbacSubject {
     User(String),
     Group(String),
     ServiceAccount { namespace: String, name: String },
 }
 
-impl Subject {
+impl RbacSubject {
     fn json(&self) -> Json {
         match self {
             Self::User(name) => json!({ "apiGroup": RBAC, "kind": "User", "name": name }),
@@ -36,7 +36,11 @@ impl Subject {
 ///
 /// # Errors
 /// Fails only if serialization does.
-pub fn rbac(needs: &[Needs<'_>], name: &str, subjects: &[&Subject]) -> io::Result<String> {
+pub fn rbac(
+    needs: &[RequiredVerbs<'_>],
+    name: &str,
+    subjects: &[&RbacSubject],
+) -> io::Result<String> {
     let mut namespaces: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for needs in needs.iter().filter(|needs| !needs.verbs.is_empty()) {
         namespaces
@@ -44,13 +48,13 @@ pub fn rbac(needs: &[Needs<'_>], name: &str, subjects: &[&Subject]) -> io::Resul
             .or_default()
             .extend(needs.verbs.iter().map(|verb| verb.name));
     }
-    let placeholder = Subject::User(PLACEHOLDER.to_owned());
+    let placeholder = RbacSubject::User(PLACEHOLDER.to_owned());
     let mut comments = Vec::new();
     if subjects.is_empty() {
         comments
             .push("Replace the subject REPLACE-ME, or pass --user, --group or --service-account.");
     }
-    comments.extend(spelling(needs));
+    comments.extend(spelling_note(needs));
     if namespaces.contains_key("") {
         comments.push(
             "Some objects have no namespace. Apply their Role and RoleBinding to the target \

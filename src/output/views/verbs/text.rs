@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use super::{Needs, spelling};
+use super::{RequiredVerbs, spelling_note};
 use crate::analysis::messages;
-use crate::base::model::object::qualified;
-use crate::output::{Block, Cell, Color, Document, Style, Table, Widths};
+use crate::base::model::object::qualified_name;
+use crate::output::{
+    Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
+};
 
-pub(crate) fn document(needs: &[Needs<'_>]) -> Document {
+pub(crate) fn document(needs: &[RequiredVerbs<'_>]) -> Document {
     let mut document = Document::default();
     if needs.is_empty() {
         return document;
@@ -16,7 +18,10 @@ pub(crate) fn document(needs: &[Needs<'_>]) -> Document {
     for required in needs {
         *known.entry(required.item.key()).or_insert(0) += 1;
     }
-    let mut table = Table::new(["Object", "Operation", "Field", "Verb"], Widths::Natural);
+    let mut table = DocumentTable::new(
+        ["Object", "Operation", "Field", "Verb"],
+        ColumnWidths::Natural,
+    );
     for needs in needs {
         let meta = &needs.item.object.meta;
         let name = if meta.name.is_empty() {
@@ -24,13 +29,13 @@ pub(crate) fn document(needs: &[Needs<'_>]) -> Document {
         } else {
             (*meta.name).to_owned()
         };
-        let object = qualified(*meta.namespace, &name);
+        let object = qualified_name(*meta.namespace, &name);
         // Objects in different landscapes can have the same name.
         let repeated = known
             .get(&needs.item.key())
             .is_some_and(|number| *number > 1);
         let object = if repeated {
-            let place = messages::place(needs.file, needs.item.document.index);
+            let place = messages::format_document(needs.file, needs.item.document.index);
             format!("{object} ({place})")
         } else {
             object
@@ -40,17 +45,17 @@ pub(crate) fn document(needs: &[Needs<'_>]) -> Document {
             table.row([object.as_str(), to, "", "no custom verb"]);
         }
         for verb in &needs.verbs {
-            let verb_cell = Cell::new(verb.name, Style::new(Color::Cyan));
+            let verb_cell = TableCell::new(verb.name, TextStyle::new(Color::Cyan));
             table.row([
-                Cell::from(&object),
+                TableCell::from(&object),
                 to.into(),
                 format!("spec.{}", verb.field).into(),
                 verb_cell,
             ]);
         }
     }
-    document.push(Block::Table(table));
-    if let Some(note) = spelling(needs) {
+    document.push(DocumentBlock::Table(table));
+    if let Some(note) = spelling_note(needs) {
         document.remark(|document| {
             document.blank();
             document.line([note]);

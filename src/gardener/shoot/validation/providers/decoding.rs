@@ -1,11 +1,11 @@
 //! Strict decoding of `infrastructureConfig` and `controlPlaneConfig`.
 
 use crate::base::finding::ErrorType::{self, Forbidden, Invalid};
-use crate::base::model::near::near;
 use crate::base::model::path::PathStep;
 use crate::base::model::schema::Type;
-use crate::base::model::shape::{self, Expected, ShapeKind, ShapeProblem};
-use crate::base::yaml::Value;
+use crate::base::model::shape::{self, ExpectedType, ShapeKind, ShapeProblem};
+use crate::base::model::spelling::near;
+use crate::base::yaml::NodeValue;
 use crate::gardener::provider::schema;
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::{ShootField, ViolationHandle};
@@ -161,7 +161,8 @@ fn require_aws_header(
 /// The webhooks crash on an `overlay` without a boolean `enabled`.
 fn validate_overlay_switch(context: &ValidationContext<'_, '_>) {
     let overlay = context.new.networking.get("providerConfig.overlay");
-    if overlay.read().value() == Value::Mapping && overlay.get("enabled").read().boolean().is_none()
+    if overlay.read().value() == NodeValue::Mapping
+        && overlay.get("enabled").read().boolean().is_none()
     {
         overlay
             .get("enabled")
@@ -207,7 +208,7 @@ impl ShootConfigType {
             }
         };
         // A scalar or a list gets one error for its type, and none for a missing header.
-        let needs_header = needs_header && config.read().value() == Value::Mapping;
+        let needs_header = needs_header && config.read().value() == NodeValue::Mapping;
         let mut is_other_type = false;
         for (name, prefix, suffix) in [
             ("apiVersion", provider, API_VERSION_SUFFIX),
@@ -253,11 +254,11 @@ impl ShootConfigType {
                 "is not a known field"
             }
             ShapeKind::WrongType { expected, .. } => match expected {
-                Expected::Bool => "must be a boolean",
-                Expected::Integer => "must be an integer",
-                Expected::Number => "must be a number",
-                Expected::List => "must be a list",
-                Expected::Map | Expected::Object => "must be a map",
+                ExpectedType::Bool => "must be a boolean",
+                ExpectedType::Integer => "must be an integer",
+                ExpectedType::Number => "must be a number",
+                ExpectedType::List => "must be a list",
+                ExpectedType::Map | ExpectedType::Object => "must be a map",
                 _ => "must be a string",
             },
             _ => "is out of range",

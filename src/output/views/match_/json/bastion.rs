@@ -5,8 +5,11 @@ use serde::Serialize;
 
 use super::{JsonArtifact, artifact};
 use crate::analysis::messages::bastion as describe;
-use crate::gardener::matching::{Bastion, By, Chosen, NoBastion, Passed, Unfit, passed};
-use crate::output::views::match_::{Look, ProfileView, bastion as answer};
+use crate::gardener::matching::{
+    BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
+    VersionExclusion, machine_exclusions,
+};
+use crate::output::views::match_::{MatchDisplayOptions, MatchView, bastion as answer};
 
 /// The selection for a bastion. Fields that could not be determined are omitted.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -60,8 +63,8 @@ struct JsonChosen<'a> {
     name: &'a str,
     /// The selection rule: set in `spec.bastion`, first usable machine type, fewer CPUs, first
     /// image with a compatible supported version, or highest such version.
-    #[schemars(with = "String", extend("enum" = By::CODES))]
-    by: By,
+    #[schemars(with = "String", extend("enum" = BastionChoiceReason::CODES))]
+    by: BastionChoiceReason,
 }
 
 /// The candidates that were considered.
@@ -82,8 +85,8 @@ struct MachineCandidate<'a> {
     machine_type: &'a str,
     /// The reason why it was skipped. Omitted for the selected machine type.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>", extend("enum" = Passed::CODES))]
-    reason: Option<Passed>,
+    #[schemars(with = "Option<String>", extend("enum" = MachineExclusion::CODES))]
+    reason: Option<MachineExclusion>,
 }
 
 /// A candidate image version.
@@ -95,57 +98,62 @@ struct VersionCandidate<'a> {
     version: &'a str,
     /// The reason why it is not eligible, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>", extend("enum" = Unfit::CODES))]
-    reason: Option<Unfit<'a>>,
+    #[schemars(with = "Option<String>", extend("enum" = VersionExclusion::CODES))]
+    reason: Option<VersionExclusion<'a>>,
 }
 
 pub(super) fn bastion<'v>(
-    view: &'v ProfileView<'_, '_, '_>,
-    bastion: &Bastion<'v>,
-    look: Look,
+    view: &'v MatchView<'_, '_, '_>,
+    bastion: &BastionSelection<'v>,
+    look: MatchDisplayOptions,
 ) -> JsonBastion<'v> {
     let matcher = view.matcher;
-    let named = answer::named(view, bastion);
+    let named = answer::resolve_bastion(view, bastion);
     let machine = bastion
         .machine
         .map(|chosen| &matcher.machines()[chosen.index]);
-    let of_machine = |Chosen { index, by }: Chosen| JsonChosen {
+    let of_machine = |BastionChoice { index, by }: BastionChoice| JsonChosen {
         name: *matcher.machines()[index].machine_type.name,
         by,
     };
-    let of_image = |Chosen { index, by }: Chosen| JsonChosen {
+    let of_image = |BastionChoice { index, by }: BastionChoice| JsonChosen {
         name: *matcher.profile().machine_images[index].name,
         by,
     };
-    let of_version = |Chosen { index, by }: Chosen| JsonChosen {
+    let of_version = |BastionChoice { index, by }: BastionChoice| JsonChosen {
         name: *matcher.versions()[index].version.version(),
         by,
     };
     JsonBastion {
-        works: answer::works(view, bastion),
+        works: answer::can_start(view, bastion),
         machine_type: bastion.machine.map(of_machine),
         architecture: machine.and_then(|machine| machine.architecture),
         image: bastion.image.map(of_image),
         version: bastion.version.map(of_version),
-        fits: named.as_ref().map(|named| !answer::misfits(view, named)),
+        fits: named
+            .as_ref()
+            .map(|named| !answer::is_incompatible(view, named)),
         reason: bastion.fault,
-        message: describe::reason(matcher, bastion, view.answers.now),
+        message: describe::describe_failure(matcher, bastion, view.answers.now),
         canonical_version: named.as_ref().map(|named| named.version.clone()),
         artifacts: view
             .artifacts
             .and(named)
             .map(|named| named.artifacts.into_iter().map(artifact).collect()),
-        unavailable_in: answer::unavailable(view, bastion),
+        unavailable_in: answer::unavailable_regions(view, bastion),
         wanted_architectures: bastion.wanted.iter().copied().collect(),
         candidates: look.explain.then(|| candidates(view, bastion)),
     }
 }
 
-fn candidates<'v>(view: &'v ProfileView<'_, '_, '_>, bastion: &Bastion<'v>) -> Candidates<'v> {
+fn candidates<'v>(
+    view: &'v MatchView<'_, '_, '_>,
+    bastion: &BastionSelection<'v>,
+) -> Candidates<'v> {
     let matcher = view.matcher;
     let is_named = bastion
         .machine
-        .is_some_and(|machine| machine.by == By::Name);
+        .is_some_and(|machine| machine.by == BastionChoiceReason::Name);
     let machines = if is_named {
         &[][..]
     } else {
@@ -153,7 +161,7 @@ fn candidates<'v>(view: &'v ProfileView<'_, '_, '_>, bastion: &Bastion<'v>) -> C
     };
     let machine_types = machines
         .iter()
-        .zip(passed(matcher.machines(), &bastion.wanted))
+        .zip(machine_exclusions(matcher.machines(), &bastion.wanted))
         .map(|(machine, why)| MachineCandidate {
             machine_type: *machine.machine_type.name,
             reason: why,

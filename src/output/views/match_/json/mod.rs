@@ -8,14 +8,14 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::messages::artifacts;
-use crate::gardener::capability::Selection;
+use crate::gardener::capability::FlavorSelection;
 use crate::gardener::matching::{
-    Asked, Comparison, Default, DefaultFault, ImageAnswer, MachineGroup, Side, TieBreak,
-    ValuesOrigin, Verdict, VersionGroup,
+    CapabilityComparison, ComparedValues, DefaultFault, DefaultImageVersion, ImageAnswer,
+    MachineGroup, PairVerdict, QueriedSide, TieBreak, ValuesOrigin, VersionGroup,
 };
 use crate::gardener::provider::lookup::{InRegions, NoArtifact};
-use crate::output::views::match_::artifacts::{fallback, of};
-use crate::output::views::match_::{Look, ProfileView, regions, words};
+use crate::output::views::match_::artifacts::{fallback, look_up};
+use crate::output::views::match_::{MatchDisplayOptions, MatchView, messages, regions};
 
 use bastion::JsonBastion;
 
@@ -94,8 +94,8 @@ struct JsonAnswer<'a> {
     /// machine types are usable, and a version is active.
     fits: bool,
     /// The admission result, ignoring classifications.
-    #[schemars(with = "String", extend("enum" = Verdict::CODES))]
-    verdict: Verdict,
+    #[schemars(with = "String", extend("enum" = PairVerdict::CODES))]
+    verdict: PairVerdict,
     /// Whether the machine types are usable. The API server rejects new pools with unusable ones.
     usable: bool,
     /// The requested regions in which no zone offers the machine types. Omitted if empty.
@@ -290,19 +290,19 @@ struct Gets<'a> {
 /// Builds the JSON output.
 #[must_use]
 pub fn json<'v>(
-    profiles: &'v [ProfileView<'_, '_, '_>],
+    profiles: &'v [MatchView<'_, '_, '_>],
     now: crate::base::model::time::Time,
-    look: Look,
+    look: MatchDisplayOptions,
 ) -> MatchReport<'v> {
     MatchReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
-        fits: profiles.iter().any(ProfileView::any_fits),
+        fits: profiles.iter().any(MatchView::any_fits),
         profiles: profiles.iter().map(|view| profile(view, look)).collect(),
     }
 }
 
-fn profile<'v>(view: &'v ProfileView<'_, '_, '_>, look: Look) -> JsonProfile<'v> {
+fn profile<'v>(view: &'v MatchView<'_, '_, '_>, look: MatchDisplayOptions) -> JsonProfile<'v> {
     let vocabulary = view.matcher.vocabulary();
     let definition = |definition: &'v crate::gardener::capability::Definition<'_>| Definition {
         name: *definition.name,
@@ -321,7 +321,7 @@ fn profile<'v>(view: &'v ProfileView<'_, '_, '_>, look: Look) -> JsonProfile<'v>
             let name = *view.matcher.profile().machine_images[image.image].name;
             defaults.push(default(view, group, Some(name), &image.default));
         }
-        if view.answers.asked != Asked::Image {
+        if view.answers.asked != QueriedSide::Image {
             defaults.push(default(view, group, None, &group.default));
         }
     }
@@ -348,21 +348,21 @@ fn profile<'v>(view: &'v ProfileView<'_, '_, '_>, look: Look) -> JsonProfile<'v>
 }
 
 fn answer<'v>(
-    view: &'v ProfileView<'_, '_, '_>,
+    view: &'v MatchView<'_, '_, '_>,
     group: &'v MachineGroup<'_, '_, '_>,
     image: &'v ImageAnswer<'_, '_, '_>,
     versions: &'v VersionGroup,
-    look: Look,
+    look: MatchDisplayOptions,
 ) -> JsonAnswer<'v> {
     let matcher = view.matcher;
     let (machine, first) = (group.machines[0], versions.versions[0]);
     let compared = matcher.compare(view.origins, machine, first);
-    let selection = |selection: &Selection<'v>| self::selection(view, first, selection);
+    let selection = |selection: &FlavorSelection<'v>| self::selection(view, first, selection);
     let can_start = |version: &usize| {
-        matcher.current(*version, view.answers.now).is_active() && view.serves(machine, *version)
+        matcher.current(*version, view.answers.now).is_active() && view.can_start(machine, *version)
     };
     JsonAnswer {
-        machine_types: words::machines(view, group),
+        machine_types: messages::machines(view, group),
         image: *matcher.profile().machine_images[image.image].name,
         versions: versions
             .versions
@@ -370,12 +370,12 @@ fn answer<'v>(
             .map(|version| self::version(view, machine, *version))
             .collect(),
         fits: group.usable
-            && versions.verdict == Verdict::Fits
+            && versions.verdict == PairVerdict::Fits
             && versions.versions.iter().any(can_start),
         verdict: versions.verdict,
         usable: group.usable,
         unavailable_in: if view.in_regions {
-            regions::lacking(view, machine)
+            regions::regions_without_type(view, machine)
         } else {
             Vec::new()
         },
@@ -388,7 +388,7 @@ fn answer<'v>(
     }
 }
 
-fn version<'v>(view: &'v ProfileView<'_, '_, '_>, machine: usize, index: usize) -> JsonVersion<'v> {
+fn version<'v>(view: &'v MatchView<'_, '_, '_>, machine: usize, index: usize) -> JsonVersion<'v> {
     let version = &view.matcher.versions()[index];
     let state = view.matcher.current(index, view.answers.now);
     let changes = version.version.expirable.transitions().into_iter();
@@ -408,7 +408,7 @@ fn version<'v>(view: &'v ProfileView<'_, '_, '_>, machine: usize, index: usize) 
             })
             .collect(),
         artifacts: view.artifacts.map(|lookup| match lookup.undecodable {
-            None => of(view, machine, index)
+            None => look_up(view, machine, index)
                 .into_iter()
                 .map(|answer| JsonArtifact {
                     fallback_flavor: fallback(view, (machine, index), &answer)
@@ -438,13 +438,16 @@ pub(super) fn artifact<'v>(answer: InRegions<'v, 'v>) -> JsonArtifact<'v> {
             flavor: None,
             fallback_flavor: None,
             reason: Some(why.code()),
-            message: Some(artifacts::reason(&why)),
+            message: Some(artifacts::describe_lookup_failure(&why)),
         },
     }
 }
 
-fn sides<'t>(compared: &Comparison<'t>, sides: &[Side<'t>]) -> Vec<JsonSide<'t>> {
-    let side = |(name, side): (&&'t str, &Side<'t>)| JsonSide {
+fn sides<'t>(
+    compared: &CapabilityComparison<'t>,
+    sides: &[ComparedValues<'t>],
+) -> Vec<JsonSide<'t>> {
+    let side = |(name, side): (&&'t str, &ComparedValues<'t>)| JsonSide {
         capability: name,
         values: side.values.clone(),
         origin: side.origin,
@@ -452,7 +455,7 @@ fn sides<'t>(compared: &Comparison<'t>, sides: &[Side<'t>]) -> Vec<JsonSide<'t>>
     compared.capabilities.iter().zip(sides).map(side).collect()
 }
 
-fn flavors<'t>(compared: &Comparison<'t>) -> Vec<JsonFlavor<'t>> {
+fn flavors<'t>(compared: &CapabilityComparison<'t>) -> Vec<JsonFlavor<'t>> {
     let flavor =
         |(index, flavor): (usize, &crate::gardener::matching::FlavorSide<'t>)| JsonFlavor {
             index,
@@ -470,11 +473,11 @@ fn flavors<'t>(compared: &Comparison<'t>) -> Vec<JsonFlavor<'t>> {
 }
 
 fn selection<'v>(
-    view: &'v ProfileView<'_, '_, '_>,
+    view: &'v MatchView<'_, '_, '_>,
     version: usize,
-    selection: &Selection<'v>,
+    selection: &FlavorSelection<'v>,
 ) -> JsonSelection<'v> {
-    let step = |step: &crate::gardener::capability::Step<'v>| JsonStep {
+    let step = |step: &crate::gardener::capability::EliminationStep<'v>| JsonStep {
         capability: step.bit.capability,
         value: step.bit.value,
         rule: view.matcher.tie_break(version, step),
@@ -490,9 +493,9 @@ fn selection<'v>(
     }
 }
 
-fn rows<'v>(view: &'v ProfileView<'_, '_, '_>, machine: usize, version: usize) -> JsonRows<'v> {
+fn rows<'v>(view: &'v MatchView<'_, '_, '_>, machine: usize, version: usize) -> JsonRows<'v> {
     let layout = view.matcher.layout();
-    let row = |row: &crate::gardener::capability::Row<'_>| {
+    let row = |row: &crate::gardener::capability::CapabilityRow<'_>| {
         layout
             .bits()
             .map(|(at, _)| if row.has(at) { '1' } else { '0' })
@@ -516,16 +519,16 @@ fn rows<'v>(view: &'v ProfileView<'_, '_, '_>, machine: usize, version: usize) -
 }
 
 fn default<'v>(
-    view: &'v ProfileView<'_, '_, '_>,
+    view: &'v MatchView<'_, '_, '_>,
     group: &'v MachineGroup<'_, '_, '_>,
     image: Option<&'v str>,
-    default: &'v Result<Default<'_, '_, '_>, DefaultFault>,
+    default: &'v Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
 ) -> JsonDefault<'v> {
     let mut gets = None;
     let mut refused = None;
     match default {
-        Ok(Default::Kept) => {}
-        Ok(Default::Chosen {
+        Ok(DefaultImageVersion::Kept) => {}
+        Ok(DefaultImageVersion::Chosen {
             version,
             only_deprecated,
             ..
@@ -545,7 +548,7 @@ fn default<'v>(
         Err(fault) => refused = Some(fault),
     }
     JsonDefault {
-        machine_types: words::machines(view, group),
+        machine_types: messages::machines(view, group),
         image,
         version: view.version,
         gets,

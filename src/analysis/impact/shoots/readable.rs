@@ -1,0 +1,50 @@
+//! Tracks which parts of a Shoot are readable, so that no impact is derived from an unreadable
+//! value.
+
+use std::collections::BTreeSet;
+
+use crate::analysis::impact::shoots::ShootRevision;
+use crate::analysis::landscape::unreadable_fields::UnreadableFields;
+use crate::base::model::path::FieldPath;
+use crate::base::model::shoot::Shoot;
+
+/// The parts of a Shoot that are readable in both revisions.
+pub(super) struct ReadableShootParts<'a> {
+    /// The Kubernetes version of the control plane.
+    pub kubernetes: bool,
+    /// The list of worker pools and their names.
+    pub pools: bool,
+    /// The pools with an unreadable value in either revision.
+    unreadable_pools: BTreeSet<&'a str>,
+}
+
+impl<'a> ReadableShootParts<'a> {
+    /// Takes both revisions of the Shoot before defaulting.
+    pub fn new(sides: [(ShootRevision<'_, 'a>, &Shoot<'a>); 2]) -> Self {
+        let list = FieldPath::from("spec.provider.workers");
+        let kubernetes = FieldPath::from("spec.kubernetes");
+        let mut known = Self {
+            kubernetes: true,
+            pools: true,
+            unreadable_pools: BTreeSet::new(),
+        };
+        for (side, shoot) in sides {
+            let unread: &UnreadableFields = &side.item.unread;
+            known.kubernetes &= !unread.hides(&kubernetes);
+            known.pools &= !unread.covers(&list);
+            for (at, worker) in shoot.workers.iter().enumerate() {
+                let pool = list.clone().index(at);
+                known.pools &= !unread.covers(&pool.clone().field("name"));
+                if unread.hides(&pool) {
+                    known.unreadable_pools.insert(*worker.name);
+                }
+            }
+        }
+        known
+    }
+
+    /// Whether everything needed to resolve a pool is readable.
+    pub fn pool(&self, name: &str) -> bool {
+        self.kubernetes && self.pools && !self.unreadable_pools.contains(name)
+    }
+}

@@ -1,0 +1,309 @@
+//! Reports versions that lose or regain an upgrade path, whether or not a Shoot uses them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::impact::causes::{ProfileComparison, image_requirements};
+use crate::analysis::impact::revision::{machine_key, version_key};
+use crate::analysis::impact::{
+    Impact, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, MissingUpgradePath,
+    ProfileRevision,
+};
+use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::lifecycle::CurrentClassification;
+use crate::base::model::time::Time;
+use crate::base::ordering::CollectOrdered as _;
+use crate::gardener::maintenance::{StuckOn, UpdateFailure};
+
+/// The list, image (empty for Kubernetes) and version, the reason, and whether only in-place pools
+/// are affected.
+type DeadEndKey<'a> = (ImpactEntryKind, &'a str, &'a str, UpdateFailure, bool);
+
+/// When a version runs out of upgrade paths, and for which pools.
+struct DeadEnd<'a> {
+    date: Option<Time>,
+    pools: Vec<PoolSelector<'a>>,
+}
+
+/// Selects worker pools by Kubernetes version (empty means all) and machine type.
+struct PoolSelector<'a> {
+    kubernetes: BTreeSet<&'a str>,
+    machines: BTreeSet<&'a str>,
+}
+
+impl<'a> DeadEnd<'a> {
+    /// The indexes of the selectors that match a Kubernetes version.
+    fn with(&self, kubernetes: &str) -> Vec<usize> {
+        let has = |pools: &PoolSelector<'_>| {
+            pools.kubernetes.is_empty() || pools.kubernetes.contains(kubernetes)
+        };
+        self.pools
+            .iter()
+            .enumerate()
+            .filter(|(_, pools)| has(pools))
+            .map(|(at, _)| at)
+            .collect()
+    }
+}
+
+/// Kubernetes versions (empty means all), with the indexes of their old and new pool selectors.
+type KubernetesVersionGroup<'a> = (Vec<&'a str>, [Vec<usize>; 2]);
+
+/// Groups the Kubernetes versions of both revisions by the pools that have no upgrade path.
+fn group_kubernetes_versions<'a>(
+    shared: &[&'a str],
+    sides: [Option<&DeadEnd<'a>>; 2],
+) -> Vec<KubernetesVersionGroup<'a>> {
+    let all = |dead_ends: Option<&DeadEnd<'a>>| {
+        dead_ends.map_or_else(Vec::new, |dead_ends| (0..dead_ends.pools.len()).collect())
+    };
+    if sides
+        .iter()
+        .flatten()
+        .flat_map(|dead_ends| &dead_ends.pools)
+        .all(|pools| pools.kubernetes.is_empty())
+    {
+        return vec![(Vec::new(), sides.map(all))];
+    }
+    let mut parts: BTreeMap<[Vec<usize>; 2], Vec<&'a str>> = BTreeMap::new();
+    for name in shared {
+        parts
+            .entry(
+                sides.map(|dead_ends| {
+                    dead_ends.map_or_else(Vec::new, |dead_ends| dead_ends.with(name))
+                }),
+            )
+            .or_default()
+            .push(name);
+    }
+    let named = parts.len() > 1;
+    parts
+        .into_iter()
+        .map(|(pools, names)| (if named { names } else { Vec::new() }, pools))
+        .collect()
+}
+
+pub(super) fn compare_upgrade_paths<'a>(
+    choice: ProfileComparison<'_, 'a>,
+    found: &mut Vec<Impact<'a>>,
+) {
+    let (old, new) = (choice.old, choice.new);
+    if is_maintenance_unchanged(choice) {
+        return;
+    }
+    let (before, after) = (dead_ends(old, choice.now), dead_ends(new, choice.now));
+    let shared: Vec<&'a str> = new
+        .kubernetes
+        .keys()
+        .filter(|name| old.kubernetes.contains_key(*name))
+        .copied()
+        .collect();
+    let keys: BTreeSet<&DeadEndKey<'a>> = before.keys().chain(after.keys()).collect_ordered();
+    let mut others: BTreeMap<(ImpactEntryKind, &'a str, Option<&'a str>), Vec<ImpactCause>> =
+        BTreeMap::new();
+    for key in keys {
+        let (list, image, version, fault, in_place) = *key;
+        let (listed_before, listed) = (
+            find_version(old, list, image, version),
+            find_version(new, list, image, version),
+        );
+        // Removed versions are reported separately.
+        let Some(listed) = listed else { continue };
+        let (was, is) = (before.get(key), after.get(key));
+        let new_version = listed_before.is_none();
+        // Adding or removing a machine type is not a change of this version.
+        let in_both = |name: &&'a str| {
+            new_version || (old.machines.contains_key(name) && new.machines.contains_key(name))
+        };
+        let machines = |dead_end: Option<&DeadEnd<'a>>, pools: &[usize]| -> BTreeSet<&'a str> {
+            let pools = pools.iter().filter_map(|at| dead_end?.pools.get(*at));
+            pools
+                .flat_map(|pools| pools.machines.iter().copied())
+                .filter(in_both)
+                .collect_ordered()
+        };
+        for (kubernetes, [pools_before, pools]) in group_kubernetes_versions(&shared, [was, is]) {
+            let (types_before, types) = (machines(was, &pools_before), machines(is, &pools));
+            let date = |dead_end: Option<&DeadEnd<'a>>, types: &BTreeSet<&'a str>| {
+                let concerns = list == ImpactEntryKind::KubernetesVersion || !types.is_empty();
+                dead_end.filter(|_| concerns).map(|dead_end| {
+                    dead_end
+                        .date
+                        .map_or_else(|| "now".to_owned(), |date| date.to_string())
+                })
+            };
+            let (date_before, date_after) = (date(was, &types_before), date(is, &types));
+            if (&date_before, &types_before) == (&date_after, &types) {
+                continue;
+            }
+            let concerned: Vec<&'a str> =
+                if date_before == date_after && types.difference(&types_before).next().is_some() {
+                    types.difference(&types_before).copied().collect()
+                } else if date_after.is_some() {
+                    types.into_iter().collect()
+                } else {
+                    types_before.into_iter().collect()
+                };
+            let other_life = listed_before
+                .is_some_and(|before| lifecycle_timeline(before) != lifecycle_timeline(listed));
+            let causes = if other_life {
+                vec![ImpactCause::ChangedDates]
+            } else if new_version {
+                vec![ImpactCause::ChangedLists]
+            } else {
+                // Finding causes is expensive, so the first machine type represents the rest.
+                let group = (list, image, concerned.first().copied());
+                others
+                    .entry(group)
+                    .or_insert_with(|| match list {
+                        ImpactEntryKind::ImageVersion => {
+                            choice.maintenance_causes(image, group.2, &[])
+                        }
+                        _ => choice.kubernetes_causes(&[]),
+                    })
+                    .clone()
+            };
+            let what = ImpactDetail::Stuck(MissingUpgradePath {
+                fault,
+                in_place,
+                kubernetes,
+            });
+            let mut impact = Impact::new(what, causes);
+            impact.machine_types = concerned;
+            if list == ImpactEntryKind::ImageVersion {
+                impact.images.push((image, version));
+            }
+            impact.entry = Some(ImpactEntry::nested(list, image, version));
+            (impact.before, impact.after) = (date_before, date_after);
+            (impact.old, impact.new) = (
+                listed_before.and_then(|version| old.place(version.version.span)),
+                new.place(listed.version.span),
+            );
+            found.push(impact);
+        }
+    }
+}
+
+/// Whether all inputs of maintenance are unchanged. This is much cheaper than computing upgrade
+/// paths.
+fn is_maintenance_unchanged<'a>(choice: ProfileComparison<'_, 'a>) -> bool {
+    let (old, new) = (choice.old, choice.new);
+    let kubernetes = |side: &ProfileRevision<'a>| -> Vec<(&'a str, LifecycleTimeline<'a>)> {
+        side.usable
+            .profile
+            .kubernetes_versions
+            .iter()
+            .map(|version| (*version.version, lifecycle_timeline(version)))
+            .collect()
+    };
+    let machines = |side: &ProfileRevision<'a>, other: &ProfileRevision<'a>| -> Vec<_> {
+        let in_both = side
+            .machines
+            .iter()
+            .filter(|(name, _)| other.machines.contains_key(*name));
+        let types = in_both.map(|(_, at)| side.matcher.machines()[*at].machine_type);
+        types
+            .map(|machine| (machine.usable.value, machine_key(machine)))
+            .collect()
+    };
+    let images = |side: &ProfileRevision<'a>| -> Vec<_> {
+        let versions = side.matcher.versions().iter().map(|entry| {
+            let (image, version) = (entry.image, entry.version);
+            (
+                (*image.name, image.update_strategy.value),
+                *version.version(),
+                lifecycle_timeline(&version.expirable),
+                image_requirements(version),
+                version_key(version),
+            )
+        });
+        versions.collect()
+    };
+    let lists = kubernetes(old) == kubernetes(new) && images(old) == images(new);
+    lists && choice.vocabulary.is_empty() && machines(old, new) == machines(new, old)
+}
+
+/// Looks up a version in one revision.
+fn find_version<'a>(
+    side: &ProfileRevision<'a>,
+    list: ImpactEntryKind,
+    image: &'a str,
+    version: &'a str,
+) -> Option<&'a ExpirableVersion<'a>> {
+    match list {
+        ImpactEntryKind::ImageVersion => side
+            .versions
+            .get(&(image, version))
+            .map(|at| &side.matcher.versions()[*at].version.expirable),
+        _ => side.kubernetes.get(version).copied(),
+    }
+}
+
+/// The initial classification of a version, and its later transitions.
+type LifecycleTimeline<'t> = (
+    CurrentClassification<'t>,
+    Vec<(Time, CurrentClassification<'t>)>,
+);
+
+fn lifecycle_timeline<'t>(version: &ExpirableVersion<'t>) -> LifecycleTimeline<'t> {
+    (version.classification_at(Time::MIN), version.transitions())
+}
+
+fn dead_ends<'a>(side: &ProfileRevision<'a>, now: Time) -> BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> {
+    let mut all: BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> = BTreeMap::new();
+    for stuck in side.maintenance.stuck(now, Time::MAX) {
+        let (key, pools) = match stuck.on {
+            StuckOn::Kubernetes(at) => {
+                let Some(version) = side.usable.profile.kubernetes_versions.get(at) else {
+                    continue;
+                };
+                (
+                    (
+                        ImpactEntryKind::KubernetesVersion,
+                        "",
+                        *version.version,
+                        stuck.fault,
+                        false,
+                    ),
+                    PoolSelector {
+                        kubernetes: BTreeSet::new(),
+                        machines: BTreeSet::new(),
+                    },
+                )
+            }
+            StuckOn::Image {
+                version,
+                machines,
+                kubernetes,
+                in_place,
+            } => {
+                let version = &side.matcher.versions()[version];
+                let machines = machines
+                    .into_iter()
+                    .map(|at| *side.matcher.machines()[at].machine_type.name)
+                    .collect();
+                let pools = PoolSelector {
+                    kubernetes: kubernetes.into_iter().collect(),
+                    machines,
+                };
+                (
+                    (
+                        ImpactEntryKind::ImageVersion,
+                        *version.image.name,
+                        *version.version.version(),
+                        stuck.fault,
+                        in_place,
+                    ),
+                    pools,
+                )
+            }
+        };
+        all.entry(key)
+            .or_insert_with(|| DeadEnd {
+                date: stuck.date,
+                pools: Vec::new(),
+            })
+            .pools
+            .push(pools);
+    }
+    all
+}

@@ -1,0 +1,164 @@
+//! Assigns compared files to a landscape. Two revisions of a profile can be anywhere on disk and
+//! still describe a profile in the `--with` context. That file becomes their "home".
+
+use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::landscape::pairing::ObjectKey;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::base::model::object::ObjectKind;
+use crate::base::ordering::CollectOrdered as _;
+use crate::base::source::{FileId, Source};
+
+/// Maps a file to the file whose location is used to resolve its references.
+pub type HomeFiles = BTreeMap<FileId, FileId>;
+
+/// The old and the new objects with one name.
+type ComparedObjects<'l, 't> = [Vec<&'l DecodedObject<'t>>; 2];
+
+impl<'t> Landscape<'t> {
+    /// Removes the compared objects from this context and returns the homes of explicitly listed
+    /// files.
+    ///
+    /// A context object matches if it has the same name and is in the same file or, failing that,
+    /// at the same relative path. Otherwise it matches if it is the only exact copy of either
+    /// revision. A copy belongs to a different landscape, and is kept, if the same directory search
+    /// also covers the compared files or if other context objects are nearer to them.
+    pub fn give_way(&mut self, old: &Landscape<'_>, new: &Landscape<'_>) -> HomeFiles {
+        let mut by_key: BTreeMap<ObjectKey<'_>, ComparedObjects<'_, '_>> = BTreeMap::new();
+        for (side, landscape) in [old, new].into_iter().enumerate() {
+            for item in &landscape.items {
+                by_key.entry(item.key()).or_default()[side].push(item);
+            }
+        }
+        let mut context_by_key: BTreeMap<ObjectKey<'_>, Vec<usize>> = BTreeMap::new();
+        for (at, item) in self.items.iter().enumerate() {
+            if by_key.contains_key(&item.key()) {
+                context_by_key.entry(item.key()).or_default().push(at);
+            }
+        }
+        // Deduplicate by file, since one file can contain many Shoots.
+        let users: BTreeMap<FileId, &Source> = self
+            .users()
+            .map(|user| (user.file, user.source))
+            .collect_ordered();
+        let (mut replaced, mut homes) = (BTreeSet::new(), HomeFiles::new());
+        for (key, at) in &context_by_key {
+            let Some(sides) = by_key.get(key) else {
+                continue;
+            };
+            let matching = |matches: &dyn Fn(&Source) -> bool| -> Vec<usize> {
+                let matches = |at: &usize| matches(self.items[*at].source);
+                at.iter().copied().filter(matches).collect()
+            };
+            let mut same = matching(&|source| has_same_path(source, sides));
+            if same.is_empty() {
+                same = matching(&|source| has_same_relative_path(source, sides));
+            }
+            if !same.is_empty() {
+                replaced.extend(same);
+            } else if let Some(only) = self.copy_of(sides, at, &users) {
+                replaced.insert(only);
+                let file = self.items[only].file;
+                for item in sides.iter().flatten() {
+                    if !item.source.was_searched() {
+                        homes.entry(item.file).or_insert(file);
+                    }
+                }
+            }
+        }
+        if homes.is_empty()
+            && let (Some(old), Some(new)) = (old.single_listed_file(), new.single_listed_file())
+        {
+            homes.extend(self.common_home(old, new));
+        }
+        self.retain(|at, _| !replaced.contains(&at));
+        homes
+    }
+
+    /// The only candidate that is an exact copy of one of the compared objects.
+    fn copy_of(
+        &self,
+        sides: &ComparedObjects<'_, '_>,
+        among: &[usize],
+        users: &BTreeMap<FileId, &Source>,
+    ) -> Option<usize> {
+        if sides.iter().any(|side| side.len() > 1) {
+            return None;
+        }
+        let others = || sides.iter().flatten();
+        let mut copies = among.iter().copied().filter(|at| {
+            let item = &self.items[*at];
+            others().any(|other| other.says_the_same(item))
+        });
+        let only = copies.next().filter(|_| copies.next().is_none())?;
+        let source = self.items[only].source;
+        let is_separate = others().any(|other| source.is_searched_with(other.source));
+        let lives_elsewhere = || {
+            users.values().any(|user| {
+                let there = user.nearness(source);
+                others().any(|other| user.nearness(other.source) > there)
+            })
+        };
+        (!is_separate && !lives_elsewhere()).then_some(only)
+    }
+
+    /// Maps one revision of a file to the other, choosing the one that more of the context is near.
+    fn common_home(
+        &self,
+        old: (FileId, &Source),
+        new: (FileId, &Source),
+    ) -> Option<(FileId, FileId)> {
+        let nearer = |one: &Source, other: &Source| {
+            let is_nearer =
+                |user: &&DecodedObject<'_>| user.source.nearness(one) > user.source.nearness(other);
+            self.users().filter(is_nearer).count()
+        };
+        match nearer(old.1, new.1).cmp(&nearer(new.1, old.1)) {
+            Ordering::Greater => Some((new.0, old.0)),
+            Ordering::Less => Some((old.0, new.0)),
+            Ordering::Equal => None,
+        }
+    }
+
+    /// The objects that refer to profiles.
+    fn users(&self) -> impl Iterator<Item = &DecodedObject<'t>> {
+        self.items
+            .iter()
+            .filter(|item| item.object.kind != ObjectKind::CloudProfile)
+    }
+
+    /// The file that contains all objects, if there is one and it was listed explicitly.
+    fn single_listed_file(&self) -> Option<(FileId, &Source)> {
+        let first = self.items.first()?;
+        let all = self.items.iter().all(|item| item.file == first.file);
+        (all && !first.source.was_searched()).then_some((first.file, first.source))
+    }
+
+    /// Sets the home file of each object.
+    pub fn settle(&mut self, homes: &HomeFiles) {
+        for item in self.items.iter_mut().chain(&mut self.superseded) {
+            item.home = homes.get(&item.file).copied().unwrap_or(item.home);
+        }
+    }
+}
+
+/// Whether `source` contains one of the compared objects.
+fn has_same_path(source: &Source, sides: &ComparedObjects<'_, '_>) -> bool {
+    let mut others = sides.iter().flatten();
+    others.any(|other| other.source.path() == source.path())
+}
+
+/// Whether a compared object has the same relative path under a different searched directory.
+/// Explicitly listed files have no relative path.
+fn has_same_relative_path(source: &Source, sides: &ComparedObjects<'_, '_>) -> bool {
+    let others = || sides.iter().flatten();
+    let is_alike = |other: &Source| other.was_searched() && other.place() == source.place();
+    source.was_searched()
+        && others().any(|other| is_alike(other.source))
+        && !others().any(|other| source.is_searched_with(other.source))
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::HomeFiles as Homes;

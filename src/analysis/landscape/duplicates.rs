@@ -1,0 +1,188 @@
+//! Objects that one file defines several times. `kubectl apply` sends them in order, so the last
+//! definition wins. Earlier ones are only validated individually.
+
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::landscape::pairing::{KEY_FIELDS, ObjectKey};
+use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::base::config::Preview;
+use crate::base::finding::Subject;
+use crate::base::model::object::{self, DocumentContent};
+use crate::base::model::path::FieldPath;
+use crate::base::ordering::{CollectOrdered as _, Order as _};
+use crate::base::source::{FileId, Place};
+use crate::base::yaml::{YamlDocument, may_be_template};
+
+/// Several definitions of an object in one file, any of which may take effect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DuplicateObjects {
+    /// The kind, namespace and name that they share.
+    pub subject: Subject,
+    /// The location of each definition's name.
+    pub places: Vec<Place>,
+}
+
+/// Finds the unresolved duplicates in files that have not been decoded yet.
+#[must_use]
+pub fn find_unresolved_duplicates<'t>(files: &[&'t ParsedFile<'t>]) -> Vec<DuplicateObjects> {
+    let may_repeat = |file: &&&'t ParsedFile<'t>| {
+        let mut known = BTreeSet::new();
+        let units = file
+            .documents
+            .iter()
+            .flat_map(|document| object::classify_document(&document.tree, file.text));
+        let mut objects = units.filter_map(|unit| match unit {
+            DocumentContent::Object(object) => {
+                Some((object.kind, *object.meta.namespace, *object.meta.name))
+            }
+            _ => None,
+        });
+        objects.any(|object| !known.insert(object))
+    };
+    let in_file =
+        |file: &&'t ParsedFile<'t>| Landscape::with_preview([*file], Preview::default()).unclear();
+    files.iter().filter(may_repeat).flat_map(in_file).collect()
+}
+
+impl<'t> Landscape<'t> {
+    /// The duplicates within a file for which the effective definition cannot be determined.
+    #[must_use]
+    pub fn unclear(&self) -> Vec<DuplicateObjects> {
+        let mut by_key: BTreeMap<(FileId, ObjectKey<'_>), Vec<&DecodedObject<'t>>> =
+            BTreeMap::new();
+        let texts = self.items.chunk_by(|a, b| a.file == b.file);
+        let several = texts.filter(|items| items.len() > 1).flatten();
+        for item in several.filter(|item| !item.object.meta.name.is_empty() && !item.hides_key()) {
+            let all = by_key.entry((item.file, item.key())).or_default();
+            all.push(item);
+        }
+        let groups = by_key.into_values().filter(|items| items.len() > 1);
+        groups
+            .map(|items| DuplicateObjects {
+                subject: (**items[0].subject()).clone(),
+                places: items.iter().map(|item| item.name_at()).collect(),
+            })
+            .collect()
+    }
+
+    /// The unresolved duplicates that include `item`, if any.
+    #[must_use]
+    pub fn unclear_with(&self, item: &DecodedObject<'_>) -> Option<DuplicateObjects> {
+        let mut all = self.unclear().into_iter();
+        all.find(|copies| copies.places.contains(&item.name_at()))
+    }
+
+    /// All objects in input order, including superseded duplicates.
+    #[must_use]
+    pub fn all(&self) -> Vec<&DecodedObject<'t>> {
+        let mut all: Vec<&DecodedObject<'t>> = self.items.iter().chain(&self.superseded).collect();
+        if !self.superseded.is_empty() {
+            // File IDs need not follow input order, so rank files by first appearance.
+            let texts: Vec<FileId> = self.items.iter().map(|item| item.file).collect();
+            let mut order = BTreeMap::new();
+            for (at, file) in texts.into_iter().enumerate() {
+                order.entry(file).or_insert(at);
+            }
+            all.order_by_key(|item| (order.get(&item.file), item.standing()));
+        }
+        all
+    }
+
+    /// Each superseded duplicate, paired with the definition that replaces it.
+    pub(super) fn superseded(
+        &self,
+    ) -> impl Iterator<Item = (&DecodedObject<'t>, &DecodedObject<'t>)> {
+        let files: BTreeSet<FileId> = self
+            .superseded
+            .iter()
+            .map(|item| item.file)
+            .collect_ordered();
+        let here = |item: &&DecodedObject<'t>| !files.is_empty() && files.contains(&item.file);
+        let last: BTreeMap<(FileId, ObjectKey<'_>), &DecodedObject<'t>> = self
+            .items
+            .iter()
+            .filter(here)
+            .map(|item| ((item.file, item.key()), item))
+            .collect_ordered();
+        self.superseded
+            .iter()
+            .filter_map(move |item| Some((item, *last.get(&(item.file, item.key()))?)))
+    }
+
+    /// Each duplicate in a file, paired with the last definition. Excludes patches, objects with an
+    /// unreadable name, and templates, which may render only one of the definitions.
+    #[must_use]
+    pub fn repeated(&self) -> Vec<(&DecodedObject<'t>, &DecodedObject<'t>)> {
+        let mut found: Vec<_> = self.superseded().collect();
+        let texts = self.items.chunk_by(|a, b| a.file == b.file);
+        let is_plain = |items: &&[DecodedObject<'_>]| !may_be_template(items[0].text);
+        for items in texts.filter(|items| items.len() > 1).filter(is_plain) {
+            let mut last: BTreeMap<ObjectKey<'_>, &DecodedObject<'t>> = BTreeMap::new();
+            for item in items.iter().rev().filter(|item| item.has_known_key()) {
+                match last.entry(item.key()) {
+                    Entry::Vacant(free) => drop(free.insert(item)),
+                    Entry::Occupied(last) => found.push((item, *last.get())),
+                }
+            }
+        }
+        found
+    }
+
+    /// Moves the superseded duplicates among `items[from..]` to `superseded`. Keeps them all if the
+    /// file is a template or kubectl might not send one of them.
+    pub(super) fn remove_superseded(&mut self, read: &ParsedFile<'t>, from: usize) {
+        let duplicates = superseded_indices(&self.items[from..]);
+        if duplicates.is_empty()
+            || may_be_template(read.text)
+            || !read.documents.iter().all(YamlDocument::readable)
+        {
+            return;
+        }
+        let items = self.items.split_off(from);
+        self.of_kind
+            .values_mut()
+            .for_each(|all| all.retain(|at| *at < from));
+        for (at, item) in items.into_iter().enumerate() {
+            if duplicates.contains(&at) {
+                self.superseded.push(item);
+            } else {
+                self.push(item);
+            }
+        }
+    }
+}
+
+/// The indices of the objects that are redefined later in the file.
+fn superseded_indices(items: &[DecodedObject<'_>]) -> BTreeSet<usize> {
+    let mut by_key: BTreeMap<ObjectKey<'_>, Vec<usize>> = BTreeMap::new();
+    if items.len() > 1 {
+        for (at, item) in items.iter().enumerate() {
+            by_key.entry(item.key()).or_default().push(at);
+        }
+    }
+    let is_sent = |at: &usize| items[*at].has_known_key() && items[*at].is_decoded();
+    by_key
+        .into_values()
+        .filter(|all| all.len() > 1 && all.iter().all(is_sent))
+        .flat_map(|mut all| {
+            all.pop();
+            all
+        })
+        .collect_ordered()
+}
+
+impl DecodedObject<'_> {
+    /// Whether the name and namespace are valid and no syntax error could hide part of them.
+    fn has_known_key(&self) -> bool {
+        let is_refused = |path: &'static str| self.refused.covers(FieldPath::from(path).steps());
+        !self.object.meta.name.is_empty()
+            && !self.unread.is_incomplete()
+            && !self.hides_key()
+            && !KEY_FIELDS.into_iter().any(is_refused)
+    }
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{DuplicateObjects as Copies, find_unresolved_duplicates as unclear};

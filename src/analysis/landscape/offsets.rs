@@ -1,0 +1,30 @@
+//! Maps byte offsets to documents and field paths.
+
+use super::ParsedFile;
+use crate::base::model::path::FieldPath;
+use crate::base::yaml::{TreeStep, YamlDocument};
+
+impl<'s> ParsedFile<'s> {
+    /// The document that contains an offset, or else the preceding document.
+    #[must_use]
+    pub fn document_at(&self, at: u32) -> Option<&YamlDocument<'s>> {
+        let behind = self
+            .documents
+            .partition_point(|document| document.span.start <= at);
+        self.documents.get(behind.checked_sub(1)?)
+    }
+
+    /// The path of the field at an offset, relative to the document root.
+    #[must_use]
+    pub fn path_at(&self, at: u32) -> FieldPath {
+        let Some(document) = self.document_at(at) else {
+            return FieldPath::ROOT;
+        };
+        let tree = &document.tree;
+        let way = tree.way_to(at).into_iter();
+        way.fold(FieldPath::ROOT, |path, turn| match turn {
+            TreeStep::Key(key) => path.field(tree.key(key)),
+            TreeStep::Item(index, _) => path.index(index),
+        })
+    }
+}

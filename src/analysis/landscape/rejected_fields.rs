@@ -1,0 +1,157 @@
+//! The fields that strict decoding rejects. They are tracked to avoid reporting follow-up errors.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
+
+use crate::base::model::path::{FieldPath, Path, PathStep};
+use crate::base::model::shape::ShapeProblem;
+use crate::gardener::merge::{DroppedVersions, version_list};
+
+/// A set of field paths, relative to the object's root.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RejectedFields(BTreeSet<FieldPath>);
+
+impl RejectedFields {
+    /// The empty set.
+    pub const NOTHING: Self = Self(BTreeSet::new());
+
+    pub(super) fn of<'p>(problems: impl IntoIterator<Item = &'p ShapeProblem>) -> Self {
+        let paths = problems.into_iter().map(|problem| problem.field.clone());
+        Self(paths.collect())
+    }
+
+    /// The paths, in order.
+    pub fn paths(&self) -> impl Iterator<Item = &FieldPath> {
+        self.0.iter()
+    }
+
+    /// Whether the set is empty.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns a copy with additional paths.
+    #[must_use]
+    pub fn and(&self, more: impl Iterator<Item = FieldPath>) -> Self {
+        Self(self.0.iter().cloned().chain(more).collect())
+    }
+
+    /// Whether exactly this field is rejected. If so, it is present but unreadable.
+    #[must_use]
+    pub fn has(&self, path: &Path<'_>) -> bool {
+        !self.0.is_empty() && self.0.contains(&FieldPath::from(path))
+    }
+
+    /// Whether this field or a descendant is rejected.
+    #[must_use]
+    pub fn touches(&self, path: &Path<'_>) -> bool {
+        !self.0.is_empty() && self.has_below(FieldPath::from(path).steps())
+    }
+
+    /// Whether the field at `steps` or a descendant is rejected.
+    #[must_use]
+    pub fn has_below(&self, steps: &[PathStep]) -> bool {
+        let from_here = (Bound::Included(steps), Bound::Unbounded);
+        let mut from_here = self.0.range::<[PathStep], _>(from_here);
+        from_here
+            .next()
+            .is_some_and(|next| next.steps().starts_with(steps))
+    }
+
+    /// Whether the field at `steps` or an ancestor is rejected.
+    #[must_use]
+    pub fn covers(&self, steps: &[PathStep]) -> bool {
+        !self.0.is_empty() && (1..=steps.len()).any(|count| self.0.contains(&steps[..count]))
+    }
+
+    /// Adjusts list indices for the versions that the API server drops on create.
+    #[must_use]
+    pub fn without(&self, dropped: &DroppedVersions) -> Self {
+        let mut removed: BTreeMap<FieldPath, Vec<usize>> = BTreeMap::new();
+        for (image, index) in dropped.positions() {
+            removed.entry(version_list(image)).or_default().push(index);
+        }
+        let moved = self
+            .0
+            .iter()
+            .filter_map(|path| reindex_path(path, &removed));
+        Self(moved.collect())
+    }
+}
+
+/// Reindexes a path, given the sorted indices removed from each list. `None` if its entry was
+/// removed.
+fn reindex_path(path: &FieldPath, removed: &BTreeMap<FieldPath, Vec<usize>>) -> Option<FieldPath> {
+    let in_list = removed
+        .iter()
+        .find_map(|(list, removed)| Some((list, removed, path.below(list)?.split_first()?)));
+    let Some((list, removed, (PathStep::Index(index), rest))) = in_list else {
+        return Some(path.clone());
+    };
+    let before = removed.partition_point(|position| position < index);
+    let is_kept = removed.get(before) != Some(index);
+    is_kept.then(|| {
+        list.clone()
+            .index(index - before)
+            .join(&FieldPath::of(rest))
+    })
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::RejectedFields as Refused;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::model::path::read;
+
+    fn refused(fields: &[&str]) -> RejectedFields {
+        RejectedFields(fields.iter().map(|field| read(field)).collect())
+    }
+
+    #[test]
+    fn paths_touch_and_cover() {
+        let paths = refused(&["spec.a[1].b", "spec.c"]);
+        let spec = Path::new("spec");
+        let list = spec.field("a");
+        assert!(
+            paths.touches(&list.index(1))
+                && !paths.touches(&list.index(10))
+                && !paths.touches(&list.index(1).field("b").field("c"))
+        );
+        assert!(paths.has(&spec.field("c")) && !paths.has(&list));
+        assert!(
+            paths.covers(read("spec.a[1].b[0].c").steps())
+                && paths.covers(read("spec.c").steps())
+                && !paths.covers(read("spec.cd").steps())
+                && !paths.covers(read("spec.a[1]").steps())
+        );
+    }
+
+    #[test]
+    fn paths_are_reindexed_after_dropped_versions() {
+        let paths = refused(&[
+            "spec.kubernetes.versions[0].version",
+            "spec.kubernetes.versions[2].version",
+            "spec.machineImages[1].versions",
+            "spec.machineImages[1].versions[4].cri[0].name",
+            "spec.machineImages[2].versions[4]",
+            "spec.regions[3].name",
+        ]);
+        let dropped = DroppedVersions {
+            kubernetes: vec![0, 1],
+            versions: vec![(1, 1), (1, 3), (1, 5)],
+            images: Vec::new(),
+        };
+        let moved = refused(&[
+            "spec.kubernetes.versions[0].version",
+            "spec.machineImages[1].versions",
+            "spec.machineImages[1].versions[2].cri[0].name",
+            "spec.machineImages[2].versions[4]",
+            "spec.regions[3].name",
+        ]);
+        assert_eq!(paths.without(&dropped), moved);
+    }
+}

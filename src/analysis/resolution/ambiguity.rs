@@ -1,0 +1,125 @@
+//! Detects ambiguous references: those that match several equally near profiles with different
+//! specs.
+
+use std::collections::BTreeMap;
+
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::resolution::references::ProfileIndex;
+use crate::base::source::Sources;
+
+/// Different profiles with the same name, and the objects that could reference any of them.
+#[derive(Clone, Debug)]
+pub struct Tie<'a> {
+    /// The candidates.
+    pub profiles: Vec<&'a DecodedObject<'a>>,
+    /// The Shoots and NamespacedCloudProfiles that refer to one of them.
+    pub users: Vec<&'a DecodedObject<'a>>,
+}
+
+/// All ambiguous references in a revision.
+#[derive(Debug, Default)]
+pub struct ProfileAmbiguities<'a> {
+    /// One entry per set of candidates.
+    pub all: Vec<Tie<'a>>,
+    /// Indices into `all`, by referencing object.
+    of_user: BTreeMap<ObjectId<'a>, usize>,
+}
+
+impl<'a> ProfileAmbiguities<'a> {
+    /// Finds the ambiguous references in the input and its context.
+    #[must_use]
+    pub fn new(
+        landscape: &'a Landscape<'a>,
+        context: &'a Landscape<'a>,
+        sources: &'a Sources,
+    ) -> Self {
+        let items: Vec<&'a DecodedObject<'a>> =
+            landscape.items.iter().chain(&context.items).collect();
+        let index = ProfileIndex::new(items.iter().copied(), sources);
+        Self::among(&items, &index)
+    }
+
+    pub(crate) fn among(items: &[&'a DecodedObject<'a>], index: &ProfileIndex<'a>) -> Self {
+        if !index.have_namesakes() {
+            return Self::default();
+        }
+        let same_spec = |one: usize, other: usize| items[one].has_the_spec_of(items[other]);
+        let differ = |one: usize, other: usize| {
+            let parents = [one, other].map(|at| index.referred_by(items[at]));
+            let same_parent = match parents {
+                [Some(one), Some(other)] => one == other || same_spec(one, other),
+                parents => parents == [None, None],
+            };
+            !(same_parent && same_spec(one, other))
+        };
+        // Many Shoots share a set of candidates, so compare each set only once.
+        let mut known: BTreeMap<Vec<usize>, bool> = BTreeMap::new();
+        let mut by_profiles: BTreeMap<Vec<usize>, Vec<&'a DecodedObject<'a>>> = BTreeMap::new();
+        for item in items {
+            let nearest = index.all_nearest(item);
+            let [first, rest @ ..] = &nearest[..] else {
+                continue;
+            };
+            let any = || rest.iter().any(|at| differ(*first, *at));
+            if !rest.is_empty() && *known.entry(nearest.clone()).or_insert_with(any) {
+                by_profiles.entry(nearest).or_default().push(item);
+            }
+        }
+        let mut ties = Self::default();
+        for (at, (profiles, users)) in by_profiles.into_iter().enumerate() {
+            let of_user = users.iter().map(|item| (item.standing(), at));
+            ties.of_user.extend(of_user);
+            let profiles = profiles.into_iter().map(|at| items[at]).collect();
+            ties.all.push(Tie { profiles, users });
+        }
+        if ties.all.is_empty() {
+            return ties;
+        }
+        // An ambiguous parent also affects the Shoots that reference the child.
+        for item in items {
+            let child = index.referred_by(item).map(|at| items[at].standing());
+            if let Some(tie) = child.and_then(|child| ties.of_user.get(&child).copied()) {
+                ties.of_user.entry(item.standing()).or_insert(tie);
+            }
+        }
+        ties
+    }
+
+    /// The ambiguity about an object's profile or that profile's parent, if any.
+    #[must_use]
+    pub fn of_user(&self, item: &DecodedObject<'_>) -> Option<&Tie<'a>> {
+        self.all.get(*self.of_user.get(&item.standing())?)
+    }
+
+    /// The ambiguity in which `profile` is a candidate, if any.
+    #[must_use]
+    pub fn of(&self, profile: &DecodedObject<'_>) -> Option<&Tie<'a>> {
+        let is_profile = |item: &&DecodedObject<'_>| item.standing() == profile.standing();
+        self.all
+            .iter()
+            .find(|tie| tie.profiles.iter().any(is_profile))
+    }
+}
+
+impl Tie<'_> {
+    /// Whether any candidate or referencing object satisfies the predicate.
+    #[must_use]
+    pub fn concerns(&self, predicate: impl Fn(&DecodedObject<'_>) -> bool) -> bool {
+        self.profiles
+            .iter()
+            .chain(&self.users)
+            .any(|item| predicate(item))
+    }
+
+    /// Whether all candidates are in the same file.
+    #[must_use]
+    pub fn is_in_one_file(&self) -> bool {
+        let mut two = self.profiles.windows(2);
+        two.all(|two| two[0].file == two[1].file)
+    }
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::ProfileAmbiguities as Ties;

@@ -1,0 +1,413 @@
+//! Effective profiles, which Shoots are validated against: a CloudProfile after defaulting, or a
+//! NamespacedCloudProfile merged into its parent.
+
+use std::fmt;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::analysis::landscape::unreadable_fields::UnreadableFields;
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::resolution::extension::{
+    ProfileExtension, ProfileImageReferences, may_be_truncated,
+};
+use crate::analysis::resolution::parents::{MergedChild, ParentIndex};
+use crate::base::config::Preview;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::{ObjectKind, qualified_name};
+use crate::base::model::path::FieldPath;
+use crate::base::source::Sources;
+use crate::gardener::capability::worker;
+use crate::gardener::effective;
+use crate::gardener::matching::Matcher;
+use crate::gardener::merge;
+use crate::gardener::provider::lookup::Catalog;
+use crate::gardener::shoot::{CatalogIdentity, WebhookProfile};
+
+/// A profile after mutation, defaulting and merging.
+#[derive(Debug)]
+pub struct EffectiveProfile<'a> {
+    /// The decoded CloudProfile or NamespacedCloudProfile.
+    pub item: &'a DecodedObject<'a>,
+    /// The CloudProfile that a NamespacedCloudProfile was merged into.
+    pub parent: Option<&'a DecodedObject<'a>>,
+    /// The effective spec.
+    pub profile: CloudProfile<'a>,
+    /// The image references, if the provider is supported.
+    pub artifacts: Option<ProfileImageReferences<'a>>,
+}
+
+/// The profile fields that affect Shoots.
+pub const SHOOT_RELEVANT_FIELDS: &[&str] = &[
+    "metadata.name",
+    "metadata.namespace",
+    "spec.controlPlane",
+    "spec.kubernetes",
+    "spec.limits",
+    "spec.machineCapabilities",
+    "spec.machineImages",
+    "spec.machineTypes",
+    "spec.parent",
+    "spec.regions",
+    "spec.type",
+    "spec.volumeTypes",
+];
+
+/// The fields that identify a profile. If they are unreadable, none of it can be used.
+pub const IDENTITY_FIELDS: &[&str] = &["metadata.name", "metadata.namespace", "spec.parent"];
+
+/// The fields that determine a profile's image references.
+pub const IMAGE_REFERENCE_FIELDS: &[&str] = &["spec.type", "spec.regions", "spec.providerConfig"];
+
+/// The fields that a NamespacedCloudProfile inherits and cannot override.
+const INHERITED_FIELDS: &[&str] = &[
+    "spec.bastion",
+    "spec.machineCapabilities",
+    "spec.regions",
+    "spec.type",
+];
+
+/// The Shoot fields that are resolved against the profile.
+pub const PROFILE_DEPENDENT_FIELDS: &[&str] = &[
+    "spec.cloudProfile",
+    "spec.cloudProfileName",
+    "spec.region",
+    "spec.kubernetes",
+    "spec.maintenance",
+    "spec.provider.type",
+    "spec.provider.workers",
+];
+
+/// The first unreadable field of an object that affects Shoot validation.
+#[must_use]
+pub fn first_unreadable_field(item: &DecodedObject<'_>) -> Option<FieldPath> {
+    let decisive = if item.object.kind == ObjectKind::Shoot {
+        PROFILE_DEPENDENT_FIELDS
+    } else {
+        SHOOT_RELEVANT_FIELDS
+    };
+    item.unread
+        .first(decisive.iter().copied().map(FieldPath::from))
+}
+
+/// The first of `paths` that is unreadable or may be truncated. A field that ends before a syntax
+/// error is complete, but an absent field may appear after the error.
+#[must_use]
+pub fn first_incomplete_field(
+    item: &DecodedObject<'_>,
+    unread: &UnreadableFields,
+    paths: &[&'static str],
+) -> Option<FieldPath> {
+    let object = Cursor::new(&item.document.tree, item.text, item.object.node);
+    let is_there = |path: &str| path.split('.').fold(object, Cursor::field).is_set();
+    let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
+    let may_follow = |path: &str| {
+        unread.is_incomplete() && !is_there(path) && !(is_child && INHERITED_FIELDS.contains(&path))
+    };
+    paths
+        .iter()
+        .find(|path| {
+            unread.hides(&FieldPath::from(**path))
+                || may_be_truncated(item, path)
+                || may_follow(path)
+        })
+        .map(|path| FieldPath::from(*path))
+}
+
+/// A NamespacedCloudProfile whose parent is not in the input.
+#[derive(Clone, Copy, Debug)]
+pub struct MissingParent<'a> {
+    /// The NamespacedCloudProfile.
+    pub item: &'a DecodedObject<'a>,
+    /// The name of the missing CloudProfile.
+    pub parent: &'a str,
+}
+
+/// Identifies a profile.
+#[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
+#[schemars(rename = "JsonProfileName")]
+pub struct ProfileName<'t> {
+    /// Its kind.
+    #[schemars(with = "String", extend("enum" = ["CloudProfile", "NamespacedCloudProfile"]))]
+    pub kind: ObjectKind,
+    /// Its namespace.
+    #[serde(skip_serializing_if = "str::is_empty")]
+    #[schemars(with = "Option<String>")]
+    pub namespace: &'t str,
+    /// Its name.
+    pub name: &'t str,
+    /// The parent that a NamespacedCloudProfile was merged into.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub parent: Option<&'t str>,
+}
+
+/// Applies the provider's mutating webhook to a copy of the spec.
+fn apply_mutation<'a>(
+    written: &CloudProfile<'a>,
+    provided: Option<&ProfileExtension<'a>>,
+) -> CloudProfile<'a> {
+    let mut mutated = written.clone();
+    if let Some(provided) = provided {
+        provided.mutate(&mut mutated);
+    }
+    mutated
+}
+
+impl<'a> EffectiveProfile<'a> {
+    /// Computes the effective profile. `None` for a Shoot.
+    ///
+    /// # Errors
+    /// Fails if the parent is not in the input.
+    pub fn new(
+        item: &'a DecodedObject<'a>,
+        parents: &ParentIndex<'a>,
+        sources: &Sources,
+    ) -> Option<Result<Self, MissingParent<'a>>> {
+        let child = match &item.body {
+            ObjectSpec::CloudProfile(written) => {
+                let provided = ProfileExtension::new(item, *written.provider_type, &parents.rules);
+                let profile = effective::stored(&apply_mutation(written, provided.as_ref()));
+                let artifacts = provided
+                    .as_ref()
+                    .map(|provided| ProfileImageReferences::of_profile(provided, &profile));
+                return Some(Ok(Self {
+                    item,
+                    parent: None,
+                    profile,
+                    artifacts,
+                }));
+            }
+            ObjectSpec::NamespacedCloudProfile(child) => child,
+            ObjectSpec::Shoot(_) => return None,
+        };
+        let Some(found) = parents.find(item, child, sources) else {
+            return Some(Err(MissingParent {
+                item,
+                parent: *child.parent.name,
+            }));
+        };
+        // Inactive versions are kept: the manifest is assumed to describe the stored object.
+        let parent = found.parent;
+        let provided = ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
+        let mut defaulted =
+            ProfileExtension::spec_of_child(provided.as_ref(), child, &parent.vocabulary);
+        merge::apply_defaults(&mut defaulted);
+        let MergedChild { merged, .. } = MergedChild::new(&defaulted, parent);
+        let artifacts = parent.provided.as_ref().map(|of_parent| {
+            ProfileImageReferences::merged(
+                of_parent,
+                provided.as_ref(),
+                &merged.profile,
+                &parent.vocabulary,
+            )
+        });
+        Some(Ok(Self {
+            item,
+            parent: Some(parent.item),
+            profile: merged.profile,
+            artifacts,
+        }))
+    }
+
+    /// The merged spec before defaulting.
+    #[must_use]
+    pub fn written(&self, parents: &ParentIndex<'a>, sources: &Sources) -> CloudProfile<'a> {
+        let item = self.item;
+        match &item.body {
+            ObjectSpec::CloudProfile(written) => {
+                let provided = ProfileExtension::new(item, *written.provider_type, &parents.rules);
+                apply_mutation(written, provided.as_ref())
+            }
+            ObjectSpec::NamespacedCloudProfile(child) => {
+                let Some(found) = parents.find(item, child, sources) else {
+                    return child.spec.clone();
+                };
+                let parent = found.parent;
+                let provided =
+                    ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
+                let own =
+                    ProfileExtension::spec_of_child(provided.as_ref(), child, &parent.vocabulary);
+                merge::overlay(&parent.written, &own).profile
+            }
+            ObjectSpec::Shoot(_) => self.profile.clone(),
+        }
+    }
+
+    /// The first of `paths` that is unreadable in the profile or its parent.
+    #[must_use]
+    pub fn unread(&self, paths: &[&'static str]) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
+        let first_unreadable = |item: &'a DecodedObject<'a>| {
+            Some((
+                item,
+                item.unread
+                    .first(paths.iter().copied().map(FieldPath::from))?,
+            ))
+        };
+        first_unreadable(self.item).or_else(|| first_unreadable(self.parent?))
+    }
+
+    /// The first of `paths` that is unreadable or may be truncated in the profile or its parent.
+    #[must_use]
+    pub fn unsettled(&self, paths: &[&'static str]) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
+        std::iter::once(self.item)
+            .chain(self.parent)
+            .find_map(|item| Some((item, first_incomplete_field(item, &item.unread, paths)?)))
+    }
+
+    /// The distinct region names.
+    #[must_use]
+    pub fn regions(&self) -> Vec<&'a str> {
+        let mut regions = Vec::new();
+        for region in self.profile.regions.iter() {
+            if !regions.contains(&*region.name) {
+                regions.push(*region.name);
+            }
+        }
+        regions
+    }
+
+    /// The image references, if all fields that determine them are readable.
+    fn read_artifacts(&self) -> Option<&ProfileImageReferences<'a>> {
+        let artifacts = self.artifacts.as_ref();
+        artifacts.filter(|_| self.unsettled(IMAGE_REFERENCE_FIELDS).is_none())
+    }
+
+    /// The image lookup index, if `providerConfig` is readable and the extension can decode it.
+    #[must_use]
+    pub fn decoded_catalog(&self) -> Option<Catalog<'_, 'a>> {
+        let decoded = |artifacts: &&ProfileImageReferences<'a>| artifacts.undecodable.is_none();
+        let known = self.read_artifacts().filter(decoded)?;
+        Some(known.catalog(&self.profile))
+    }
+
+    /// The image lookup index, if `providerConfig` is readable and the provider's lookup is
+    /// modelled.
+    #[must_use]
+    pub fn catalog(&self) -> Option<Catalog<'_, 'a>> {
+        let is_known =
+            |artifacts: &&ProfileImageReferences<'a>| artifacts.provider.lookup.is_known();
+        let known = self.read_artifacts().filter(is_known)?;
+        Some(known.catalog(&self.profile))
+    }
+
+    /// The input of the provider's Shoot webhook, if the provider is supported.
+    #[must_use]
+    pub fn terms(&self) -> Option<WebhookProfile<'_, 'a>> {
+        let artifacts = self.artifacts.as_ref()?;
+        let is_known =
+            artifacts.undecodable.is_none() && self.unread(&["spec.providerConfig"]).is_none();
+        let part = artifacts.part.filter(|_| is_known);
+        Some(WebhookProfile {
+            provider: artifacts.provider,
+            profile: &self.profile,
+            is_merged: self.parent.is_some(),
+            part,
+        })
+    }
+
+    /// Adds the capability definitions of enabled preview features.
+    pub fn add(&mut self, preview: Preview) {
+        if preview.worker_capabilities {
+            worker::add_to(&mut self.profile);
+        }
+    }
+
+    /// Builds the matcher for image and machine type compatibility.
+    #[must_use]
+    pub fn matcher(&self, preview: Preview) -> Matcher<'_, 'a> {
+        if preview.worker_capabilities {
+            Matcher::with_workers(&self.profile)
+        } else {
+            Matcher::new(&self.profile)
+        }
+    }
+
+    /// The profile's kind and name, and the CloudProfile that it derives from.
+    #[must_use]
+    pub fn identity(&self) -> CatalogIdentity<'a> {
+        let name = self.name();
+        CatalogIdentity {
+            kind: name.kind,
+            name: name.name,
+            family: name.parent.unwrap_or(name.name),
+        }
+    }
+
+    /// The kind, namespace and name of the profile.
+    #[must_use]
+    pub fn name(&self) -> ProfileName<'a> {
+        let object = &self.item.object;
+        ProfileName {
+            kind: object.kind,
+            namespace: object.namespace(),
+            name: *object.meta.name,
+            parent: self.parent.map(|parent| *parent.object.meta.name),
+        }
+    }
+
+    /// The path of the spec that Shoots use.
+    #[must_use]
+    pub fn root(&self) -> &'static str {
+        if self.parent.is_some() {
+            "status.cloudProfileSpec"
+        } else {
+            "spec"
+        }
+    }
+}
+
+impl Default for ProfileName<'_> {
+    fn default() -> Self {
+        Self {
+            kind: ObjectKind::CloudProfile,
+            namespace: "",
+            name: "",
+            parent: None,
+        }
+    }
+}
+
+impl ProfileName<'_> {
+    /// `garden-x/name`, or `name` without a namespace.
+    #[must_use]
+    pub fn qualified(&self) -> String {
+        qualified_name(self.namespace, self.name)
+    }
+}
+
+/// `CloudProfile name`, `NamespacedCloudProfile garden-x/name (parent other)`
+impl fmt::Display for ProfileName<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.kind.as_str(), self.qualified())?;
+        self.parent
+            .map_or(Ok(()), |parent| write!(f, " (parent {parent})"))
+    }
+}
+
+impl fmt::Display for MissingParent<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let name = self.item.object.qualified();
+        write!(f, "NamespacedCloudProfile `{name}` cannot be merged: ")?;
+        if first_incomplete_field(self.item, &self.item.unread, &["spec.parent"]).is_some() {
+            return f.write_str("spec.parent is unreadable; run `cpcap lint` for details");
+        }
+        if self.parent.is_empty() {
+            return f.write_str("`spec.parent.name` is missing");
+        }
+        write!(
+            f,
+            "its parent CloudProfile `{}` is not in the input; add its file with --with",
+            self.parent
+        )
+    }
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    EffectiveProfile as Usable, IDENTITY_FIELDS as NAMING, IMAGE_REFERENCE_FIELDS as ARTIFACTS,
+    MissingParent as NoParent, PROFILE_DEPENDENT_FIELDS as OF_SHOOTS,
+    SHOOT_RELEVANT_FIELDS as DECISIVE, first_incomplete_field as unsettled,
+    first_unreadable_field as first_unread,
+};

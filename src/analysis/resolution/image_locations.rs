@@ -1,0 +1,177 @@
+//! Locates an image's entries and image references in `providerConfig`, for editing.
+
+use crate::analysis::landscape::DecodedObject;
+use crate::base::model::path::FieldPath;
+use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames};
+
+/// A field that contains an image reference, such as an AMI.
+pub(crate) struct ImageReferenceField<'t> {
+    /// The path of the value in the object.
+    pub path: FieldPath,
+    pub node: NodeId,
+    pub value: &'t str,
+    pub field: &'static str,
+    /// The region, or `None` for a global image.
+    pub region: Option<&'t str>,
+    /// The flavor's capabilities or, in the legacy format, the architecture if the provider has
+    /// that field.
+    pub of: Option<String>,
+}
+
+/// An image version in `providerConfig`.
+pub(crate) struct ProviderVersionNode<'t> {
+    pub node: NodeId,
+    pub version: &'t str,
+    pub slots: Vec<ImageReferenceField<'t>>,
+}
+
+/// One list of an image's versions in `providerConfig`.
+pub(crate) struct ProviderVersionList<'t> {
+    /// The path of the list in the object.
+    pub path: FieldPath,
+    pub node: NodeId,
+    pub versions: Vec<ProviderVersionNode<'t>>,
+}
+
+/// Finds an image's version lists, both top-level and per region.
+pub(crate) fn find_version_lists<'t>(
+    item: &'t DecodedObject<'_>,
+    fields: &ProviderFieldNames,
+    image: &str,
+) -> Vec<ProviderVersionList<'t>> {
+    let tree = &item.document.tree;
+    let Some(part) = tree
+        .get(item.object.node, "spec")
+        .and_then(|spec| tree.get(spec.value, "providerConfig"))
+    else {
+        return Vec::new();
+    };
+    let path = FieldPath::from("spec.providerConfig");
+    let mut places = vec![(path.clone(), part.value, None)];
+    for (path, region) in elements(tree, &path, part.value, "regions") {
+        places.push((path, region, string_field(tree, region, "name")));
+    }
+    let mut found = Vec::new();
+    for (path, node, region) in places {
+        for (path, known) in elements(tree, &path, node, "machineImages") {
+            let versions = tree.get(known, "versions");
+            let is_meant = string_field(tree, known, "name") == Some(image);
+            if let Some(versions) = versions.filter(|_| is_meant) {
+                found.push(ProviderVersionList {
+                    versions: elements(tree, &path, known, "versions")
+                        .map(|(path, node)| ProviderVersionNode {
+                            node,
+                            version: string_field(tree, node, "version").unwrap_or_default(),
+                            slots: find_reference_fields(tree, fields, &path, node, region),
+                        })
+                        .collect(),
+                    path: path.field("versions"),
+                    node: versions.value,
+                });
+            }
+        }
+    }
+    found
+}
+
+/// The image references of a version, in either the legacy or the capability format.
+fn find_reference_fields<'t>(
+    tree: &'t Tree<'_>,
+    fields: &ProviderFieldNames,
+    path: &FieldPath,
+    entry: NodeId,
+    region: Option<&'t str>,
+) -> Vec<ImageReferenceField<'t>> {
+    let mut found = Vec::new();
+    let flavors = elements(tree, path, entry, "capabilityFlavors");
+    let all = std::iter::once((path.clone(), entry)).chain(flavors);
+    for (path, node) in all {
+        let flavor = tree
+            .get(node, "capabilities")
+            .map(|entry| format_capabilities(tree, entry.value))
+            .or_else(|| architecture(tree, fields, ArchitectureAt::Version, node));
+        let mut add =
+            |path: &FieldPath, node, field: &'static str, region, flavor: Option<String>| {
+                let Some(entry) = tree.get(node, field) else {
+                    return;
+                };
+                if let NodeValue::String(value) = tree.value(entry.value) {
+                    found.push(ImageReferenceField {
+                        path: path.clone().field(field),
+                        node: entry.value,
+                        value,
+                        field,
+                        region,
+                        of: flavor,
+                    });
+                }
+            };
+        for field in fields.references {
+            add(&path, node, field, region, flavor.clone());
+        }
+        let Some(field) = fields.in_region.filter(|_| region.is_none()) else {
+            continue;
+        };
+        for (path, node) in elements(tree, &path, node, "regions") {
+            let own = flavor
+                .clone()
+                .or_else(|| architecture(tree, fields, ArchitectureAt::Region, node));
+            add(&path, node, field, string_field(tree, node, "name"), own);
+        }
+    }
+    found
+}
+
+/// The architecture of a legacy image reference.
+fn architecture(
+    tree: &Tree<'_>,
+    fields: &ProviderFieldNames,
+    at: ArchitectureAt,
+    node: NodeId,
+) -> Option<String> {
+    let written = string_field(tree, node, "architecture").unwrap_or(DEFAULT_ARCHITECTURE);
+    (fields.architecture == at).then(|| written.to_owned())
+}
+
+/// The items of the list field `name`, with their paths.
+fn elements<'t>(
+    tree: &'t Tree<'_>,
+    path: &FieldPath,
+    map: NodeId,
+    name: &'static str,
+) -> impl Iterator<Item = (FieldPath, NodeId)> + use<'t> {
+    let items = tree
+        .get(map, name)
+        .map_or(&[][..], |entry| tree.items(entry.value));
+    let path = path.clone().field(name);
+    items
+        .iter()
+        .enumerate()
+        .map(move |(at, node)| (path.clone().index(at), *node))
+}
+
+fn string_field<'t>(tree: &'t Tree<'_>, map: NodeId, name: &str) -> Option<&'t str> {
+    match tree.value(tree.get(map, name)?.value) {
+        NodeValue::String(text) => Some(text),
+        _ => None,
+    }
+}
+
+/// Capabilities as one line: `architecture: [amd64]`.
+fn format_capabilities(tree: &Tree<'_>, capabilities: NodeId) -> String {
+    let format_entry = |entry: crate::base::yaml::MappingEntry| {
+        let values: Vec<&str> = tree
+            .items(entry.value)
+            .iter()
+            .filter_map(|value| match tree.value(*value) {
+                NodeValue::String(text) => Some(text),
+                _ => None,
+            })
+            .collect();
+        format!("{}: [{}]", tree.key(entry.key), values.join(", "))
+    };
+    let all: Vec<String> = tree.entries(capabilities).map(format_entry).collect();
+    all.join(", ")
+}

@@ -1,0 +1,187 @@
+//! The effective profiles that Shoots reference, each computed once.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingParent};
+use crate::analysis::resolution::parents::ParentIndex;
+use crate::analysis::resolution::references::ProfileIndex;
+use crate::base::config::Preview;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Sources;
+use crate::gardener::matching::Matcher;
+
+/// Maps Shoots to their effective profiles.
+#[derive(Debug)]
+pub struct ShootProfiles<'a> {
+    items: Vec<&'a DecodedObject<'a>>,
+    index: ProfileIndex<'a>,
+    profiles: BTreeMap<usize, SharedProfile<'a>>,
+    /// The first profile of each kind, name and namespace.
+    named: BTreeMap<(ObjectKind, &'a str, &'a str), &'a DecodedObject<'a>>,
+}
+
+/// Effective profiles and their compatibility matchers, by profile index.
+pub type ProfileMatchers<'r, 'a> = BTreeMap<usize, (&'r EffectiveProfile<'a>, Matcher<'r, 'a>)>;
+
+/// An effective profile that is shared with the snapshot's cache.
+pub(crate) type SharedProfile<'a> = Arc<Result<EffectiveProfile<'a>, MissingParent<'a>>>;
+
+impl<'a> ShootProfiles<'a> {
+    /// Resolves the profiles of the Shoots in `landscape` and of the `stored` Shoots they replace.
+    #[must_use]
+    pub fn new(
+        landscape: &'a Landscape<'a>,
+        context: &'a Landscape<'a>,
+        stored: &'a Landscape<'a>,
+        parents: &ParentIndex<'a>,
+        sources: &'a Sources,
+    ) -> Self {
+        let items: Vec<&'a DecodedObject<'a>> =
+            landscape.items.iter().chain(&context.items).collect();
+        let index = ProfileIndex::new(items.iter().copied(), sources);
+        let mut users = landscape.all();
+        users.extend(&stored.items);
+        let effective = |item: &'a DecodedObject<'a>| {
+            EffectiveProfile::new(item, parents, sources).map(Arc::new)
+        };
+        Self::build(items, index, &users, &effective)
+    }
+
+    pub(crate) fn build(
+        items: Vec<&'a DecodedObject<'a>>,
+        index: ProfileIndex<'a>,
+        users: &[&'a DecodedObject<'a>],
+        effective: &dyn Fn(&'a DecodedObject<'a>) -> Option<SharedProfile<'a>>,
+    ) -> Self {
+        let mut profiles = BTreeMap::new();
+        for shoot in users
+            .iter()
+            .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)))
+        {
+            if let Some(at) = index.referred_by(shoot)
+                && let Some(item) = items.get(at)
+                && !profiles.contains_key(&at)
+                && let Some(usable) = effective(item)
+            {
+                profiles.insert(at, usable);
+            }
+        }
+        let mut named = BTreeMap::new();
+        for item in items
+            .iter()
+            .copied()
+            .filter(|item| item.object.kind != ObjectKind::Shoot)
+        {
+            named
+                .entry((
+                    item.object.kind,
+                    *item.object.meta.name,
+                    *item.object.meta.namespace,
+                ))
+                .or_insert(item);
+        }
+        Self {
+            items,
+            index,
+            profiles,
+            named,
+        }
+    }
+
+    /// Adds the capability definitions of enabled preview features.
+    #[must_use]
+    pub fn with(mut self, preview: Preview) -> Self {
+        self.profiles
+            .values_mut()
+            .filter_map(Arc::get_mut)
+            .flatten()
+            .for_each(|usable| usable.add(preview));
+        self
+    }
+
+    /// The profiles with their indices.
+    pub fn profiles(&self) -> impl Iterator<Item = (usize, &EffectiveProfile<'a>)> {
+        self.profiles
+            .iter()
+            .filter_map(|(at, usable)| Some((*at, Result::as_ref(usable).ok()?)))
+    }
+
+    /// Builds a matcher for each profile.
+    #[must_use]
+    pub fn matchers(&self, preview: Preview) -> ProfileMatchers<'_, 'a> {
+        self.profiles()
+            .map(|(at, usable)| (at, (usable, usable.matcher(preview))))
+            .collect()
+    }
+
+    /// A Shoot's profile and its index, or `None` if it is not in the input.
+    #[must_use]
+    pub fn of(
+        &self,
+        shoot: &DecodedObject<'a>,
+    ) -> Option<(usize, &Result<EffectiveProfile<'a>, MissingParent<'a>>)> {
+        let at = self.index.referred_by(shoot)?;
+        Some((at, &**self.profiles.get(&at)?))
+    }
+
+    /// Finds a profile by kind and name in any namespace.
+    #[must_use]
+    pub fn anywhere(&self, kind: ObjectKind, name: &str) -> Option<&'a DecodedObject<'a>> {
+        self.named
+            .range((kind, name, "")..)
+            .next()
+            .filter(|(key, _)| (key.0, key.1) == (kind, name))
+            .map(|(_, item)| *item)
+    }
+
+    /// The first profile with this kind and name that is visible from `namespace`.
+    #[must_use]
+    pub fn named(
+        &self,
+        kind: ObjectKind,
+        name: &str,
+        namespace: &str,
+    ) -> Option<&'a DecodedObject<'a>> {
+        let all = self
+            .named
+            .range((kind, name, "")..)
+            .take_while(|(key, _)| (key.0, key.1) == (kind, name));
+        all.filter(|(key, _)| !kind.namespaced() || key.2 == namespace)
+            .map(|(_, item)| *item)
+            .next()
+    }
+
+    /// The names of the profiles of a kind that are visible from `namespace`.
+    pub fn names(&self, kind: ObjectKind, namespace: &str) -> impl Iterator<Item = &'a str> {
+        let of_kind = self
+            .named
+            .range((kind, "", "")..)
+            .map(|(key, _)| *key)
+            .take_while(move |key| key.0 == kind);
+        of_kind
+            .filter(move |key| !kind.namespaced() || key.2 == namespace)
+            .map(|key| key.1)
+    }
+
+    /// Whether several profiles that match a Shoot's reference are equally near.
+    #[must_use]
+    pub fn is_tied(&self, shoot: &DecodedObject<'a>) -> bool {
+        self.index.is_tied(shoot)
+    }
+
+    /// All profiles that match a Shoot's reference. Empty unless there are several.
+    pub fn namesakes(
+        &self,
+        shoot: &DecodedObject<'a>,
+    ) -> impl Iterator<Item = &'a DecodedObject<'a>> {
+        self.index
+            .namesakes(shoot)
+            .filter_map(|at| self.items.get(at).copied())
+    }
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{ProfileMatchers as Matchers, ShootProfiles as Referred};

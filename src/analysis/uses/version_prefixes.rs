@@ -1,0 +1,158 @@
+//! Resolves version prefixes in Shoots (`1.33`, `15`) to the full versions that the API server
+//! stores.
+
+use std::collections::BTreeMap;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::uses::{EntryKey, EntryKind};
+use crate::base::model::shoot::Shoot;
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
+use crate::gardener::matching::Matcher;
+use crate::gardener::shoot::{self, ProfileAvailability, ProfileCatalog};
+
+/// The full versions that one Shoot's prefixes resolve to.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct FullVersions {
+    /// The version of the control plane.
+    pub kubernetes: Option<String>,
+    /// The image name and version by pool index. The name may be a default as well.
+    pub images: BTreeMap<usize, (String, String)>,
+}
+
+/// The resolved versions of all Shoots that use a prefix.
+#[derive(Clone, Debug, Default)]
+pub struct ResolvedPrefixes<'a>(BTreeMap<ObjectId<'a>, FullVersions>);
+
+impl<'a> ResolvedPrefixes<'a> {
+    /// Resolves the prefixes of Shoots that reference `profile`.
+    pub fn add(
+        &mut self,
+        shoots: impl Iterator<Item = &'a DecodedObject<'a>>,
+        profile: &EffectiveProfile<'a>,
+        now: Time,
+    ) {
+        let partial: Vec<(&'a DecodedObject<'a>, Shoot<'a>)> = shoots
+            .filter_map(|item| Some((item, decode_if_partial(item)?)))
+            .collect();
+        if partial.is_empty() {
+            return;
+        }
+        let matcher = Matcher::new(&profile.profile);
+        let offer =
+            ProfileCatalog::for_release(profile.item.release(), &matcher, profile.identity(), now);
+        for (item, written) in partial {
+            self.0
+                .insert(item.standing(), resolve_versions(&written, &offer));
+        }
+    }
+
+    /// The entry that a prefix resolves to. `position` is the pool index, or `None` for the control
+    /// plane.
+    #[must_use]
+    pub fn whole<'s>(
+        &'s self,
+        shoot: &'s DecodedObject<'s>,
+        key: EntryKey<'s>,
+        position: Option<usize>,
+    ) -> Option<EntryKey<'s>> {
+        if !is_prefix(key) {
+            return None;
+        }
+        let full = self.of(shoot)?;
+        match (key.what, position) {
+            (EntryKind::KubernetesVersion, None) => {
+                let name = full.kubernetes.as_deref()?;
+                Some(EntryKey { name, ..key })
+            }
+            (EntryKind::ImageVersion, Some(position)) => {
+                let (image, name) = full.images.get(&position)?;
+                Some(EntryKey { image, name, ..key })
+            }
+            _ => None,
+        }
+    }
+
+    /// The resolved versions of a Shoot, if it uses a prefix.
+    #[must_use]
+    pub fn of(&self, shoot: &'a DecodedObject<'a>) -> Option<&FullVersions> {
+        self.0.get(&shoot.standing())
+    }
+}
+
+fn resolve_versions<'o>(written: &Shoot<'o>, offer: &ProfileCatalog<'o>) -> FullVersions {
+    let stored = shoot::default_shoot(written, ProfileAvailability::Offer(offer)).shoot;
+    let kubernetes = is_version_prefix(EntryKind::KubernetesVersion, *written.kubernetes_version)
+        .then(|| (*stored.kubernetes_version).to_owned());
+    let images = written
+        .workers
+        .iter()
+        .zip(stored.workers.iter())
+        .enumerate()
+        .filter_map(|(at, (before, after))| {
+            before
+                .image
+                .and_then(|image| *image.version)
+                .filter(|version| is_version_prefix(EntryKind::ImageVersion, version))?;
+            let image = after.image?;
+            Some((at, ((*image.name).to_owned(), (*image.version)?.to_owned())))
+        });
+    FullVersions {
+        kubernetes,
+        images: images.collect(),
+    }
+}
+
+/// Decodes a Shoot only if it uses a version prefix.
+fn decode_if_partial<'a>(item: &'a DecodedObject<'a>) -> Option<Shoot<'a>> {
+    let versions = Shoot::versions_of(item.cursor());
+    let names_part = versions.into_iter().any(is_partial);
+    names_part.then(|| item.shoot()).flatten()
+}
+
+/// Whether the API server completes a version: it is empty or does not have three components.
+pub(super) fn is_completed(version: &str) -> bool {
+    version.split('.').count() != 3
+}
+
+/// Whether a version is a prefix. An omitted version is not: it keeps the unknown stored value.
+fn is_partial(version: &str) -> bool {
+    !version.is_empty() && is_completed(version)
+}
+
+/// Whether a name is a well-formed version prefix for this kind of entry.
+fn is_version_prefix(what: EntryKind, name: &str) -> bool {
+    let is_none = match what {
+        EntryKind::KubernetesVersion => is_malformed_version(name),
+        EntryKind::ImageVersion => is_malformed_image_version(name),
+        EntryKind::MachineImage | EntryKind::MachineType | EntryKind::VolumeType => true,
+    };
+    !is_none && is_partial(name)
+}
+
+/// Whether a key is a well-formed version prefix.
+pub(super) fn is_prefix(key: EntryKey<'_>) -> bool {
+    is_version_prefix(key.what, key.name)
+}
+
+/// Whether a string is neither a Kubernetes version nor a prefix, such as a placeholder.
+pub(super) fn is_malformed_version(written: &str) -> bool {
+    // An empty component matches anything.
+    let is_number = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
+    let is_begun = written.split('.').all(is_number);
+    let begins = written.starts_with(|first: char| first.is_ascii_digit());
+    !(is_begun || begins && Version::parse(written).is_some())
+}
+
+/// Whether a string is neither an image version nor a prefix. A leading `v` is allowed in a prefix
+/// only.
+pub(super) fn is_malformed_image_version(written: &str) -> bool {
+    let rest = written.strip_prefix('v');
+    is_malformed_version(rest.filter(|rest| is_completed(rest)).unwrap_or(written))
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{FullVersions as Full, ResolvedPrefixes as InFull};

@@ -1,0 +1,161 @@
+//! Tracks references between files, so that a fix only requires linting the files it can affect.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::FixJob;
+use crate::analysis::Manifests;
+use crate::analysis::landscape::pairing::StoredObjects;
+use crate::analysis::landscape::{InputFile, parse_files};
+use crate::base::source::{FileId, Sources};
+
+/// The dependency graph of a job's files.
+#[derive(Debug, Default)]
+pub(super) struct FileDependencies {
+    /// The files that each file references.
+    needs: BTreeMap<FileId, BTreeSet<FileId>>,
+    /// The reverse of `needs`.
+    needed_by: BTreeMap<FileId, BTreeSet<FileId>>,
+    /// The files with the deployed revisions of each file's objects.
+    replaces: BTreeMap<FileId, BTreeSet<FileId>>,
+    /// Set if objects may be paired regardless of their names, so the job cannot be split.
+    whole: bool,
+}
+
+/// A subset of a job's files.
+#[derive(Debug, PartialEq)]
+pub(super) struct JobScope {
+    pub judged: Vec<InputFile>,
+    pub context: Vec<InputFile>,
+    pub old: Vec<InputFile>,
+}
+
+impl JobScope {
+    /// Whether it covers the whole job.
+    pub fn is_whole(&self, job: FixJob<'_>) -> bool {
+        self.judged == job.judged && self.context == job.context && self.old == job.old
+    }
+
+    pub fn job<'a>(&'a self, job: FixJob<'a>, files: &'a BTreeSet<FileId>) -> FixJob<'a> {
+        FixJob {
+            judged: &self.judged,
+            context: &self.context,
+            old: &self.old,
+            files,
+            ..job
+        }
+    }
+}
+
+impl FileDependencies {
+    pub fn new(sources: &Sources, job: FixJob<'_>) -> Self {
+        let texts = [job.judged, job.context, job.old].map(|inputs| parse_files(sources, inputs));
+        let (preview, rules) = (job.settings.preview, &job.settings.provider_rules);
+        let current = Manifests::with_preview(&texts[0], &texts[1], preview);
+        let stored = Manifests::with_preview(&texts[2], [], preview);
+        let (now, before) = (
+            current.snapshot(sources, rules),
+            stored.snapshot(sources, rules),
+        );
+        let judged = now.input;
+        let mut links = Self {
+            whole: job.judged.len() == 1 && !job.old.is_empty(),
+            ..Self::default()
+        };
+        for item in judged
+            .all()
+            .iter()
+            .chain(now.objects())
+            .chain(before.objects())
+        {
+            for profile in now.candidates(item) {
+                links.add(item.file, profile.file);
+            }
+        }
+        for item in before.objects() {
+            for profile in before.candidates(item) {
+                links.add(item.file, profile.file);
+            }
+        }
+        let pairs = StoredObjects::new(judged, before.input);
+        for item in &judged.items {
+            if let Some(stored) = pairs.of(item) {
+                links
+                    .replaces
+                    .entry(item.file)
+                    .or_default()
+                    .insert(stored.file);
+            }
+        }
+        links
+    }
+
+    fn add(&mut self, from: FileId, to: FileId) {
+        if to != from {
+            self.needs.entry(from).or_default().insert(to);
+            self.needed_by.entry(to).or_default().insert(from);
+        }
+    }
+
+    /// Returns `files` and their transitive dependents.
+    pub fn dependents(&self, files: &BTreeSet<FileId>) -> BTreeSet<FileId> {
+        transitive_closure(files, &self.needed_by)
+    }
+
+    /// Returns `files` and their transitive dependencies.
+    pub fn dependencies(&self, files: &BTreeSet<FileId>) -> BTreeSet<FileId> {
+        transitive_closure(files, &self.needs)
+    }
+
+    /// Returns the files to lint after `files` change, with their context.
+    pub fn scope_for(&self, files: &BTreeSet<FileId>, job: FixJob<'_>) -> JobScope {
+        if self.whole {
+            return JobScope {
+                judged: job.judged.to_vec(),
+                context: job.context.to_vec(),
+                old: job.old.to_vec(),
+            };
+        }
+        let affected = self.dependents(files);
+        let mut required = transitive_closure(&affected, &self.needs);
+        let old: BTreeSet<FileId> = required
+            .iter()
+            .filter_map(|file| self.replaces.get(file))
+            .flatten()
+            .copied()
+            .collect();
+        let old = transitive_closure(&old, &self.needs);
+        required.extend(&old);
+        let select = |inputs: &[InputFile], files: &BTreeSet<FileId>| {
+            inputs
+                .iter()
+                .filter(|input| files.contains(&input.file))
+                .copied()
+                .collect()
+        };
+        let judged: Vec<InputFile> = select(job.judged, &affected);
+        let mut context: Vec<InputFile> = select(
+            job.judged,
+            &required.difference(&affected).copied().collect(),
+        );
+        context.append(&mut select(job.context, &required));
+        JobScope {
+            judged,
+            context,
+            old: select(job.old, &old),
+        }
+    }
+}
+
+/// Computes the transitive closure of `from`.
+fn transitive_closure(
+    from: &BTreeSet<FileId>,
+    steps: &BTreeMap<FileId, BTreeSet<FileId>>,
+) -> BTreeSet<FileId> {
+    let mut all = from.clone();
+    let mut open: Vec<FileId> = from.iter().copied().collect();
+    while let Some(file) = open.pop() {
+        let next = steps.get(&file).into_iter().flatten();
+        open.extend(next.filter(|next| all.insert(**next)).copied());
+    }
+    all
+}

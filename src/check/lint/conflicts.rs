@@ -1,0 +1,192 @@
+//! Runs the rules for profile updates that conflict with existing users.
+
+use std::collections::{BTreeMap, HashSet};
+
+use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
+use crate::analysis::uses::in_use::{UsageConflict, depends_on_shoots};
+use crate::analysis::uses::required_fields::is_fully_readable;
+use crate::analysis::uses::{ProfileUses, unchecked};
+use crate::analysis::{Snapshot, Uncertainty, messages};
+use crate::base::config::Settings;
+use crate::base::finding::Finding;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::check::lint::{UnreadableUser, describe_uncertainty};
+use crate::check::rules::{self, ReferencesView, RuleCheck};
+
+/// The conflicts of all updated profiles.
+#[derive(Default)]
+pub(super) struct UpdateConflicts<'a> {
+    by_place: ConflictsByProfile<'a>,
+    pinned_pools: ConflictsByProfile<'a>,
+    /// The Shoots that may use a removed entry through a missing profile or a partial version.
+    pub(super) possible_users: Vec<UnreadableUser>,
+}
+
+impl<'a> UpdateConflicts<'a> {
+    pub(super) fn new(
+        snapshot: &Snapshot<'a>,
+        stored: &'a Landscape<'a>,
+        pairs: &StoredObjects<'a>,
+        settings: &Settings,
+    ) -> Self {
+        if stored
+            .items
+            .iter()
+            .all(|item| item.body.profile().is_none())
+        {
+            return Self::default();
+        }
+        let before = Snapshot::new(
+            stored,
+            snapshot.context,
+            snapshot.sources,
+            &settings.provider_rules,
+        );
+        let stored_profile = |profile: &'a DecodedObject<'a>| pairs.of(profile).unwrap_or(profile);
+        let (mut by_place, mut pinned_pools) = (BTreeMap::new(), BTreeMap::new());
+        let mut possible_users = Vec::new();
+        for uses in snapshot
+            .uses_as_written()
+            .profiles
+            .iter()
+            .filter(|uses| uses.asked)
+        {
+            let Some(old) = pairs.of(uses.item) else {
+                continue;
+            };
+            let versions = before.stored_versions(uses, stored_profile, settings.now);
+            let conflicts =
+                snapshot.conflicting_uses((old, uses.item), uses, &versions, settings.now);
+            if let Some(specs) = old.body.profile().zip(uses.item.body.profile()) {
+                let pools = unchecked::pinned_pools(
+                    specs.0,
+                    specs.1,
+                    uses,
+                    snapshot.sources.deployment(),
+                    settings.now,
+                );
+                if !pools.is_empty() {
+                    pinned_pools.insert(uses.item.standing(), (old, pools));
+                }
+                possible_users.extend(find_possible_users(
+                    snapshot, specs, uses, &conflicts, settings,
+                ));
+            }
+            if !conflicts.is_empty() {
+                by_place.insert(uses.item.standing(), (old, conflicts));
+            }
+        }
+        // Every candidate of an ambiguous reference yields the same entry.
+        possible_users
+            .dedup_by(|a, b| (a.place, &a.what, &a.profile) == (b.place, &b.what, &b.profile));
+        let ties = snapshot.ties();
+        if !ties.all.is_empty() {
+            keep_certain(&mut by_place, ties);
+            keep_certain(&mut pinned_pools, ties);
+        }
+        Self {
+            by_place,
+            pinned_pools,
+            possible_users,
+        }
+    }
+
+    pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
+        let [conflicts, pools] =
+            [&self.by_place, &self.pinned_pools].map(|all| all.get(&item.standing()));
+        let (Some((stored, _)), Some(profile)) = (conflicts.or(pools), item.body.profile()) else {
+            return;
+        };
+        let view = ReferencesView {
+            profile,
+            stored,
+            in_use: conflicts.map_or(&[], |(_, conflicts)| conflicts),
+            pinned_pools: pools.map_or(&[], |(_, pools)| pools),
+        };
+        for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
+            if let RuleCheck::References(check) = rule.check {
+                check(&view, &mut rule.reporter_of(item, out));
+            }
+        }
+    }
+}
+
+/// The stored profile and the conflicts, by updated profile.
+type ConflictsByProfile<'a> =
+    BTreeMap<ObjectId<'a>, (&'a DecodedObject<'a>, Vec<UsageConflict<'a>>)>;
+
+/// Keeps a conflict with an ambiguous reference only if it occurs with every candidate profile.
+fn keep_certain<'a>(by_place: &mut ConflictsByProfile<'a>, ties: &ProfileAmbiguities<'a>) {
+    let loses = |profile: &'a DecodedObject<'a>, conflict: &UsageConflict<'a>| {
+        let found = by_place.get(&profile.standing()).map(|(_, found)| found);
+        let is_it = |other: &UsageConflict<'a>| {
+            other.what == conflict.what && std::ptr::eq(other.user, conflict.user)
+        };
+        found.is_some_and(|found| found.iter().any(is_it))
+    };
+    let is_open = |conflict: &UsageConflict<'a>| {
+        let tie = ties.of_user(conflict.user);
+        tie.is_some_and(|tie| !tie.profiles.iter().all(|profile| loses(profile, conflict)))
+    };
+    let open: Vec<Vec<bool>> = by_place
+        .values()
+        .map(|(_, found)| found.iter().map(is_open).collect())
+        .collect();
+    for ((_, found), open) in by_place.values_mut().zip(open) {
+        let mut open = open.into_iter();
+        found.retain(|_| !open.next().unwrap_or_default());
+    }
+    by_place.retain(|_, (_, found)| !found.is_empty());
+}
+
+fn find_possible_users<'a>(
+    snapshot: &Snapshot<'a>,
+    (old, new): (&CloudProfile<'a>, &CloudProfile<'a>),
+    uses: &ProfileUses<'a>,
+    conflicts: &[UsageConflict<'a>],
+    settings: &Settings,
+) -> Vec<UnreadableUser> {
+    if !uses.item.unread.is_settled()
+        || !depends_on_shoots(old, new, !new.machine_capabilities.is_empty())
+    {
+        return Vec::new();
+    }
+    let parent = snapshot
+        .parent_of(uses.item)
+        .ok()
+        .map(|parent| &parent.profile);
+    let definite: HashSet<_> = conflicts
+        .iter()
+        .map(|conflict| std::ptr::from_ref(conflict.user))
+        .collect();
+    let mut partial = unchecked::partial_version_users((old, new), parent, uses, settings.now);
+    // Shoots with a conflict or an unreadable field are already reported.
+    partial.retain(|shoot| {
+        !definite.contains(&std::ptr::from_ref(*shoot)) && is_fully_readable(shoot)
+    });
+    let orphans = snapshot
+        .orphaned_shoots(uses.item)
+        .into_iter()
+        .map(Uncertainty::MissingProfile);
+    orphans
+        .chain(partial.into_iter().map(Uncertainty::PartialVersion))
+        .chain(
+            snapshot
+                .ties()
+                .of(uses.item)
+                .map(Uncertainty::AmbiguousProfile),
+        )
+        .filter_map(|reason| {
+            Some(UnreadableUser {
+                place: match &reason {
+                    Uncertainty::AmbiguousProfile(tie) => tie.users.first()?.name_at(),
+                    _ => reason.place()?,
+                },
+                what: describe_uncertainty(&reason, snapshot.sources),
+                profile: messages::describe_object(uses.item),
+            })
+        })
+        .collect()
+}

@@ -1,0 +1,109 @@
+//! Drops findings that depend on unreadable values.
+
+use super::relative_path;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::analysis::landscape::unreadable_fields::UnreadableFields;
+use crate::base::finding::{Finding, Origin};
+use crate::base::model::object::ObjectKind;
+use crate::base::model::path::FieldPath;
+use crate::check::rules::{self, Rule, RuleScope};
+
+/// The unreadable fields of an object, its parent and its stored revision.
+#[derive(Clone, Copy)]
+pub(super) struct UnreadableParts<'a> {
+    pub own: &'a UnreadableFields,
+    /// Set if the object has a parent.
+    pub parent: Option<&'a UnreadableFields>,
+    /// Set if the object is validated as an update.
+    pub stored: Option<&'a UnreadableFields>,
+    /// The fields that strict decoding already reports.
+    pub refused: &'a RejectedFields,
+    pub item: &'a DecodedObject<'a>,
+}
+
+impl UnreadableParts<'_> {
+    pub(super) fn is_empty(self) -> bool {
+        [Some(self.own), self.parent, self.stored]
+            .into_iter()
+            .flatten()
+            .all(UnreadableFields::is_empty)
+    }
+
+    /// Drops the findings that an unreadable value could invalidate.
+    pub(super) fn retain_certain(self, found: &mut Vec<Finding>) {
+        if !self.is_empty() {
+            found.retain(|finding| finding.origin == Origin::Decode || self.is_certain(finding));
+        }
+    }
+
+    /// Whether a rule matches entries by name, against a parent, the stored object or each other.
+    fn depends_on_names(self, rule: &Rule) -> bool {
+        match self.item.object.kind {
+            ObjectKind::NamespacedCloudProfile => true,
+            // Flavors may be derived from the `providerConfig` entry with the same name.
+            ObjectKind::CloudProfile => {
+                rule.scope == RuleScope::Whole
+                    || rule.needs_stored()
+                    || matches!(rule.group(), "capability" | "provider")
+            }
+            ObjectKind::Shoot => self.stored.is_some(),
+        }
+    }
+
+    fn is_certain(self, finding: &Finding) -> bool {
+        let Some(rule) = rules::find(finding.rule) else {
+            return true;
+        };
+        let path = relative_path(&finding.field, self.item);
+        // Map a path in the merged result back to the specs that it comes from.
+        let path = match path.after(["status", "cloudProfileSpec"]) {
+            Some(below) => FieldPath::ROOT.field("spec").join(&FieldPath::of(below)),
+            None => path,
+        };
+        let needs = || {
+            finding
+                .needs
+                .iter()
+                .map(|path| relative_path(path, self.item))
+        };
+        if self.own.hides(&path)
+            || self.depends_on_names(rule) && self.own.hides_name_of(&path)
+            || needs().any(|path| self.own.hides(&path))
+        {
+            return false;
+        }
+        // Extensions compare the whole `providerConfig` and report their own field paths.
+        let compared = match rule.group() {
+            "provider" => Some(FieldPath::from("spec.providerConfig")),
+            _ => rule.needs_stored().then(|| path.clone()),
+        };
+        let hidden = |stored: &UnreadableFields| {
+            stored.is_incomplete() || compared.as_ref().is_some_and(|path| stored.hides(path))
+        };
+        let own = |path: &FieldPath| self.own.is_incomplete() || self.own.hides(path);
+        if rule.needs_stored() && compared.as_ref().is_some_and(own)
+            || compared.is_some() && self.stored.is_some_and(hidden)
+        {
+            return false;
+        }
+        // Shoot validation tracks its own inputs, and marks its findings as needing only their field.
+        let is_tracked = self.item.object.kind == ObjectKind::Shoot
+            && finding.needs == std::slice::from_ref(&finding.field);
+        if rule.scope == RuleScope::Part || is_tracked {
+            return true;
+        }
+        let dependencies = || rule.reads.paths(&path);
+        let hidden = |unread: &UnreadableFields| unread.hides_any(dependencies());
+        !self.own.hides_any(dependencies())
+            && !self.parent.is_some_and(hidden)
+            && self
+                .stored
+                .is_none_or(|stored| match self.item.object.kind {
+                    ObjectKind::CloudProfile => !hidden(stored),
+                    ObjectKind::NamespacedCloudProfile => stored.is_settled(),
+                    // Pools are compared by their names.
+                    ObjectKind::Shoot => !hidden(stored) && !stored.hides_pools(),
+                })
+    }
+}

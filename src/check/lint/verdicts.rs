@@ -1,0 +1,183 @@
+//! Tracks each object's verdict independently of which findings are displayed.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::{Finding, Severity, Subject};
+use crate::base::model::path::FieldPath;
+use crate::base::source::FileId;
+
+/// The verdict for an object, based on default severities and before any filtering or suppression.
+#[derive(Clone, Debug)]
+pub struct LintVerdict {
+    /// The file that contains the object.
+    pub file: FileId,
+    /// The zero-based document index.
+    pub document: usize,
+    /// The object's path within a `List`, otherwise empty.
+    pub path: FieldPath,
+    /// Whether the API server would reject it.
+    pub refused: bool,
+    /// Whether it has any error or warning.
+    pub doubtful: bool,
+    /// The number of its findings that were filtered out.
+    pub hidden: FilteredCounts,
+    /// The indices of its remaining findings in the outcome.
+    pub findings: Vec<usize>,
+}
+
+/// The number of findings that were filtered out.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct FilteredCounts {
+    /// Findings suppressed by a comment, an annotation or a baseline.
+    pub silenced: usize,
+    /// Findings from disabled rules or below the minimum severity.
+    pub not_shown: usize,
+}
+
+/// The reason why a filter removes findings.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum FilterReason {
+    /// They are suppressed.
+    Silence,
+    /// Their rule or severity is not selected.
+    Show,
+}
+
+/// The verdicts for all objects.
+#[derive(Clone, Debug, Default)]
+pub struct LintVerdicts {
+    /// The verdicts, in input order.
+    pub of_objects: Vec<LintVerdict>,
+    /// The totals, including findings that belong to no object.
+    pub hidden: FilteredCounts,
+}
+
+impl LintVerdicts {
+    /// The verdict for an object, which may come from a separate decoding of the same files.
+    #[must_use]
+    pub fn of(&self, item: &DecodedObject<'_>) -> Option<&LintVerdict> {
+        let is_same =
+            |answer: &&LintVerdict| (answer.file, answer.document, &answer.path) == item.standing();
+        self.of_objects.iter().find(is_same)
+    }
+}
+
+/// Counts how many findings of each object the successive filters remove.
+pub(super) struct FindingTracker {
+    is_on: bool,
+    answers: LintVerdicts,
+    /// Object indices, by the subject that their findings point to.
+    by_subject: BTreeMap<*const Subject, usize>,
+    /// The only object in each document, to which syntax findings are attributed.
+    by_document: BTreeMap<(FileId, usize), Option<usize>>,
+    /// The findings left after the last filter: per object, and without an object.
+    left: (Vec<usize>, usize),
+}
+
+impl FindingTracker {
+    /// Starts tracking. Pass `None` to disable the tracker.
+    pub fn new(items: Option<&[&DecodedObject<'_>]>, findings: &[Finding]) -> Self {
+        let mut new = Self {
+            is_on: items.is_some(),
+            answers: LintVerdicts::default(),
+            by_subject: BTreeMap::new(),
+            by_document: BTreeMap::new(),
+            left: (Vec::new(), 0),
+        };
+        for (at, item) in items.into_iter().flatten().enumerate() {
+            let document = item.document.index;
+            new.answers.of_objects.push(LintVerdict {
+                file: item.file,
+                document,
+                path: item.object.prefix.clone(),
+                refused: false,
+                doubtful: false,
+                hidden: FilteredCounts::default(),
+                findings: Vec::new(),
+            });
+            new.by_subject.insert(Arc::as_ptr(item.subject()), at);
+            new.by_document
+                .entry((item.file, document))
+                .and_modify(|only| *only = None)
+                .or_insert(Some(at));
+        }
+        new.recount(findings);
+        for finding in findings {
+            let Some(at) = new.object_of(finding) else {
+                continue;
+            };
+            let answer = &mut new.answers.of_objects[at];
+            let is_error = finding.severity == Severity::Error;
+            answer.refused |= is_error && finding.stage.is_some();
+            answer.doubtful |= finding.severity > Severity::Note;
+        }
+        new
+    }
+
+    fn object_of(&self, finding: &Finding) -> Option<usize> {
+        let subject = &finding.subject;
+        let by_document = || {
+            let document = (finding.place.file, subject.document);
+            let is_named = subject.kind.is_some() || subject.name.is_some();
+            if is_named {
+                None
+            } else {
+                *self.by_document.get(&document)?
+            }
+        };
+        let named = self.by_subject.get(&Arc::as_ptr(subject)).copied();
+        named.or_else(by_document)
+    }
+
+    fn count(&self, findings: &[Finding]) -> (Vec<usize>, usize) {
+        let mut of_objects = vec![0; self.answers.of_objects.len()];
+        let mut others = 0;
+        for finding in findings {
+            match self.object_of(finding) {
+                Some(at) => of_objects[at] += 1,
+                None => others += 1,
+            }
+        }
+        (of_objects, others)
+    }
+
+    /// Records the findings that a filter removed.
+    pub fn record_filter(&mut self, findings: &[Finding], step: FilterReason) {
+        if !self.is_on {
+            return;
+        }
+        let count = |hidden: &mut FilteredCounts, removed: usize| match step {
+            FilterReason::Silence => hidden.silenced += removed,
+            FilterReason::Show => hidden.not_shown += removed,
+        };
+        let left = self.count(findings);
+        let (before, others) = &self.left;
+        let of_objects = self.answers.of_objects.iter_mut();
+        for ((answer, before), left) in of_objects.zip(before).zip(&left.0) {
+            let removed = before.saturating_sub(*left);
+            count(&mut answer.hidden, removed);
+            count(&mut self.answers.hidden, removed);
+        }
+        count(&mut self.answers.hidden, others.saturating_sub(left.1));
+        self.left = left;
+    }
+
+    /// Recounts after an internal step, without recording anything as filtered out.
+    pub fn recount(&mut self, findings: &[Finding]) {
+        if self.is_on {
+            self.left = self.count(findings);
+        }
+    }
+
+    /// Links the remaining findings to their objects and returns the verdicts.
+    pub fn finish(mut self, findings: &[Finding]) -> LintVerdicts {
+        for (position, finding) in findings.iter().enumerate() {
+            if let Some(at) = self.object_of(finding) {
+                self.answers.of_objects[at].findings.push(position);
+            }
+        }
+        self.answers
+    }
+}

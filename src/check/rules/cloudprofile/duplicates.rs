@@ -1,0 +1,34 @@
+//! Finds duplicate names in a list.
+
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+
+use crate::base::model::cursor::Spanned;
+
+/// A duplicate of an earlier name.
+pub(in crate::check::rules) struct DuplicateName<'t> {
+    /// The index of the duplicate.
+    pub(in crate::check::rules) index: usize,
+    pub(in crate::check::rules) name: Spanned<&'t str>,
+    /// The first occurrence.
+    pub(in crate::check::rules) first: Spanned<&'t str>,
+}
+
+/// Returns all duplicates in list order.
+pub(in crate::check::rules) fn find<'t>(
+    names: impl Iterator<Item = Spanned<&'t str>>,
+) -> Vec<DuplicateName<'t>> {
+    let mut first: BTreeMap<&str, Spanned<&str>> = BTreeMap::new();
+    let mut repeated = Vec::new();
+    for (index, name) in names.enumerate() {
+        match first.entry(name.value) {
+            Entry::Vacant(entry) => _ = entry.insert(name),
+            Entry::Occupied(entry) => repeated.push(DuplicateName {
+                index,
+                name,
+                first: *entry.get(),
+            }),
+        }
+    }
+    repeated
+}

@@ -1,0 +1,60 @@
+//! Machine type availability by region. No provider image is needed where a type is unavailable in
+//! all zones.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::base::ordering::CollectOrdered as _;
+use crate::check::rules::ProviderConfigView;
+
+/// The availability of machine classes by region.
+pub(super) struct RegionAvailability<'a> {
+    /// For each region, the classes that are unavailable in all its zones.
+    nowhere: BTreeMap<&'a str, BTreeSet<usize>>,
+}
+
+impl<'a> RegionAvailability<'a> {
+    /// Reads the zones of a profile.
+    pub(super) fn new(view: &ProviderConfigView<'a>) -> Self {
+        let mut nowhere = BTreeMap::new();
+        for region in view
+            .whole
+            .regions
+            .iter()
+            .filter(|region| !region.zones.is_empty())
+        {
+            let lists = || {
+                region
+                    .zones
+                    .iter()
+                    .map(|zone| &zone.unavailable_machine_types)
+            };
+            if lists().any(|list| list.is_empty()) {
+                continue;
+            }
+            let sets: Vec<BTreeSet<&str>> = lists()
+                .map(|list| list.iter().map(|name| name.value).collect())
+                .collect();
+            let offered = |name: &str| sets.iter().any(|set| !set.contains(name));
+            let machines = view.matcher.machines();
+            let mut classes: BTreeSet<usize> = machines
+                .iter()
+                .map(|machine| machine.class)
+                .collect_ordered();
+            for machine in machines
+                .iter()
+                .filter(|machine| offered(*machine.machine_type.name))
+            {
+                classes.remove(&machine.class);
+            }
+            nowhere.insert(*region.name, classes);
+        }
+        Self { nowhere }
+    }
+
+    /// Whether some machine type of a class is available in some zone of a region.
+    pub(super) fn in_region(&self, class: usize, region: &str) -> bool {
+        self.nowhere
+            .get(region)
+            .is_none_or(|classes| !classes.contains(&class))
+    }
+}

@@ -1,0 +1,320 @@
+//! Indexes `providerConfig` and `spec.machineImages` by name, so that messages can explain how they
+//! differ. The validation itself is in `gardener::provider`.
+
+use std::cell::{Cell, OnceCell};
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::base::model::cloudprofile::{
+    Capabilities, CloudProfile, Flavor as CoreFlavor, MachineImageVersion,
+};
+use crate::base::model::path::{FieldPath, PathStep, element};
+use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
+use crate::base::model::version::Version as ParsedVersion;
+use crate::base::ordering::CollectOrdered as _;
+use crate::base::source::Span;
+use crate::check::rules::{ProviderConfigView, messages};
+use crate::gardener::capability::Vocabulary;
+use crate::gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
+use crate::gardener::provider::fault::ImageVersionName;
+use crate::gardener::provider::mapping::{ImageMapping, MappedImage};
+use crate::gardener::provider::part::ProviderConfigSection;
+
+use super::names;
+
+/// Maximum number of flavors searched for the closest match.
+const MOST_FLAVORS: usize = 100;
+/// Maximum number of names listed.
+const NAMED: usize = 5;
+/// Maximum number of findings per profile that show the closest match.
+const MOST_EXPLAINED: usize = 200;
+
+/// The versions of a `providerConfig` image, keyed by parsed version.
+type Spellings<'a> = BTreeMap<ParsedVersion<'a>, &'a ProviderVersion<'a>>;
+
+pub(super) struct MappingIndex<'a> {
+    part: Option<&'a ProviderConfigSection<'a>>,
+    vocabulary: &'a Vocabulary<'a>,
+    mapping: Option<ImageMapping<'a, 'a>>,
+    core: BTreeMap<(&'a str, &'a str), &'a MachineImageVersion<'a>>,
+    parent: BTreeMap<(&'a str, &'a str), &'a MachineImageVersion<'a>>,
+    /// The `providerConfig` images with undecodable parts, whose entries may only appear to be
+    /// missing.
+    unreadable: BTreeSet<&'a str>,
+    /// Whether an entire image may be undecodable.
+    lost_image: bool,
+    /// The versions in `spec.machineImages` with undecodable flavors.
+    lost_flavors: BTreeSet<(&'a str, &'a str)>,
+    /// Whether the capability definitions have undecodable parts.
+    lost_vocabulary: bool,
+    /// The flavors that the mutating webhook copied into `spec.machineImages`.
+    copied: BTreeSet<Span>,
+    /// Built on first use, keyed by image.
+    spellings: OnceCell<BTreeMap<Span, Spellings<'a>>>,
+    /// The number of findings that have shown a closest match.
+    explained: Cell<usize>,
+}
+
+impl<'a> MappingIndex<'a> {
+    pub(super) fn new(view: &ProviderConfigView<'a>) -> Self {
+        let part = view.provided.part.as_ref();
+        let mut compared = Self {
+            part,
+            vocabulary: view.vocabulary,
+            mapping: part
+                .map(|part| ImageMapping::new(view.core, view.vocabulary, &part.config, None)),
+            core: versions(view.core),
+            parent: view
+                .parent
+                .map(|parent| versions(&parent.profile))
+                .unwrap_or_default(),
+            unreadable: BTreeSet::new(),
+            lost_image: false,
+            lost_flavors: BTreeSet::new(),
+            lost_vocabulary: false,
+            copied: copied(view),
+            spellings: OnceCell::new(),
+            explained: Cell::new(0),
+        };
+        for problem in &view.item.shape {
+            compared.lost_vocabulary |= problem
+                .field
+                .after(["spec", "machineCapabilities"])
+                .is_some();
+            compared
+                .lost_flavors
+                .extend(lost_flavor(view, &problem.field));
+        }
+        // A scalar of the wrong type is still readable.
+        let lost = |kind: &ShapeKind| match kind {
+            ShapeKind::WrongType { found, .. } => {
+                matches!(found, ActualValue::List | ActualValue::Map)
+            }
+            _ => matches!(kind, ShapeKind::UnknownField { .. }),
+        };
+        let whole = |problem: &ShapeProblem| problem.field == "spec.providerConfig";
+        for problem in part
+            .map_or(&[][..], |part| &part.problems)
+            .iter()
+            .filter(|problem| lost(&problem.kind) || whole(problem))
+        {
+            match names::enclosing_entries(view, &problem.field).image {
+                Some(image) if !image.name.is_empty() => {
+                    _ = compared.unreadable.insert(*image.name);
+                }
+                _ => {
+                    // The problem affects `providerConfig` itself, `machineImages`, or a possibly
+                    // misspelled top-level key.
+                    let below = problem.field.after(["spec", "providerConfig"]);
+                    compared.lost_image |= below.is_some_and(|below| {
+                        let names = below.iter().filter_map(PathStep::name);
+                        names.clone().count() < 2 || names.take(1).eq(["machineImages"])
+                    });
+                }
+            }
+        }
+        compared
+    }
+
+    /// Whether the image was fully decoded, so that a missing entry really is missing.
+    pub(super) fn is_decoded(&self, key: ImageVersionName<'_>) -> bool {
+        !(self.unreadable.contains(key.image) || self.lost_image && self.image(key).is_none())
+    }
+
+    /// Whether the image, its flavors in `spec.machineImages` and the capability definitions were
+    /// fully decoded.
+    pub(super) fn are_flavors_decoded(&self, key: ImageVersionName<'_>) -> bool {
+        self.is_decoded(key)
+            && !self.lost_vocabulary
+            && !self.lost_flavors.contains(&(key.image, key.version))
+    }
+
+    /// Whether the webhook copied this flavor into `spec.machineImages`, where core validation
+    /// already reports its errors.
+    pub(super) fn is_copied(&self, flavor: Option<&ProviderFlavor<'_>>) -> bool {
+        flavor.is_some_and(|flavor| self.copied.contains(&flavor.at))
+    }
+
+    /// Takes one unit from the budget for closest matches, and returns whether any was left.
+    pub(super) fn explains_one_more(&self) -> bool {
+        self.explained.set(self.explained.get() + 1);
+        self.explained.get() <= MOST_EXPLAINED
+    }
+
+    /// Returns the first `providerConfig` version that parses to the same version.
+    pub(super) fn equivalent_version(
+        &self,
+        image: &ProviderImage<'_>,
+        version: &str,
+    ) -> Option<&'a ProviderVersion<'a>> {
+        let spellings = self.spellings.get_or_init(|| {
+            let images = self.part.map_or(&[][..], |part| &part.config.images);
+            images
+                .iter()
+                .map(|image| (image.at, spellings(image)))
+                .collect()
+        });
+        spellings
+            .get(&image.at)?
+            .get(&ParsedVersion::parse(version)?)
+            .copied()
+    }
+
+    /// The effective mapping of an image.
+    fn mapped(&self, key: ImageVersionName<'_>) -> Option<MappedImage<'_, 'a>> {
+        self.mapping.as_ref()?.image(key.image)
+    }
+
+    /// The effective `providerConfig` entry of an image. The last duplicate wins.
+    pub(super) fn image(&self, key: ImageVersionName<'_>) -> Option<&ProviderImage<'a>> {
+        Some(self.mapped(key)?.image)
+    }
+
+    /// All `providerConfig` images with this name.
+    pub(super) fn images(
+        &self,
+        key: ImageVersionName<'_>,
+    ) -> impl Iterator<Item = &'a ProviderImage<'a>> {
+        let images = self.part.map_or(&[][..], |part| &part.config.images);
+        images.iter().filter(move |image| *image.name == key.image)
+    }
+
+    /// The entries of a version in the effective image.
+    pub(super) fn entries(&self, key: ImageVersionName<'_>) -> Vec<&ProviderVersion<'a>> {
+        self.mapped(key)
+            .map_or_else(Vec::new, |mapped| mapped.entries(key.version).collect())
+    }
+
+    /// The version in `spec.machineImages`.
+    pub(super) fn core(&self, key: ImageVersionName<'_>) -> Option<&'a MachineImageVersion<'a>> {
+        self.core.get(&(key.image, key.version)).copied()
+    }
+
+    /// The version of the parent.
+    pub(super) fn parent(&self, key: ImageVersionName<'_>) -> Option<&'a MachineImageVersion<'a>> {
+        self.parent.get(&(key.image, key.version)).copied()
+    }
+
+    /// The image names in `providerConfig`.
+    pub(super) fn image_names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
+        let images = self.part.map_or(&[][..], |part| &part.config.images);
+        images
+            .iter()
+            .map(|image| *image.name)
+            .filter(|name| !name.is_empty())
+    }
+
+    /// Returns the most similar `providerConfig` flavor, and a description of the difference.
+    pub(super) fn nearest(
+        &self,
+        key: ImageVersionName<'_>,
+        flavor: &Capabilities<'a>,
+    ) -> Option<(&ProviderFlavor<'a>, String)> {
+        let mapping = self.mapping.as_ref()?;
+        let row = mapping.layout.row(flavor);
+        let flavors = self
+            .entries(key)
+            .into_iter()
+            .flat_map(|entry| entry.flavors.iter());
+        let distance =
+            |other: &&ProviderFlavor<'a>| mapping.layout.differing(&row, &mapping.row(other)).len();
+        let nearest = flavors.take(MOST_FLAVORS).min_by_key(distance)?;
+        Some((nearest, self.difference(flavor, &nearest.capabilities)))
+    }
+
+    /// Returns the most similar flavor in `spec.machineImages`, and a description of the
+    /// difference.
+    pub(super) fn nearest_core(
+        &self,
+        key: ImageVersionName<'_>,
+        flavor: &Capabilities<'a>,
+    ) -> Option<(&'a CoreFlavor<'a>, String)> {
+        let layout = &self.mapping.as_ref()?.layout;
+        let row = layout.row(flavor);
+        let flavors = self.core(key)?.capability_flavors.iter();
+        let nearest = flavors.take(MOST_FLAVORS).min_by_key(|other| {
+            layout
+                .differing(&row, &layout.row(&other.capabilities))
+                .len()
+        })?;
+        Some((nearest, self.difference(flavor, &nearest.capabilities)))
+    }
+
+    /// Describes how `other` differs from `wanted`. Empty if they are equal.
+    fn difference(&self, wanted: &Capabilities<'a>, other: &Capabilities<'a>) -> String {
+        let Some(mapping) = &self.mapping else {
+            return String::new();
+        };
+        let layout = &mapping.layout;
+        let values = |map: &Capabilities<'a>, name: &str| {
+            let values = self.vocabulary.defaulted(map, name).unwrap_or_default();
+            if values.is_empty() {
+                "none".to_owned()
+            } else {
+                messages::quoted_short_list(values.iter().map(|value| value.value), NAMED)
+            }
+        };
+        let differing = layout.differing(&layout.row(wanted), &layout.row(other));
+        let one = |capability: &usize| {
+            let name = layout.name(*capability);
+            format!(
+                "for {} it has {} instead of {}",
+                messages::quoted(name),
+                values(other, name),
+                values(wanted, name)
+            )
+        };
+        let mut shown: Vec<String> = differing.iter().take(NAMED).map(one).collect();
+        if differing.len() > NAMED {
+            shown.push("and so on".to_owned());
+        }
+        shown.join(", ")
+    }
+}
+
+fn copied(view: &ProviderConfigView<'_>) -> BTreeSet<Span> {
+    if view.provided.provider.derive.is_none() || view.vocabulary.is_empty() {
+        return BTreeSet::new();
+    }
+    let versions = view
+        .core
+        .machine_images
+        .iter()
+        .flat_map(|image| image.versions.iter());
+    versions
+        .flat_map(|version| version.capability_flavors.iter())
+        .map(|flavor| flavor.at)
+        .collect_ordered()
+}
+
+fn spellings<'a>(image: &'a ProviderImage<'a>) -> Spellings<'a> {
+    let mut spellings = BTreeMap::new();
+    for version in image.versions.iter() {
+        let written = *version.version;
+        let written = written.strip_prefix('v').unwrap_or(written);
+        if let Some(parsed) = ParsedVersion::parse(written) {
+            spellings.entry(parsed).or_insert(version);
+        }
+    }
+    spellings
+}
+
+/// Returns the image and version if the path points into its flavors.
+fn lost_flavor<'a>(view: &ProviderConfigView<'a>, path: &FieldPath) -> Option<(&'a str, &'a str)> {
+    let (image, rest) = element(path.after(["spec"])?, "machineImages")?;
+    let (version, rest) = element(rest, "versions")?;
+    let image = view.written.machine_images.get(image)?;
+    (rest.first()?.name()? == "capabilityFlavors")
+        .then_some((*image.name, *image.versions.get(version)?.version()))
+}
+
+fn versions<'a>(
+    profile: &'a CloudProfile<'a>,
+) -> BTreeMap<(&'a str, &'a str), &'a MachineImageVersion<'a>> {
+    let versions = profile
+        .machine_images
+        .iter()
+        .flat_map(|image| image.versions.iter().map(move |version| (image, version)));
+    versions
+        .map(|(image, version)| ((*image.name, *version.version()), version))
+        .collect_ordered()
+}

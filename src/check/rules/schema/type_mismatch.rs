@@ -1,0 +1,374 @@
+//! Messages and fixes for type mismatches, by actual and expected type.
+
+use crate::base::finding::Edit;
+use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::model::schema::Shape;
+use crate::base::model::shape::{ActualValue, ExpectedType, ShapeProblem};
+use crate::base::model::version::is_kubernetes_version;
+use crate::base::yaml::NodeValue;
+use crate::check::rules::lookalike;
+use crate::check::rules::schema::location::{
+    enclosing_objects, flavor_of, flavor_step, is_plain, object_of, unquoted_span,
+};
+use crate::check::rules::{FindingBuilder, ObjectView};
+use crate::edit::{map_to_definitions, names_to_objects};
+
+/// A value of the wrong type.
+pub struct TypeMismatch<'a> {
+    pub view: &'a ObjectView<'a>,
+    pub problem: &'a ShapeProblem,
+    /// The field's description in messages.
+    pub what: String,
+}
+
+impl TypeMismatch<'_> {
+    fn consequence(&self) -> String {
+        super::consequence(self.view, self.problem, "cannot decode the object")
+    }
+
+    fn report(&self, message: String) -> FindingBuilder {
+        FindingBuilder::new(self.problem.span, &self.problem.field, message).value(self.raw())
+    }
+
+    /// The value as written, limited to its first line.
+    fn raw(&self) -> &str {
+        let tree = &self.view.item.document.tree;
+        tree.raw(tree.target(self.problem.node), self.view.item.text)
+            .lines()
+            .next()
+            .unwrap_or_default()
+    }
+
+    fn shape(&self) -> Option<&'static Shape> {
+        enclosing_objects(self.view, &self.problem.field).1
+    }
+
+    fn replace(&self, text: String) -> Vec<Edit> {
+        vec![Edit {
+            span: self.problem.span,
+            text,
+        }]
+    }
+
+    /// Whether the value is a plain scalar, and neither an alias nor tagged.
+    fn is_plain(&self) -> bool {
+        is_plain(&self.view.item.document.tree, self.problem.node)
+    }
+}
+
+/// Reports a number or boolean in a string field.
+pub fn report_unquoted(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+    let (raw, what) = (mismatch.raw(), &mismatch.what);
+    let sent = mismatch
+        .view
+        .item
+        .document
+        .tree
+        .to_json(mismatch.problem.node)
+        .to_string();
+    let boolean = matches!(sent.as_str(), "true" | "false");
+    let kind = if boolean { "boolean" } else { "number" };
+    let message = if raw == sent {
+        format!(
+            "{what} must be a string, but unquoted `{raw}` is a {kind}: {}",
+            mismatch.consequence()
+        )
+    } else {
+        format!(
+            "{what} must be a string, but unquoted `{raw}` is the {kind} {sent}: {}",
+            mismatch.consequence()
+        )
+    };
+    let report = mismatch.report(message);
+    if !mismatch.is_plain() {
+        return report.help("quote the value where it is defined");
+    }
+    // Quotes alone would only lead to the next error.
+    let full = format!("{raw}.1");
+    if is_listed_version(&mismatch.problem.field)
+        && !is_kubernetes_version(raw)
+        && is_kubernetes_version(&full)
+    {
+        return report.help(format!(
+            "add the patch version, as in `{full}`: each patch version needs its own entry"
+        ));
+    }
+    let quoted = format!("\"{raw}\"");
+    report
+        .help(format!("write `{quoted}`"))
+        .safe_fix("put it in quotes", mismatch.replace(quoted))
+}
+
+/// Whether a path is that of a Kubernetes version in a profile; in a Shoot the patch version may be
+/// left out.
+fn is_listed_version(path: &FieldPath) -> bool {
+    let below = path.after(["spec", "kubernetes", "versions"]);
+    below.is_some_and(|below| below.len() == 2) && path.last_name() == "version"
+}
+
+/// Reports a string in a boolean or numeric field.
+pub fn report_quoted(mismatch: &TypeMismatch<'_>, expected: ExpectedType) -> FindingBuilder {
+    let tree = &mismatch.view.item.document.tree;
+    let text = if let NodeValue::String(text) = tree.value(mismatch.problem.node) {
+        text
+    } else {
+        ""
+    };
+    let (kind, meant) = match expected {
+        ExpectedType::Bool => ("a boolean", boolean(text).map(str::to_owned)),
+        ExpectedType::Integer => (
+            "an integer",
+            text.parse::<i64>().ok().map(|number| number.to_string()),
+        ),
+        _ => (
+            "a number",
+            text.parse::<f64>()
+                .ok()
+                .filter(|number| number.is_finite())
+                .map(|_| text.to_owned()),
+        ),
+    };
+    let report = mismatch.report(format!(
+        "{} must be {kind}, but {} is a string: {}",
+        mismatch.what,
+        mismatch.raw(),
+        mismatch.consequence()
+    ));
+    match meant {
+        Some(meant) => {
+            let report = report.help(format!("write `{meant}` without quotes"));
+            // Fix only directly quoted values, not aliases or tagged ones.
+            let here = unquoted_span(tree, mismatch.view.item.text, mismatch.problem.node)
+                .is_some()
+                && tree.tag(mismatch.problem.node).is_none();
+            if here && !mismatch.is_plain() {
+                report.safe_fix(format!("write `{meant}`"), mismatch.replace(meant))
+            } else {
+                report
+            }
+        }
+        None if expected == ExpectedType::Bool => report.help("write `true` or `false`"),
+        None => report.help(format!("write {kind}, without quotes and unit")),
+    }
+}
+
+fn boolean(text: &str) -> Option<&'static str> {
+    match text.to_ascii_lowercase().as_str() {
+        "true" | "yes" | "on" => Some("true"),
+        "false" | "no" | "off" => Some("false"),
+        _ => None,
+    }
+}
+
+/// A map where a list belongs.
+pub fn map_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+    let (tree, text) = (&mismatch.view.item.document.tree, mismatch.view.item.text);
+    let report = mismatch.report(format!(
+        "{} must be a list, not a map: {}",
+        mismatch.what,
+        mismatch.consequence()
+    ));
+    if mismatch.problem.field == "spec.machineCapabilities" {
+        let report = report.help(
+            "capability definitions are an ordered list: `- {name: architecture, values: [amd64, \
+             arm64]}`",
+        );
+        return match map_to_definitions(tree, text, mismatch.problem.node) {
+            Some(edits) => report.safe_fix("write it as a list", edits),
+            None => report,
+        };
+    }
+    report.help(
+        match mismatch
+            .shape()
+            .and_then(object_of)
+            .and_then(|object_type| Some((object_type.field("name"), object_type.fields.first()?)))
+        {
+            Some((Some(_), _)) => {
+                "start each entry with `- `, and put its name in a `name` field".to_owned()
+            }
+            Some((None, first)) => {
+                format!("begin each entry with `- `, such as `- {}: …`", first.name)
+            }
+            None => "begin each entry with `- `".to_owned(),
+        },
+    )
+}
+
+/// A single value where a list belongs.
+pub fn one_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+    let raw = mismatch.raw();
+    if let Some(report) = report_provider_field(mismatch) {
+        return report;
+    }
+    let report = mismatch.report(format!(
+        "{} must be a list, not a single value: {}",
+        mismatch.what,
+        mismatch.consequence()
+    ));
+    let text =
+        matches!(mismatch.shape(), Some(Shape::List(inner)) if matches!(inner, Shape::String));
+    let one_line = !mismatch
+        .view
+        .item
+        .text
+        .get(mismatch.problem.span.range())
+        .unwrap_or_default()
+        .contains('\n');
+    let tree = &mismatch.view.item.document.tree;
+    let here = tree.target(mismatch.problem.node) == mismatch.problem.node
+        && tree.tag(mismatch.problem.node).is_none();
+    if !(text && one_line && here) || raw.is_empty() {
+        return report.help("write a list, such as `[a, b]`, or lines that begin with `- `");
+    }
+    let special = ['[', ']', '{', '}', '#', ':', '"', '\''];
+    let text = matches!(tree.value(mismatch.problem.node), NodeValue::String(_));
+    let list = if !mismatch.is_plain() || (text && !raw.contains(',') && !raw.contains(special)) {
+        format!("[{raw}]")
+    } else if raw.contains(',') && !raw.contains(special) {
+        // The commas may or may not separate values, so the fix is unsafe.
+        return report.help(format!("write `[{raw}]`")).unsafe_fix(
+            "put brackets around it",
+            mismatch.replace(format!("[{raw}]")),
+        );
+    } else if raw.contains(['"', '\\']) {
+        return report.help("put brackets around it");
+    } else {
+        format!("[\"{raw}\"]")
+    };
+    report
+        .help(format!("write `{list}`"))
+        .safe_fix("put brackets around it", mismatch.replace(list))
+}
+
+/// Reports a `providerConfig` field in a `spec.machineImages` flavor.
+fn report_provider_field(mismatch: &TypeMismatch<'_>) -> Option<FindingBuilder> {
+    let tree = &mismatch.view.item.document.tree;
+    let flavor = flavor_of(mismatch.view, &mismatch.problem.field)?;
+    tree.get(flavor, "capabilities")
+        .filter(|entry| tree.value(entry.value) == NodeValue::Mapping)?;
+    let message = format!(
+        "{} is not a capability: flavors in `spec.machineImages` list only capabilities",
+        mismatch.what
+    );
+    Some(
+        mismatch
+            .report(message)
+            .help("put image ids and regions into `spec.providerConfig.machineImages`"),
+    )
+}
+
+/// A single value where an object belongs: usually the name of one.
+pub fn name_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+    let (tree, text) = (&mismatch.view.item.document.tree, mismatch.view.item.text);
+    let report = mismatch.report(format!(
+        "{} must be an object, not a single value: {}",
+        mismatch.what,
+        mismatch.consequence()
+    ));
+    if matches!(mismatch.raw(), "..." | "…") {
+        return report.help("if it marks omitted text, write a comment (`# …`) instead");
+    }
+    let Some(object_type) = mismatch.shape().and_then(object_of) else {
+        return report;
+    };
+    let Some(field) = ["name", "version", "type"]
+        .into_iter()
+        .find(|field| object_type.field(field).is_some())
+    else {
+        return report.help("write its fields, one on each line");
+    };
+    if let Some(help) = lookalike::help(mismatch.raw()) {
+        return report.help(help);
+    }
+    // `name:x` without a space is one word.
+    if let Some((key, value)) = mismatch
+        .raw()
+        .split_once(':')
+        .filter(|(key, _)| object_type.field(key).is_some())
+    {
+        return report.help(format!("write a space after the colon: `{key}: {value}`"));
+    }
+    let report = report.help(format!("write `{field}: {}`", mismatch.raw()));
+    // Attach the fix to the first entry only, since it converts the whole list.
+    let path = &mismatch.problem.field;
+    let Some((PathStep::Index(0), list)) = path.steps().split_last() else {
+        return report;
+    };
+    let node = enclosing_objects(mismatch.view, &FieldPath::of(list))
+        .0
+        .last()
+        .and_then(|step| tree.get(step.node, mismatch.problem.field.last_name()));
+    match node.and_then(|entry| names_to_objects(tree, text, entry.value, field)) {
+        Some(edits) => report.safe_fix(format!("write each as an object with a `{field}`"), edits),
+        None => report,
+    }
+}
+
+/// A list where a map or an object belongs.
+pub fn list_for_map(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
+    let report = mismatch.report(format!(
+        "{} must be a map, not a list: {}",
+        mismatch.what,
+        mismatch.consequence()
+    ));
+    let path = &mismatch.problem.field;
+    if path.last_name() == "capabilities" && !path.is_element() || flavor_step(path).is_some() {
+        return report.help(
+            "capabilities are a map from name to values here: `architecture: \
+            [amd64]`; only definitions are a list",
+        );
+    }
+    report.help("write `key: value` lines without `- `")
+}
+
+pub fn report_generic(
+    mismatch: &TypeMismatch<'_>,
+    expected: ExpectedType,
+    found: ActualValue,
+) -> FindingBuilder {
+    if let Some(report) = report_provider_field(mismatch) {
+        return report;
+    }
+    let (expected_type, help) = match expected {
+        ExpectedType::String => ("a string", "write a single value"),
+        ExpectedType::Bool => ("a boolean", "write `true` or `false`"),
+        ExpectedType::Integer => ("an integer", "write a number without a fraction"),
+        ExpectedType::Number => ("a number", "write a number"),
+        ExpectedType::Quantity => (
+            "a quantity",
+            "write a number with a unit, such as `8Gi`, or without one",
+        ),
+        ExpectedType::Time => (
+            "a time",
+            "write an RFC 3339 time such as `2027-01-31T23:59:59Z`",
+        ),
+        ExpectedType::Duration => (
+            "a duration",
+            "write text with a unit, such as `30s` or `1h30m`",
+        ),
+        ExpectedType::IntOrString => (
+            "an integer or a string",
+            "write a single value, such as `1` or `10%`",
+        ),
+        ExpectedType::List => ("a list", "write a list"),
+        ExpectedType::Map | ExpectedType::Object => ("a map", "write `key: value` lines"),
+    };
+    let actual = match found {
+        ActualValue::Bool(value) => format!("this is the boolean {value}"),
+        ActualValue::Number if expected == ExpectedType::Integer => {
+            format!("{} has a fraction", mismatch.raw())
+        }
+        ActualValue::Number => format!("{} is a number", mismatch.raw()),
+        ActualValue::String => format!("{} is a string", mismatch.raw()),
+        ActualValue::List => "this is a list".to_owned(),
+        ActualValue::Map => "this is a map".to_owned(),
+    };
+    mismatch
+        .report(format!(
+            "{} must be {expected_type}, but {actual}: {}",
+            mismatch.what,
+            mismatch.consequence()
+        ))
+        .help(help)
+}

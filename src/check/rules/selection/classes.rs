@@ -1,0 +1,292 @@
+//! Groups machine types and image versions into equivalence classes, so that the selection rules
+//! need to check only one member of each.
+
+use crate::base::model::cloudprofile::Capability;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::path::PathStep;
+use crate::base::ordering::Order as _;
+use crate::check::rules::ProfileView;
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+
+/// The budget of capability comparisons, after which the remaining version classes are skipped.
+/// Realistic profiles stay far below it.
+const MOST_COMPARISONS: usize = 50_000_000;
+
+/// The equivalence classes of a profile's machine types and versions.
+pub(super) struct ProfileClasses<'a> {
+    pub(super) matcher: &'a Matcher<'a, 'a>,
+    machines: Vec<EquivalenceClass<&'a IndexedMachineType<'a, 'a>>>,
+    versions: Vec<EquivalenceClass<&'a IndexedImageVersion<'a, 'a>>>,
+    unusable: Vec<&'a IndexedMachineType<'a, 'a>>,
+    complete: bool,
+}
+
+pub(super) struct EquivalenceClass<T> {
+    /// The matcher's class index.
+    pub(super) class: usize,
+    pub(super) first: T,
+    /// All members, in profile order.
+    pub(super) all: Vec<T>,
+}
+
+impl<'a> ProfileClasses<'a> {
+    /// Builds the classes of a profile with capability definitions. Returns `None` if an
+    /// architecture is missing or unknown, or if relevant fields are undecodable, since such a
+    /// profile cannot be stored.
+    pub(super) fn with_vocabulary(view: &ProfileView<'a>) -> Option<Self> {
+        if !view.vocabulary.is_empty() && has_known_architectures(view) && is_readable(view) {
+            Self::new(view)
+        } else {
+            None
+        }
+    }
+
+    /// Builds the classes of any profile.
+    pub(super) fn new(view: &ProfileView<'a>) -> Option<Self> {
+        let matcher = view.matcher?;
+        let usable = |machine: &&IndexedMachineType<'_, '_>| {
+            machine.machine_type.usable.value != Some(false)
+        };
+        let (usable, unusable): (Vec<_>, Vec<_>) = matcher.machines().iter().partition(usable);
+        let machines = by_class(
+            matcher.machine_classes(),
+            usable.into_iter().map(|machine| (machine.class, machine)),
+        );
+        let unusable = by_class(
+            matcher.machine_classes(),
+            unusable.into_iter().map(|machine| (machine.class, machine)),
+        );
+        let current = |version: &&IndexedImageVersion<'_, '_>| {
+            version
+                .version
+                .expirable
+                .classification_at(view.settings.now)
+                != Classification::Expired
+        };
+        let versions = matcher
+            .versions()
+            .iter()
+            .filter(current)
+            .map(|version| (version.class, version));
+        let mut versions = by_class(matcher.version_classes(), versions);
+        let (mut comparisons, all) = (0usize, versions.len());
+        let kinds = matcher
+            .machine_classes()
+            .saturating_mul(matcher.layout().capabilities().max(1));
+        versions.retain(|kind: &EquivalenceClass<&IndexedImageVersion<'_, '_>>| {
+            comparisons =
+                comparisons.saturating_add(kinds.saturating_mul(kind.first.flavors.len() + 1));
+            comparisons <= MOST_COMPARISONS
+        });
+        let complete = versions.len() == all;
+        Some(Self {
+            matcher,
+            machines,
+            versions,
+            unusable: unusable.into_iter().map(|kind| kind.first).collect(),
+            complete,
+        })
+    }
+
+    /// Excludes versions that use worker capabilities, whose selection does not depend on the
+    /// machine type alone.
+    pub(super) fn without_workers(mut self, view: &ProfileView<'_>) -> Self {
+        if view.settings.preview.worker_capabilities {
+            let by_worker = |capability: &Capability<'_>| {
+                self.matcher
+                    .vocabulary()
+                    .get(*capability.name)
+                    .is_some_and(|definition| definition.by_default.is_some())
+            };
+            let all = self.versions.len();
+            self.versions.retain(|kind| {
+                let mut flavors = kind.first.version.capability_flavors.iter();
+                !flavors.any(|flavor| flavor.capabilities.iter().any(by_worker))
+            });
+            self.complete &= self.versions.len() == all;
+        }
+        self
+    }
+
+    pub(super) fn machines(&self) -> &[EquivalenceClass<&'a IndexedMachineType<'a, 'a>>] {
+        &self.machines
+    }
+
+    /// One representative of each class of unusable machine types.
+    pub(super) fn unusable(&self) -> &[&'a IndexedMachineType<'a, 'a>] {
+        &self.unusable
+    }
+
+    /// The versions that are not expired.
+    pub(super) fn versions(&self) -> &[EquivalenceClass<&'a IndexedImageVersion<'a, 'a>>] {
+        &self.versions
+    }
+
+    /// Whether all versions are covered, as required for claims that no version matches.
+    pub(super) fn are_complete(&self) -> bool {
+        self.complete
+    }
+
+    /// The usable machine types of these classes (in ascending order), in the order of the profile.
+    pub(super) fn machines_of(&self, classes: &[usize]) -> Vec<&'a IndexedMachineType<'a, 'a>> {
+        let in_classes = |kind: &&EquivalenceClass<_>| classes.binary_search(&kind.class).is_ok();
+        let mut machines: Vec<_> = self
+            .machines
+            .iter()
+            .filter(in_classes)
+            .flat_map(|kind| kind.all.iter().copied())
+            .collect();
+        machines.order_by_key(|machine| machine.machine_type.at);
+        machines
+    }
+
+    /// The selection result for a machine class and a version class.
+    pub(super) fn selected(
+        &self,
+        machine: &EquivalenceClass<&IndexedMachineType<'_, '_>>,
+        version: &EquivalenceClass<&IndexedImageVersion<'_, '_>>,
+    ) -> &'a SelectionOutcome {
+        &self
+            .matcher
+            .answer_of_classes(machine.class, version.class)
+            .selected
+    }
+
+    /// Whether a machine type is compatible with a flavor.
+    pub(super) fn is_compatible(
+        &self,
+        machine: &IndexedMachineType<'_, 'a>,
+        flavor: &CapabilityRow<'a>,
+    ) -> bool {
+        self.matcher.layout().compatible(&machine.row, flavor)
+    }
+
+    /// Whether an incompatibility is caused only by invalid value lists, which are reported
+    /// separately.
+    pub(super) fn may_be_compatible(
+        &self,
+        machine: &IndexedMachineType<'_, 'a>,
+        version: &IndexedImageVersion<'_, 'a>,
+        flavor: usize,
+    ) -> bool {
+        let Some((row, written)) = version
+            .flavors
+            .get(flavor)
+            .zip(version.version.capability_flavors.get(flavor))
+        else {
+            return false;
+        };
+        let sides = [
+            &machine.machine_type.capabilities.value,
+            &written.capabilities,
+        ];
+        let unsound = |name: &str| {
+            let mut lists = sides
+                .iter()
+                .flat_map(|side| side.iter())
+                .filter(|capability| *capability.name == name);
+            lists.any(|capability| !self.is_valid(std::slice::from_ref(capability)))
+        };
+        let layout = self.matcher.layout();
+        !sides.iter().all(|side| self.is_valid(side))
+            && layout
+                .clashes(&[&machine.row, row])
+                .into_iter()
+                .all(|clash| unsound(layout.name(clash)))
+    }
+
+    /// Whether all capabilities and values are defined and no list is empty. Other rules report
+    /// violations, so their consequences are skipped.
+    pub(super) fn is_valid(&self, capabilities: &[Capability<'_>]) -> bool {
+        capabilities.iter().all(|capability| {
+            self.matcher
+                .vocabulary()
+                .get(*capability.name)
+                .is_some_and(|definition| {
+                    !capability.values.is_empty()
+                        && capability
+                            .values
+                            .iter()
+                            .all(|value| definition.has(value.value))
+                })
+        })
+    }
+
+    /// Whether a flavor's capabilities are valid, including an architecture if several are defined.
+    pub(super) fn is_valid_flavor(
+        &self,
+        version: &IndexedImageVersion<'_, '_>,
+        flavor: usize,
+    ) -> bool {
+        version
+            .version
+            .capability_flavors
+            .get(flavor)
+            .is_some_and(|flavor| {
+                let has_architecture = flavor
+                    .capabilities
+                    .iter()
+                    .any(|capability| *capability.name == ARCHITECTURE);
+                self.is_valid(&flavor.capabilities)
+                    && (has_architecture || self.matcher.vocabulary().architectures().len() < 2)
+            })
+    }
+}
+
+/// Whether all architectures are supported, and the capability definitions, if any, include some.
+/// Other rules report violations.
+pub(super) fn has_known_architectures(view: &ProfileView<'_>) -> bool {
+    let profile = view.profile;
+    let vocabulary = view.vocabulary.architectures();
+    let machine_architectures = profile
+        .machine_types
+        .iter()
+        .filter_map(|machine| *machine.architecture);
+    let versions = profile
+        .machine_images
+        .iter()
+        .flat_map(|image| image.versions.iter());
+    let version_architectures = versions
+        .flat_map(|version| version.architectures.iter())
+        .map(|name| name.value);
+    (view.vocabulary.is_empty() || !vocabulary.is_empty())
+        && vocabulary
+            .iter()
+            .map(|name| name.value)
+            .chain(machine_architectures)
+            .chain(version_architectures)
+            .all(|name| ARCHITECTURES.contains(&name))
+}
+
+/// Whether the capability definitions, flavors and machine type capabilities were decoded.
+pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
+    const COMPARED: [&str; 3] = ["machineCapabilities", "capabilityFlavors", "capabilities"];
+    !view.item.shape.iter().any(|problem| {
+        let names = || problem.field.steps().iter().filter_map(PathStep::name);
+        names().any(|name| COMPARED.contains(&name))
+            && !names().any(|name| name == "providerConfig")
+    })
+}
+
+fn by_class<T: Copy>(
+    classes: usize,
+    items: impl Iterator<Item = (usize, T)>,
+) -> Vec<EquivalenceClass<T>> {
+    let mut kinds: Vec<Option<EquivalenceClass<T>>> =
+        std::iter::repeat_with(|| None).take(classes).collect();
+    for (class, item) in items {
+        match kinds.get_mut(class) {
+            Some(Some(kind)) => kind.all.push(item),
+            Some(empty) => {
+                *empty = Some(EquivalenceClass {
+                    class,
+                    first: item,
+                    all: vec![item],
+                });
+            }
+            None => {}
+        }
+    }
+    kinds.into_iter().flatten().collect()
+}

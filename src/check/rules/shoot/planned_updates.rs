@@ -1,0 +1,261 @@
+//! The updates planned for the next maintenance window, shared by the maintenance rules.
+
+use std::collections::BTreeSet;
+
+use crate::analysis::messages::QuoteStyle;
+use crate::analysis::messages::maintenance::{self, PoolContext};
+use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::path::Path;
+use crate::base::ordering::CollectOrdered as _;
+use crate::base::source::Span;
+use crate::check::rules::shoot::view::PlannedMaintenance;
+use crate::check::rules::{FindingBuilder, ShootView, messages};
+use crate::gardener::maintenance::{
+    ImageFilter, MaintainedPool, Outcome, UpdateCause, UpdateFailure,
+};
+
+/// Maximum number of versions listed per exclusion reason.
+const MAX_LISTED: usize = 3;
+
+/// A version that the next maintenance window tries to update.
+pub(super) struct PendingUpdate<'v, 'a> {
+    view: &'v ShootView<'a>,
+    planned: &'v PlannedMaintenance<'a>,
+    /// The pool index, or `None` for the control plane.
+    pub pool: Option<usize>,
+    /// The image name, or `None` for a Kubernetes version.
+    pub image: Option<&'a str>,
+    pub version: &'a str,
+    /// The version's index in the profile, if it is listed.
+    pub index: Option<usize>,
+    pub outcome: &'v Outcome<'a>,
+}
+
+/// Returns the updates of the next window, except for versions that admission already rejects.
+pub(super) fn pending_updates<'v, 'a>(view: &'v ShootView<'a>) -> Vec<PendingUpdate<'v, 'a>> {
+    let Some(planned) = &view.planned else {
+        return Vec::new();
+    };
+    let (cluster, plan) = (&planned.cluster, &planned.plan);
+    let refused: BTreeSet<usize> = view
+        .faults()
+        .filter_map(|fault| fault.worker)
+        .collect_ordered();
+    let mut all = Vec::new();
+    if !view
+        .faults()
+        .any(|fault| fault.path.after(["spec", "kubernetes"]).is_some())
+    {
+        let step = &plan.kubernetes;
+        all.push(PendingUpdate {
+            view,
+            planned,
+            pool: None,
+            image: None,
+            version: cluster.kubernetes,
+            index: step.current,
+            outcome: &step.outcome,
+        });
+    }
+    for (at, pool) in cluster
+        .pools
+        .iter()
+        .enumerate()
+        .filter(|(at, _)| !refused.contains(at))
+    {
+        if let (Some(image), Some(step)) = (
+            pool.image,
+            plan.images.as_ref().ok().and_then(|steps| steps.get(at)),
+        ) {
+            let (index, outcome) = (step.current, &step.outcome);
+            all.push(PendingUpdate {
+                view,
+                planned,
+                pool: Some(at),
+                image: Some(image.name),
+                version: image.version,
+                index,
+                outcome,
+            });
+        }
+        if let (Some(version), Some(step)) = (pool.kubernetes, plan.workers_kubernetes.get(at)) {
+            let (index, outcome) = (step.current, &step.outcome);
+            all.push(PendingUpdate {
+                view,
+                planned,
+                pool: Some(at),
+                image: None,
+                version,
+                index,
+                outcome,
+            });
+        }
+    }
+    all.retain(|moving| moving.outcome.cause().is_some());
+    all
+}
+
+impl<'a> PendingUpdate<'_, 'a> {
+    /// Starts a report at the version field.
+    pub fn report(&self, message: String) -> FindingBuilder {
+        let spec = Path::new("spec");
+        let shoot = &self.view.judged.shoot;
+        let Some(at) = self.pool else {
+            return FindingBuilder::new(
+                shoot.kubernetes_version.span,
+                spec.field("kubernetes").field("version"),
+                message,
+            )
+            .value(self.version);
+        };
+        let (provider, worker) = (spec.field("provider"), &shoot.workers[at]);
+        let list = provider.field("workers");
+        let path = list.index(at);
+        let report = if self.image.is_some() {
+            let span = worker.image.map_or(worker.at, |image| image.version.span);
+            FindingBuilder::new(
+                span,
+                path.field("machine").field("image").field("version"),
+                message,
+            )
+        } else {
+            let span = worker
+                .kubernetes
+                .as_ref()
+                .map_or(worker.at, |kubernetes| kubernetes.version.span);
+            FindingBuilder::new(span, path.field("kubernetes").field("version"), message)
+        };
+        report.value(self.version)
+    }
+
+    /// Adds a label in the profile.
+    pub fn in_profile(&self, report: FindingBuilder, span: Span, text: &str) -> FindingBuilder {
+        self.view.label_in_profile(report, span, text)
+    }
+
+    /// Describes the pool or the control plane.
+    pub fn describe_component(&self) -> String {
+        self.pool().map_or_else(
+            || "the control plane".to_owned(),
+            |pool| format!("pool {}", messages::quoted(pool.name)),
+        )
+    }
+
+    /// `` `1592.1.0` of image `gardenlinux` ``, `` Kubernetes `1.33.1` ``
+    pub fn version(&self) -> String {
+        match self.image {
+            Some(image) => format!(
+                "version {} of image {}",
+                messages::quoted(self.version),
+                messages::quoted(image)
+            ),
+            None => format!("Kubernetes {}", messages::quoted(self.version)),
+        }
+    }
+
+    fn pool(&self) -> Option<&MaintainedPool<'a>> {
+        self.planned.cluster.pools.get(self.pool?)
+    }
+
+    /// Looks up a version in the profile by index.
+    pub fn listed(&self, index: Option<usize>) -> Option<&'a ExpirableVersion<'a>> {
+        let matcher = self.view.maintenance?.matcher();
+        match self.image {
+            Some(_) => matcher
+                .versions()
+                .get(index?)
+                .map(|version| &version.version.expirable),
+            None => matcher.profile().kubernetes_versions.get(index?),
+        }
+    }
+
+    /// Whether automatic updates are enabled for this kind of version.
+    pub fn is_automatic(&self) -> bool {
+        let auto_update = self.planned.cluster.auto_update;
+        if self.image.is_some() {
+            auto_update.images
+        } else {
+            auto_update.kubernetes
+        }
+    }
+
+    /// Explains why the version is updated, as a clause.
+    pub fn describe_cause(&self, cause: &UpdateCause<'_>) -> String {
+        let since = self
+            .listed(self.index)
+            .and_then(|listed| maintenance::last_transition(listed, self.view.settings.now));
+        maintenance::describe_cause(cause, since, &self.view.profile_name(), &self.in_pool())
+    }
+
+    /// Explains why a filter excludes a version, as a predicate whose subject is the version.
+    pub fn filtered(&self, filter: &ImageFilter<'_>) -> String {
+        self.in_pool().describe_filter(filter)
+    }
+
+    fn in_pool(&self) -> PoolContext<'_, 'a> {
+        PoolContext {
+            pool: self.pool(),
+            kubernetes: self.planned.cluster.kubernetes,
+            names: QuoteStyle::Quoted,
+        }
+    }
+
+    /// Lists the image's other versions, grouped by the reason for their exclusion.
+    pub fn candidates(&self) -> Vec<String> {
+        let (Some(prepared), Some(pool)) = (self.view.maintenance, self.pool()) else {
+            return Vec::new();
+        };
+        let step = self
+            .planned
+            .plan
+            .images
+            .as_ref()
+            .ok()
+            .and_then(|steps| steps.get(self.pool?));
+        let Some(step) = step.filter(|_| self.image.is_some()) else {
+            return Vec::new();
+        };
+        let others = prepared
+            .explain(pool, &self.planned.cluster, step, self.view.settings.now)
+            .into_iter();
+        let kept_back = others
+            .filter(|(index, _)| Some(*index) != self.index)
+            .filter_map(|(index, removed)| {
+                let reason = self
+                    .in_pool()
+                    .describe_exclusion(&removed?, false, step.strategy);
+                Some((
+                    reason,
+                    prepared.matcher().versions()[index].version.version().value,
+                ))
+            });
+        let line = |(reason, versions): (String, Vec<&str>)| {
+            let each = if versions.len() > 1 { "each " } else { "" };
+            format!(
+                "{}: {each}{reason}",
+                messages::quoted_short_list(versions, MAX_LISTED)
+            )
+        };
+        messages::group_by_key(kept_back)
+            .into_iter()
+            .map(line)
+            .collect()
+    }
+}
+
+/// Returns the help for a version without an upgrade path.
+pub(super) fn upgrade_path_help(fault: UpdateFailure) -> &'static str {
+    match fault {
+        UpdateFailure::NoHigherMinor => {
+            "add a newer version with the same major version to the profile"
+        }
+        UpdateFailure::NoHigherMajor => "add a higher version to the profile, or change the pool",
+        UpdateFailure::CannotForce => {
+            "add a newer compatible version to the profile, or change the pool"
+        }
+        UpdateFailure::NoNextMinor => {
+            "add a newer patch or a version of the next minor to the profile"
+        }
+        UpdateFailure::NotAVersion => "use a version listed in the profile",
+    }
+}

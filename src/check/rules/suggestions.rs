@@ -1,0 +1,58 @@
+//! Suggestions for misspelled rule names in flags, configuration and suppressions.
+
+use crate::base::model::spelling::near;
+use crate::check::rules::{self, Rule};
+
+/// Suggests rules with this name in any group, or else the most similar rule or group name.
+#[must_use]
+pub fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
+    let bare = |rule: &Rule| rule.name.split_once('/').map(|(_, name)| name);
+    let same: Vec<String> = rules::all()
+        .filter(|rule| bare(rule) == Some(text))
+        .map(|rule| format!("`{}`", rule.name))
+        .collect();
+    if !same.is_empty() {
+        return Some(format!("did you mean {}?", same.join(" or ")));
+    }
+    let near_alone = || {
+        let name = near(text, rules::all().filter_map(bare))?;
+        rules::all()
+            .find(|rule| bare(rule) == Some(name))
+            .map(|rule| rule.name)
+    };
+    near(text, names)
+        .or_else(near_alone)
+        .map(|name| format!("did you mean `{name}`?"))
+}
+
+/// All valid rule selectors: rule names, group names and `all`.
+pub fn selectors() -> impl Iterator<Item = &'static str> {
+    rules::all()
+        .flat_map(|rule| [rule.name, rule.group()])
+        .chain(["all"])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{did_you_mean, selectors};
+
+    #[test]
+    fn suggests_rules_from_any_group() {
+        let meant = |text: &str| did_you_mean(text, selectors()).unwrap_or_default();
+        for rule in crate::check::rules::all() {
+            let wrong = rule.name.replacen('-', "", 1) + "x";
+            assert_eq!(
+                meant(&wrong),
+                format!("did you mean `{}`?", rule.name),
+                "{wrong}"
+            );
+        }
+        assert_eq!(meant("lifecyle"), "did you mean `lifecycle`?");
+        assert_eq!(meant("al"), "did you mean `all`?");
+        assert_eq!(
+            meant("no-artifact"),
+            "did you mean `shoot/no-artifact` or `provider/no-artifact`?"
+        );
+        assert_eq!(meant("something"), "");
+    }
+}

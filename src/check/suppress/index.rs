@@ -1,0 +1,255 @@
+//! Collects and applies suppressions for a line, a file or an object.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::directive::{self, Directive, DirectiveError, NAME, SelectorState, SuppressionSelector};
+use crate::analysis::landscape::{DecodedObject, ParsedFile};
+use crate::base::config::selector_specificity;
+use crate::base::finding::{Finding, Subject};
+use crate::base::source::{FileId, Place, Source, Sources, Span};
+use crate::base::yaml::{self, Comment, NodeValue};
+
+/// The annotation that suppresses findings for an object.
+const ANNOTATION: &str = "cpcap/ignore";
+
+/// A suppression comment or annotation.
+#[derive(Clone, Debug)]
+pub struct Suppression {
+    /// The comment, or the value of the annotation.
+    pub place: Place,
+    /// The index of the document that contains it.
+    pub document: usize,
+    pub reach: SuppressionScope,
+    pub selectors: Vec<SuppressionSelector>,
+    /// The reason, or an empty string. Annotations cannot have one.
+    pub reason: String,
+    /// The syntax error that makes it ineffective, if any.
+    pub fault: Option<DirectiveError>,
+    /// Whether the comment is on its own line.
+    pub alone: bool,
+}
+
+#[derive(Clone, Debug)]
+pub enum SuppressionScope {
+    /// Findings that start on this zero-based line.
+    Line(usize),
+    /// All findings in the file.
+    File,
+    /// All findings about an object or inside its span.
+    Object { subject: Arc<Subject>, span: Span },
+}
+
+/// All suppressions of a run, indexed by scope.
+#[derive(Debug, Default)]
+pub struct SuppressionIndex {
+    /// In file order.
+    pub all: Vec<Suppression>,
+    of_line: BTreeMap<(FileId, usize), Vec<usize>>,
+    of_file: BTreeMap<FileId, Vec<usize>>,
+    /// By the identity of the subject, which all findings about an object share.
+    of_object: BTreeMap<usize, usize>,
+    /// By where an object begins; objects do not overlap.
+    of_bytes: BTreeMap<(FileId, u32), usize>,
+}
+
+impl SuppressionIndex {
+    /// Collects the suppressions in these files and objects.
+    #[must_use]
+    pub fn new<'f, 't: 'f>(
+        files: impl Iterator<Item = &'f ParsedFile<'t>>,
+        items: impl Iterator<Item = &'f DecodedObject<'t>>,
+        sources: &Sources,
+    ) -> Self {
+        let mut silences = Self::default();
+        for file in files {
+            for silence in comments(file, sources.get(file.file)) {
+                silences.add(silence);
+            }
+        }
+        for silence in items.filter_map(annotation) {
+            silences.add(silence);
+        }
+        silences
+    }
+
+    fn add(&mut self, silence: Suppression) {
+        let (index, file) = (self.all.len(), silence.place.file);
+        match &silence.reach {
+            _ if silence.fault.is_some() => {}
+            SuppressionScope::Line(line) => {
+                self.of_line.entry((file, *line)).or_default().push(index)
+            }
+            SuppressionScope::File => self.of_file.entry(file).or_default().push(index),
+            SuppressionScope::Object { subject, span } => {
+                self.of_object.insert(identity(subject), index);
+                self.of_bytes.insert((file, span.start), index);
+            }
+        }
+        self.all.push(silence);
+    }
+
+    /// Removes suppressed findings, marks the matching selectors as used, and returns the number
+    /// removed.
+    pub fn apply(&mut self, findings: &mut Vec<Finding>, sources: &Sources) -> usize {
+        let before = findings.len();
+        if !self.all.is_empty() {
+            findings.retain(|finding| !self.suppresses(finding, sources));
+        }
+        before - findings.len()
+    }
+
+    fn suppresses(&mut self, finding: &Finding, sources: &Sources) -> bool {
+        let Place { file, span } = finding.place;
+        let line = sources.get(file).line_index(span.start);
+        let around = self
+            .of_bytes
+            .range(..=(file, span.start))
+            .next_back()
+            .map(|(_, index)| *index);
+        let inside = |index: &usize| {
+            self.all.get(*index).is_some_and(|silence| {
+                let SuppressionScope::Object { span: object, .. } = &silence.reach else {
+                    return false;
+                };
+                silence.place.file == file && span.start < object.end
+            })
+        };
+        let listed = self
+            .of_line
+            .get(&(file, line))
+            .into_iter()
+            .chain(self.of_file.get(&file))
+            .flatten()
+            .copied();
+        let object = self.of_object.get(&identity(&finding.subject)).copied();
+        let found: Vec<usize> = listed.chain(object).chain(around.filter(inside)).collect();
+        let mut suppressed = false;
+        for index in found {
+            let selectors = self
+                .all
+                .get_mut(index)
+                .map_or(&mut [][..], |silence| &mut silence.selectors);
+            for selector in selectors
+                .iter_mut()
+                .filter(|selector| selector_specificity(&selector.text, finding.rule).is_some())
+            {
+                selector.state = SelectorState::Used;
+                suppressed = true;
+            }
+        }
+        suppressed
+    }
+}
+
+/// All findings about an object hold the same subject.
+fn identity(subject: &Arc<Subject>) -> usize {
+    Arc::as_ptr(subject).addr()
+}
+
+fn comments(file: &ParsedFile<'_>, source: &Source) -> Vec<Suppression> {
+    let comments = yaml::comments(file.text, &file.documents, NAME);
+    if comments.is_empty() {
+        return Vec::new();
+    }
+    let below = lines_below(source);
+    comments
+        .iter()
+        .filter_map(|comment| read(comment, file, source, &below))
+        .collect()
+}
+
+fn read(
+    comment: &Comment,
+    file: &ParsedFile<'_>,
+    source: &Source,
+    below: &[usize],
+) -> Option<Suppression> {
+    let text = source.slice(comment.span);
+    let name = text.find(NAME)? + NAME.len();
+    let directive = match text[name..].strip_prefix(':') {
+        Some(rest) => directive::parse_directive(rest, comment.span.start as usize + name + 1)?,
+        None if directive::lacks_colon(&text[name..]) => Directive {
+            fault: Some(DirectiveError::NoColon),
+            ..Directive::default()
+        },
+        None => return None,
+    };
+    let line = source.line_index(comment.span.start);
+    let document = file
+        .documents
+        .partition_point(|document| document.span.start <= comment.span.start)
+        .saturating_sub(1);
+    Some(Suppression {
+        place: Place {
+            file: file.file,
+            span: comment.span,
+        },
+        document,
+        reach: match directive.whole_file {
+            true => SuppressionScope::File,
+            false => SuppressionScope::Line(if comment.alone {
+                below.get(line).copied().unwrap_or(line)
+            } else {
+                line
+            }),
+        },
+        selectors: directive.selectors,
+        reason: directive.reason,
+        fault: directive.fault,
+        alone: comment.alone,
+    })
+}
+
+/// For each line, the next line that is not a comment.
+fn lines_below(source: &Source) -> Vec<usize> {
+    let lines = source.line_starts().len();
+    let mut below = vec![lines; lines];
+    for line in (0..lines.saturating_sub(1)).rev() {
+        let comment = source
+            .slice(source.line_span(line + 1))
+            .trim_start()
+            .starts_with('#');
+        below[line] = if comment { below[line + 1] } else { line + 1 };
+    }
+    below
+}
+
+fn annotation(item: &DecodedObject<'_>) -> Option<Suppression> {
+    let tree = &item.document.tree;
+    let below = |node, key| tree.get(node, key).map(|entry| entry.value);
+    let value = below(
+        below(below(item.object.node, "metadata")?, "annotations")?,
+        ANNOTATION,
+    )?;
+    let NodeValue::String(text) = tree.value(value) else {
+        return None;
+    };
+    let span = tree.span(value);
+    // Selectors get individual spans only if the value appears verbatim in the source.
+    let offset = tree.raw(value, item.text).find(text);
+    let mut selectors = directive::parse_selectors(
+        text,
+        offset.map_or(0, |offset| span.start as usize + offset),
+    );
+    if offset.is_none() {
+        selectors
+            .iter_mut()
+            .for_each(|selector| selector.span = span);
+    }
+    Some(Suppression {
+        place: Place {
+            file: item.file,
+            span,
+        },
+        document: item.document.index,
+        reach: SuppressionScope::Object {
+            subject: Arc::clone(item.subject()),
+            span: tree.span(item.object.node),
+        },
+        fault: selectors.is_empty().then_some(DirectiveError::NoRules),
+        selectors,
+        reason: String::new(),
+        alone: false,
+    })
+}

@@ -1,0 +1,167 @@
+//! Negotiates client and server capabilities.
+
+use lsp_types::{
+    ClientCapabilities, CodeActionKind, CodeActionOptions, CodeActionProviderCapability,
+    CodeLensOptions, CompletionOptions, DiagnosticOptions, DiagnosticServerCapabilities,
+    DocumentLinkOptions, ExecuteCommandOptions, OneOf, RenameOptions, ServerCapabilities,
+    TextDocumentSyncCapability, TextDocumentSyncKind, WorkDoneProgressOptions,
+    WorkspaceFoldersServerCapabilities, WorkspaceServerCapabilities,
+};
+use serde_json::Value as Json;
+
+use crate::cli::lsp::features::{self, PositionEncoding};
+use crate::cli::lsp::plain_text;
+
+/// The client capabilities that the server adapts to.
+#[derive(Clone, Copy, Debug, Default)]
+#[allow(
+    clippy::struct_excessive_bools,
+    reason = "each is a capability of the protocol"
+)]
+pub(super) struct ClientSupport {
+    pub encoding: PositionEncoding,
+    /// Supports pull diagnostics.
+    pub pulls: bool,
+    /// Supports refresh requests for diagnostics, inlay hints and code lenses, respectively.
+    pub refreshes: bool,
+    pub refreshes_hints: bool,
+    pub refreshes_lenses: bool,
+    /// Supports versioned workspace edits.
+    pub versioned: bool,
+    /// Can watch files inside the workspace, and outside it, respectively.
+    pub watches: bool,
+    pub watches_anywhere: bool,
+    /// Supports snippet completions.
+    pub snippets: bool,
+    /// Prefers plain text to Markdown in hovers.
+    pub plain_hovers: bool,
+    /// Prefers plain text to Markdown in completion documentation.
+    pub plain_documentation: bool,
+    /// Supports `window/showDocument`.
+    pub shows_documents: bool,
+    /// Supports `workspace/configuration`.
+    pub configures: bool,
+    /// Supports registering for configuration changes.
+    pub registers_settings: bool,
+}
+
+impl ClientSupport {
+    /// `raw` is the same data as JSON, for a field that `lsp-types` names differently from the
+    /// protocol.
+    pub fn new(client: &ClientCapabilities, raw: &Json) -> Self {
+        let offered = client.general.as_ref();
+        let offered = offered.and_then(|general| general.position_encodings.as_deref());
+        let text = client.text_document.as_ref();
+        let workspace = client.workspace.as_ref();
+        let files = workspace.and_then(|workspace| workspace.did_change_watched_files);
+        Self {
+            encoding: PositionEncoding::of(offered.unwrap_or_default()),
+            pulls: text.is_some_and(|text| text.diagnostic.is_some()),
+            refreshes: raw
+                .pointer("/workspace/diagnostics/refreshSupport")
+                .and_then(Json::as_bool)
+                .unwrap_or_default(),
+            refreshes_hints: workspace
+                .and_then(|workspace| workspace.inlay_hint.as_ref()?.refresh_support)
+                .unwrap_or_default(),
+            refreshes_lenses: workspace
+                .and_then(|workspace| workspace.code_lens.as_ref()?.refresh_support)
+                .unwrap_or_default(),
+            versioned: workspace
+                .and_then(|workspace| workspace.workspace_edit.as_ref()?.document_changes)
+                .unwrap_or_default(),
+            watches: files
+                .and_then(|files| files.dynamic_registration)
+                .unwrap_or_default(),
+            watches_anywhere: files
+                .and_then(|files| files.relative_pattern_support)
+                .unwrap_or_default(),
+            snippets: text
+                .and_then(|text| text.completion.as_ref()?.completion_item.as_ref())
+                .and_then(|item| item.snippet_support)
+                .unwrap_or_default(),
+            plain_hovers: plain_text::is_preferred(
+                text.and_then(|text| text.hover.as_ref()?.content_format.as_deref()),
+            ),
+            plain_documentation: plain_text::is_preferred(
+                text.and_then(|text| text.completion.as_ref()?.completion_item.as_ref())
+                    .and_then(|item| item.documentation_format.as_deref()),
+            ),
+            shows_documents: client
+                .window
+                .as_ref()
+                .and_then(|window| window.show_document.as_ref())
+                .is_some_and(|show| show.support),
+            configures: workspace
+                .and_then(|workspace| workspace.configuration)
+                .unwrap_or_default(),
+            registers_settings: workspace
+                .and_then(|workspace| {
+                    workspace
+                        .did_change_configuration
+                        .as_ref()?
+                        .dynamic_registration
+                })
+                .unwrap_or_default(),
+        }
+    }
+
+    /// The capabilities to announce to this client.
+    pub fn server_capabilities(self) -> ServerCapabilities {
+        ServerCapabilities {
+            position_encoding: Some(self.encoding.kind()),
+            text_document_sync: Some(TextDocumentSyncCapability::Kind(
+                TextDocumentSyncKind::INCREMENTAL,
+            )),
+            diagnostic_provider: Some(DiagnosticServerCapabilities::Options(DiagnosticOptions {
+                identifier: Some("cpcap".to_owned()),
+                inter_file_dependencies: true,
+                workspace_diagnostics: true,
+                ..DiagnosticOptions::default()
+            })),
+            code_action_provider: Some(CodeActionProviderCapability::Options(CodeActionOptions {
+                code_action_kinds: Some(vec![
+                    CodeActionKind::QUICKFIX,
+                    CodeActionKind::REFACTOR_REWRITE,
+                    features::FIX_ALL,
+                ]),
+                ..CodeActionOptions::default()
+            })),
+            execute_command_provider: Some(ExecuteCommandOptions {
+                commands: vec![features::SHOW_PAGE.to_owned()],
+                ..ExecuteCommandOptions::default()
+            }),
+            hover_provider: Some(true.into()),
+            completion_provider: Some(CompletionOptions {
+                trigger_characters: Some(vec![" ".to_owned(), "[".to_owned(), ",".to_owned()]),
+                ..CompletionOptions::default()
+            }),
+            definition_provider: Some(OneOf::Left(true)),
+            references_provider: Some(OneOf::Left(true)),
+            rename_provider: Some(OneOf::Right(RenameOptions {
+                prepare_provider: Some(true),
+                work_done_progress_options: WorkDoneProgressOptions::default(),
+            })),
+            document_highlight_provider: Some(OneOf::Left(true)),
+            document_symbol_provider: Some(OneOf::Left(true)),
+            document_link_provider: Some(DocumentLinkOptions {
+                resolve_provider: Some(true),
+                work_done_progress_options: WorkDoneProgressOptions::default(),
+            }),
+            folding_range_provider: Some(true.into()),
+            selection_range_provider: Some(true.into()),
+            inlay_hint_provider: Some(OneOf::Left(true)),
+            code_lens_provider: Some(CodeLensOptions {
+                resolve_provider: None,
+            }),
+            workspace: Some(WorkspaceServerCapabilities {
+                workspace_folders: Some(WorkspaceFoldersServerCapabilities {
+                    supported: Some(true),
+                    change_notifications: Some(OneOf::Left(true)),
+                }),
+                file_operations: None,
+            }),
+            ..ServerCapabilities::default()
+        }
+    }
+}

@@ -1,0 +1,382 @@
+//! Tracks open documents and serves diagnostics and code actions for them.
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::{Path, PathBuf};
+
+use lsp_server::{Message, Notification};
+use lsp_types::notification::{self as notifications, Notification as _};
+use lsp_types::request as ask;
+use lsp_types::{
+    CodeActionOrCommand, CodeActionParams, CodeActionTriggerKind, DidChangeTextDocumentParams,
+    DocumentDiagnosticParams, DocumentDiagnosticReport, FullDocumentDiagnosticReport, MessageType,
+    PublishDiagnosticsParams, RelatedFullDocumentDiagnosticReport, ShowDocumentParams,
+    TextDocumentPositionParams, Uri,
+};
+use serde_json::Value as Json;
+
+use super::server::{
+    CachedFindings, ClientDocuments, INTERNAL_ERROR, LanguageServer, OpenDocument,
+};
+use crate::base::model::time::Time;
+use crate::base::source::FileId;
+use crate::check::lint::LintOutcome;
+use crate::cli::lsp::features::{
+    self, ActionRequest, DocumentAnalysis, DocumentUris, FileRewrites,
+};
+use crate::cli::lsp::{config, uris};
+
+impl LanguageServer<'_> {
+    pub(super) fn open(&mut self, uri: Uri, version: i32, text: &str) {
+        let path = uris::to_path(&uri);
+        let folder = self.folder_of(path.as_deref(), &uri);
+        // An untitled buffer uses its URI as a name and is analysed alone.
+        let name = path.clone().unwrap_or_else(|| uri.as_str().into());
+        let file = self.folders[folder].file(&name, self.environment);
+        let mut copies = Vec::new();
+        for (at, folder) in self.folders.iter().enumerate() {
+            let known = path.as_deref().and_then(|path| folder.find_file(path));
+            copies.extend(known.map(|file| (at, file)));
+        }
+        if !copies.contains(&(folder, file)) {
+            copies.push((folder, file));
+        }
+        let open = OpenDocument {
+            uri,
+            version,
+            folder,
+            file,
+            copies,
+        };
+        self.put(&open.copies, text);
+        self.open.insert(open.uri.as_str().to_owned(), open);
+    }
+
+    /// The innermost workspace folder that contains a file. Otherwise creates an ad hoc folder for
+    /// its directory, or for the buffer alone.
+    fn folder_of(&mut self, path: Option<&Path>, uri: &Uri) -> usize {
+        let all = || self.folders.iter().enumerate();
+        let holds = |path: &Path| {
+            let searched = all().filter(|(_, folder)| folder.searched && folder.contains(path));
+            searched.max_by_key(|(_, folder)| folder.depth())
+        };
+        let root = match path {
+            Some(path) => path.parent().map_or_else(PathBuf::new, Into::into),
+            None => self.environment.cwd.join(uri.as_str()),
+        };
+        let same = || all().find(|(_, folder)| !folder.searched && folder.root == root);
+        match path.and_then(holds).or_else(same) {
+            Some((at, _)) => at,
+            None => self.add_folder(&root, false),
+        }
+    }
+
+    /// Updates a document in every folder that loads it.
+    fn put(&mut self, copies: &[(usize, FileId)], text: &str) {
+        for (folder, file) in copies {
+            self.folders[*folder].set_contents(*file, text);
+            self.invalidate(*folder);
+        }
+    }
+
+    pub(super) fn change(&mut self, params: DidChangeTextDocumentParams) {
+        let Some(open) = self.open.get_mut(params.text_document.uri.as_str()) else {
+            return;
+        };
+        open.version = params.text_document.version;
+        let (folder, file, copies) = (open.folder, open.file, open.copies.clone());
+        let source = self.folders[folder].sources.get(file);
+        let text = features::apply_changes(source, params.content_changes, self.client.encoding);
+        self.put(&copies, text.text());
+    }
+
+    pub(super) fn close(&mut self, uri: &Uri) {
+        let Some(open) = self.open.remove(uri.as_str()) else {
+            return;
+        };
+        if !self.client.pulls {
+            self.publish(open.uri.clone(), None, Vec::new());
+        }
+        // Revert to the contents on disk.
+        let path = uris::to_path(&open.uri).unwrap_or_else(|| open.uri.as_str().into());
+        for (folder, file) in open.copies {
+            self.folders[folder].restore(file, &path, self.environment);
+            self.invalidate(folder);
+        }
+        // Open context files do not keep an ad hoc folder alive.
+        let is_home = |other: &OpenDocument| other.folder == open.folder;
+        if !self.folders[open.folder].searched && !self.open.values().any(is_home) {
+            self.remove_folder(open.folder);
+        }
+    }
+
+    /// Drops an ad hoc folder after its last document is closed.
+    fn remove_folder(&mut self, folder: usize) {
+        let left = self.folders.remove(folder);
+        self.warnings.remove(&left.root);
+        // Later folders shift down by one.
+        let moved = |at: usize| if at > folder { at - 1 } else { at };
+        let others = |at: &usize| *at != folder;
+        let dirty_folders = std::mem::take(&mut self.dirty_folders).into_iter();
+        self.dirty_folders = dirty_folders.filter(others).map(moved).collect();
+        let known = std::mem::take(&mut self.known).into_iter();
+        let known = known.filter(|(at, _)| others(at));
+        self.known = known.map(|(at, known)| (moved(at), known)).collect();
+        for open in self.open.values_mut() {
+            open.folder = moved(open.folder);
+            open.copies.retain(|(at, _)| others(at));
+            open.copies.iter_mut().for_each(|(at, _)| *at = moved(*at));
+        }
+    }
+
+    fn invalidate(&mut self, folder: usize) {
+        self.known.remove(&folder);
+        self.dirty_folders.insert(folder);
+    }
+
+    /// The findings in a folder's open documents. Cached.
+    pub(super) fn outcome(&mut self, folder: usize) -> &LintOutcome {
+        let in_folder = |open: &&OpenDocument| open.folder == folder;
+        let files: Vec<FileId> = self
+            .open
+            .values()
+            .filter(in_folder)
+            .map(|open| open.file)
+            .collect();
+        let (folders, clock) = (&self.folders, self.environment.clock);
+        let known = self.known.entry(folder).or_insert_with(|| {
+            let at = clock();
+            CachedFindings {
+                at,
+                outcome: folders[folder].lint_open_files(&files, at),
+                whole: None,
+            }
+        });
+        &known.outcome
+    }
+
+    /// The reference time for a folder, kept consistent with its cached findings.
+    pub(super) fn now(&self, folder: usize) -> Time {
+        let now = (self.environment.clock)();
+        match self.known.get(&folder) {
+            Some(known) if known.at.day() == now.day() => known.at,
+            _ => now,
+        }
+    }
+
+    /// Invalidates findings from an earlier day, since versions may have expired.
+    pub(super) fn invalidate_earlier_days(&mut self) {
+        if self.known.is_empty() {
+            return;
+        }
+        let today = (self.environment.clock)().day();
+        let all = self.known.iter();
+        let old = all.filter(|(_, known)| known.at.day() != today);
+        let old: Vec<usize> = old.map(|(folder, _)| *folder).collect();
+        self.needs_refresh |= !old.is_empty();
+        old.into_iter().for_each(|folder| self.invalidate(folder));
+    }
+
+    /// Publishes diagnostics, or asks a pull client to refresh.
+    pub(super) fn publish_diagnostics(&mut self) {
+        if catch_unwind(AssertUnwindSafe(|| self.reload_if_stale())).is_err() {
+            self.log(MessageType::ERROR, INTERNAL_ERROR);
+        }
+        let folders = std::mem::take(&mut self.dirty_folders);
+        // A client refreshes the edited document by itself, but not the others.
+        if std::mem::take(&mut self.needs_refresh) || self.open.len() > 1 {
+            self.refresh();
+        }
+        if self.client.pulls {
+            return;
+        }
+        let mut all = Vec::new();
+        for folder in folders {
+            let published = catch_unwind(AssertUnwindSafe(|| {
+                self.outcome(folder);
+                let in_folder = |open: &&OpenDocument| open.folder == folder;
+                let published = |open: &OpenDocument| {
+                    let found = self.diagnostics(open);
+                    (open.uri.clone(), Some(open.version), found)
+                };
+                self.open
+                    .values()
+                    .filter(in_folder)
+                    .map(published)
+                    .collect::<Vec<_>>()
+            }));
+            match published {
+                Ok(published) => all.extend(published),
+                Err(_) => self.log(MessageType::ERROR, INTERNAL_ERROR),
+            }
+        }
+        for (uri, version, found) in all {
+            self.publish(uri, version, found);
+        }
+    }
+
+    /// Asks the client to refresh everything that depends on other files.
+    fn refresh(&mut self) {
+        if self.client.pulls && self.client.refreshes {
+            self.request::<ask::WorkspaceDiagnosticRefresh>(&Json::Null);
+        }
+        self.refresh_hints();
+    }
+
+    fn publish(&mut self, uri: Uri, version: Option<i32>, diagnostics: Vec<lsp_types::Diagnostic>) {
+        let params = PublishDiagnosticsParams {
+            uri,
+            diagnostics,
+            version,
+        };
+        self.outgoing.push(Message::Notification(Notification::new(
+            notifications::PublishDiagnostics::METHOD.to_owned(),
+            params,
+        )));
+    }
+
+    /// The diagnostics of an open document, from its folder's cached findings.
+    pub(super) fn diagnostics(&self, open: &OpenDocument) -> Vec<lsp_types::Diagnostic> {
+        if let Some(path) = uris::to_path(&open.uri).filter(|path| config::is_config(path)) {
+            let source = self.folders[open.folder].sources.get(open.file);
+            return config::diagnostics(&path, source, self.client.encoding);
+        }
+        let Some(known) = self.known.get(&open.folder) else {
+            return Vec::new();
+        };
+        let sources = &self.folders[open.folder].sources;
+        let texts = self.texts(open.folder);
+        features::diagnostics(
+            &known.outcome.findings,
+            open.file,
+            sources,
+            &texts,
+            self.client.encoding,
+        )
+    }
+
+    pub(super) fn texts(&self, folder: usize) -> ClientDocuments<'_> {
+        let in_folder = |open: &&OpenDocument| open.folder == folder;
+        let open = self.open.values().filter(in_folder);
+        ClientDocuments {
+            open: open
+                .map(|open| (open.file, (&open.uri, open.version)))
+                .collect(),
+            versioned: self.client.versioned,
+            sources: &self.folders[folder].sources,
+        }
+    }
+
+    pub(super) fn document_report(
+        &mut self,
+        params: &DocumentDiagnosticParams,
+    ) -> DocumentDiagnosticReport {
+        let mut items = Vec::new();
+        if let Some(folder) = self
+            .open
+            .get(params.text_document.uri.as_str())
+            .map(|open| open.folder)
+        {
+            self.outcome(folder);
+            if let Some(open) = self.open.get(params.text_document.uri.as_str()) {
+                items = self.diagnostics(open);
+            }
+        }
+        DocumentDiagnosticReport::Full(RelatedFullDocumentDiagnosticReport {
+            related_documents: None,
+            full_document_diagnostic_report: FullDocumentDiagnosticReport {
+                result_id: None,
+                items,
+            },
+        })
+    }
+
+    pub(super) fn actions(&mut self, params: &CodeActionParams) -> Vec<CodeActionOrCommand> {
+        let uri = &params.text_document.uri;
+        let Some(folder) = self.open.get(uri.as_str()).map(|open| open.folder) else {
+            return Vec::new();
+        };
+        self.outcome(folder);
+        let (Some(open), Some(known)) = (self.open.get(uri.as_str()), self.known.get(&folder))
+        else {
+            return Vec::new();
+        };
+        let outcome = &known.outcome;
+        let here = &self.folders[folder];
+        let findings = outcome
+            .findings
+            .iter()
+            .filter(|finding| finding.place.file == open.file);
+        let findings: Vec<_> = findings.zip(self.diagnostics(open)).collect();
+        let texts = self.texts(folder);
+        let asked = ActionRequest {
+            range: params.range,
+            only: params.context.only.as_deref(),
+            shown: &params.context.diagnostics,
+            names: &texts,
+            by_person: params.context.trigger_kind != Some(CodeActionTriggerKind::AUTOMATIC),
+            shows_pages: self.client.shows_documents,
+        };
+        let now = self.now(folder);
+        let ask = FileRewrites {
+            fixed: &|| here.fixed(open.file, outcome.clone(), now),
+            migrated: &|| here.migrated(open.file, now),
+        };
+        self.view(uri, false, |view| {
+            features::actions(&asked, &findings, view, &ask)
+        })
+        .unwrap_or_default()
+        .into_iter()
+        .map(CodeActionOrCommand::CodeAction)
+        .collect()
+    }
+
+    /// Opens a rule's documentation in the client.
+    pub(super) fn show_page(&mut self, rule: &str) {
+        let Some(uri) = self.pages.uri(rule).filter(|_| self.client.shows_documents) else {
+            return;
+        };
+        let external = Some(!uri.as_str().starts_with("file:"));
+        self.request::<ask::ShowDocument>(&ShowDocumentParams {
+            uri,
+            external,
+            take_focus: Some(true),
+            selection: None,
+        });
+    }
+
+    pub(super) fn links(&self, uri: &Uri) -> Option<Vec<lsp_types::DocumentLink>> {
+        let texts = self.texts(self.open.get(uri.as_str())?.folder);
+        self.view(uri, true, |view| features::links(view, &texts))
+    }
+
+    /// Analyses an open document, together with the rest of its folder if `whole` is set.
+    pub(super) fn view<T>(
+        &self,
+        uri: &Uri,
+        whole: bool,
+        answer: impl FnOnce(&DocumentAnalysis<'_>) -> T,
+    ) -> Option<T> {
+        let open = self.open.get(uri.as_str())?;
+        let folder = &self.folders[open.folder];
+        folder.view(
+            open.file,
+            whole,
+            self.client.encoding,
+            self.now(open.folder),
+            answer,
+        )
+    }
+
+    /// Analyses an open document and its folder, and converts a position to an offset.
+    pub(super) fn at_position<T>(
+        &self,
+        at: &TextDocumentPositionParams,
+        answer: impl FnOnce(&DocumentAnalysis<'_>, u32, &dyn DocumentUris) -> T,
+    ) -> Option<T> {
+        let uri = &at.text_document.uri;
+        let texts = self.texts(self.open.get(uri.as_str())?.folder);
+        self.view(uri, true, |view| {
+            answer(view, view.positions.byte(at.position), &texts)
+        })
+    }
+}

@@ -1,0 +1,337 @@
+//! Determines the completion context. A half-typed line rarely parses correctly, so its indentation
+//! decides which map or list it belongs to.
+
+use std::collections::BTreeSet;
+
+use super::fields::{EnclosingNode, enclosing_nodes};
+use crate::analysis::landscape::{DecodedObject, ParsedFile};
+use crate::base::model::schema::{Shape, Type};
+use crate::base::source::Span;
+use crate::base::yaml::{NodeKind, NodeValue, Tree};
+
+/// The line under the cursor.
+#[derive(Clone, Copy)]
+pub(super) struct CursorLine<'t> {
+    /// The column of the first key, after any dashes.
+    pub column: usize,
+    /// The column of the first dash.
+    pub dash: usize,
+    /// Whether the line starts a list item.
+    pub is_element: bool,
+    /// The line's key, if the cursor is in its value.
+    pub key: Option<&'t str>,
+    /// The word being completed, split at the cursor.
+    pub word: [&'t str; 2],
+    /// Whether a colon already follows the word.
+    pub is_key: bool,
+    /// Whether the cursor is in a flow collection.
+    pub in_brackets: bool,
+    pub start: u32,
+}
+
+/// Parses the line at an offset. `None` inside a comment.
+pub(super) fn parse_line<'t>(file: &ParsedFile<'t>, byte: u32) -> Option<CursorLine<'t>> {
+    let span = file.source.line_span(file.source.line_index(byte));
+    let before = file.text.get(span.start as usize..byte as usize)?;
+    let mut column = before.len() - before.trim_start_matches(' ').len();
+    let dash = column;
+    let mut is_element = false;
+    while before[column..].starts_with("- ") {
+        is_element = true;
+        let rest = &before[column + 1..];
+        column = before.len() - rest.trim_start_matches(' ').len();
+    }
+    let rest = &before[column..];
+    if rest.starts_with('#') || rest.contains(" #") {
+        return None;
+    }
+    let (key, prefix) = match rest.split_once(": ") {
+        Some((key, value)) => {
+            let value = value.trim_start_matches(' ');
+            let last = value.rsplit(['{', '[', ',', ' ', '"', '\'']).next();
+            (Some(key), last.unwrap_or(value))
+        }
+        None => (None, rest),
+    };
+    let (behind, is_key) = word_suffix(file.text, byte, prefix, false)?;
+    Some(CursorLine {
+        column,
+        dash,
+        is_element,
+        key: key.map(|key| key.trim_matches(['"', '\''])),
+        word: [prefix, behind],
+        is_key,
+        in_brackets: false,
+        start: span.start,
+    })
+}
+
+/// The rest of the word that starts with `prefix`, and whether a colon follows it.
+fn word_suffix<'t>(
+    text: &'t str,
+    byte: u32,
+    prefix: &str,
+    in_brackets: bool,
+) -> Option<(&'t str, bool)> {
+    let (before, rest) = text.split_at_checked(byte as usize)?;
+    let rest = rest.split(['\n', '\r']).next()?;
+    let quote = before
+        .strip_suffix(prefix)
+        .and_then(|before| before.chars().next_back())
+        .filter(|last| matches!(last, '"' | '\''));
+    let is_end = |(at, c): &(usize, char)| {
+        let next = rest[at + c.len_utf8()..].chars().next();
+        match c {
+            '"' | '\'' => true,
+            _ if quote.is_some() => false,
+            ',' | '[' | ']' | '{' | '}' if in_brackets => true,
+            ':' => next.is_none_or(|next| next.is_whitespace() || in_brackets),
+            c => c.is_whitespace(),
+        }
+    };
+    let end = rest.char_indices().find(is_end);
+    let end = end.map_or(rest.len(), |(at, _)| at);
+    let mut after = &rest[end..];
+    if let Some(quote) = quote {
+        after = after.strip_prefix(quote).unwrap_or(after);
+    }
+    Some((&rest[..end], after.trim_start().starts_with(':')))
+}
+
+/// The map or list that a line belongs to.
+pub(super) struct CompletionContext<'t> {
+    /// The struct type of the enclosing map.
+    pub owner: Option<&'static Type>,
+    /// The schema type of the enclosing map.
+    pub shape: Option<Shape>,
+    /// The keys that the map already has.
+    pub keys: BTreeSet<&'t str>,
+    /// The enclosing nodes, outermost first.
+    pub around: Vec<EnclosingNode>,
+    /// The key of the enclosing list, if the line is an item in a list of strings.
+    pub list: Option<&'t str>,
+    /// The other elements of that list.
+    pub others: Vec<&'t str>,
+}
+
+/// The completion context inside a flow collection.
+pub(super) fn flow_context<'t>(
+    item: &'t DecodedObject<'_>,
+    file: &ParsedFile<'t>,
+    byte: u32,
+) -> Option<(CursorLine<'t>, CompletionContext<'t>)> {
+    let tree = &item.document.tree;
+    let levels = enclosing_nodes(item, byte);
+    let at = levels.iter().rposition(|level| {
+        let span = tree.span(level.node);
+        let text = file.text.get(span.range()).unwrap_or_default();
+        span.start < byte && byte < span.end && text.starts_with(['{', '['])
+    })?;
+    let level = levels[at];
+    // Brackets inside a scalar do not open a nested collection.
+    let is_innermost = levels[at + 1..]
+        .iter()
+        .all(|inner| matches!(tree.node(inner.node).kind, NodeKind::Scalar { .. }));
+    let open = tree.span(level.node).start as usize;
+    let (start, written) = last_flow_item(file.text.get(open + 1..byte as usize)?)?;
+    if !is_innermost {
+        return None;
+    }
+    let is_here = |span: Span| (start + open + 1) as u32 <= span.end && span.start <= byte;
+    let is_map = matches!(tree.node(level.node).kind, NodeKind::Mapping(_));
+    let (key, prefix) = match split_entry(written).filter(|_| is_map) {
+        Some((key, value)) => (Some(key), value),
+        None => (None, written),
+    };
+    let prefix = prefix.trim_start().trim_start_matches(['"', '\'']);
+    let (behind, is_key) = word_suffix(file.text, byte, prefix, true)?;
+    let line = CursorLine {
+        column: 0,
+        dash: 0,
+        is_element: false,
+        key: key.map(|key| key.trim().trim_matches(['"', '\''])),
+        word: [prefix, behind],
+        is_key,
+        in_brackets: true,
+        start: file.source.line_span(file.source.line_index(byte)).start,
+    };
+    if is_map {
+        let others = tree.entries(level.node);
+        let others = others.filter(|entry| !is_here(tree.span(entry.key)));
+        let keys = others.map(|entry| tree.key(entry.key)).collect();
+        return Some((
+            line,
+            CompletionContext::new(level.shape, keys, levels[..=at].to_vec()),
+        ));
+    }
+    let around = levels.get(..at)?.to_vec();
+    let is_texts = matches!(level.shape, Some(Shape::List(Shape::String)));
+    let shape = around.last().and_then(|around| around.shape);
+    let mut place = CompletionContext::new(shape.filter(|_| is_texts), BTreeSet::new(), around);
+    if is_texts {
+        place.list = level.key.map(|key| tree.key(key));
+        place.others = list_strings(tree, level, |span| !is_here(span));
+    }
+    Some((line, place))
+}
+
+/// The strings in a list whose location satisfies `wanted`.
+fn list_strings<'t>(
+    tree: &'t Tree<'_>,
+    list: EnclosingNode,
+    wanted: impl Fn(Span) -> bool,
+) -> Vec<&'t str> {
+    let all = tree.items(list.node).iter();
+    all.filter(|node| wanted(tree.span(**node)))
+        .filter_map(|node| match tree.value(*node) {
+            NodeValue::String(text) => Some(text),
+            _ => None,
+        })
+        .collect()
+}
+
+/// The offset and text of the item after the last top-level comma. `None` inside nested brackets.
+fn last_flow_item(text: &str) -> Option<(usize, &str)> {
+    let (mut start, mut depth, mut quote, mut last) = (0, 0_usize, None, ' ');
+    for (at, c) in text.char_indices() {
+        match (quote, c) {
+            (Some(open), c) if open == c => quote = None,
+            (Some(_), _) => {}
+            // A quote in the middle of a word is an ordinary character.
+            (None, '"' | '\'') if !last.is_alphanumeric() => quote = Some(c),
+            (None, '{' | '[') => depth += 1,
+            (None, '}' | ']') => depth = depth.checked_sub(1)?,
+            (None, ',') if depth == 0 => start = at + 1,
+            _ => {}
+        }
+        last = c;
+    }
+    (depth == 0).then(|| (start, &text[start..]))
+}
+
+/// Splits a flow entry into key and value.
+fn split_entry(text: &str) -> Option<(&str, &str)> {
+    let is_colon = |at: &usize| {
+        let (key, rest) = (text[..*at].trim_end(), &text[at + 1..]);
+        rest.starts_with([' ', '\n', '\r']) || key.ends_with(['"', '\''])
+    };
+    let at = text.match_indices(':').map(|(at, _)| at).find(is_colon)?;
+    Some((&text[..at], &text[at + 1..]))
+}
+
+/// Infers the completion context of a block-style line from the preceding lines.
+pub(super) fn block_context<'t>(
+    item: &'t DecodedObject<'_>,
+    file: &ParsedFile<'_>,
+    line: &CursorLine<'_>,
+) -> Option<CompletionContext<'t>> {
+    let before = file.text.get(..line.start as usize)?;
+    // Skip comments and blank lines.
+    let last = before
+        .lines()
+        .rev()
+        .map(|line| (line, line.trim()))
+        .find(|(_, text)| !text.is_empty() && !text.starts_with('#'))?
+        .0;
+    let end = last.as_ptr() as usize - before.as_ptr() as usize + last.trim_end().len();
+    let at = Span::at(end.checked_sub(1)?).start;
+    let tree = &item.document.tree;
+    // Each document has its own tree.
+    if file.document_at(at)?.index != item.document.index {
+        return None;
+    }
+    let levels = enclosing_nodes(item, at);
+    if let Some(place) = in_list(tree, &levels, file, line) {
+        return Some(place);
+    }
+    let column = |level: &EnclosingNode| first_column(tree, *level, file);
+    let found = levels
+        .iter()
+        .rposition(|level| column(level) == Some(line.column));
+    if let Some(index) = found {
+        let level = levels[index];
+        let keys = if line.is_element {
+            BTreeSet::new()
+        } else {
+            // Exclude the key on this line, since it is being edited.
+            let is_here =
+                |at: u32| file.source.line_span(file.source.line_index(at)).start == line.start;
+            tree.entries(level.node)
+                .filter(|entry| !is_here(tree.span(entry.key).start))
+                .map(|entry| tree.key(entry.key))
+                .collect()
+        };
+        return Some(CompletionContext::new(
+            level.shape,
+            keys,
+            levels[..=index].to_vec(),
+        ));
+    }
+    // The first line below a key that has no value yet.
+    let deepest = levels.last()?;
+    let is_below = levels
+        .iter()
+        .filter_map(column)
+        .next_back()
+        .is_none_or(|column| column < line.column || line.is_element);
+    let shape = match deepest.shape {
+        Some(Shape::List(inner)) => Some(*inner),
+        shape => shape,
+    };
+    is_below.then(|| CompletionContext::new(shape, BTreeSet::new(), levels.clone()))
+}
+
+/// The completion context of an item in a list of strings.
+fn in_list<'t>(
+    tree: &'t Tree<'_>,
+    levels: &[EnclosingNode],
+    file: &ParsedFile<'_>,
+    line: &CursorLine<'_>,
+) -> Option<CompletionContext<'t>> {
+    if !line.is_element || line.key.is_some() {
+        return None;
+    }
+    let at = levels.iter().rposition(|level| {
+        let is_texts =
+            matches!(level.shape, Some(Shape::List(element)) if matches!(element, Shape::String));
+        let key = level.key.map(|key| column_of(tree.span(key).start, file));
+        is_texts && key.is_some_and(|column| column <= line.dash)
+    })?;
+    let around = levels.get(..at)?.to_vec();
+    let mut place = CompletionContext::new(around.last()?.shape, BTreeSet::new(), around);
+    place.list = levels[at].key.map(|key| tree.key(key));
+    let here = file.source.line_index(line.start);
+    let is_elsewhere = |span: Span| file.source.line_index(span.start) != here;
+    place.others = list_strings(tree, levels[at], is_elsewhere);
+    Some(place)
+}
+
+fn column_of(byte: u32, file: &ParsedFile<'_>) -> usize {
+    let line = file.source.line_span(file.source.line_index(byte));
+    (byte - line.start) as usize
+}
+
+impl<'t> CompletionContext<'t> {
+    fn new(shape: Option<Shape>, keys: BTreeSet<&'t str>, around: Vec<EnclosingNode>) -> Self {
+        let owner = match shape {
+            Some(Shape::Object(owner)) => Some(owner),
+            _ => None,
+        };
+        Self {
+            owner,
+            shape,
+            keys,
+            around,
+            list: None,
+            others: Vec::new(),
+        }
+    }
+}
+
+/// The column of the first key of a block map.
+fn first_column(tree: &Tree<'_>, level: EnclosingNode, file: &ParsedFile<'_>) -> Option<usize> {
+    let NodeKind::Mapping(pairs) = tree.node(level.node).kind else {
+        return None;
+    };
+    Some(column_of(tree.span(pairs.first()?.0).start, file))
+}

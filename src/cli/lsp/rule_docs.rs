@@ -1,0 +1,35 @@
+//! Writes rule documentation to temporary files, because an editor can only open a URI. Not needed
+//! if the build has a documentation URL.
+
+use lsp_types::Uri;
+
+use crate::cli::disk;
+use crate::cli::lsp::features;
+use crate::cli::lsp::uris;
+
+/// A temporary directory that is created on first use and removed on exit.
+#[derive(Default)]
+pub(super) struct RuleDocFiles {
+    dir: Option<tempfile::TempDir>,
+}
+
+impl RuleDocFiles {
+    /// The URI of a rule's documentation. `None` if the rule is unknown or the file cannot be
+    /// written.
+    pub fn uri(&mut self, rule: &str) -> Option<Uri> {
+        if let Some(url) = crate::docs_url(rule) {
+            return url.parse().ok();
+        }
+        let page = features::page(rule)?;
+        if self.dir.is_none() {
+            self.dir = tempfile::TempDir::with_prefix("cpcap-").ok();
+        }
+        let path = self
+            .dir
+            .as_ref()?
+            .path()
+            .join(format!("{}.md", rule.replace('/', "-")));
+        disk::write_atomically(&path, page.as_bytes(), None).ok()?;
+        uris::from_path(&path)
+    }
+}

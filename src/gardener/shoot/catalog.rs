@@ -1,0 +1,290 @@
+//! Indexes the entries of a profile once, for all Shoots that use it.
+
+use std::collections::BTreeMap;
+
+use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion, Region, VolumeType};
+use crate::base::model::constraint::Constraint;
+use crate::base::model::object::ObjectKind;
+use crate::base::model::shoot::{Shoot, Worker};
+use crate::base::model::time::Time;
+use crate::base::model::version;
+use crate::base::ordering::Order as _;
+use crate::base::release::{Behavior, GardenerRelease};
+use crate::base::source::Span;
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
+
+/// Lookup tables for an effective profile at a given time. The first of duplicate names wins.
+#[derive(Debug)]
+pub struct ProfileCatalog<'a> {
+    pub matcher: &'a Matcher<'a, 'a>,
+    /// The kind and name of the profile.
+    pub identity: CatalogIdentity<'a>,
+    pub now: Time,
+    pub(super) release: GardenerRelease,
+    machines: BTreeMap<&'a str, usize>,
+    images: BTreeMap<&'a str, usize>,
+    versions: BTreeMap<(&'a str, &'a str), usize>,
+    volume_types: BTreeMap<&'a str, usize>,
+    regions: BTreeMap<&'a str, usize>,
+    kubernetes: BTreeMap<&'a str, usize>,
+    /// Kubelet constraints by image version index. `None` if the constraint does not parse.
+    constraints: BTreeMap<usize, Option<Constraint>>,
+    /// The Kubernetes versions that are active.
+    active: Vec<&'a ExpirableVersion<'a>>,
+}
+
+/// Identifies a profile.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CatalogIdentity<'a> {
+    pub kind: ObjectKind,
+    pub name: &'a str,
+    /// The name of the CloudProfile, or of the parent of a NamespacedCloudProfile.
+    pub family: &'a str,
+}
+
+impl<'a> ProfileCatalog<'a> {
+    #[must_use]
+    pub fn new(matcher: &'a Matcher<'a, 'a>, identity: CatalogIdentity<'a>, now: Time) -> Self {
+        Self::for_release(GardenerRelease::NEWEST, matcher, identity, now)
+    }
+
+    /// Like [`Self::new`], for admission by a given Gardener release.
+    pub(crate) fn for_release(
+        release: GardenerRelease,
+        matcher: &'a Matcher<'a, 'a>,
+        identity: CatalogIdentity<'a>,
+        now: Time,
+    ) -> Self {
+        // Dates have a resolution of one second, so this makes the expiration date inclusive.
+        let now = if release.has(Behavior::UsableAtExpirationDate) {
+            now
+        } else {
+            Time::from_unix(now.unix().saturating_add(1))
+        };
+        let profile = matcher.profile();
+        let versions = matcher.versions();
+        let key = |version: &IndexedImageVersion<'a, 'a>| {
+            (*version.image.name, *version.version.version())
+        };
+        let mut offer = Self {
+            matcher,
+            identity,
+            now,
+            release,
+            machines: index_by_key(
+                profile
+                    .machine_types
+                    .iter()
+                    .map(|machine_type| *machine_type.name),
+            ),
+            images: index_by_key(profile.machine_images.iter().map(|image| *image.name)),
+            versions: index_by_key(versions.iter().map(key)),
+            volume_types: index_by_key(
+                profile
+                    .volume_types
+                    .iter()
+                    .map(|volume_type| *volume_type.name),
+            ),
+            regions: index_by_key(profile.regions.iter().map(|region| *region.name)),
+            kubernetes: index_by_key(
+                profile
+                    .kubernetes_versions
+                    .iter()
+                    .map(|version| *version.version),
+            ),
+            constraints: BTreeMap::new(),
+            active: profile
+                .kubernetes_versions
+                .iter()
+                .filter(|version| version.classification_at(now).is_active())
+                .collect(),
+        };
+        for (index, version) in versions.iter().enumerate() {
+            if let Some(constraint) = version.version.kubelet_version_constraint.value {
+                offer
+                    .constraints
+                    .insert(index, Constraint::parse(constraint).ok());
+            }
+        }
+        offer
+    }
+
+    #[must_use]
+    pub fn profile(&self) -> &'a CloudProfile<'a> {
+        self.matcher.profile()
+    }
+
+    /// Returns the index of a machine type.
+    #[must_use]
+    pub fn machine(&self, name: &str) -> Option<usize> {
+        self.machines.get(name).copied()
+    }
+
+    #[must_use]
+    pub fn machine_at(&self, index: usize) -> &'a IndexedMachineType<'a, 'a> {
+        &self.matcher.machines()[index]
+    }
+
+    /// Returns the index of an image.
+    #[must_use]
+    pub fn image(&self, name: &str) -> Option<usize> {
+        self.images.get(name).copied()
+    }
+
+    /// Returns the matcher's index of an image version, by exact string match.
+    #[must_use]
+    pub fn version(&self, image: &str, version: &str) -> Option<usize> {
+        self.versions.get(&(image, version)).copied()
+    }
+
+    #[must_use]
+    pub fn version_at(&self, index: usize) -> &'a IndexedImageVersion<'a, 'a> {
+        &self.matcher.versions()[index]
+    }
+
+    /// Returns the matcher's indexes of all versions of an image.
+    pub fn versions_of(&self, image: &str) -> impl Iterator<Item = usize> {
+        let range = self
+            .image(image)
+            .map_or(0..0, |image| self.matcher.range_of(image));
+        range.into_iter()
+    }
+
+    /// Looks up a volume type.
+    #[must_use]
+    pub fn volume_type(&self, name: &str) -> Option<&'a VolumeType<'a>> {
+        self.volume_types
+            .get(name)
+            .map(|index| &self.profile().volume_types[*index])
+    }
+
+    /// Looks up a region.
+    #[must_use]
+    pub fn region(&self, name: &str) -> Option<&'a Region<'a>> {
+        self.regions
+            .get(name)
+            .map(|index| &self.profile().regions[*index])
+    }
+
+    /// Looks up a Kubernetes version by exact string match.
+    #[must_use]
+    pub fn kubernetes(&self, version: &str) -> Option<&'a ExpirableVersion<'a>> {
+        self.kubernetes
+            .get(version)
+            .map(|index| &self.profile().kubernetes_versions[*index])
+    }
+
+    /// The active Kubernetes versions, in the order of the profile.
+    #[must_use]
+    pub fn active_kubernetes(&self) -> &[&'a ExpirableVersion<'a>] {
+        &self.active
+    }
+
+    /// Whether any image version has a `kubeletVersionConstraint`.
+    pub(super) fn has_constraints(&self) -> bool {
+        !self.constraints.is_empty()
+    }
+
+    /// The kubelet constraint of an image version. `Some(None)` if it does not parse.
+    #[must_use]
+    pub fn constraint(&self, version: usize) -> Option<Option<&Constraint>> {
+        self.constraints.get(&version).map(Option::as_ref)
+    }
+
+    /// The versions of an image that a defaulted pool could use now, newest first.
+    #[must_use]
+    pub fn fitting(&self, shoot: &Shoot<'_>, worker: &Worker<'_>, image: usize) -> Vec<&'a str> {
+        let machine = self
+            .machine(*worker.machine_type)
+            .map(|index| self.machine_at(index));
+        let demand = WorkerRequirements::of(worker, *shoot.provider.provider_type);
+        let kubelet = worker
+            .kubernetes_version()
+            .unwrap_or(shoot.kubernetes_version);
+        let kubelet = version::Version::parse(kubelet.value);
+        let mut usable: Vec<(Option<version::Version<'a>>, &'a str)> = Vec::new();
+        for index in self.matcher.range_of(image) {
+            let candidate = self.version_at(index);
+            let architecture = worker
+                .architecture
+                .is_some_and(|name| candidate.architectures.contains(&name));
+            let is_compatible = machine.is_none_or(|machine| {
+                self.matcher.verdict_for(machine, candidate, demand) == PairVerdict::Fits
+            });
+            let updates = candidate.version.in_place_updates.as_ref();
+            let in_place = !worker.is_in_place()
+                || updates.is_some_and(|updates| *updates.supported == Some(true));
+            let constraint = self.constraint(index).flatten();
+            let kubelet = constraint.is_none_or(|constraint| {
+                kubelet
+                    .as_ref()
+                    .is_none_or(|kubelet| constraint.check(kubelet))
+            });
+            let is_active = self.matcher.current(index, self.now).is_active();
+            if architecture && is_compatible && in_place && kubelet && is_active {
+                let name = *candidate.version.version();
+                usable.push((version::Version::parse(name), name));
+            }
+        }
+        usable.order_by(|a, b| b.0.cmp(&a.0));
+        usable.into_iter().map(|(_, name)| name).collect()
+    }
+
+    /// Those of `zones` in which a machine type is unavailable, with their locations in the
+    /// profile.
+    pub fn zones_without_machine_type<'z>(
+        &self,
+        region: Option<&'a Region<'a>>,
+        zones: impl Iterator<Item = &'z str>,
+        machine_type: &str,
+    ) -> Vec<(&'a str, Span)> {
+        find_unavailable_zones(region, zones, |zone| {
+            zone.unavailable_machine_types
+                .iter()
+                .find(|name| name.value == machine_type)
+                .map(|name| name.span)
+        })
+    }
+
+    /// Those of `zones` in which a volume type is unavailable, with their locations in the profile.
+    pub fn zones_without_volume_type<'z>(
+        &self,
+        region: Option<&'a Region<'a>>,
+        zones: impl Iterator<Item = &'z str>,
+        volume_type: &str,
+    ) -> Vec<(&'a str, Span)> {
+        find_unavailable_zones(region, zones, |zone| {
+            zone.unavailable_volume_types
+                .iter()
+                .find(|name| name.value == volume_type)
+                .map(|name| name.span)
+        })
+    }
+}
+
+fn find_unavailable_zones<'a, 'z>(
+    region: Option<&'a Region<'a>>,
+    zones: impl Iterator<Item = &'z str>,
+    lacks: impl Fn(&'a crate::base::model::cloudprofile::Zone<'a>) -> Option<Span>,
+) -> Vec<(&'a str, Span)> {
+    let Some(region) = region else {
+        return Vec::new();
+    };
+    let find = |name: &str| {
+        region
+            .zones
+            .iter()
+            .filter(|zone| *zone.name == name)
+            .find_map(|zone| Some((*zone.name, lacks(zone)?)))
+    };
+    zones.filter_map(find).collect()
+}
+
+fn index_by_key<K: Ord>(keys: impl Iterator<Item = K>) -> BTreeMap<K, usize> {
+    let mut indexes = BTreeMap::new();
+    for (index, key) in keys.enumerate() {
+        indexes.entry(key).or_insert(index);
+    }
+    indexes
+}

@@ -1,0 +1,115 @@
+//! Validates a switch to a different profile (`docs/gardener/changes.md#switching-profiles`).
+
+use crate::base::model::object::ObjectKind;
+use crate::base::model::path::Path;
+use crate::base::model::shoot::{ProfileReference, Shoot};
+use crate::gardener::shoot::error::{ProfileSwitchError, ShootErrorReason, ShootErrors};
+use crate::gardener::shoot::request::ProfileAvailability;
+
+/// The CloudProfile that a reference resolves to, directly or as a parent.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RootProfile<'a> {
+    /// The reference is invalid.
+    None,
+    Of(&'a str),
+    /// The NamespacedCloudProfile is not in the input.
+    Unknown,
+}
+
+/// Reports the first error, at which admission stops. CloudProfiles are compared by name, so their
+/// manifests are often not needed.
+pub(super) fn validate_profile_switch<'a>(
+    (shoot, new): (&Shoot<'a>, ProfileAvailability<'_, 'a>),
+    (old, old_profile): (&Shoot<'a>, ProfileAvailability<'_, 'a>),
+    faults: &mut ShootErrors<'a>,
+) {
+    let (Some(reference), Some(old_reference)) = (shoot.profile(), old.profile()) else {
+        return;
+    };
+    if reference.object_kind() == old_reference.object_kind()
+        && *reference.name == *old_reference.name
+    {
+        return;
+    }
+    let spec = Path::new("spec");
+    let path = spec.field("cloudProfile");
+    let mut refuse =
+        |fault| faults.reject(&path, reference.name.span, ShootErrorReason::Move(fault));
+    match (
+        find_root_profile(&old_reference, old_profile),
+        find_root_profile(&reference, new),
+    ) {
+        // A missing profile is reported by other rules.
+        (_, RootProfile::Unknown) => return,
+        (RootProfile::Unknown, _) if !matches!(new, ProfileAvailability::Offer(_)) => return,
+        (RootProfile::Unknown, _) => {
+            return refuse(ProfileSwitchError::UnknownFamily {
+                old: *old_reference.name,
+            });
+        }
+        (RootProfile::Of(old), RootProfile::Of(new)) if old == new => {}
+        _ => {
+            let kind = if old_reference.kind.is_empty() {
+                "CloudProfile"
+            } else {
+                *old_reference.kind
+            };
+            return refuse(ProfileSwitchError::Family {
+                kind,
+                old: *old_reference.name,
+            });
+        }
+    }
+    let ProfileAvailability::Offer(offer) = new else {
+        return;
+    };
+    for worker in shoot.workers.iter() {
+        let pool = *worker.name;
+        if let (Some(image), ProfileAvailability::Offer(old)) = (worker.image, old_profile) {
+            let version = image.version.unwrap_or_default();
+            if old.version(*image.name, version).is_some()
+                && offer.version(*image.name, version).is_none()
+            {
+                return refuse(ProfileSwitchError::Image {
+                    pool,
+                    image: *image.name,
+                    version,
+                });
+            }
+        }
+        let machine_type = *worker.machine_type;
+        if offer.machine(machine_type).is_none() {
+            return refuse(ProfileSwitchError::MachineType { pool, machine_type });
+        }
+        if let Some(volume_type) = worker
+            .volume_type()
+            .map(|name| *name)
+            .filter(|name| offer.volume_type(name).is_none())
+        {
+            return refuse(ProfileSwitchError::VolumeType { pool, volume_type });
+        }
+    }
+}
+
+fn find_root_profile<'a>(
+    reference: &ProfileReference<'a>,
+    known: ProfileAvailability<'_, 'a>,
+) -> RootProfile<'a> {
+    match (reference.object_kind(), known) {
+        (_, ProfileAvailability::Offer(offer)) => RootProfile::Of(offer.identity.family),
+        (Some(ObjectKind::CloudProfile), _) if !reference.name.is_empty() => {
+            RootProfile::Of(*reference.name)
+        }
+        (
+            _,
+            ProfileAvailability::Absent {
+                family: Some(family),
+            },
+        ) => RootProfile::Of(family),
+        (
+            Some(ObjectKind::NamespacedCloudProfile),
+            ProfileAvailability::Absent { family: None },
+        ) => RootProfile::Unknown,
+        _ => RootProfile::None,
+    }
+}

@@ -1,0 +1,131 @@
+//! Finds unreadable values on which the verdict depends, in changed objects and in their possible
+//! users.
+
+use std::collections::BTreeSet;
+
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::resolution::effective_profile::first_unreadable_field;
+use crate::analysis::uses::required_fields::{self, RequiredFields};
+use crate::base::model::path::FieldPath;
+use crate::base::ordering::CollectOrdered as _;
+use crate::ops::diff::ChangeState;
+use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
+use crate::ops::diff::open_questions::{OpenQuestion, OpenReason};
+
+/// An object and the path of an unreadable value.
+type UnreadableValue<'a> = (&'a DecodedObject<'a>, FieldPath);
+
+/// Returns one open question for each changed object that depends on unreadable values.
+pub(super) fn find_unreadable_values<'a>(
+    all: &[ObjectPair<'a>],
+    landscapes: &ComparedRevisions<'a>,
+) -> Vec<OpenQuestion> {
+    let [before, after] = &landscapes.snapshots;
+    let mut objects = after.objects().iter().copied().chain(&before.input.items);
+    if objects.all(required_fields::is_fully_readable) {
+        return Vec::new();
+    }
+    // Objects that the change removes remain users until they are deleted.
+    let removed: BTreeSet<ObjectId<'a>> = all
+        .iter()
+        .filter(|pair| pair.state == ChangeState::Removed)
+        .filter_map(|pair| Some(pair.old?.standing()))
+        .collect_ordered();
+    let (items, index) = (after.objects(), after.index());
+    let profile_of = |item: &DecodedObject<'a>| items.get(index.referred_by(item)?).copied();
+    let mut found = Vec::new();
+    let changes = |pair: &&ObjectPair<'a>| pair.asked && pair.state != ChangeState::Same;
+    for pair in all.iter().filter(changes) {
+        let Some(item) = pair.new.or(pair.old) else {
+            continue;
+        };
+        let asked = match (pair.old, pair.new) {
+            (Some(old), Some(new)) => RequiredFields::of_change(old, new),
+            _ => RequiredFields::default(),
+        };
+        let mut values: Vec<UnreadableValue<'a>> = own_unreadable_values(pair, &asked);
+        if matches!(item.body, ObjectSpec::Shoot(_)) {
+            let is_judged = match (pair.old, pair.new) {
+                (Some(old), Some(new)) => required_fields::needs_revalidation(old, new),
+                (old, _) => old.is_none(),
+            };
+            let profile = profile_of(item).filter(|_| is_judged);
+            let both = [profile, profile.and_then(profile_of)]
+                .into_iter()
+                .flatten();
+            values.extend(
+                both.filter_map(|profile| Some((profile, first_unreadable_field(profile)?))),
+            );
+        } else {
+            let is_new = pair.old.is_none();
+            let parent = profile_of(item).filter(|_| pair.new.is_some());
+            values.extend(parent.and_then(|parent| {
+                let path = match is_new {
+                    true => first_unreadable_field(parent),
+                    false => asked.first_of(parent),
+                };
+                Some((parent, path?))
+            }));
+            if let Some(old) = pair.old {
+                values.extend(after.unreadable_users(item, &asked));
+                let former_users = before.unreadable_users(old, &asked).into_iter();
+                values.extend(former_users.filter(|(user, _)| removed.contains(&user.standing())));
+            }
+        }
+        let mut seen: BTreeSet<(ObjectId<'a>, FieldPath)> = BTreeSet::new();
+        values.retain(|(item, path)| seen.insert((item.standing(), path.clone())));
+        if !values.is_empty() {
+            let name = |(owner, path): &UnreadableValue<'a>| {
+                let value = required_fields::field_label(owner, path);
+                if owner.standing() == item.standing() {
+                    return value;
+                }
+                let (kind, name) = (owner.object.kind.as_str(), owner.object.qualified());
+                format!("{value} of {kind} {name}")
+            };
+            found.push(OpenQuestion {
+                why: OpenReason::Unreadable(values.iter().map(name).collect()),
+                subject: (**item.subject()).clone(),
+                places: vec![item.name_at()],
+                users: values
+                    .iter()
+                    .map(|(item, path)| required_fields::field_location(item, path))
+                    .collect(),
+            });
+        }
+    }
+    found
+}
+
+/// The relevant unreadable values in a changed object. `asked` lists the fields that its change
+/// depends on.
+fn own_unreadable_values<'a>(
+    pair: &ObjectPair<'a>,
+    asked: &RequiredFields,
+) -> Vec<UnreadableValue<'a>> {
+    let value = |item: Option<&'a DecodedObject<'a>>, other| {
+        let item = item?;
+        Some((
+            item,
+            required_fields::changed_unreadable_field(item, other)?,
+        ))
+    };
+    // The content of a removed object is irrelevant. Only references to it matter.
+    let before = pair.old.filter(|_| pair.new.is_some());
+    let mut values: Vec<UnreadableValue<'a>> = value(pair.new, pair.old).into_iter().collect();
+    values.extend(value(before, pair.new));
+    if let (Some(old), Some(new)) = (pair.old, pair.new)
+        && values.is_empty()
+    {
+        let path = if matches!(new.body, ObjectSpec::Shoot(_)) {
+            required_fields::needs_revalidation(old, new)
+                .then(|| required_fields::unreadable_update_field(new))
+                .flatten()
+        } else {
+            asked.first_of(new)
+        };
+        values.extend(path.map(|path| (new, path)));
+    }
+    values
+}

@@ -1,0 +1,149 @@
+//! Runs the maintenance simulation for all Shoots or profiles in the input.
+
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
+use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
+use crate::base::config::{Preview, ProviderRules};
+use crate::base::model::time::Time;
+use crate::base::source::Sources;
+use crate::gardener::maintenance::Maintenance;
+use crate::gardener::matching::Matcher;
+use crate::gardener::shoot::ShootError;
+use crate::ops::maintain::{ForecastOptions, MaintainReport, forecast_shoot, profile};
+
+/// The result of [`forecast_shoots`] and [`forecast_profiles`].
+#[derive(Debug)]
+pub struct MaintenanceForecast<'v> {
+    /// The report.
+    pub report: MaintainReport<'v>,
+    /// The profiles involved.
+    pub profiles: Vec<&'v EffectiveProfile<'v>>,
+    /// The simulated Shoots, each with its defaulting errors.
+    pub shoots: Vec<(&'v DecodedObject<'v>, Vec<ShootError<'v>>)>,
+    /// The objects that could not be simulated.
+    pub unanswered: Vec<UnresolvedShoot<'v>>,
+}
+
+/// Simulates the maintenance of all Shoots in `landscape`, resolving references in `around` too.
+/// The result borrows temporary data, so it is passed to `tell`.
+///
+/// ```
+/// use cpcap::config::ProviderRules;
+/// use cpcap::landscape::{Input, Landscape, read};
+/// use cpcap::maintain::{Asked, shoots};
+/// use cpcap::model::time::Time;
+/// use cpcap::source::{Source, Sources};
+///
+/// let text = "\
+/// apiVersion: core.gardener.cloud/v1beta1
+/// kind: CloudProfile
+/// metadata: {name: gcp}
+/// spec:
+///   type: gcp
+///   kubernetes: {versions: [{version: 1.34.2}, {version: 1.34.0}]}
+/// ---
+/// apiVersion: core.gardener.cloud/v1beta1
+/// kind: Shoot
+/// metadata: {name: small, namespace: garden-a}
+/// spec:
+///   cloudProfile: {name: gcp}
+///   kubernetes: {version: 1.34.0}
+///   maintenance: {autoUpdate: {kubernetesVersion: true}}
+///   provider: {type: gcp}
+/// ";
+/// let mut sources = Sources::default();
+/// let file = sources.add(Source::new("landscape.yaml", text));
+/// let files = read(&sources, &[Input { file, fault: None }]);
+/// let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
+/// let start = Time::parse("2027-01-31T00:00:00Z").unwrap();
+/// let asked = Asked { start, until: None, settle: false, explain: false };
+///
+/// shoots(&landscape, &nothing, &sources, &ProviderRules::default(), asked, |answer| {
+///     let window = &answer.report.shoots[0].windows[0];
+///     assert_eq!(window.versions[0].after.as_ref().unwrap().version, "1.34.2");
+/// });
+/// ```
+pub fn forecast_shoots<T>(
+    landscape: &Landscape<'_>,
+    around: &Landscape<'_>,
+    sources: &Sources,
+    rules: &ProviderRules,
+    asked: ForecastOptions,
+    tell: impl FnOnce(&MaintenanceForecast<'_>) -> T,
+) -> T {
+    let snapshot = Snapshot::new(landscape, around, sources, rules);
+    let (referred, ties) = (snapshot.referred(), snapshot.ties());
+    let matchers = referred.matchers(Preview::default());
+    // Each profile is prepared once, however many Shoots it has.
+    let prepared = PreparedProfile::all(&matchers, asked.start);
+    let (mut of_shoots, mut shoots, mut unanswered) = (Vec::new(), Vec::new(), Vec::new());
+    for (item, written) in landscape.shoots() {
+        match PreparedProfile::whole_of(item, (referred, ties), &prepared) {
+            Ok(profile) => {
+                let judged = profile.stored(&written);
+                of_shoots.push(forecast_shoot(item, &judged.shoot, profile, asked, sources));
+                shoots.push((item, judged.mutation));
+            }
+            Err(why) => unanswered.push(why),
+        }
+    }
+    tell(&MaintenanceForecast {
+        report: MaintainReport {
+            shoots: of_shoots,
+            ..MaintainReport::default()
+        },
+        profiles: referred.profiles().map(|(_, usable)| usable).collect(),
+        shoots,
+        unanswered,
+    })
+}
+
+/// Lists each profile's classification changes within the inclusive `range`, and the versions that
+/// lack an upgrade path from `now` onwards.
+pub fn forecast_profiles<T>(
+    landscape: &Landscape<'_>,
+    around: &Landscape<'_>,
+    sources: &Sources,
+    rules: &ProviderRules,
+    (now, range): (Time, (Time, Time)),
+    tell: impl FnOnce(&MaintenanceForecast<'_>) -> T,
+) -> T {
+    let snapshot = Snapshot::new(landscape, around, sources, rules);
+    let (parents, ties) = (snapshot.parents(), snapshot.ties());
+    let (mut usable, mut unanswered) = (Vec::new(), Vec::new());
+    for found in landscape
+        .items
+        .iter()
+        .filter_map(|item| EffectiveProfile::new(item, parents, sources))
+    {
+        match found {
+            Ok(profile) => {
+                if let Some((item, path)) = profile.unread(SHOOT_RELEVANT_FIELDS) {
+                    unanswered.push(UnresolvedShoot::Unread(item, path));
+                } else if let Some(tie) = ties.of_user(profile.item) {
+                    unanswered.push(UnresolvedShoot::Tied(tie));
+                } else {
+                    usable.push(profile);
+                }
+            }
+            Err(orphan) => unanswered.push(UnresolvedShoot::NoParent(orphan)),
+        }
+    }
+    let matchers: Vec<Matcher<'_, '_>> = usable
+        .iter()
+        .map(|usable| Matcher::new(&usable.profile))
+        .collect();
+    let answers = usable.iter().zip(&matchers).map(|(usable, matcher)| {
+        profile::forecast_profile(usable, &Maintenance::new(matcher), now, range, sources)
+    });
+    tell(&MaintenanceForecast {
+        report: MaintainReport {
+            profiles: answers.collect(),
+            ..MaintainReport::default()
+        },
+        profiles: usable.iter().collect(),
+        shoots: Vec::new(),
+        unanswered,
+    })
+}

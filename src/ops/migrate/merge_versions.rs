@@ -1,0 +1,243 @@
+//! Merges variant versions, such as `1.0.0-gen2`, into flavors of one version. Runs after flavors
+//! have been added.
+
+use serde_json::{Value as Json, json};
+
+use super::selection::SelectedCapabilities;
+use super::steps::describe_lost_comments;
+use super::suggest::{CapabilitySuggestion, VersionMerge, is_built_in};
+use super::verification::FileRevision;
+use super::{MigrationChanges, MigrationErrorMessage};
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
+use crate::base::model::path::FieldPath;
+use crate::base::source::Sources;
+use crate::base::yaml::NodeId;
+use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor};
+
+/// Applies the version merges of the selected suggestions. `own` is the original file, and
+/// `current` is used if the earlier steps changed nothing.
+pub(super) fn merge_variant_versions(
+    mut done: MigrationChanges,
+    chosen: &SelectedCapabilities,
+    own: FileRevision<'_>,
+    (position, current): (usize, &str),
+) -> Result<MigrationChanges, MigrationErrorMessage> {
+    for suggestion in chosen
+        .taken()
+        .filter(|suggestion| !suggestion.united.is_empty())
+    {
+        let mut sources = Sources::default();
+        let text = done.text.as_deref().unwrap_or(current);
+        let input = InputFile {
+            file: sources.add(own.like.with_text(text)),
+            fault: None,
+        };
+        let files = parse_files(&sources, &[input]);
+        let landscape = Landscape::new(&files);
+        let all = landscape.all();
+        let item = all.get(position).copied();
+        let Some((text, mut lost)) = item.and_then(|item| apply_suggestion(item, suggestion))
+        else {
+            return Err(format!(
+                "cannot merge the versions that differ by `{}`, probably because of a YAML \
+                 anchor; expand the anchor first",
+                suggestion.axis.name
+            ));
+        };
+        done.lost.append(&mut lost);
+        done.text = Some(text);
+    }
+    Ok(done)
+}
+
+/// Returns the file with one suggestion's versions merged, and the dropped comments.
+fn apply_suggestion(
+    item: &DecodedObject<'_>,
+    suggestion: &CapabilitySuggestion,
+) -> Option<(String, Vec<String>)> {
+    let tree = &item.document.tree;
+    let spec = tree.get(item.object.node, "spec")?.value;
+    let mut editor = ObjectEditor::new(item)?;
+    for united in &suggestion.united {
+        let axis = suggestion.axis.name.as_str();
+        // The flavors already declare the built-in capabilities.
+        let axis = (!is_built_in(axis)).then_some(axis);
+        let images = tree.get(spec, "machineImages")?.value;
+        merge_in_section(
+            &mut editor,
+            images,
+            &"spec.machineImages".into(),
+            united,
+            axis,
+            ImageSection::Core,
+        )?;
+        let config = tree.get(spec, "providerConfig")?.value;
+        let images = tree.get(config, "machineImages")?.value;
+        let at = "spec.providerConfig.machineImages".into();
+        merge_in_section(
+            &mut editor,
+            images,
+            &at,
+            united,
+            axis,
+            ImageSection::Provider,
+        )?;
+    }
+    for at in ["spec.machineImages", "spec.providerConfig.machineImages"] {
+        remove_merged_versions(editor.expected_at(&at.into())?, &suggestion.united);
+    }
+    let text = editor.finish()?;
+    let lost = describe_lost_comments(item.text, &text);
+    Some((text, lost))
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ImageSection {
+    Core,
+    Provider,
+}
+
+/// Merges versions in either `spec` or `providerConfig`.
+fn merge_in_section(
+    editor: &mut ObjectEditor<'_>,
+    images: NodeId,
+    at: &FieldPath,
+    united: &VersionMerge,
+    axis: Option<&str>,
+    part: ImageSection,
+) -> Option<()> {
+    let tree = editor.layout.tree;
+    let scalar = |map: NodeId, name: &str| match tree.to_json(tree.get(map, name)?.value) {
+        Json::String(text) => Some(text),
+        _ => None,
+    };
+    for (i, image) in tree.items(images).iter().enumerate() {
+        if scalar(*image, "name").as_deref() != Some(&united.image) {
+            continue;
+        }
+        let Some(versions) = tree.get(*image, "versions").map(|entry| entry.value) else {
+            continue;
+        };
+        let items = tree.items(versions);
+        let found: Vec<(usize, &String)> = items
+            .iter()
+            .enumerate()
+            .filter_map(|(j, item)| {
+                let version = scalar(*item, "version")?;
+                let mut members = united.members.iter();
+                let (_, value) = members.find(|(name, _)| *name == version)?;
+                Some((j, value))
+            })
+            .collect();
+        let is_base = |j: &usize| scalar(items[*j], "version").as_ref() == Some(&united.version);
+        let positions = || found.iter().map(|(j, _)| *j);
+        let Some(base) = positions().find(is_base).or_else(|| positions().next()) else {
+            continue;
+        };
+        let node = items[base];
+        let at = at.clone().index(i).field("versions").index(base);
+        let mut flavors = Vec::new();
+        let mut architectures: Vec<Json> = Vec::new();
+        let mut all_list_architectures = true;
+        for (j, value) in &found {
+            let list = tree.get(items[*j], "capabilityFlavors")?.value;
+            for flavor in tree.items(list) {
+                flavors.push(FragmentItem {
+                    lead: Some(*flavor),
+                    value: with_value(editor, *flavor, axis, value, part)?,
+                });
+            }
+            match tree.get(items[*j], "architectures") {
+                Some(entry) => {
+                    for value in tree.items(entry.value) {
+                        let value = tree.to_json(*value);
+                        if !architectures.contains(&value) {
+                            architectures.push(value);
+                        }
+                    }
+                }
+                None => all_list_architectures = false,
+            }
+        }
+        editor.set(
+            &at,
+            node,
+            "capabilityFlavors",
+            Fragment::List(flavors),
+            ("", false),
+        )?;
+        if part == ImageSection::Core && tree.get(node, "architectures").is_some() {
+            if all_list_architectures {
+                let value = Fragment::Flow(Json::Array(architectures));
+                editor.set(&at, node, "architectures", value, ("", false))?;
+            } else {
+                editor.remove(&at, node, "architectures")?;
+            }
+        }
+        if !is_base(&base) {
+            let value = Fragment::Flow(json!(united.version));
+            editor.set(&at, node, "version", value, ("", false))?;
+        }
+        for j in positions().filter(|j| *j != base) {
+            editor.remove_item(versions, items[j])?;
+        }
+    }
+    Some(())
+}
+
+/// Adds a capability value to a flavor.
+fn with_value(
+    editor: &ObjectEditor<'_>,
+    flavor: NodeId,
+    axis: Option<&str>,
+    value: &str,
+    part: ImageSection,
+) -> Option<Fragment> {
+    let (layout, tree) = (editor.layout, editor.layout.tree);
+    let Some(axis) = axis else {
+        return Some(Fragment::Node(flavor));
+    };
+    let extended = |map: NodeId| {
+        if tree.get(map, axis).is_some() {
+            return Fragment::Node(map);
+        }
+        let kept = tree
+            .entries(map)
+            .map(|entry| FragmentEntry::Kept(entry.key, entry.value));
+        let new = FragmentEntry::Named(axis.to_owned(), Fragment::Flow(json!([value])));
+        Fragment::Map(kept.chain([new]).collect()).flow_if(layout.is_flow(map))
+    };
+    if part == ImageSection::Core {
+        return Some(extended(flavor));
+    }
+    let capabilities = tree.get(flavor, "capabilities")?.value;
+    let pairs = tree.entries(flavor).map(|entry| {
+        if tree.key(entry.key) == "capabilities" {
+            FragmentEntry::New("capabilities", extended(capabilities))
+        } else {
+            FragmentEntry::Kept(entry.key, entry.value)
+        }
+    });
+    Some(Fragment::Map(pairs.collect()).flow_if(layout.is_flow(flavor)))
+}
+
+/// Removes the merged versions from the expected value.
+fn remove_merged_versions(images: &mut Json, all: &[VersionMerge]) {
+    for image in images.as_array_mut().into_iter().flatten() {
+        let name = image.get("name").cloned().unwrap_or_default();
+        let Some(versions) = image.get_mut("versions").and_then(Json::as_array_mut) else {
+            continue;
+        };
+        versions.retain(|version| {
+            let version = version.get("version").and_then(Json::as_str);
+            !all.iter().any(|united| {
+                name == united.image.as_str()
+                    && version != Some(&united.version)
+                    && united
+                        .members
+                        .iter()
+                        .any(|(member, _)| version == Some(member.as_str()))
+            })
+        });
+    }
+}

@@ -1,0 +1,249 @@
+//! Combines the requested capabilities with the selected suggestions for each CloudProfile.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::MigrationErrorMessage;
+use super::capability_options::{CapabilityAssignment, CapabilityOptions, CapabilitySpec};
+use super::documents::SplitDocuments;
+use super::family::{ChildRequirements, accelerates};
+use super::suggest::{
+    CapabilitySuggestion, SuggestionContext, SuggestionSelection, VersionMerge, is_built_in,
+    suggest_capabilities,
+};
+use super::types::MigrationRequest;
+use crate::analysis::landscape::{Landscape, ObjectSpec};
+use crate::analysis::messages;
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::uses::{self, EntryKind, UsageKind};
+use crate::base::config::Settings;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::source::Sources;
+use crate::gardener::provider::azure::NETWORKING;
+
+/// Identifies a CloudProfile by unit index and name.
+pub(super) type MigratedProfileKey = (usize, String);
+
+/// The optional capabilities to add to a profile.
+#[derive(Debug, Default)]
+pub(super) struct SelectedCapabilities {
+    axes: Vec<CapabilitySpec>,
+    given: Vec<CapabilityAssignment>,
+    pub suggestions: Vec<CapabilitySuggestion>,
+}
+
+impl SelectedCapabilities {
+    pub fn axes(&self) -> CapabilityOptions<'_> {
+        CapabilityOptions {
+            axes: &self.axes,
+            given: &self.given,
+        }
+    }
+
+    /// Only the capabilities from the command line.
+    pub fn from_request(request: MigrationRequest<'_>) -> Self {
+        Self {
+            axes: request.axes.to_vec(),
+            given: request.given.to_vec(),
+            suggestions: Vec::new(),
+        }
+    }
+
+    /// The suggestions to apply.
+    pub fn taken(&self) -> impl Iterator<Item = &CapabilitySuggestion> {
+        self.suggestions
+            .iter()
+            .filter(|suggestion| suggestion.is_taken)
+    }
+
+    /// The versions to merge.
+    pub fn united(&self) -> Vec<VersionMerge> {
+        self.taken()
+            .flat_map(|suggestion| suggestion.united.iter().cloned())
+            .collect()
+    }
+
+    fn add(&mut self, suggestions: Vec<CapabilitySuggestion>) {
+        for suggestion in suggestions
+            .iter()
+            .filter(|suggestion| suggestion.is_taken && !is_built_in(&suggestion.axis.name))
+        {
+            if !self
+                .given
+                .iter()
+                .any(|given| given.axis == suggestion.axis.name)
+            {
+                self.given.extend(suggestion.given());
+            }
+            if !self
+                .axes
+                .iter()
+                .any(|axis| axis.name == suggestion.axis.name)
+            {
+                self.axes.push(suggestion.axis.clone());
+            }
+        }
+        self.suggestions = suggestions;
+    }
+}
+
+/// Selects the capabilities of each CloudProfile. Adds selected networking suggestions to `needs`.
+pub(super) fn select_capabilities(
+    request: MigrationRequest<'_>,
+    [primary, context]: [&Landscape<'_>; 2],
+    units: &SplitDocuments,
+    needs: &mut BTreeMap<MigratedProfileKey, ChildRequirements>,
+    settings: &Settings,
+) -> Result<BTreeMap<MigratedProfileKey, SelectedCapabilities>, MigrationErrorMessage> {
+    let mut all = BTreeMap::new();
+    let (mut offered, mut defined) = (BTreeSet::new(), BTreeSet::new());
+    for item in primary.all() {
+        let ObjectSpec::CloudProfile(written) = &item.body else {
+            continue;
+        };
+        let Some(unit) = units.find(item.file, item.document.index) else {
+            continue;
+        };
+        let key = (unit, (*item.object.meta.name).to_owned());
+        let mut chosen = SelectedCapabilities::from_request(request);
+        let rules = &settings.provider_rules;
+        let provided = ProfileExtension::new(item, *written.provider_type, rules);
+        let by_flavor = provided
+            .as_ref()
+            .is_some_and(|provided| provided.provider.lookup.is_by_flavor());
+        if by_flavor && item.document.readable() && item.shape.is_empty() {
+            let needed = needs.get(&key).is_some_and(|needs| needs.accelerates);
+            let mut found = suggest_capabilities(&SuggestionContext {
+                item,
+                written,
+                provided: provided.as_ref(),
+                axes: request.axes,
+                given: request.given,
+                accelerates: accelerates(provided.as_ref()) || needed,
+            });
+            for suggestion in &mut found {
+                suggestion.is_taken = request.suggested.takes(&suggestion.axis.name);
+                offered.insert(suggestion.axis.name.clone());
+                if suggestion.is_taken && suggestion.axis.name == NETWORKING {
+                    needs.entry(key.clone()).or_default().accelerates = true;
+                }
+            }
+            chosen.add(found);
+        }
+        defined.extend(
+            written
+                .machine_capabilities
+                .iter()
+                .map(|definition| (*definition.name).to_owned()),
+        );
+        all.insert(key, chosen);
+    }
+    if let SuggestionSelection::Named(names) = request.suggested {
+        let unknown = names
+            .iter()
+            .find(|name| !offered.contains(*name) && !defined.contains(*name));
+        if let Some(name) = unknown {
+            return Err(match offered.len() {
+                0 => format!(
+                    "unknown suggestion {} (there are none)",
+                    messages::quoted(name)
+                ),
+                _ => format!(
+                    "unknown suggestion {} (available: {})",
+                    messages::quoted(name),
+                    messages::quoted_list(offered.iter().map(String::as_str))
+                ),
+            });
+        }
+    }
+    check(request, &all, [primary, context])?;
+    Ok(all)
+}
+
+/// Validates `--capability` and `--set` against the profiles.
+fn check(
+    request: MigrationRequest<'_>,
+    all: &BTreeMap<MigratedProfileKey, SelectedCapabilities>,
+    [primary, context]: [&Landscape<'_>; 2],
+) -> Result<(), MigrationErrorMessage> {
+    let mut axes = request.axes.to_vec();
+    for axis in all.values().flat_map(|chosen| &chosen.axes) {
+        if !axes.contains(axis) {
+            axes.push(axis.clone());
+        }
+    }
+    let vocabulary = |profile: &CloudProfile<'_>| -> Vec<CapabilitySpec> {
+        let definitions = profile.machine_capabilities.iter();
+        definitions.map(CapabilitySpec::from_definition).collect()
+    };
+    for item in primary.items.iter().chain(&context.items) {
+        if let ObjectSpec::CloudProfile(profile) = &item.body {
+            axes.extend(vocabulary(profile));
+        }
+    }
+    let mut machine_types = BTreeSet::new();
+    for item in primary.all() {
+        if let Some(profile) = item.body.profile() {
+            machine_types.extend(profile.machine_types.iter().map(|machine| *machine.name));
+        }
+    }
+    CapabilityOptions {
+        axes: request.axes,
+        given: request.given,
+    }
+    .check(&axes, &machine_types)
+}
+
+/// Records the objects that use versions that would be merged away.
+pub(super) fn record_users<'a>(
+    all: &mut BTreeMap<MigratedProfileKey, SelectedCapabilities>,
+    [primary, context]: [&'a Landscape<'a>; 2],
+    units: &SplitDocuments,
+    sources: &'a Sources,
+    settings: &Settings,
+) {
+    let unites = |chosen: &SelectedCapabilities| {
+        chosen
+            .suggestions
+            .iter()
+            .any(|suggestion| !suggestion.united.is_empty())
+    };
+    if !all.values().any(unites) {
+        return;
+    }
+    let uses = uses::collect_in_full(primary, context, sources, settings.now);
+    for profile in &uses.profiles {
+        let (file, document) = (profile.item.file, profile.item.document.index);
+        let Some(unit) = units.find(file, document) else {
+            continue;
+        };
+        let Some(chosen) = all.get_mut(&(unit, (*profile.item.object.meta.name).to_owned())) else {
+            continue;
+        };
+        for united in chosen
+            .suggestions
+            .iter_mut()
+            .flat_map(|suggestion| &mut suggestion.united)
+        {
+            let is_merged =
+                |image: &str, name: &str| name != united.version && united.has(image, name);
+            let entries = profile.entries.iter().filter(|entry| {
+                let key = entry.key;
+                key.what == EntryKind::ImageVersion && is_merged(key.image, key.name)
+            });
+            let mut users: Vec<String> = Vec::new();
+            for user in entries.flat_map(|entry| &entry.users) {
+                let object = messages::describe_object(user.item);
+                let name = match user.how {
+                    UsageKind::Shoot {
+                        pool: Some(pool), ..
+                    } => format!("worker pool {} of {object}", messages::quoted(pool)),
+                    UsageKind::Shoot { pool: None, .. } | UsageKind::Child(_) => object,
+                };
+                if !users.contains(&name) {
+                    users.push(name);
+                }
+            }
+            united.users = users;
+        }
+    }
+}

@@ -1,0 +1,594 @@
+//! Performs the migration steps on one profile.
+
+use std::collections::{BTreeMap, HashMap};
+
+use serde_json::json;
+
+use super::capability_options::{CapabilityOptions, CapabilitySpec};
+use super::family::{MigratedParent, MigrationRole, accelerates, used_architectures};
+use super::images::{
+    self, DeclaredCapabilities, FlavorRequirements, LegacyEntryAction, MigratedImage,
+};
+use super::{MigrationChanges, MigrationErrorMessage, MigrationStep, MigrationSteps};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages;
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::base::model::cloudprofile::{CapabilityDefinition, CloudProfile, MachineImageVersion};
+use crate::base::model::path::FieldPath;
+use crate::base::yaml::NodeId;
+use crate::edit::{
+    Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout, block_list, lost_comments,
+};
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
+use crate::gardener::effective;
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::Provider;
+use crate::gardener::provider::azure::{ACCELERATED, BASIC, NETWORKING};
+use crate::gardener::provider::config::ArchitectureAt;
+
+/// The state of one profile's migration.
+pub(super) struct ProfileMigrator<'a> {
+    item: &'a DecodedObject<'a>,
+    written: &'a CloudProfile<'a>,
+    /// The profile after defaulting.
+    filled: CloudProfile<'a>,
+    provider: &'static Provider,
+    provided: Option<&'a ProfileExtension<'a>>,
+    /// The parent, which defines the capabilities of a NamespacedCloudProfile.
+    parent: Option<MigratedParent<'a>>,
+    steps: &'a MigrationSteps,
+    given: CapabilityOptions<'a>,
+    /// The additional capabilities to define or assign.
+    axes: Vec<CapabilitySpec>,
+    /// The capabilities that are already defined.
+    defined: Vec<String>,
+    /// Whether no capabilities are defined yet.
+    is_legacy: bool,
+    /// The architectures, in order of preference.
+    architectures: Vec<String>,
+    networking: bool,
+    /// The indices of each image version, in both `written` and `filled`.
+    versions: VersionIndex<'a>,
+    parent_versions: VersionIndex<'a>,
+}
+
+type VersionIndex<'a> = HashMap<(&'a str, &'a str), (usize, usize)>;
+
+impl<'a> ProfileMigrator<'a> {
+    pub fn new(
+        item: &'a DecodedObject<'a>,
+        written: &'a CloudProfile<'a>,
+        definitions: &[CapabilityDefinition<'_>],
+        (provider, provided, family): (
+            &'static Provider,
+            Option<&'a ProfileExtension<'a>>,
+            MigrationRole<'a>,
+        ),
+        (steps, given): (&'a MigrationSteps, CapabilityOptions<'a>),
+    ) -> Result<Self, MigrationErrorMessage> {
+        // A NamespacedCloudProfile defines no capabilities, so it gets the legacy architecture
+        // defaults.
+        let filled = effective::stored(written);
+        let is_legacy = definitions.is_empty();
+        let defined = |name: &str| {
+            definitions
+                .iter()
+                .find(|definition| *definition.name == name)
+        };
+        let architectures = match defined(ARCHITECTURE) {
+            Some(definition) => definition
+                .values
+                .iter()
+                .map(|value| value.value.to_owned())
+                .collect(),
+            None => {
+                let mut used = used_architectures(&filled);
+                if let MigrationRole::Parent(needs) = family {
+                    used.extend(needs.architectures.iter().cloned());
+                }
+                ARCHITECTURES
+                    .iter()
+                    .filter(|name| used.iter().any(|used| used == *name))
+                    .map(|name| (*name).to_owned())
+                    .collect()
+            }
+        };
+        let (needs, parent) = match family {
+            MigrationRole::Parent(needs) => (Some(needs), None),
+            MigrationRole::Child(under) => (None, Some(under)),
+        };
+        let networking = if is_legacy {
+            accelerates(provided)
+                || provider.accelerates.is_some() && needs.is_some_and(|needs| needs.accelerates)
+        } else {
+            defined(NETWORKING).is_some() && provider.accelerates.is_some()
+        };
+        let axes = given.merge_with(definitions)?;
+        if let Some(under) = parent
+            && let Some(axis) = axes.iter().find(|axis| defined(&axis.name).is_none())
+        {
+            return Err(format!(
+                "its parent {} does not define the capability `{}`; migrate both together",
+                messages::describe_object(under.parent.item),
+                axis.name
+            ));
+        }
+        Ok(Self {
+            item,
+            written,
+            filled,
+            provider,
+            provided,
+            parent,
+            steps,
+            given,
+            axes,
+            defined: definitions
+                .iter()
+                .map(|definition| (*definition.name).to_owned())
+                .collect(),
+            is_legacy,
+            architectures,
+            networking,
+            versions: index_versions(written),
+            parent_versions: parent
+                .map(|under| index_versions(&under.parent.profile))
+                .unwrap_or_default(),
+        })
+    }
+
+    fn version_in<'p>(
+        &self,
+        profile: &'p CloudProfile<'a>,
+        image: &str,
+        version: &str,
+    ) -> Option<&'p MachineImageVersion<'a>> {
+        let (image, version) = *self.versions.get(&(image, version))?;
+        profile.machine_images.get(image)?.versions.get(version)
+    }
+
+    fn includes_step(&self, step: MigrationStep) -> bool {
+        self.steps.contains(&step)
+    }
+
+    /// Whether a version overrides one in the parent. Such an entry may only set the expiration
+    /// date.
+    fn overrides(&self, image: &str, version: &str) -> bool {
+        self.parent_versions.contains_key(&(image, version))
+    }
+
+    pub fn run(&self) -> Option<MigrationChanges> {
+        let tree = &self.item.document.tree;
+        let spec = tree.get(self.item.object.node, "spec")?.value;
+        let mut editor = ObjectEditor::new(self.item)?;
+        let mut migrated = MigrationChanges {
+            text: None,
+            vocabulary: Vec::new(),
+            machine_types: 0,
+            image_versions: 0,
+            provider_entries: 0,
+            lost: Vec::new(),
+            optional: Vec::new(),
+        };
+        self.add_definitions(&mut editor, spec, &mut migrated)?;
+        let declared = self.migrate_provider_config(&mut editor, spec, &mut migrated)?;
+        self.add_flavors(&mut editor, spec, &declared, &mut migrated)?;
+        self.migrate_machine_types(&mut editor, spec, &mut migrated)?;
+        if editor.edits.is_empty() {
+            return Some(migrated);
+        }
+        let text = editor.finish().or_else(|| {
+            // Fall back to reserializing if the entries cannot be moved verbatim.
+            let part = tree.get(spec, "providerConfig")?.value;
+            let at = "spec.providerConfig.machineImages".into();
+            let images = editor.expected_at(&at)?.clone();
+            editor.reserialize(part, "machineImages", &images)?;
+            migrated.lost.push(
+                "the formatting of `spec.providerConfig.machineImages`, because its anchors \
+                 and merge keys had to be expanded"
+                    .to_owned(),
+            );
+            editor.finish()
+        })?;
+        migrated
+            .lost
+            .extend(describe_lost_comments(self.item.text, &text));
+        migrated.text = Some(text);
+        migrated.optional = self.optional(&migrated);
+        Some(migrated)
+    }
+
+    /// Describes the fields that the API server or the provider's webhook would default.
+    fn optional(&self, migrated: &MigrationChanges) -> Vec<String> {
+        let mut optional = Vec::new();
+        if migrated.image_versions > 0 && self.provider.derive.is_some() {
+            optional.push(format!(
+                "`capabilityFlavors` in `spec.machineImages`, which the {} webhook derives \
+                 from `providerConfig`",
+                self.provider.title
+            ));
+        }
+        let has_legacy = || {
+            let types = self.written.machine_types.iter();
+            let versions = self.written.machine_images.iter();
+            let mut versions = versions.flat_map(|image| image.versions.iter());
+            types
+                .clone()
+                .any(|machine| machine.architecture.value.is_some())
+                || versions.any(|version| !version.architectures.is_empty())
+        };
+        let has_both = migrated.image_versions > 0 && migrated.machine_types > 0;
+        if has_both && !self.includes_step(MigrationStep::Finish) && has_legacy() {
+            optional.push(
+                "`architecture` and `architectures`, which the API server derives from the \
+                 capabilities; --drop-legacy removes them"
+                    .to_owned(),
+            );
+        }
+        optional
+    }
+
+    fn add_definitions(
+        &self,
+        editor: &mut ObjectEditor<'_>,
+        spec: NodeId,
+        migrated: &mut MigrationChanges,
+    ) -> Option<()> {
+        if self.parent.is_some() || !self.includes_step(MigrationStep::Vocabulary) {
+            return Some(());
+        }
+        if self.is_legacy {
+            migrated
+                .vocabulary
+                .push((ARCHITECTURE.to_owned(), self.architectures.clone()));
+            if self.networking {
+                migrated.vocabulary.push((
+                    NETWORKING.to_owned(),
+                    [ACCELERATED, BASIC].map(str::to_owned).to_vec(),
+                ));
+            }
+        }
+        let new = self
+            .axes
+            .iter()
+            .filter(|axis| !self.defined.contains(&axis.name))
+            .map(|axis| (axis.name.clone(), axis.values.clone()));
+        migrated.vocabulary.extend(new);
+        if migrated.vocabulary.is_empty() {
+            return Some(());
+        }
+        let tree = editor.layout.tree;
+        let known = tree.get(spec, "machineCapabilities");
+        let known = known.map_or(&[][..], |list| tree.items(list.value));
+        let kept = known.iter().map(|node| FragmentItem {
+            lead: Some(*node),
+            value: Fragment::Node(*node),
+        });
+        let definition = |(name, values): &(String, Vec<String>)| FragmentItem {
+            lead: None,
+            value: Fragment::Map(vec![
+                FragmentEntry::New("name", Fragment::Flow(json!(name))),
+                FragmentEntry::New("values", Fragment::Flow(json!(values))),
+            ]),
+        };
+        let value = Fragment::List(
+            kept.chain(migrated.vocabulary.iter().map(definition))
+                .collect(),
+        );
+        editor.set_before(
+            &"spec".into(),
+            spec,
+            "machineCapabilities",
+            value,
+            &["machineImages", "machineTypes"],
+        )
+    }
+
+    /// Migrates `providerConfig`, and returns the flavors of each image version.
+    fn migrate_provider_config(
+        &self,
+        editor: &mut ObjectEditor<'_>,
+        spec: NodeId,
+        migrated: &mut MigrationChanges,
+    ) -> Option<BTreeMap<(String, String), Vec<DeclaredCapabilities>>> {
+        let mut all = BTreeMap::new();
+        let (Some(part), Some(config)) = (
+            self.provided.and_then(|provided| provided.part.as_ref()),
+            editor.layout.tree.get(spec, "providerConfig"),
+        ) else {
+            return Some(all);
+        };
+        let tree = editor.layout.tree;
+        let Some(list) = tree
+            .get(config.value, "machineImages")
+            .map(|entry| entry.value)
+        else {
+            return Some(all);
+        };
+        for (at, (image, node)) in part.config.images.iter().zip(tree.items(list)).enumerate() {
+            let Some(versions) = tree.get(*node, "versions").map(|entry| entry.value) else {
+                continue;
+            };
+            let items = tree.items(versions);
+            let wanted = |version: &str| self.flavor_requirements(*image.name, version);
+            let MigratedImage {
+                entries,
+                declared,
+                left_out,
+            } = images::migrate_image(editor.layout, &image.versions, (versions, items), wanted);
+            all.extend(declared.into_iter().map(|(version, declared)| {
+                (((*image.name).to_owned(), version.to_owned()), declared)
+            }));
+            if !self.includes_step(MigrationStep::Provider) {
+                continue;
+            }
+            for (version, architecture) in left_out {
+                migrated.lost.push(format!(
+                    "the {architecture} image reference of `{}` {version} in \
+                     `providerConfig`, because `spec.machineImages` does not list that \
+                     architecture",
+                    *image.name
+                ));
+            }
+            let mut values = Vec::new();
+            for (entry, item) in entries.iter().zip(items) {
+                match entry {
+                    LegacyEntryAction::Keep => values.push(tree.to_json(*item)),
+                    LegacyEntryAction::Remove => editor.remove_item(versions, *item)?,
+                    LegacyEntryAction::Replace(fragment) => {
+                        migrated.provider_entries += 1;
+                        values.push(editor.layout.value(fragment));
+                        editor.replace_item(*item, fragment);
+                    }
+                }
+            }
+            let path = FieldPath::from("spec.providerConfig.machineImages")
+                .index(at)
+                .field("versions");
+            *editor.expected_at(&path)? = values.into();
+        }
+        Some(all)
+    }
+
+    /// Returns the architectures and networking modes that a version needs flavors for.
+    fn flavor_requirements(&self, image: &str, version: &str) -> FlavorRequirements<'_> {
+        let has_no_architecture_field =
+            self.provider.fields.architecture == ArchitectureAt::Nowhere;
+        let offered = |name: &&str| match self.version_in(&self.filled, image, version) {
+            Some(found) if self.is_legacy || self.is_bare(image, version) => {
+                found.architectures.iter().any(|value| value.value == *name)
+            }
+            // In the capability format, an entry without an architecture means amd64.
+            Some(_) if has_no_architecture_field => {
+                match self
+                    .version_in(self.written, image, version)
+                    .map(|found| &found.capability_flavors)
+                    .filter(|flavors| !flavors.is_empty())
+                {
+                    Some(flavors) if self.provider.derive.is_none() => {
+                        flavors.iter().any(|flavor| {
+                            declared_values(&flavor.capabilities, ARCHITECTURE)
+                                .iter()
+                                .any(|value| value.value == *name)
+                        })
+                    }
+                    _ => *name == DEFAULT_ARCHITECTURE,
+                }
+            }
+            _ => true,
+        };
+        FlavorRequirements {
+            provider: self.provider,
+            architectures: self
+                .architectures
+                .iter()
+                .map(String::as_str)
+                .filter(offered)
+                .collect(),
+            networking: self.networking,
+        }
+    }
+
+    /// Whether a version in a NamespacedCloudProfile has no flavors.
+    fn is_bare(&self, image: &str, version: &str) -> bool {
+        self.parent.is_some()
+            && self
+                .version_in(self.written, image, version)
+                .is_some_and(|version| version.capability_flavors.is_empty())
+    }
+
+    fn add_flavors(
+        &self,
+        editor: &mut ObjectEditor<'_>,
+        spec: NodeId,
+        declared: &BTreeMap<(String, String), Vec<DeclaredCapabilities>>,
+        migrated: &mut MigrationChanges,
+    ) -> Option<()> {
+        let tree = editor.layout.tree;
+        if !self.includes_step(MigrationStep::Images) {
+            return Some(());
+        }
+        let Some(images) = tree.get(spec, "machineImages").map(|entry| entry.value) else {
+            return Some(());
+        };
+        for (i, (image, node)) in self
+            .filled
+            .machine_images
+            .iter()
+            .zip(tree.items(images))
+            .enumerate()
+        {
+            let Some(versions) = tree.get(*node, "versions").map(|entry| entry.value) else {
+                continue;
+            };
+            let written = self.written.machine_images.get(i)?;
+            for (j, (version, node)) in image.versions.iter().zip(tree.items(versions)).enumerate()
+            {
+                if self.overrides(*image.name, *version.version()) {
+                    continue;
+                }
+                let at = FieldPath::from("spec.machineImages")
+                    .index(i)
+                    .field("versions")
+                    .index(j);
+                if written.versions.get(j)?.capability_flavors.is_empty() {
+                    let mut flavors: Vec<DeclaredCapabilities> = Vec::new();
+                    let found =
+                        declared.get(&((*image.name).to_owned(), (*version.version()).to_owned()));
+                    let legacy = version
+                        .architectures
+                        .iter()
+                        .map(|value| vec![(ARCHITECTURE.to_owned(), vec![value.value.to_owned()])]);
+                    for flavor in found.cloned().unwrap_or_else(|| legacy.collect()) {
+                        if !flavors.contains(&flavor) {
+                            flavors.push(flavor);
+                        }
+                    }
+                    let layout = editor.layout;
+                    let value = block_list(
+                        flavors
+                            .iter()
+                            .map(|declared| capabilities(layout, *node, declared)),
+                    );
+                    editor.set(
+                        &at,
+                        *node,
+                        "capabilityFlavors",
+                        value,
+                        ("architectures", self.includes_step(MigrationStep::Finish)),
+                    )?;
+                    migrated.image_versions += 1;
+                } else if self.includes_step(MigrationStep::Finish) {
+                    editor.remove(&at, *node, "architectures")?;
+                }
+            }
+        }
+        Some(())
+    }
+
+    fn migrate_machine_types(
+        &self,
+        editor: &mut ObjectEditor<'_>,
+        spec: NodeId,
+        migrated: &mut MigrationChanges,
+    ) -> Option<()> {
+        let tree = editor.layout.tree;
+        if !self.includes_step(MigrationStep::MachineTypes) {
+            return Some(());
+        }
+        let Some(types) = tree.get(spec, "machineTypes").map(|entry| entry.value) else {
+            return Some(());
+        };
+        let marked = |name: &str| {
+            let of_parent = self.parent.and_then(|under| under.parent.provided.as_ref());
+            let mut configured = [self.provided, of_parent]
+                .into_iter()
+                .flatten()
+                .filter_map(|provided| provided.part.as_ref())
+                .flat_map(|part| &part.config.machine_types);
+            configured.any(|machine| {
+                *machine.name == name && machine.accelerated_networking.value == Some(true)
+            })
+        };
+        let all = self.written.machine_types.iter();
+        let shared = all.clone().all(|machine| marked(*machine.name));
+        let is_narrow = |axis: &&CapabilitySpec| {
+            all.clone()
+                .any(|machine| self.given.values(axis, *machine.name).len() < axis.values.len())
+        };
+        let explicit: Vec<&CapabilitySpec> = self.axes.iter().filter(is_narrow).collect();
+        for (i, (machine, node)) in all.zip(tree.items(types)).enumerate() {
+            let at = FieldPath::from("spec.machineTypes").index(i);
+            let mut declared: DeclaredCapabilities = Vec::new();
+            if self.architectures.len() > 1 {
+                let legacy = machine.architecture.value;
+                declared.push((
+                    ARCHITECTURE.to_owned(),
+                    vec![legacy.unwrap_or(DEFAULT_ARCHITECTURE).to_owned()],
+                ));
+            }
+            // If the parent was migrated earlier, these machine types already support every
+            // networking mode.
+            let is_first = self
+                .parent
+                .map_or(self.is_legacy && !shared, |under| under.was_legacy);
+            if self.networking && is_first {
+                declared.push(images::networking(marked(*machine.name)));
+            }
+            for axis in &explicit {
+                if !machine
+                    .capabilities
+                    .iter()
+                    .any(|capability| *capability.name == axis.name)
+                {
+                    let values = self.given.values(axis, *machine.name);
+                    declared.push((axis.name.clone(), values));
+                }
+            }
+            let finishes = self.includes_step(MigrationStep::Finish);
+            if machine.capabilities.is_empty() && !declared.is_empty() {
+                let value = capabilities(editor.layout, *node, &declared);
+                let beside = (ARCHITECTURE, finishes);
+                editor.set(&at, *node, "capabilities", value, beside)?;
+                migrated.machine_types += 1;
+                continue;
+            }
+            declared.retain(|(name, _)| explicit.iter().any(|axis| axis.name == *name));
+            if !declared.is_empty() {
+                let old = tree.get(*node, "capabilities")?.value;
+                let kept = images::pairs(editor.layout, old).into_iter();
+                let mut all: Vec<FragmentEntry> = kept
+                    .map(|(key, value)| FragmentEntry::Kept(key, value))
+                    .collect();
+                let new = declared.into_iter();
+                all.extend(new.map(|(name, values)| {
+                    FragmentEntry::Named(name, Fragment::Flow(json!(values)))
+                }));
+                let value = Fragment::Map(all).flow_if(editor.layout.is_flow(old));
+                editor.set(&at, *node, "capabilities", value, (ARCHITECTURE, false))?;
+                migrated.machine_types += 1;
+            }
+            let declares_architecture = || {
+                machine
+                    .capabilities
+                    .iter()
+                    .any(|capability| *capability.name == ARCHITECTURE)
+            };
+            if finishes && (self.architectures.len() == 1 || declares_architecture()) {
+                editor.remove(&at, *node, ARCHITECTURE)?;
+            }
+        }
+        Some(())
+    }
+}
+
+/// Describes the comments that an edit dropped.
+pub(super) fn describe_lost_comments(old: &str, new: &str) -> Vec<String> {
+    let sentence = |comment| format!("the comment `{comment}`, because its entry was removed");
+    lost_comments(old, new).into_iter().map(sentence).collect()
+}
+
+/// Builds a capability map in the style of `node`.
+fn capabilities(
+    layout: SourceLayout<'_>,
+    node: NodeId,
+    declared: &DeclaredCapabilities,
+) -> Fragment {
+    if layout.is_flow(node) {
+        Fragment::Flow(images::capabilities_json(declared))
+    } else {
+        images::capabilities_fragment(declared)
+    }
+}
+
+fn index_versions<'a>(profile: &CloudProfile<'a>) -> VersionIndex<'a> {
+    let mut index = VersionIndex::new();
+    for (i, image) in profile.machine_images.iter().enumerate() {
+        for (j, version) in image.versions.iter().enumerate() {
+            index
+                .entry((*image.name, *version.version()))
+                .or_insert((i, j));
+        }
+    }
+    index
+}

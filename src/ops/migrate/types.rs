@@ -1,0 +1,109 @@
+//! The options and results of a migration.
+
+use std::fmt;
+
+use super::capability_options::{CapabilityAssignment, CapabilitySpec};
+use super::pools::PoolVerification;
+use super::stages::MigrationStage;
+use super::suggest::{CapabilitySuggestion, SuggestionSelection};
+use super::{MigrationChanges, MigrationErrorMessage, MigrationStep, MigrationVerification};
+
+/// The user's choices for a migration.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct MigrationRequest<'r> {
+    /// Additional capabilities to define.
+    pub axes: &'r [CapabilitySpec],
+    /// The capability values to assign to machine types.
+    pub given: &'r [CapabilityAssignment],
+    /// The suggestions to apply.
+    pub suggested: SuggestionSelection<'r>,
+    pub drop_legacy: bool,
+    /// The last step to perform.
+    pub stage: Option<MigrationStep>,
+    /// Whether to migrate profiles that already have errors.
+    pub force: bool,
+}
+
+/// The result for all input files.
+#[derive(Debug)]
+pub struct MigrationPlan {
+    /// The new contents of each input. A file is unchanged if any of its profiles cannot be
+    /// migrated.
+    pub texts: Vec<String>,
+    /// The profiles that were migrated, CloudProfiles first.
+    pub profiles: Vec<ProfileMigration>,
+    /// The worker pool comparison, if there are Shoots and something changed.
+    pub pools: Option<PoolVerification>,
+    /// The inputs with profiles that cannot be migrated, and why.
+    pub refused: Vec<(usize, MigrationFailure)>,
+}
+
+impl MigrationPlan {
+    /// Whether all profiles and worker pools pass verification.
+    #[must_use]
+    pub fn holds(&self) -> bool {
+        self.profiles.iter().all(ProfileMigration::holds)
+            && self.pools.as_ref().is_none_or(PoolVerification::holds)
+    }
+}
+
+/// Why a profile of a run cannot be migrated.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MigrationFailure {
+    /// The reason, as a sentence.
+    pub why: MigrationErrorMessage,
+    /// Details to print on separate lines.
+    pub details: Vec<String>,
+}
+
+/// Over several lines, if there are details.
+impl fmt::Display for MigrationFailure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.why)?;
+        self.details
+            .iter()
+            .try_for_each(|detail| write!(f, "\n  {detail}"))
+    }
+}
+
+impl From<MigrationErrorMessage> for MigrationFailure {
+    fn from(why: MigrationErrorMessage) -> Self {
+        Self {
+            why,
+            details: Vec::new(),
+        }
+    }
+}
+
+/// A profile that was migrated.
+#[derive(Debug)]
+pub struct ProfileMigration {
+    /// The position of its input.
+    pub input: usize,
+    /// The position of the input with the parent of a NamespacedCloudProfile.
+    pub parent_input: Option<usize>,
+    /// The position of its document.
+    pub document: usize,
+    /// Its kind and name, formatted for messages.
+    pub title: String,
+    /// Its namespace; empty for a CloudProfile.
+    pub namespace: String,
+    pub name: String,
+    pub migrated: MigrationChanges,
+    /// The capabilities that could replace naming conventions in the profile.
+    pub suggestions: Vec<CapabilitySuggestion>,
+    /// The verification, unless there was nothing to migrate.
+    pub proof: Option<MigrationVerification>,
+    /// The stage, if one was requested.
+    pub stage: Option<MigrationStage>,
+}
+
+impl ProfileMigration {
+    /// Whether it passes verification. A stage only has to be valid as an update.
+    #[must_use]
+    pub fn holds(&self) -> bool {
+        self.proof.as_ref().is_none_or(|proof| {
+            proof.holds_as_update() && (self.stage.is_some() || proof.create.is_empty())
+        })
+    }
+}

@@ -1,0 +1,469 @@
+//! Verifies that a migrated profile selects the same images, and that the API server accepts it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::suggest::VersionMerge;
+use crate::analysis::Manifests;
+use crate::analysis::landscape::{InputFile, parse_files};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::config::{Operation, Settings};
+use crate::base::deployment::ApplyMode;
+use crate::base::finding::{Finding, Origin};
+use crate::base::source::{Source, Sources};
+use crate::check::apply::lint_applied;
+use crate::check::lint::LintOutcome;
+use crate::gardener::matching::{IndexedMachineType, Matcher};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::lookup::Catalog;
+
+/// The result of verifying a migration.
+#[derive(Debug)]
+pub struct MigrationVerification {
+    /// The number of compared combinations of machine type, image version and region.
+    pub compared: usize,
+    /// How many of them had an image reference.
+    pub with_artifact: usize,
+    /// The combinations whose image changes.
+    pub differences: Vec<ArtifactDifference>,
+    /// The errors when the result updates the original.
+    pub update: Vec<String>,
+    /// The errors when the result is created as a new object.
+    pub create: Vec<String>,
+    /// Design advice about the capability definitions.
+    pub advice: Vec<String>,
+    /// The bytes of the stored object, before and after.
+    pub size: (u64, u64),
+}
+
+impl MigrationVerification {
+    /// Whether the update is accepted and changes no image unintentionally.
+    #[must_use]
+    pub fn holds_as_update(&self) -> bool {
+        self.update.is_empty()
+            && self
+                .differences
+                .iter()
+                .all(|difference| difference.cause.is_wanted())
+    }
+}
+
+/// A combination whose image changes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ArtifactDifference {
+    pub machine_type: String,
+    pub image: String,
+    pub version: String,
+    /// The region. Empty for global images.
+    pub region: String,
+    /// The previous image reference, if there was a compatible one.
+    pub before: Option<String>,
+    pub after: Option<String>,
+    pub cause: DifferenceCause,
+}
+
+/// Why a combination's image changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DifferenceCause {
+    /// Its compatibility has changed.
+    Fit,
+    /// `providerConfig` maps it to a different image.
+    Offer,
+    /// When merging a NamespacedCloudProfile, the extension keeps only one legacy entry per
+    /// version, but all flavors.
+    LostInMerge,
+    /// The version was merged, and a different flavor is selected.
+    United,
+}
+
+impl DifferenceCause {
+    #[must_use]
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::Fit => "the image version's compatibility has changed",
+            Self::Offer => "`providerConfig` maps it to a different image",
+            Self::LostInMerge => {
+                "the extension dropped the legacy entry when merging the \
+                 NamespacedCloudProfile into its parent, but keeps the flavor"
+            }
+            Self::United => {
+                "the version was merged with others, and the machine type selects a \
+                 different flavor"
+            }
+        }
+    }
+
+    /// Whether the change is an improvement or was requested, and so passes verification.
+    #[must_use]
+    pub fn is_wanted(self) -> bool {
+        matches!(self, Self::LostInMerge | Self::United)
+    }
+}
+
+/// A revision of a file.
+#[derive(Clone, Copy, Debug)]
+pub struct FileRevision<'a> {
+    /// The original, which provides the name and path.
+    pub like: &'a Source,
+    pub text: &'a str,
+}
+
+/// The revisions to verify.
+#[derive(Clone, Copy, Debug)]
+pub struct VerificationRequest<'a> {
+    /// The text of the profile before the migration.
+    pub before: FileRevision<'a>,
+    /// The text that the result updates.
+    pub stored: FileRevision<'a>,
+    pub after: FileRevision<'a>,
+    /// The parent before and after migration, if it is in a different document.
+    pub around: Option<[FileRevision<'a>; 2]>,
+    /// The position of the profile among the objects of its text.
+    pub position: usize,
+    /// The merged versions.
+    pub united: &'a [VersionMerge],
+    /// The documents that may use a merged version.
+    pub users: &'a [FileRevision<'a>],
+}
+
+impl<'a> VerificationRequest<'a> {
+    /// Replaces the stored and the migrated revision.
+    pub(super) fn with_revisions<'b>(
+        self,
+        stored: &'b str,
+        after: &'b str,
+    ) -> VerificationRequest<'b>
+    where
+        'a: 'b,
+    {
+        let like = self.before.like;
+        let text = |text| FileRevision { like, text };
+        VerificationRequest {
+            stored: text(stored),
+            after: text(after),
+            ..self
+        }
+    }
+}
+
+/// The revisions, registered as sources.
+struct VerificationSources {
+    sources: Sources,
+    before: InputFile,
+    stored: InputFile,
+    after: InputFile,
+    around: [Vec<InputFile>; 2],
+    users: Vec<InputFile>,
+}
+
+impl VerificationSources {
+    fn new(question: &VerificationRequest<'_>) -> Self {
+        let mut sources = Sources::default();
+        let mut add = |revision: FileRevision<'_>| InputFile {
+            file: sources.add(revision.like.with_text(revision.text)),
+            fault: None,
+        };
+        let [before, stored, after] =
+            [question.before, question.stored, question.after].map(&mut add);
+        let around = question
+            .around
+            .map_or_else(Default::default, |texts| texts.map(|text| vec![add(text)]));
+        let users = question.users.iter().map(|text| add(*text)).collect();
+        Self {
+            sources,
+            before,
+            stored,
+            after,
+            around,
+            users,
+        }
+    }
+
+    /// Validates the result as an update or as a new object.
+    fn validate(&self, operation: Operation, settings: &Settings) -> LintOutcome {
+        let settings = Settings {
+            operation,
+            silences: false,
+            ..settings.clone()
+        };
+        let slice = std::slice::from_ref;
+        let old = if operation == Operation::Update {
+            slice(&self.stored)
+        } else {
+            &[]
+        };
+        let [_, around] = &self.around;
+        let context = [&around[..], &self.users].concat();
+        lint_applied(
+            &self.sources,
+            slice(&self.after),
+            &context,
+            old,
+            &settings,
+            &mut |_, _| {},
+        )
+    }
+}
+
+/// Collects the design and selection findings about `machineCapabilities`.
+fn advice(outcome: &LintOutcome, document: usize) -> Vec<String> {
+    let own = outcome.findings.iter().filter(|finding| {
+        finding.subject.document == document
+            && matches!(finding.origin, Origin::Design | Origin::Selection)
+            && finding
+                .field
+                .below(&"spec.machineCapabilities".into())
+                .is_some()
+    });
+    own.map(|finding| match &finding.help {
+        Some(help) => format!("{}; {help}", finding.message),
+        None => finding.message.clone(),
+    })
+    .collect()
+}
+
+/// Compares a profile before and after migration. Returns `None` if either is unreadable.
+#[must_use]
+pub fn prove(
+    question: &VerificationRequest<'_>,
+    settings: &Settings,
+) -> Option<MigrationVerification> {
+    verify_migration(question, ApplyMode::default(), settings)
+}
+
+/// Like [`prove`], for a given apply mode.
+pub(super) fn verify_migration(
+    question: &VerificationRequest<'_>,
+    apply_mode: ApplyMode,
+    settings: &Settings,
+) -> Option<MigrationVerification> {
+    let mut ready = VerificationSources::new(question);
+    ready.sources.deployment_mut().apply_mode = apply_mode;
+    let sources = &ready.sources;
+    let files = [&ready.before, &ready.after]
+        .map(|input| parse_files(sources, std::slice::from_ref(input)));
+    let around = ready
+        .around
+        .each_ref()
+        .map(|inputs| parse_files(sources, inputs));
+    let manifests = [0, 1].map(|side| Manifests::new(&files[side], &around[side]));
+    let snapshots = manifests
+        .each_ref()
+        .map(|side| side.snapshot(sources, &settings.provider_rules));
+    let [old_side, new_side] = [0, 1].map(|side| {
+        let item = snapshots[side]
+            .input
+            .all()
+            .get(question.position)
+            .copied()?;
+        Some((item, snapshots[side].profile_for(item).ok()?))
+    });
+    let ((a, was), (b, is)) = (old_side?, new_side?);
+    let document = b.document.index;
+    let [update, create] =
+        [Operation::Update, Operation::Create].map(|operation| ready.validate(operation, settings));
+    let told = |outcome: &LintOutcome| {
+        let errors = outcome.errors_of(ready.after.file, document);
+        errors.iter().map(Finding::told).collect()
+    };
+    let mut proof = MigrationVerification {
+        compared: 0,
+        with_artifact: 0,
+        differences: Vec::new(),
+        update: told(&update),
+        create: told(&create),
+        advice: advice(&update, document),
+        size: (a.size(), b.size()),
+    };
+    compare_artifacts((was, is), question.united, &mut proof)?;
+    Some(proof)
+}
+
+/// The artifacts of a machine type, by region.
+type ArtifactsByRegion = BTreeMap<String, String>;
+
+fn resolve_artifacts<'t>(
+    usable: &EffectiveProfile<'t>,
+    catalog: &Catalog<'_, 't>,
+    machine: &IndexedMachineType<'_, 't>,
+    (image, version): (&str, &str),
+    regions: &[&str],
+) -> ArtifactsByRegion {
+    let mut found = ArtifactsByRegion::new();
+    for region in regions {
+        let Ok(artifact) = catalog.of_machine_type(
+            image,
+            version,
+            region,
+            machine.machine_type,
+            architecture(machine),
+        ) else {
+            continue;
+        };
+        let mut text = artifact
+            .names()
+            .map(|(field, value)| format!("{field} {value}"))
+            .collect::<Vec<_>>()
+            .join(", ");
+        if let Some(skip) = artifact.skip_marketplace_agreement {
+            text.push_str(&format!(", skipMarketplaceAgreement {skip}"));
+        }
+        if usable.artifacts.as_ref().is_some_and(|artifacts| {
+            artifacts.accelerates(&usable.profile, machine.machine_type, &artifact)
+        }) {
+            text.push_str(", accelerated networking");
+        }
+        found.insert((*region).to_owned(), text);
+    }
+    found
+}
+
+/// The architecture of a machine type, after defaulting.
+fn architecture<'t>(machine: &IndexedMachineType<'_, 't>) -> &'t str {
+    machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE)
+}
+
+/// Follows merges to a version's new index, and returns whether it was merged.
+fn follow_merges<'u>(
+    (image, version): (&'u str, &'u str),
+    united: &'u [VersionMerge],
+    places: &BTreeMap<(&str, &str), usize>,
+) -> Option<(usize, bool)> {
+    let mut name = version;
+    let mut is_united = false;
+    for _ in 0..=united.len() {
+        let mut merges = united.iter().filter(|group| group.has(image, name));
+        is_united |= merges.clone().next().is_some();
+        if let Some(at) = places.get(&(image, name)) {
+            return Some((*at, is_united));
+        }
+        name = &merges.find(|group| group.version != name)?.version;
+    }
+    None
+}
+
+fn region_names<'t>(usable: &EffectiveProfile<'t>) -> Vec<&'t str> {
+    let names: BTreeSet<&str> = usable
+        .profile
+        .regions
+        .iter()
+        .map(|region| *region.name)
+        .collect();
+    names.into_iter().collect()
+}
+
+fn accelerated_machine_types<'a>(usable: &'a EffectiveProfile<'_>) -> BTreeSet<&'a str> {
+    usable
+        .artifacts
+        .iter()
+        .flat_map(|artifacts| artifacts.config.machine_types.iter())
+        .filter(|machine| machine.accelerated_networking.value == Some(true))
+        .map(|machine| *machine.name)
+        .collect()
+}
+
+/// Compares all combinations. Returns `None` if a side lacks image references, a version or a
+/// machine type.
+fn compare_artifacts(
+    (before, after): (&EffectiveProfile<'_>, &EffectiveProfile<'_>),
+    united: &[VersionMerge],
+    proof: &mut MigrationVerification,
+) -> Option<()> {
+    let [old, new] = [before, after].map(|usable| Matcher::new(&usable.profile));
+    let catalogs = [before, after].map(|usable| {
+        usable
+            .artifacts
+            .as_ref()
+            .map(|artifacts| artifacts.catalog(&usable.profile))
+    });
+    let [Some(was), Some(is)] = &catalogs else {
+        return None;
+    };
+    let regions = if was.is_regional() {
+        region_names(before)
+    } else {
+        vec![""]
+    };
+    if old.machines().len() != new.machines().len() {
+        return None;
+    }
+    let places: BTreeMap<(&str, &str), usize> = new
+        .versions()
+        .iter()
+        .enumerate()
+        .map(|(at, entry)| ((*entry.image.name, *entry.version.version()), at))
+        .collect();
+    // The old versions that each new version contains.
+    let mut members: BTreeMap<usize, Vec<(&str, &str)>> = BTreeMap::new();
+    let mut successors = Vec::new();
+    for version in old.versions() {
+        let name = (*version.image.name, *version.version.version());
+        let (at, is_united) = follow_merges(name, united, &places)?;
+        members.entry(at).or_default().push(name);
+        successors.push((version, name, at, is_united));
+    }
+    let accelerated = accelerated_machine_types(before);
+    for (version, name, at, is_united) in successors {
+        let version_after = &new.versions()[at];
+        let name_after = (name.0, *version_after.version.version());
+        // Equivalent machine types share their result.
+        let mut answers: BTreeMap<_, ([ArtifactsByRegion; 2], bool)> = BTreeMap::new();
+        for (a, b) in old.machines().iter().zip(new.machines()) {
+            let architectures = [a, b].map(architecture);
+            let rows = (
+                was.machine_row(a.machine_type, architectures[0]),
+                is.machine_row(b.machine_type, architectures[1]),
+            );
+            let accelerated = accelerated.contains(*a.machine_type.name);
+            let key = (a.class, b.class, architectures, rows, accelerated);
+            let ([x, y], same_compatibility) = answers.entry(key).or_insert_with(|| {
+                let fits = (
+                    old.answer(a, version).compatible,
+                    new.answer(b, version_after).compatible,
+                );
+                let x = if fits.0 {
+                    resolve_artifacts(before, was, a, name, &regions)
+                } else {
+                    ArtifactsByRegion::new()
+                };
+                let y = if fits.1 {
+                    resolve_artifacts(after, is, b, name_after, &regions)
+                } else {
+                    ArtifactsByRegion::new()
+                };
+                ([x, y], fits.0 == fits.1)
+            });
+            proof.compared += regions.len();
+            proof.with_artifact += x.len();
+            for region in regions
+                .iter()
+                .filter(|region| x.get(**region) != y.get(**region))
+            {
+                // After a merge, the new image must come from one of the merged versions.
+                let is_of_member = || {
+                    members[&at].iter().any(|member| {
+                        resolve_artifacts(before, was, a, *member, &[region]).get(*region)
+                            == y.get(*region)
+                    })
+                };
+                proof.differences.push(ArtifactDifference {
+                    machine_type: (*a.machine_type.name).to_owned(),
+                    image: name.0.to_owned(),
+                    version: name.1.to_owned(),
+                    region: (*region).to_owned(),
+                    before: x.get(*region).cloned(),
+                    after: y.get(*region).cloned(),
+                    cause: match (*same_compatibility, x.get(*region)) {
+                        _ if is_united && y.contains_key(*region) && is_of_member() => {
+                            DifferenceCause::United
+                        }
+                        (false, _) => DifferenceCause::Fit,
+                        (true, None) if before.parent.is_some() => DifferenceCause::LostInMerge,
+                        (true, _) => DifferenceCause::Offer,
+                    },
+                });
+            }
+        }
+    }
+    // A version without a predecessor cannot be verified.
+    (members.len() == new.versions().len()).then_some(())
+}

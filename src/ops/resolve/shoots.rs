@@ -1,0 +1,276 @@
+//! Resolves each Shoot against its profile.
+
+use std::collections::BTreeMap;
+
+use crate::analysis::landscape::pairing::StoredObjects;
+use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::resolution::effective_profile::{
+    EffectiveProfile, IDENTITY_FIELDS, SHOOT_RELEVANT_FIELDS, first_unreadable_field,
+};
+use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
+use crate::analysis::{Manifests, Snapshot};
+use crate::base::config::{Operation, Settings};
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::model::object::listed;
+use crate::base::model::path::FieldPath;
+use crate::base::model::shoot::Shoot;
+use crate::base::source::{self, FileId, Sources};
+use crate::base::yaml;
+use crate::check::lint::{lint_parsed, lint_snapshot};
+use crate::gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
+use crate::ops::maintain::{DocumentLocation, pool_artifact_lookup};
+use crate::ops::resolve::{
+    AdmissionResult, AppliedDefaults, KUBERNETES, ResolvedPool, ResolvedShoot, ShootRejection,
+    UnknownAdmission,
+};
+
+/// The result of [`resolve`].
+#[derive(Debug)]
+pub struct ResolvedShoots<'v> {
+    /// The profiles of the Shoots.
+    pub profiles: Vec<&'v EffectiveProfile<'v>>,
+    /// The resolved Shoots, in input order.
+    pub shoots: Vec<ResolvedShoot<'v>>,
+    /// The reasons why other Shoots could not be resolved.
+    pub unanswered: Vec<UnresolvedShoot<'v>>,
+}
+
+/// Applies defaulting and admission to Shoots. `files` is `[input, context]`. The result borrows
+/// intermediate data, so it is passed to a callback instead of being returned.
+///
+/// ```
+/// use cpcap::config::Settings;
+/// use cpcap::landscape::{Input, read};
+/// use cpcap::model::time::Time;
+/// use cpcap::resolve::resolve;
+/// use cpcap::source::{Source, Sources};
+///
+/// let text = "\
+/// apiVersion: core.gardener.cloud/v1beta1
+/// kind: CloudProfile
+/// metadata: {name: gcp}
+/// spec:
+///   type: gcp
+///   kubernetes: {versions: [{version: 1.34.2}, {version: 1.34.0}]}
+/// ---
+/// apiVersion: core.gardener.cloud/v1beta1
+/// kind: Shoot
+/// metadata: {name: small, namespace: garden-a}
+/// spec: {cloudProfile: {name: gcp}, kubernetes: {version: \"1.34\"}, provider: {type: gcp}}
+/// ";
+/// let mut sources = Sources::default();
+/// let file = sources.add(Source::new("landscape.yaml", text));
+/// let files = read(&sources, &[Input { file, fault: None }]);
+/// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
+///
+/// resolve(&sources, [&files, &[]], &settings, |resolved| {
+///     assert_eq!(resolved.shoots[0].kubernetes.value, "1.34.2");
+///     assert!(resolved.shoots[0].written().unwrap().contains("1.34.2"));
+/// });
+/// ```
+pub fn resolve<T>(
+    sources: &Sources,
+    files: [&[ParsedFile<'_>]; 2],
+    settings: &Settings,
+    consume: impl FnOnce(&ResolvedShoots<'_>) -> T,
+) -> T {
+    let manifests = Manifests::with_preview(files[0], files[1], settings.preview);
+    resolve_snapshot(
+        &manifests.snapshot(sources, &settings.provider_rules),
+        settings,
+        consume,
+    )
+}
+
+/// Like [`resolve`], for objects that are already decoded.
+pub fn resolve_snapshot<T>(
+    snapshot: &Snapshot<'_>,
+    settings: &Settings,
+    consume: impl FnOnce(&ResolvedShoots<'_>) -> T,
+) -> T {
+    let (landscape, sources) = (snapshot.input, snapshot.sources);
+    let (referred, ties) = (snapshot.referred(), snapshot.ties());
+    // Each profile is prepared once, however many Shoots it has.
+    let matchers = referred.matchers(settings.preview);
+    let prepared = PreparedProfile::all(&matchers, settings.now);
+    let mut refusals = match landscape.shoots().next() {
+        None => BTreeMap::new(),
+        Some(_) => group_rejections(
+            &lint_snapshot(
+                snapshot,
+                Landscape::empty(),
+                &StoredObjects::default(),
+                settings,
+                &mut |_, _| {},
+            )
+            .findings,
+        ),
+    };
+    let unclear: Vec<source::Place> = [landscape, snapshot.context]
+        .into_iter()
+        .flat_map(Landscape::unclear)
+        .flat_map(|copies| copies.places)
+        .collect();
+    let (mut shoots, mut unanswered) = (Vec::new(), Vec::new());
+    for (item, shoot) in landscape.shoots() {
+        let found = PreparedProfile::of(item, (referred, ties), &prepared);
+        match found.and_then(|profile| profile.unread(IDENTITY_FIELDS).map_or(Ok(profile), Err)) {
+            Ok(profile) => {
+                let errors = refusals.remove(&owned_id(item)).unwrap_or_default();
+                let mut view = resolve_shoot(item, &shoot, profile, errors, sources, settings);
+                let profiles = std::iter::once(profile.usable.item).chain(profile.usable.parent);
+                let mut all = profiles.chain([item]);
+                if all.any(|item| unclear.contains(&item.name_at())) {
+                    mark_unknown(&mut view, UnknownAdmission::Copies);
+                }
+                let is_marker = |name: &str| yaml::template(name).is_some();
+                if item.hides_key() || is_marker(item.key().2) || is_marker(item.key().1) {
+                    mark_unknown(&mut view, UnknownAdmission::Unread);
+                }
+                shoots.push(view);
+            }
+            Err(why) => unanswered.push(why),
+        }
+    }
+    consume(&ResolvedShoots {
+        profiles: referred.profiles().map(|(_, usable)| usable).collect(),
+        shoots,
+        unanswered,
+    })
+}
+
+/// Resolves one Shoot. `files` is `[input, context]`; pass `None` to skip collecting admission
+/// errors.
+pub(crate) fn resolve_one<'v, T>(
+    item: &'v DecodedObject<'v>,
+    usable: &'v EffectiveProfile<'v>,
+    sources: &'v Sources,
+    files: Option<[&[&ParsedFile<'_>]; 2]>,
+    settings: &Settings,
+    consume: impl FnOnce(&ResolvedShoot<'_>) -> T,
+) -> Option<T> {
+    let shoot = item.shoot()?;
+    let matcher = usable.matcher(settings.preview);
+    let profile = PreparedProfile::new(usable, &matcher, settings.now);
+    if first_unreadable_field(item).is_some() || profile.unread(IDENTITY_FIELDS).is_some() {
+        return None;
+    }
+    let errors = files.and_then(|[input, context]| {
+        let outcome = lint_parsed(sources, [input, context, &[]], settings, &mut |_, _| {});
+        let mut all = group_rejections(&outcome.findings);
+        all.remove(&owned_id(item))
+    });
+    let errors = errors.unwrap_or_default();
+    Some(consume(&resolve_shoot(
+        item, &shoot, &profile, errors, sources, settings,
+    )))
+}
+
+fn resolve_shoot<'v>(
+    item: &'v DecodedObject<'v>,
+    shoot: &Shoot<'v>,
+    profile: &'v PreparedProfile<'v>,
+    refusals: Vec<ShootRejection>,
+    sources: &'v Sources,
+    settings: &Settings,
+) -> ResolvedShoot<'v> {
+    let judged = profile.judged(
+        shoot,
+        settings.operation == Operation::Create,
+        item.object.meta.is_deleted(),
+    );
+    let is_read = |parts: &[&'static str]| profile.usable.unread(parts).is_none();
+    let mut stored = profile.stored(shoot).shoot;
+    revert_unreliable_defaults(&mut stored, shoot, is_read);
+    let place = |item: &DecodedObject<'_>| DocumentLocation::of(item, sources);
+    let meta = &item.object.meta;
+    let filled = list_defaulted_fields(shoot, &stored, &profile.offer);
+    let rules = AppliedDefaults::new(&filled);
+    let mut pools = ResolvedPool::all(
+        &stored,
+        &profile.offer,
+        pool_artifact_lookup(profile, &stored)
+            .filter(|_| judged.knows_region())
+            .as_ref(),
+        (&judged, &refusals),
+        &rules,
+    );
+    let mut admitted = AdmissionResult::of_shoot(&pools, &judged, &refusals);
+    if !is_read(SHOOT_RELEVANT_FIELDS) {
+        let unread = AdmissionResult::Unknown(UnknownAdmission::Unread);
+        for pool in &mut pools {
+            if pool.admitted != AdmissionResult::No {
+                pool.admitted = unread;
+            }
+            if !is_read(IMAGE_SECTIONS) {
+                (pool.classification, pool.flavor, pool.artifact) = (None, None, None);
+            }
+        }
+        if refusals.is_empty() {
+            admitted = unread;
+        }
+    }
+    ResolvedShoot {
+        item,
+        unread: profile.unread(SHOOT_RELEVANT_FIELDS),
+        namespace: *meta.namespace,
+        name: *meta.name,
+        place: place(item),
+        profile: profile.usable.name(),
+        profile_place: place(profile.usable.item),
+        now: settings.now,
+        kubernetes: rules.of(None, KUBERNETES, *stored.kubernetes_version),
+        admitted,
+        fallbacks: super::FlavorFallback::for_pools(profile, &stored, &pools),
+        pools,
+        by_pool: by_pool(&refusals),
+        filled,
+        refusals,
+    }
+}
+
+/// Downgrades "admitted" to "unknown" for a Shoot and its pools.
+fn mark_unknown(view: &mut ResolvedShoot<'_>, why: UnknownAdmission) {
+    let unknown = AdmissionResult::Unknown(why);
+    let pools = view.pools.iter_mut().map(|pool| &mut pool.admitted);
+    pools
+        .chain([&mut view.admitted])
+        .filter(|admitted| **admitted == AdmissionResult::Yes)
+        .for_each(|admitted| *admitted = unknown);
+}
+
+/// Groups the indices of admission errors by worker pool.
+fn by_pool(refusals: &[ShootRejection]) -> BTreeMap<Option<usize>, Vec<usize>> {
+    let mut by_pool: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (at, refusal) in refusals.iter().enumerate() {
+        by_pool.entry(refusal.pool).or_default().push(at);
+    }
+    by_pool
+}
+
+/// Identifies an object by file, document index and path within a `List`.
+type OwnedObjectId<'v> = (FileId, usize, FieldPath);
+
+fn owned_id<'v>(item: &DecodedObject<'_>) -> OwnedObjectId<'v> {
+    (item.file, item.document.index, item.object.prefix.clone())
+}
+
+/// Groups the API server errors among lint findings by object.
+fn group_rejections(findings: &[Finding]) -> BTreeMap<OwnedObjectId<'static>, Vec<ShootRejection>> {
+    let is_rejection = |finding: &&Finding| {
+        finding.severity == Severity::Error
+            && matches!(
+                finding.origin,
+                Origin::Decode | Origin::Static | Origin::Admission | Origin::Provider
+            )
+    };
+    let mut all: BTreeMap<_, Vec<ShootRejection>> = BTreeMap::new();
+    for finding in findings.iter().filter(is_rejection) {
+        let prefix = listed(&finding.field);
+        let refusal = ShootRejection::new(finding, &prefix);
+        all.entry((finding.place.file, finding.subject.document, prefix))
+            .or_default()
+            .push(refusal);
+    }
+    all
+}

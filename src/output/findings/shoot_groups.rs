@@ -1,0 +1,119 @@
+//! Implements `--summary`: merges findings that differ only in their Shoot and worker pool names.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::messages;
+use crate::base::finding::{Finding, Severity};
+use crate::base::model::object::ObjectKind;
+
+/// A group of findings that differ only in their Shoot and worker pool names.
+#[derive(Debug)]
+pub(super) struct ShootFindingGroup<'a> {
+    pub first: &'a Finding,
+    /// The index of `first` among all findings.
+    pub at: usize,
+    /// The message, with Shoot and worker pool names replaced by `…`.
+    pub message: Cow<'a, str>,
+    pub count: usize,
+    /// The namespaces and names of the affected Shoots.
+    shoots: BTreeSet<(Option<&'a str>, Option<&'a str>)>,
+}
+
+impl ShootFindingGroup<'_> {
+    /// Returns the number of affected Shoots, which is zero for other kinds of object.
+    pub fn shoots(&self) -> usize {
+        self.shoots.len()
+    }
+
+    /// `12 findings in 7 Shoots`
+    pub fn counts(&self) -> String {
+        format!(
+            "{} in {}",
+            messages::pluralize(self.count, "finding"),
+            messages::pluralize(self.shoots(), "Shoot")
+        )
+    }
+}
+
+/// Groups findings at the position of their first occurrence.
+pub(super) fn group_across_shoots(findings: &[Finding]) -> Vec<ShootFindingGroup<'_>> {
+    let mut folded: Vec<ShootFindingGroup<'_>> = Vec::new();
+    let mut known: BTreeMap<(&str, Severity, Cow<'_, str>), usize> = BTreeMap::new();
+    for (position, finding) in findings.iter().enumerate() {
+        if finding.subject.kind.as_deref() != Some(ObjectKind::Shoot.as_str()) {
+            folded.push(ShootFindingGroup {
+                first: finding,
+                at: position,
+                message: finding.says(),
+                count: 1,
+                shoots: BTreeSet::new(),
+            });
+            continue;
+        }
+        let message = finding.marked(without_names(&finding.message));
+        let at = *known
+            .entry((finding.rule, finding.severity, message.clone()))
+            .or_insert(folded.len());
+        if at == folded.len() {
+            folded.push(ShootFindingGroup {
+                first: finding,
+                at: position,
+                message,
+                count: 0,
+                shoots: BTreeSet::new(),
+            });
+        }
+        if let Some(group) = folded.get_mut(at) {
+            group.count += 1;
+            group.shoots.insert((
+                finding.subject.namespace.as_deref(),
+                finding.subject.name.as_deref(),
+            ));
+        }
+    }
+    folded
+}
+
+/// Replaces Shoot and worker pool names with `…`.
+fn without_names(message: &str) -> Cow<'_, str> {
+    const BEFORE: [&str; 2] = ["pool `", "Shoot `"];
+    let mut out = String::new();
+    let mut rest = message;
+    while let Some((at, before)) = BEFORE
+        .iter()
+        .filter_map(|before| Some((rest.find(before)?, before)))
+        .min()
+    {
+        let name = at + before.len();
+        let Some(length) = rest[name..].find('`') else {
+            break;
+        };
+        out.push_str(&rest[..name]);
+        out.push('…');
+        rest = &rest[name + length..];
+    }
+    if out.is_empty() {
+        Cow::Borrowed(message)
+    } else {
+        Cow::Owned(out + rest)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_names_of_pools_and_shoots_go() {
+        assert_eq!(
+            without_names("pool `a` cannot use `b`, pool `c d` can"),
+            "pool `…` cannot use `b`, pool `…` can"
+        );
+        assert_eq!(
+            without_names("Shoot `garden-x/a` and `x`"),
+            "Shoot `…` and `x`"
+        );
+        assert_eq!(without_names("no names, pool `"), "no names, pool `");
+    }
+}

@@ -1,0 +1,112 @@
+//! Field descriptions and enumerated values for editors, keyed by type and field. The type `*` is
+//! the fallback.
+
+mod core;
+mod provider;
+
+type TypeDescriptions = (&'static str, &'static [(&'static str, &'static str)]);
+
+fn fields() -> impl Iterator<Item = &'static TypeDescriptions> {
+    core::FIELDS.iter().chain(provider::FIELDS)
+}
+
+pub fn kind(kind: &str) -> &'static str {
+    match kind {
+        "CloudProfile" => {
+            "The versions, machine images, machine types and regions that one infrastructure \
+             provider offers to Shoots. Cluster-scoped."
+        }
+        "NamespacedCloudProfile" => "Extends a parent CloudProfile for one project.",
+        "Shoot" => {
+            "A Kubernetes cluster managed by Gardener. Its worker pools use machine types and \
+         images from a profile."
+        }
+        _ => "",
+    }
+}
+
+pub fn field(type_name: &str, field: &str) -> Option<&'static str> {
+    let find = |name: &str| {
+        fields()
+            .find(|(type_name, _)| *type_name == name)?
+            .1
+            .iter()
+            .find(|(known, _)| *known == field)
+            .map(|(_, text)| *text)
+    };
+    find(type_name).or_else(|| find("*"))
+}
+
+/// Returns the allowed values of an enumerated field.
+pub fn values(type_name: &str, field: &str) -> Option<&'static [&'static str]> {
+    VALUES
+        .iter()
+        .find(|(known, name, _)| *known == type_name && *name == field)
+        .map(|(.., values)| *values)
+}
+
+/// Returns every type and field that has a description or values.
+#[cfg(test)]
+pub fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let fields = fields()
+        .flat_map(|(type_name, fields)| fields.iter().map(move |(field, _)| (*type_name, *field)));
+    fields.chain(
+        VALUES
+            .iter()
+            .map(|(type_name, field, _)| (*type_name, *field)),
+    )
+}
+
+const ARCHITECTURES: &[&str] = &["amd64", "arm64"];
+const CLASSIFICATIONS: &[&str] = &["preview", "supported", "deprecated", "expired"];
+
+static VALUES: &[(&str, &str, &[&str])] = &[
+    (
+        "v1.LabelSelectorRequirement",
+        "operator",
+        &["In", "NotIn", "Exists", "DoesNotExist"],
+    ),
+    (
+        "v1.Taint",
+        "effect",
+        &["NoSchedule", "PreferNoSchedule", "NoExecute"],
+    ),
+    ("v1beta1.CRI", "name", &["containerd"]),
+    (
+        "v1beta1.CloudProfileReference",
+        "kind",
+        &["CloudProfile", "NamespacedCloudProfile"],
+    ),
+    (
+        "v1beta1.ExpirableVersion",
+        "classification",
+        CLASSIFICATIONS,
+    ),
+    ("v1beta1.LifecycleStage", "classification", CLASSIFICATIONS),
+    ("v1beta1.Machine", "architecture", ARCHITECTURES),
+    (
+        "v1beta1.MachineImage",
+        "updateStrategy",
+        &["patch", "minor", "major"],
+    ),
+    (
+        "v1beta1.MachineImageVersion",
+        "architectures",
+        ARCHITECTURES,
+    ),
+    (
+        "v1beta1.MachineImageVersion",
+        "classification",
+        CLASSIFICATIONS,
+    ),
+    ("v1beta1.MachineType", "architecture", ARCHITECTURES),
+    (
+        "v1beta1.Worker",
+        "updateStrategy",
+        &[
+            "AutoRollingUpdate",
+            "AutoInPlaceUpdate",
+            "ManualInPlaceUpdate",
+        ],
+    ),
+];

@@ -1,0 +1,153 @@
+//! The bit table of `--explain`: one column per capability value, one row for the machine type and
+//! each flavor.
+
+use crate::gardener::capability::{Bit, CapabilityRow, FlavorSelection};
+use crate::output::Document;
+use crate::output::views::match_::MatchView;
+use crate::output::views::match_::printer::{MatchPrinter, MatchStatus, write_line};
+use crate::output::wrap::{padded, width};
+
+const INDENT: usize = 4;
+
+struct BitColumn<'t> {
+    at: usize,
+    bit: Bit<'t>,
+    width: usize,
+}
+
+/// Writes the table for a machine type index and a version index.
+pub(super) fn write(
+    profile: &MatchView<'_, '_, '_>,
+    (machine, version): (usize, usize),
+    selection: &FlavorSelection<'_>,
+    printer: MatchPrinter,
+    out: &mut Document,
+) {
+    let matcher = profile.matcher;
+    let flavors = &matcher.versions()[version].flavors;
+    if matcher.vocabulary().is_empty() || flavors.is_empty() {
+        return;
+    }
+    let mut rows: Vec<(String, &CapabilityRow<'_>)> =
+        vec![("machine type".to_owned(), &matcher.machines()[machine].row)];
+    rows.extend(flavors.iter().enumerate().map(|(index, row)| {
+        let mark = if selection.compatible.contains(&index) {
+            MatchStatus::Yes
+        } else {
+            MatchStatus::No
+        };
+        (format!("flavor {index} {}", mark.symbol()), row)
+    }));
+    let labels = rows
+        .iter()
+        .map(|(label, _)| width(label))
+        .max()
+        .unwrap_or(0);
+    let text = "As bits: ✓ marks flavors that share a 1 with the machine type in every \
+        capability; the largest number wins.";
+    out.paragraph(2, text);
+    let available = printer
+        .look
+        .width
+        .saturating_sub(INDENT + labels + 2)
+        .max(20);
+    for block in blocks(&matcher.layout().bits().collect::<Vec<_>>(), available) {
+        let line = |label: &str, cell: &dyn Fn(&BitColumn<'_>) -> String| {
+            let cells = block
+                .iter()
+                .map(|column| padded(&cell(column), column.width))
+                .collect::<Vec<_>>();
+            format!("{}  {}", padded(label, labels), cells.join(" "))
+        };
+        write_line(out, INDENT, &format!("{:labels$}  {}", "", names(&block)));
+        write_line(
+            out,
+            INDENT,
+            &line("", &|column| column.bit.value.to_owned()),
+        );
+        for (label, row) in &rows {
+            write_line(
+                out,
+                INDENT,
+                &line(label, &|column| u8::from(row.has(column.at)).to_string()),
+            );
+        }
+        let step = |column: &BitColumn<'_>| {
+            selection
+                .steps
+                .iter()
+                .position(|step| step.bit == column.bit)
+        };
+        if block.iter().any(|column| step(column).is_some()) {
+            write_line(
+                out,
+                INDENT,
+                &line("step", &|column| {
+                    step(column).map_or_else(String::new, |step| (step + 1).to_string())
+                }),
+            );
+        }
+    }
+}
+
+/// Splits the columns into blocks that fit the available width.
+fn blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec<BitColumn<'t>>> {
+    let mut blocks: Vec<Vec<BitColumn<'_>>> = vec![Vec::new()];
+    let mut used = 0;
+    let mut at = 0;
+    while at < bits.len() {
+        let capability = bits[at].1.capability;
+        let values = bits[at..]
+            .iter()
+            .take_while(|(_, bit)| bit.capability == capability)
+            .count();
+        let mut columns: Vec<BitColumn<'_>> = bits[at..at + values]
+            .iter()
+            .map(|(at, bit)| BitColumn {
+                at: *at,
+                bit: *bit,
+                width: width(bit.value) + 1,
+            })
+            .collect();
+        widen(&mut columns);
+        let wide: usize = columns.iter().map(|column| column.width + 1).sum();
+        if used > 0 && used + wide > available {
+            blocks.push(Vec::new());
+            used = 0;
+        }
+        for mut column in columns {
+            if used > 0 && used + column.width + 1 > available {
+                blocks.push(Vec::new());
+                used = 0;
+                column.width = column.width.max(width(capability));
+            }
+            used += column.width + 1;
+            if let Some(block) = blocks.last_mut() {
+                block.push(column);
+            }
+        }
+        at += values;
+    }
+    blocks
+}
+
+/// Returns the header line, with each capability name above its columns.
+fn names(block: &[BitColumn<'_>]) -> String {
+    let groups = block.chunk_by(|a, b| a.bit.capability == b.bit.capability);
+    let name = |group: &[BitColumn<'_>]| {
+        let wide: usize = group.iter().map(|column| column.width + 1).sum();
+        padded(group[0].bit.capability, wide - 1)
+    };
+    groups.map(name).collect::<Vec<_>>().join(" ")
+}
+
+/// Widens the last column of a capability until the capability's name fits above them.
+fn widen(columns: &mut [BitColumn<'_>]) {
+    let Some(name) = columns.first().map(|column| width(column.bit.capability)) else {
+        return;
+    };
+    let all: usize = columns.iter().map(|column| column.width + 1).sum();
+    if let Some(last) = columns.last_mut() {
+        last.width += (name + 2).saturating_sub(all);
+    }
+}

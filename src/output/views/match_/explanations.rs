@@ -1,0 +1,82 @@
+//! Explains individual combinations, for the detail panel of HTML tables.
+
+use crate::gardener::matching::{ImageAnswer, MachineGroup, VersionGroup};
+use crate::output::views::match_::printer::{MatchPrinter, MatchStatus};
+use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts, pairs};
+use crate::output::{Document, StyledText};
+
+/// Disables wrapping and abbreviation.
+const PRINTER: MatchPrinter = MatchPrinter {
+    look: MatchDisplayOptions {
+        color: false,
+        width: usize::MAX / 2,
+        expand: true,
+        explain: false,
+    },
+};
+
+/// A group of equivalent machine types with a group of equivalent versions.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct GroupPair<'p, 'm, 'a, 't> {
+    group: &'p MachineGroup<'m, 'a, 't>,
+    image: &'p ImageAnswer<'m, 'a, 't>,
+    versions: &'p VersionGroup,
+}
+
+/// Returns all combinations, ordered by machine type.
+pub(crate) fn pairs<'p, 'm, 'a, 't>(
+    profile: &'p MatchView<'m, 'a, 't>,
+) -> impl Iterator<Item = GroupPair<'p, 'm, 'a, 't>> {
+    profile.answers.machines.iter().flat_map(|group| {
+        group.images.iter().flat_map(move |image| {
+            let pair = move |versions| GroupPair {
+                group,
+                image,
+                versions,
+            };
+            image.groups.iter().map(pair)
+        })
+    })
+}
+
+impl GroupPair<'_, '_, '_, '_> {
+    /// Returns indexes into `Matcher::machines`.
+    pub fn machines(&self) -> &[usize] {
+        &self.group.machines
+    }
+
+    /// Returns indexes into `Matcher::versions`.
+    pub fn versions(&self) -> &[usize] {
+        &self.versions.versions
+    }
+
+    /// Explains the compatibility result and the flavor selection.
+    pub fn reasons(&self, profile: &MatchView<'_, '_, '_>) -> Document {
+        let mut out = Document::default();
+        if self.group.usable {
+            pairs::write_comparison(profile, self.group, self.versions, PRINTER, &mut out);
+            let image = *profile.matcher.profile().machine_images[self.image.image].name;
+            let default = &self.image.default;
+            pairs::write_default(profile, self.group, Some(image), default, 0, &mut out);
+        } else {
+            let text = format!("{} {}", MatchStatus::No.symbol(), pairs::UNUSABLE);
+            out.paragraph(0, StyledText::new(text, MatchStatus::No.style()));
+            pairs::write_comparison(profile, self.group, self.versions, PRINTER, &mut out);
+        }
+        out
+    }
+}
+
+/// Describes the artifact lookup for a machine type and a version in each group of regions.
+pub(crate) fn artifacts_by_region<'m>(
+    profile: &MatchView<'m, '_, '_>,
+    machine: usize,
+    version: usize,
+) -> Vec<(Vec<&'m str>, MatchStatus, String)> {
+    let answers = artifacts::look_up(profile, machine, version).into_iter();
+    let placed = answers.map(|answer| {
+        let (mark, text) = artifacts::describe_lookup(profile, (machine, version), &answer);
+        (answer.regions, mark, text)
+    });
+    placed.collect()
+}

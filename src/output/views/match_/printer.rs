@@ -1,0 +1,96 @@
+//! Status symbols and formatting helpers for `match` output.
+
+use std::borrow::Borrow;
+
+use crate::analysis::messages::numbered_name;
+use crate::gardener::matching::Matcher;
+use crate::output::views::match_::MatchDisplayOptions;
+use crate::output::{Color, Document, DocumentBlock, Paragraph, StyledText, TextStyle};
+
+/// Longer lists of names are abbreviated.
+const SHOWN_NAMES: usize = 6;
+
+/// Applies the display options.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct MatchPrinter {
+    pub look: MatchDisplayOptions,
+}
+
+/// A compatibility status. Each has its own symbol, so the output is readable without colour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum MatchStatus {
+    Yes,
+    /// Compatible, with a caveat.
+    Beware,
+    /// Compatible, but expired or not yet available.
+    Idle,
+    No,
+}
+
+impl MatchStatus {
+    pub fn symbol(self) -> &'static str {
+        match self {
+            Self::Yes => "✓",
+            Self::Beware => "!",
+            Self::Idle => "–",
+            Self::No => "✗",
+        }
+    }
+
+    pub fn style(self) -> TextStyle {
+        match self {
+            Self::Yes => TextStyle::new(Color::Green).bold(),
+            Self::Beware => TextStyle::new(Color::Yellow).bold(),
+            Self::Idle => TextStyle::DIMMED,
+            Self::No => TextStyle::new(Color::Red).bold(),
+        }
+    }
+
+    pub fn span(self) -> StyledText {
+        StyledText::new(self.symbol(), self.style())
+    }
+}
+
+impl MatchPrinter {
+    /// Joins names, abbreviating a long list unless `--expand` is set.
+    pub fn names<S: Borrow<str>>(self, names: &[S]) -> String {
+        if names.len() <= SHOWN_NAMES || self.look.expand {
+            return names.join(", ");
+        }
+        let shown = SHOWN_NAMES / 2;
+        format!(
+            "{} … and {} more",
+            names[..shown].join(", "),
+            names.len() - shown
+        )
+    }
+}
+
+/// Writes a paragraph with a status symbol and a hanging indent.
+pub(super) fn write_status_line(out: &mut Document, indent: usize, mark: MatchStatus, text: &str) {
+    let lead = vec![mark.span(), " ".into()];
+    out.push(DocumentBlock::Paragraph(Paragraph {
+        lead,
+        text: text.into(),
+        first: indent,
+        rest: indent + 2,
+        ..Paragraph::default()
+    }));
+}
+
+/// Writes an indented line.
+pub(super) fn write_line(out: &mut Document, indent: usize, line: &str) {
+    out.line([" ".repeat(indent) + line]);
+}
+
+/// Returns a machine type's name, numbered if it is a duplicate.
+pub(super) fn machine_name(matcher: &Matcher<'_, '_>, index: usize) -> String {
+    let machine = &matcher.machines()[index];
+    numbered_name(*machine.machine_type.name, machine.nth).into_owned()
+}
+
+/// Returns a version string, numbered if it is a duplicate.
+pub(super) fn version_name(matcher: &Matcher<'_, '_>, index: usize) -> String {
+    let version = &matcher.versions()[index];
+    numbered_name(*version.version.version(), version.nth).into_owned()
+}

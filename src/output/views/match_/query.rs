@@ -1,0 +1,76 @@
+//! Runs a `match` query against a profile, for commands and the language server.
+
+use super::{ArtifactContext, MatchView};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::time::Time;
+use crate::gardener::matching::{
+    MatchRequest, Matcher, QueriedSide, ResolvedQuery, ValueOrigins, ask, select_bastion,
+};
+use crate::gardener::provider::lookup::Catalog;
+
+/// The parameters of a query.
+#[derive(Clone, Copy, Debug)]
+pub struct MatchQuery<'q> {
+    /// Whether machine types, images or both were requested.
+    pub asked: QueriedSide,
+    /// The requested version or version prefix.
+    pub version: Option<&'q str>,
+    /// The requested regions, or all regions of the profile.
+    pub regions: &'q [&'q str],
+    /// Whether `--region` was given. If so, only versions that can start there count as compatible.
+    pub in_regions: bool,
+    /// Whether `--bastion` was given.
+    pub bastion: bool,
+    /// The reference time for classifications.
+    pub now: Time,
+}
+
+impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
+    /// Runs the query. `written` is the profile before defaulting, and `named` holds the entries
+    /// that match the requested names.
+    #[must_use]
+    pub fn new(
+        (profile, written): (&'m EffectiveProfile<'t>, &'a CloudProfile<'t>),
+        (matcher, catalog): (&'m Matcher<'a, 't>, Option<&'m Catalog<'a, 't>>),
+        named: ResolvedQuery,
+        asking: MatchQuery<'m>,
+        file: &'m str,
+    ) -> Self
+    where
+        'm: 'a,
+    {
+        let regions = asking.regions;
+        let question = MatchRequest {
+            asked: asking.asked,
+            machines: named.machines,
+            images: named.images,
+            versions: named.versions,
+            version: asking.version,
+            regions: if asking.in_regions { regions } else { &[] },
+            now: asking.now,
+        };
+        let origins = ValueOrigins::new(written);
+        let item = profile.item;
+        let artifacts = profile.artifacts.as_ref();
+        Self {
+            name: profile.name(),
+            root: profile.root(),
+            file,
+            document: item.document.index,
+            prefix: &item.object.prefix,
+            matcher,
+            origins,
+            version: asking.version,
+            artifacts: catalog.map(|catalog| ArtifactContext {
+                catalog,
+                regions,
+                undecodable: artifacts.and_then(|artifacts| artifacts.undecodable.as_ref()),
+            }),
+            regions,
+            in_regions: asking.in_regions,
+            answers: ask(matcher, origins, &question),
+            bastion: asking.bastion.then(|| select_bastion(matcher, asking.now)),
+        }
+    }
+}

@@ -1,0 +1,221 @@
+//! The messages and table cells that all `resolve` formats share.
+
+use crate::analysis::messages::{self, artifacts};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::sanitize::escape_name as clean;
+use crate::gardener::shoot::{DefaultSource, DefaultedValue, PoolSkipReason};
+use crate::ops::resolve::{
+    AdmissionResult, ResolvedPool, ResolvedShoot, ResolvedValue, ShootRejection, UnknownAdmission,
+};
+use crate::output::views::short_artifact_name;
+
+/// Describes a defaulting rule.
+pub(crate) fn describe_rule(rule: DefaultSource) -> &'static str {
+    match rule {
+        DefaultSource::Fixed => "the default",
+        DefaultSource::HighestSupported => "the highest supported version with this prefix",
+        DefaultSource::OfMachineType => "from the machine type",
+        DefaultSource::DefaultArchitecture => {
+            "the default, because the machine type specifies none"
+        }
+        DefaultSource::FirstImage => "the profile's first image with a compatible version",
+        DefaultSource::HighestVersion {
+            only_deprecated: false,
+        } => "the highest compatible version that is not in preview or deprecated",
+        DefaultSource::HighestVersion {
+            only_deprecated: true,
+        } => "the highest compatible version that is not in preview (all are deprecated)",
+    }
+}
+
+/// Describes a defaulted value. Returns `None` for an explicit one.
+pub(crate) fn describe_default(field: ResolvedValue<'_>) -> Option<String> {
+    let clause = describe_rule(field.rule?);
+    Some(format!("Defaults to {}: {clause}", field.value))
+}
+
+/// Formats a defaulted value.
+pub(super) fn value(value: DefaultedValue<'_>) -> String {
+    match value {
+        DefaultedValue::Text(text) => text.to_owned(),
+        DefaultedValue::Bool(value) => value.to_string(),
+        DefaultedValue::Int(value) => value.to_string(),
+    }
+}
+
+/// Explains the defaulted cells of a pool, if it has any.
+pub(super) fn rules(pool: &ResolvedPool<'_>) -> Option<String> {
+    let own = pool.kubernetes.rule.filter(|_| pool.own_kubernetes);
+    let rules = [
+        (own, "Kubernetes"),
+        (pool.architecture.rule, "architecture"),
+        (pool.image.rule, "image"),
+        (pool.version.rule, "version"),
+    ];
+    let clauses = rules
+        .into_iter()
+        .filter_map(|(rule, name)| Some(format!("{name}: {}", describe_rule(rule?))));
+    let clauses: Vec<String> = clauses.collect();
+    (!clauses.is_empty()).then(|| clauses.join("; "))
+}
+
+/// Formats a value, with an asterisk if it is defaulted.
+fn mark_defaulted(field: ResolvedValue<'_>) -> String {
+    if field.value.is_empty() {
+        return String::new();
+    }
+    let mark = field.rule.map_or("", |_| "*");
+    format!("{}{mark}", clean(field.value))
+}
+
+/// Explains the asterisk, if any displayed value has one.
+pub(super) fn legend(views: &[ResolvedShoot<'_>]) -> Option<&'static str> {
+    let is_marked = |view: &ResolvedShoot<'_>| {
+        view.kubernetes.rule.is_some() || view.pools.iter().any(|pool| rules(pool).is_some())
+    };
+    views
+        .iter()
+        .any(is_marked)
+        .then_some("* defaulted by the API server")
+}
+
+/// Returns a pool's table cells, in the order of [`HEADING`].
+pub(super) fn cells(view: &ResolvedShoot<'_>, at: usize, pool: &ResolvedPool<'_>) -> [String; 9] {
+    let mut version = mark_defaulted(pool.version);
+    match pool.classification {
+        None | Some(CurrentClassification::Known(Classification::Supported)) => {}
+        Some(state) => version.push_str(&format!(" ({})", clean(state.as_str()))),
+    }
+    let before = view.pools.iter().take(at);
+    let nth = 1 + before.filter(|other| other.name == pool.name).count();
+    [
+        messages::numbered_name(&clean(pool.name), nth).into_owned(),
+        mark_defaulted(pool.kubernetes),
+        clean(pool.machine_type).into_owned(),
+        mark_defaulted(pool.architecture),
+        mark_defaulted(pool.image),
+        version,
+        artifacts::flavor_cell(view.used_flavor(at).as_ref()),
+        short_artifact_name(&artifact(pool)).to_owned(),
+        match pool.admitted {
+            AdmissionResult::Yes => "yes",
+            AdmissionResult::No => "no",
+            AdmissionResult::Unknown(_) => "unknown",
+        }
+        .to_owned(),
+    ]
+}
+
+/// The column headings.
+pub(super) const HEADING: [&str; 9] = [
+    "Pool",
+    "Kubernetes",
+    "Machine type",
+    "Architecture",
+    "Image",
+    "Version",
+    "Flavor",
+    "Image ID",
+    "Admitted",
+];
+
+/// Returns the artifact, or the reason why it is missing.
+pub(super) fn artifact(pool: &ResolvedPool<'_>) -> String {
+    artifacts::provider_image_cell(pool.artifact.as_ref())
+}
+
+/// `Shoot garden-x/a (shoot.yaml)`
+pub(super) fn title(view: &ResolvedShoot<'_>) -> String {
+    messages::describe_shoot(
+        view.namespace,
+        view.name,
+        view.place.file,
+        view.place.document,
+    )
+}
+
+/// Describes the profile, the reference time and the control plane version.
+pub(super) fn subtitle(view: &ResolvedShoot<'_>) -> String {
+    let profile = format!(
+        "{} ({}) as of {}",
+        view.profile,
+        messages::format_document(view.profile_place.file, view.profile_place.document),
+        view.now
+    );
+    let rule = view.kubernetes.rule;
+    let (mark, by) = rule.map_or(("", String::new()), |rule| {
+        ("*", format!(" ({})", describe_rule(rule)))
+    });
+    format!(
+        "{}; Kubernetes {}{mark}{by}",
+        clean(&profile),
+        clean(view.kubernetes.value)
+    )
+}
+
+/// States the admission result.
+pub(super) fn verdict(view: &ResolvedShoot<'_>) -> &'static str {
+    match view.admitted {
+        AdmissionResult::Yes => {
+            "The API server would accept the Shoot (checks that need a cluster were not run)."
+        }
+        AdmissionResult::No => "The API server would reject the Shoot.",
+        AdmissionResult::Unknown(_) => {
+            "Cannot determine whether the API server would accept the Shoot."
+        }
+    }
+}
+
+/// Explains an unknown admission result.
+pub(super) fn describe_unknown(admitted: AdmissionResult) -> Option<&'static str> {
+    let AdmissionResult::Unknown(why) = admitted else {
+        return None;
+    };
+    Some(match why {
+        UnknownAdmission::Unjudged(PoolSkipReason::Profile) => {
+            "not checked: its profile is unknown"
+        }
+        UnknownAdmission::Unjudged(PoolSkipReason::Mutator) => {
+            "not checked: the API server rejects the Shoot during defaulting"
+        }
+        UnknownAdmission::Unjudged(PoolSkipReason::Move) => {
+            "not checked: the Shoot is not allowed to switch to this profile"
+        }
+        UnknownAdmission::Unjudged(PoolSkipReason::ProviderType) => {
+            "not checked: the profile has a different provider type"
+        }
+        UnknownAdmission::Unjudged(PoolSkipReason::KubernetesVersion) => {
+            "not checked: the Shoot's Kubernetes version cannot be determined"
+        }
+        UnknownAdmission::Unsaid => {
+            "unknown: a possible error depends on values that could not be read"
+        }
+        UnknownAdmission::Unread => "not fully checked: part of the profile could not be read",
+        UnknownAdmission::Copies => {
+            "unknown: the Shoot or its profile is defined more than once in the same file"
+        }
+        UnknownAdmission::Pools => "some worker pools could not be checked",
+    })
+}
+
+/// Explains a pool's ambiguous flavors, if it has any.
+pub(super) fn tie(pool: &ResolvedPool<'_>) -> Option<String> {
+    let (_, tied) = pool.flavor?.parts();
+    (!tied.is_empty()).then(|| artifacts::describe_ambiguity(tied))
+}
+
+/// Formats an admission error as `field: message`.
+pub(super) fn describe_rejection(error: &ShootRejection) -> String {
+    format!("{}: {}", error.field, error.message)
+}
+
+/// Returns the warnings for a pool.
+pub(super) fn pool_warnings(view: &ResolvedShoot<'_>, at: usize) -> Vec<String> {
+    let pool = &view.pools[at];
+    describe_unknown(pool.admitted)
+        .map(str::to_owned)
+        .into_iter()
+        .chain(tie(pool))
+        .chain(view.flavor_fallback(at).map(ToString::to_string))
+        .collect()
+}

@@ -1,0 +1,520 @@
+//! Symbols, titles and legends for the text, Markdown and HTML tables.
+
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+
+use crate::analysis::messages::{format_document, numbered_name, pluralize};
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::ordering::CollectOrdered as _;
+use crate::base::sanitize::escape_name as clean;
+use crate::ops::table::{
+    ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
+};
+use crate::output::DefinitionEntry;
+use crate::output::views::table::names::{flavor_text, letter, lists_all, names_of};
+
+/// The number of names shown in an abbreviated row label.
+const NAMES: usize = 3;
+/// The maximum number of ambiguous flavors listed in a cell.
+const FLAVORS: usize = 4;
+
+/// A Unicode or ASCII symbol set. The symbols are readable without colour.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct TableNotation {
+    yes: &'static str,
+    no: &'static str,
+    taken: &'static str,
+    instead_of: &'static str,
+    /// The separator in a version range.
+    pub(crate) to: &'static str,
+    more: &'static str,
+    by: &'static str,
+    /// The character for horizontal rules.
+    pub(crate) rule: &'static str,
+    /// The maximum number of ambiguous flavors listed in a cell.
+    flavors: usize,
+}
+
+const UNICODE: TableNotation = TableNotation {
+    yes: "✓",
+    no: "✗",
+    taken: "★",
+    instead_of: "≠",
+    to: "…",
+    more: "…",
+    by: "×",
+    rule: "─",
+    flavors: FLAVORS,
+};
+const ASCII: TableNotation = TableNotation {
+    yes: "+",
+    no: "-",
+    taken: "*",
+    instead_of: "!",
+    to: "..",
+    more: "...",
+    by: "x",
+    rule: "-",
+    flavors: FLAVORS,
+};
+
+/// The colour category of a cell.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum CellTone {
+    Good,
+    /// Compatible, with a caveat.
+    Mixed,
+    No,
+    /// A mistake in the profile.
+    Wrong,
+}
+
+impl TableNotation {
+    pub(crate) fn new(ascii: bool) -> Self {
+        if ascii { ASCII } else { UNICODE }
+    }
+
+    /// Like [`Self::new`], but lists all ambiguous flavors.
+    pub(crate) fn unabridged(ascii: bool) -> Self {
+        Self {
+            flavors: usize::MAX,
+            ..Self::new(ascii)
+        }
+    }
+
+    /// Formats a cell as one or more lines.
+    pub(crate) fn cell(&self, mark: &CellValue<'_>) -> Vec<String> {
+        match mark {
+            CellValue::Fits
+            | CellValue::Available
+            | CellValue::Listed(ArtifactAvailability::Artifact) => {
+                vec![self.yes.to_owned()]
+            }
+            CellValue::Unfit
+            | CellValue::Unavailable
+            | CellValue::Listed(ArtifactAvailability::None) => vec![self.no.to_owned()],
+            CellValue::Listed(ArtifactAvailability::Global) => vec!["global".to_owned()],
+            CellValue::Listed(ArtifactAvailability::Nameless) => vec!["?".to_owned()],
+            CellValue::Flavor { taken, documented } if documented.is_empty() => {
+                vec![format!("{} flavor {taken}", self.yes)]
+            }
+            CellValue::Flavor { taken, documented } => {
+                vec![format!(
+                    "{} flavor {}{}{}",
+                    self.yes,
+                    taken,
+                    self.instead_of,
+                    self.flavors(documented)
+                )]
+            }
+            CellValue::Ambiguous(flavors) => vec![format!("? flavors {}", self.flavors(flavors))],
+            CellValue::Taken => vec![self.taken.to_owned()],
+            CellValue::Passed | CellValue::NoDefault => vec!["o".to_owned()],
+            CellValue::Tied => vec!["?".to_owned()],
+            CellValue::Default {
+                version,
+                classification,
+                fit,
+            } => {
+                let mut lines = vec![format!("{} {}", clean(version), self.cell(fit).concat())];
+                if *classification != Classification::Supported {
+                    lines.push(clean(classification.as_str()).into_owned());
+                }
+                lines
+            }
+        }
+    }
+
+    fn flavors(&self, flavors: &[usize]) -> String {
+        let mut text = String::new();
+        for (at, flavor) in flavors.iter().take(self.flavors).enumerate() {
+            let _ = write!(text, "{}{}", if at > 0 { "," } else { "" }, flavor);
+        }
+        if flavors.len() > self.flavors {
+            text.push_str(self.more);
+        }
+        text
+    }
+
+    /// Formats the heading of a region column.
+    pub(crate) fn regions(
+        &self,
+        sheet: &ProfileTable<'_>,
+        column: &TableColumn<'_>,
+    ) -> Vec<String> {
+        match column.names.len() {
+            0 => vec!["all regions".to_owned()],
+            more if more > 1 && sheet.columns.len() == 1 => vec![format!("all {more} regions")],
+            _ => self.names(column),
+        }
+    }
+
+    /// Formats a row label with its note.
+    pub(crate) fn row(&self, row: &TableRow<'_>) -> String {
+        if let Some(listed) = &row.listed {
+            let names = self.row_names(row);
+            return format!("{} {names} ({})", clean(listed.image), Self::note(row));
+        }
+        let mut text = self.row_names(row);
+        if !row.usable {
+            let _ = write!(text, " ({})", Self::note(row));
+        }
+        text
+    }
+
+    /// Returns the row's classification, `not usable`, or an empty string.
+    pub(crate) fn note(row: &TableRow<'_>) -> String {
+        match &row.listed {
+            Some(listed) => counted(listed.classification, row.names.len()),
+            None if row.usable => String::new(),
+            None => "not usable".to_owned(),
+        }
+    }
+
+    /// Formats the names in a row as an abbreviated list or a version range.
+    pub(crate) fn row_names(&self, row: &TableRow<'_>) -> String {
+        let name = |at: usize| clean(&numbered_name(row.names[at], row.nth[at])).into_owned();
+        if let Some((lowest, highest)) = row.listed.as_ref().and_then(|listed| listed.range) {
+            return format!("{} {} {}", name(lowest), self.to, name(highest));
+        }
+        // "and 1 more" is not shorter than the name.
+        let shown = if row.names.len() <= NAMES + 1 {
+            row.names.len()
+        } else {
+            NAMES
+        };
+        let mut text = (0..shown).map(name).collect::<Vec<_>>().join(", ");
+        if shown < row.names.len() {
+            let _ = write!(text, ", {}", self.more);
+            if row.listed.is_none() {
+                let _ = write!(text, " ({})", row.names.len());
+            }
+        }
+        text
+    }
+
+    /// Formats the versions or zones of a column in at most two lines.
+    pub(crate) fn names(&self, column: &TableColumn<'_>) -> Vec<String> {
+        let mut names = names_of(column);
+        match (names.len(), column.range) {
+            (0 | 1, _) => names,
+            (_, Some((lowest, highest))) => {
+                let highest = format!("{} {}", self.to, names[highest]);
+                vec![names.swap_remove(lowest), highest]
+            }
+            (_, None) if lists_all(column) => vec![names.join(", ")],
+            (2, None) => {
+                names[0].push(',');
+                names
+            }
+            (all, None) => {
+                names.truncate(1);
+                names.push(format!("+ {} more", all - 1));
+                names
+            }
+        }
+    }
+
+    /// Returns the column's classification with the number of versions.
+    pub(crate) fn classification(column: &TableColumn<'_>) -> Option<String> {
+        Some(counted(column.classification?, column.names.len()))
+    }
+
+    /// Returns the column's flavor index with its legend letter.
+    pub(crate) fn flavor(column: &TableColumn<'_>) -> Option<String> {
+        column
+            .flavor
+            .map(|(flavor, flavor_values)| format!("flavor {} ({})", flavor, letter(flavor_values)))
+    }
+
+    /// Returns the heading of the row labels.
+    pub(crate) fn row_heading(sheet: &ProfileTable<'_>) -> &'static str {
+        match sheet.kind {
+            TableKind::VolumeTypes => "Volume type",
+            TableKind::Regions => "Image version",
+            _ => "Machine type",
+        }
+    }
+
+    /// Returns the heading of the second label column in a region table.
+    pub(crate) fn second_row_heading(sheet: &ProfileTable<'_>) -> Option<&'static str> {
+        let by_architecture = |row: &TableRow<'_>| {
+            row.listed
+                .as_ref()
+                .and_then(|listed| listed.says.as_ref())
+                .is_none_or(|flavor_values| flavor_values.len() == 1)
+        };
+        let architectures = sheet.legacy && sheet.rows.iter().all(by_architecture);
+        (sheet.kind == TableKind::Regions).then_some(if architectures { "Arch" } else { "Flavor" })
+    }
+
+    pub(crate) fn title(sheet: &ProfileTable<'_>) -> String {
+        format!(
+            "{} ({})",
+            clean(&sheet.subject.name.to_string()),
+            clean(&format_document(sheet.subject.file, sheet.subject.document))
+        )
+    }
+
+    /// Describes the table's dimensions.
+    pub(crate) fn subtitle(&self, sheet: &ProfileTable<'_>) -> String {
+        if sheet.kind == TableKind::Regions {
+            let starts = |at: &usize| *at == 0 || !sheet.rows[*at].continues(&sheet.rows[*at - 1]);
+            let versions = (0..sheet.rows.len())
+                .filter(starts)
+                .map(|at| sheet.rows[at].names.len())
+                .sum();
+            let regions: usize = sheet.columns.iter().map(|column| column.names.len()).sum();
+            let by = if regions == 0 {
+                "all regions".to_owned()
+            } else {
+                pluralize(regions, "region")
+            };
+            return format!(
+                "Provider images of {} {} {by}, classifications as of {}",
+                pluralize(versions, "image version"),
+                self.by,
+                sheet.now
+            );
+        }
+        let rows = sheet.rows.iter().map(|row| row.names.len()).sum();
+        let types = pluralize(
+            rows,
+            if sheet.kind == TableKind::VolumeTypes {
+                "volume type"
+            } else {
+                "machine type"
+            },
+        );
+        let names = |columns: &[TableColumn<'_>]| {
+            columns
+                .iter()
+                .map(|column| column.names.len())
+                .sum::<usize>()
+        };
+        let by = match sheet.kind {
+            TableKind::Versions => pluralize(names(&sheet.columns), "image version"),
+            TableKind::Flavors => {
+                let first =
+                    |column: &&TableColumn<'_>| column.flavor.is_none_or(|(flavor, _)| flavor == 0);
+                let versions = sheet
+                    .columns
+                    .iter()
+                    .filter(first)
+                    .map(|column| column.names.len())
+                    .sum();
+                format!("the flavors of {}", pluralize(versions, "image version"))
+            }
+            TableKind::Images => format!(
+                "the default version of {}",
+                pluralize(sheet.columns.len(), "image")
+            ),
+            TableKind::MachineTypes | TableKind::VolumeTypes | TableKind::Regions => {
+                let regions: BTreeSet<&str> = sheet
+                    .columns
+                    .iter()
+                    .map(|column| column.group)
+                    .collect_ordered();
+                let zones = names(&sheet.columns);
+                return format!(
+                    "{types} {} {} in {}",
+                    self.by,
+                    pluralize(zones, "zone"),
+                    pluralize(regions.len(), "region")
+                );
+            }
+        };
+        format!(
+            "{types} {} {by}, classifications as of {}",
+            self.by, sheet.now
+        )
+    }
+
+    /// Explains the symbols that appear in the table.
+    pub(crate) fn legend(&self, sheet: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
+        let mut meanings = BTreeSet::new();
+        for mark in sheet.visible_cells() {
+            meanings.insert(LegendItem::of(mark));
+            if let CellValue::Default {
+                fit,
+                classification,
+                ..
+            } = mark
+            {
+                meanings.insert(LegendItem::of(fit));
+                if *classification == Classification::Expired {
+                    meanings.insert(LegendItem::Expired);
+                }
+            }
+        }
+        let mut legend: Vec<DefinitionEntry> = meanings
+            .into_iter()
+            .map(|meaning| self.explain(meaning, sheet))
+            .collect();
+        let rows = sheet.rows.iter().flat_map(|row| &row.nth);
+        let columns = sheet.columns.iter();
+        let columns = columns.flat_map(|column| column.nth.iter().chain([&column.group_nth]));
+        if rows.chain(columns).any(|nth| *nth > 1) {
+            let text = "the nth occurrence of a duplicate name";
+            legend.push(DefinitionEntry::symbol("#n", text));
+        }
+        let flavor_values = sheet.flavors.iter().enumerate();
+        legend.extend(flavor_values.map(|(at, flavor_values)| {
+            DefinitionEntry::symbol(format!("({})", letter(at)), flavor_text(flavor_values))
+        }));
+        legend
+    }
+
+    fn explain(&self, meaning: LegendItem, sheet: &ProfileTable<'_>) -> DefinitionEntry {
+        let (yes, no, taken) = (self.yes, self.no, self.taken);
+        let (symbol, text) = match meaning {
+            LegendItem::Default => (
+                "version".to_owned(),
+                "the default for a pool that specifies only the image name",
+            ),
+            LegendItem::Flavor => (
+                format!("{yes} flavor n"),
+                "compatible; Gardener selects `capabilityFlavors[n]`",
+            ),
+            LegendItem::DiffersTied => {
+                let symbol = format!("{yes} flavor n{}m,k", self.instead_of);
+                (
+                    symbol,
+                    "compatible; Gardener selects flavor n, but by the operator guide m and k \
+                     would be ambiguous",
+                )
+            }
+            LegendItem::Differs => {
+                let symbol = format!("{yes} flavor n{}m", self.instead_of);
+                (
+                    symbol,
+                    "compatible; Gardener selects flavor n, but the operator guide predicts m",
+                )
+            }
+            LegendItem::Fits if sheet.legacy => (
+                yes.to_owned(),
+                "compatible architecture (the profile has no machineCapabilities)",
+            ),
+            LegendItem::Fits => (yes.to_owned(), "compatible (the version has no flavors)"),
+            LegendItem::Taken => (taken.to_owned(), "compatible and selected"),
+            LegendItem::Passed => (
+                "o".to_owned(),
+                "compatible, but Gardener prefers a different flavor",
+            ),
+            LegendItem::Ambiguous => (
+                "? flavors n,m".to_owned(),
+                "ambiguous: flavors n and m are equally preferred, so machine creation fails",
+            ),
+            LegendItem::Tied => (
+                "?".to_owned(),
+                "ambiguous: another flavor is equally preferred, so machine creation fails",
+            ),
+            LegendItem::NoDefault => (
+                "o".to_owned(),
+                "no default; the pool must specify a compatible version",
+            ),
+            LegendItem::Unfit if sheet.kind == TableKind::Images => {
+                (no.to_owned(), "no compatible version")
+            }
+            LegendItem::Unfit => (no.to_owned(), "incompatible"),
+            LegendItem::Available => (yes.to_owned(), "available"),
+            LegendItem::Unavailable => (no.to_owned(), "not available"),
+            LegendItem::Expired => (
+                "expired".to_owned(),
+                "the default version has expired, so the API server rejects the pool",
+            ),
+            LegendItem::Artifact => (yes.to_owned(), "has a provider image"),
+            LegendItem::Global => (
+                "global".to_owned(),
+                "no regional image; workers use the global one",
+            ),
+            LegendItem::Nameless => (
+                "?".to_owned(),
+                "the image reference is empty, so machine creation fails",
+            ),
+            LegendItem::NoArtifact => (no.to_owned(), "has no provider image"),
+        };
+        DefinitionEntry::symbol(symbol, text)
+    }
+}
+
+/// `5 deprecated`, `deprecated`
+fn counted(classification: CurrentClassification<'_>, names: usize) -> String {
+    let classification = clean(classification.as_str());
+    if names > 1 {
+        format!("{names} {classification}")
+    } else {
+        classification.into_owned()
+    }
+}
+
+/// A legend entry, in display order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum LegendItem {
+    Default,
+    Flavor,
+    Differs,
+    DiffersTied,
+    Taken,
+    Fits,
+    Passed,
+    Ambiguous,
+    Tied,
+    NoDefault,
+    Unfit,
+    Available,
+    Unavailable,
+    Expired,
+    Artifact,
+    Global,
+    Nameless,
+    NoArtifact,
+}
+
+impl LegendItem {
+    fn of(mark: &CellValue<'_>) -> Self {
+        match mark {
+            CellValue::Unfit => Self::Unfit,
+            CellValue::Fits => Self::Fits,
+            CellValue::Flavor { documented, .. } if documented.is_empty() => Self::Flavor,
+            CellValue::Flavor { documented, .. } if documented.len() > 1 => Self::DiffersTied,
+            CellValue::Flavor { .. } => Self::Differs,
+            CellValue::Ambiguous(_) => Self::Ambiguous,
+            CellValue::Taken => Self::Taken,
+            CellValue::Passed => Self::Passed,
+            CellValue::Tied => Self::Tied,
+            CellValue::Default { .. } => Self::Default,
+            CellValue::NoDefault => Self::NoDefault,
+            CellValue::Available => Self::Available,
+            CellValue::Unavailable => Self::Unavailable,
+            CellValue::Listed(ArtifactAvailability::Artifact) => Self::Artifact,
+            CellValue::Listed(ArtifactAvailability::Global) => Self::Global,
+            CellValue::Listed(ArtifactAvailability::Nameless) => Self::Nameless,
+            CellValue::Listed(ArtifactAvailability::None) => Self::NoArtifact,
+        }
+    }
+}
+
+/// Returns the colour category of a cell.
+pub(crate) fn cell_tone(mark: &CellValue<'_>) -> CellTone {
+    match mark {
+        CellValue::Default { classification, .. }
+            if *classification != Classification::Supported =>
+        {
+            CellTone::Mixed
+        }
+        CellValue::Default { fit, .. } => cell_tone(fit),
+        CellValue::Flavor { documented, .. } if !documented.is_empty() => CellTone::Mixed,
+        CellValue::Fits | CellValue::Flavor { .. } | CellValue::Taken | CellValue::Available => {
+            CellTone::Good
+        }
+        CellValue::Passed | CellValue::NoDefault => CellTone::Mixed,
+        CellValue::Ambiguous(_) | CellValue::Tied => CellTone::Wrong,
+        CellValue::Unfit | CellValue::Unavailable => CellTone::No,
+        CellValue::Listed(ArtifactAvailability::Artifact) => CellTone::Good,
+        CellValue::Listed(ArtifactAvailability::Global) => CellTone::Mixed,
+        CellValue::Listed(ArtifactAvailability::Nameless | ArtifactAvailability::None) => {
+            CellTone::Wrong
+        }
+    }
+}

@@ -1,0 +1,299 @@
+//! The messages that the text and Markdown formats of `uses` share.
+
+use std::collections::BTreeMap;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::{format_document, join_with_commas, pluralize};
+use crate::analysis::uses::{
+    CONTROL_PLANE, EntryKind, EntryPresence, EntryUsage, EntryUser, ProfileUses, UsageKind,
+};
+use crate::output::views::uses::UsesView;
+
+/// Longer lists of names are abbreviated.
+const NAMED: usize = 3;
+
+/// The note at the end of every report.
+pub(super) const CAVEAT: &str =
+    "Only the input was searched. Other Shoots and NamespacedCloudProfiles may use more entries.";
+
+/// Returns the noun for a kind of entry.
+pub(super) fn singular(what: EntryKind) -> &'static str {
+    match what {
+        EntryKind::KubernetesVersion => "Kubernetes version",
+        EntryKind::MachineImage => "machine image",
+        EntryKind::ImageVersion => "image version",
+        EntryKind::MachineType => "machine type",
+        EntryKind::VolumeType => "volume type",
+    }
+}
+
+/// Returns the heading for a kind of entry.
+pub(super) fn plural(what: EntryKind) -> &'static str {
+    match what {
+        EntryKind::KubernetesVersion => "Kubernetes versions",
+        EntryKind::MachineImage => "Machine images",
+        EntryKind::ImageVersion => "Image versions",
+        EntryKind::MachineType => "Machine types",
+        EntryKind::VolumeType => "Volume types",
+    }
+}
+
+/// `NamespacedCloudProfile garden-x/name (parent aws)`
+pub(super) fn title(profile: &ProfileUses<'_>) -> String {
+    let parent = profile
+        .parent
+        .map(|parent| format!(" (parent {})", parent))
+        .unwrap_or_default();
+    format!(
+        "{} {}{parent}",
+        profile.item.object.kind.as_str(),
+        profile.item.object.qualified()
+    )
+}
+
+/// Returns the profile's file and the number of objects that refer to it.
+pub(super) fn subtitle(profile: &ProfileUses<'_>, view: &UsesView<'_>) -> String {
+    let file = view.sources.get(profile.item.file).name();
+    let through = profile
+        .shoots
+        .iter()
+        .filter(|shoot| shoot.through.is_some())
+        .count();
+    let mut users = Vec::new();
+    if !profile.children.is_empty() {
+        users.push(pluralize(profile.children.len(), "NamespacedCloudProfile"));
+    }
+    if !profile.shoots.is_empty() {
+        let through = match through {
+            0 => String::new(),
+            all if all == profile.shoots.len() => " through them".to_owned(),
+            some => format!(" ({some} through them)"),
+        };
+        users.push(format!(
+            "{}{through}",
+            pluralize(profile.shoots.len(), "Shoot")
+        ));
+    }
+    let place = format_document(file, profile.item.document.index);
+    if users.is_empty() {
+        match profile.hides_users || profile.may_have_child {
+            true => format!("{place}: usage cannot be determined"),
+            false => format!("{place}: not used in the input"),
+        }
+    } else {
+        format!("{place}: used by {}", users.join(" and "))
+    }
+}
+
+/// `gardenlinux 1592.1.0`
+pub(super) fn entry(entry: &EntryUsage<'_>) -> String {
+    let name = entry.key.name;
+    if entry.key.image.is_empty() {
+        name.to_owned()
+    } else {
+        format!("{} {name}", entry.key.image)
+    }
+}
+
+const MAY_BE_USED: &str = "may be used by Shoots that do not specify a full version";
+
+const HIDDEN: &str = "may be used by unreadable or incomplete objects";
+
+const BY_CHILD: &str = "may be used by Shoots whose NamespacedCloudProfile is not in the input";
+
+/// The reasons why usage can be uncertain, from narrowest to broadest.
+pub(super) const UNCERTAINTY_NOTES: [&str; 3] = [MAY_BE_USED, BY_CHILD, HIDDEN];
+
+/// Returns the broadest reason why an entry's usage is uncertain.
+pub(super) fn uncertainty_note(entry: &EntryUsage<'_>) -> Option<&'static str> {
+    let all = [
+        entry.may_be_used,
+        entry.may_be_used_by_child,
+        entry.is_hidden,
+    ];
+    let mut all = UNCERTAINTY_NOTES.into_iter().zip(all).rev();
+    all.find_map(|(remark, is_so)| is_so.then_some(remark))
+}
+
+/// Returns a note for an entry that is not listed in the profile.
+pub(super) fn presence(presence: EntryPresence) -> Option<&'static str> {
+    match presence {
+        EntryPresence::Listed => None,
+        EntryPresence::Missing => Some("not in the profile"),
+        EntryPresence::Prefix => Some("version prefix"),
+    }
+}
+
+/// Disambiguates objects with the same name by their file.
+struct ObjectNamer<'v> {
+    view: UsesView<'v>,
+    /// The number of objects with each name.
+    known: BTreeMap<String, usize>,
+}
+
+impl<'v> ObjectNamer<'v> {
+    fn new(view: UsesView<'v>, users: &[&'v DecodedObject<'v>]) -> Self {
+        let mut known = BTreeMap::new();
+        let mut users = users.to_vec();
+        users.dedup_by(|a, b| std::ptr::eq(*a, *b));
+        for user in users {
+            *known.entry(user.object.qualified()).or_default() += 1;
+        }
+        Self { view, known }
+    }
+
+    /// Returns an object's name, and its location if the name is not unique.
+    fn of(&self, user: &DecodedObject<'_>) -> (String, Option<String>) {
+        let name = user.object.qualified();
+        let several = self.known.get(&name).is_some_and(|number| *number > 1);
+        let place = several.then(|| {
+            let file = self.view.sources.get(user.file).name();
+            format_document(file, user.document.index)
+        });
+        (name, place)
+    }
+}
+
+/// Lists the NamespacedCloudProfiles, then the Shoots.
+pub(super) fn users(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
+    let (children, shoots) = (children(users, view), shoots(users, view));
+    if children.is_empty() || shoots.is_empty() {
+        children + &shoots
+    } else {
+        format!("{children}; {shoots}")
+    }
+}
+
+/// Returns a sentence such as `Used by garden-x/a (pool1)`.
+pub(super) fn describe_usage(entry: &EntryUsage<'_>, view: UsesView<'_>) -> String {
+    let used = match entry.users.is_empty() {
+        true => "Not used in the input".to_owned(),
+        false => format!("Used by {}", users(&entry.users, view)),
+    };
+    match uncertainty_note(entry) {
+        Some(open) => format!("{used}; {open}"),
+        None => used,
+    }
+}
+
+/// Lists the NamespacedCloudProfiles, such as `garden-x/a (adjusts)`.
+pub(super) fn children(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
+    let mut all: Vec<(&DecodedObject<'_>, &str)> = Vec::new();
+    for user in users {
+        if let UsageKind::Child(how) = user.how {
+            let next = (user.item, how.code());
+            if all
+                .last()
+                .is_none_or(|last| !std::ptr::eq(last.0, next.0) || last.1 != next.1)
+            {
+                all.push(next);
+            }
+        }
+    }
+    let items: Vec<&DecodedObject<'_>> = all.iter().map(|(item, _)| *item).collect();
+    let who = ObjectNamer::new(view, &items);
+    let named = all.iter().map(|(item, how)| {
+        let (name, place) = who.of(item);
+        let place = place.map_or_else(String::new, |place| format!("{place}; "));
+        format!("{name} ({place}{how})")
+    });
+    list(all.len(), "NamespacedCloudProfile", view.expand, named)
+}
+
+/// Lists the Shoots with their pools, such as `garden-x/a (pool1, pool2)`.
+pub(super) fn shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
+    let expand = view.expand;
+    let of_shoots: Vec<&EntryUser<'_>> = users
+        .iter()
+        .filter(|user| matches!(user.how, UsageKind::Shoot { .. }))
+        .collect();
+    let groups = || of_shoots.chunk_by(|a, b| std::ptr::eq(a.item, b.item));
+    let items: Vec<&DecodedObject<'_>> = groups().map(|group| group[0].item).collect();
+    let who = ObjectNamer::new(view, &items);
+    let named = groups().map(|group| {
+        let (name, place) = who.of(group[0].item);
+        let mut pools: Vec<&str> = group.iter().filter_map(|user| pool(user)).collect();
+        if !pools.is_empty() && group.iter().any(|user| is_control_plane(user)) {
+            pools.insert(0, CONTROL_PLANE);
+        }
+        let shown = if expand {
+            pools.len()
+        } else {
+            NAMED.min(pools.len())
+        };
+        let more = if shown < pools.len() {
+            format!(", {} more", pools.len() - shown)
+        } else {
+            String::new()
+        };
+        let written = group
+            .iter()
+            .find_map(|user| user.written)
+            .map(|written| format!("resolved from {written}"));
+        let pools = (!pools.is_empty()).then(|| format!("{}{more}", pools[..shown].join(", ")));
+        let inside: Vec<String> = place.into_iter().chain(pools).chain(written).collect();
+        if inside.is_empty() {
+            name
+        } else {
+            format!("{name} ({})", inside.join("; "))
+        }
+    });
+    list(groups().count(), "Shoot", expand, named)
+}
+
+/// Returns the worker pool that a use refers to.
+pub(super) fn pool<'t>(user: &EntryUser<'t>) -> Option<&'t str> {
+    match user.how {
+        UsageKind::Shoot { pool, .. } => pool.filter(|pool| !pool.is_empty()),
+        UsageKind::Child(_) => None,
+    }
+}
+
+/// Returns whether the use is by the control plane rather than a pool.
+fn is_control_plane(user: &EntryUser<'_>) -> bool {
+    matches!(user.how, UsageKind::Shoot { pool: None, .. })
+}
+
+/// Joins names, abbreviating a long list.
+fn list(total: usize, what: &str, expand: bool, names: impl Iterator<Item = String>) -> String {
+    if expand || total <= NAMED {
+        return join_with_commas(&names.collect::<Vec<_>>());
+    }
+    let named: Vec<String> = names.take(NAMED - 1).collect();
+    format!(
+        "{}: {} and {} more",
+        pluralize(total, what),
+        join_with_commas(&named),
+        total - named.len()
+    )
+}
+
+/// Lists the objects whose profile is missing, if any.
+pub(super) fn dangling(view: &UsesView<'_>) -> Option<String> {
+    let all = &view.uses.dangling;
+    if all.is_empty() {
+        return None;
+    }
+    let items: Vec<&DecodedObject<'_>> = all.iter().map(|dangling| dangling.item).collect();
+    let who = ObjectNamer::new(*view, &items);
+    let names = all.iter().map(|dangling| {
+        let (name, place) = who.of(dangling.item);
+        format!(
+            "{} {name}{} → {} {}",
+            dangling.item.object.kind.as_str(),
+            place.map_or_else(String::new, |place| format!(" ({place})")),
+            dangling.kind,
+            dangling.name
+        )
+    });
+    let lead = if all.len() == 1 {
+        "refers to a profile that is"
+    } else {
+        "refer to profiles that are"
+    };
+    Some(format!(
+        "{} {lead} not in the input: {}",
+        pluralize(all.len(), "object"),
+        list(all.len(), "object", view.expand, names)
+    ))
+}
