@@ -433,4 +433,15 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
             (&shoot::missing_value::RULE, Shown),
         ],
     ),
+    (
+        &shoot::malformed_kubernetes_version::RULE,
+        &[(&shoot::unknown_kubernetes_version::RULE, Shown)],
+    ),
+    (
+        &shoot::zone_without_subnet::RULE,
+        &[
+            (&shoot::missing_value::RULE, At("networks.zones")),
+            (&shoot::unknown_zone::RULE, Alike),
+        ],
+    ),
 ];

@@ -35,7 +35,7 @@ pub(super) mod kubernetes_version_step;
 pub(super) mod lowered_image_version;
 mod maintained_onto_deprecated;
 pub(super) mod malformed_ca_bundle;
-mod malformed_kubernetes_version;
+pub(super) mod malformed_kubernetes_version;
 pub(super) mod malformed_label;
 pub(super) mod malformed_name;
 pub(super) mod malformed_sysctl;
@@ -78,7 +78,7 @@ mod upgrade_blocker;
 pub(super) mod volume_too_small;
 pub(super) mod workerless_setting;
 pub(super) mod workers_come_or_go;
-mod zone_without_subnet;
+pub(super) mod zone_without_subnet;
 
 use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 

@@ -209,11 +209,19 @@ impl ShootConfigType {
         };
         // A scalar or a list gets one error for its type, and none for a missing header.
         let needs_header = needs_header && config.read().value() == NodeValue::Mapping;
+        let problems = self.shape_problems(config);
         let mut is_other_type = false;
         for (name, prefix, suffix) in [
             ("apiVersion", provider, API_VERSION_SUFFIX),
             ("kind", self.kind, ""),
         ] {
+            // A header field that is not a string is reported below.
+            if problems
+                .iter()
+                .any(|problem| problem.field.after([name]).is_some())
+            {
+                continue;
+            }
             config.collector.isolate(|| {
                 let text = config.get(name).text();
                 if text.strip_prefix(prefix) != Some(suffix) && (needs_header || !text.is_empty()) {
@@ -222,11 +230,7 @@ impl ShootConfigType {
                 }
             });
         }
-        for problem in self
-            .shape_problems(config)
-            .iter()
-            .filter(|_| !is_other_type)
-        {
+        for problem in problems.iter().filter(|_| !is_other_type) {
             config
                 .collector
                 .isolate(|| classify(self.report_problem(config, problem)));
